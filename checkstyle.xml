@@ -1,6 +1,6 @@
 <?xml version="1.0"?>
 <!DOCTYPE module PUBLIC "-//Checkstyle//DTD Checkstyle Configuration 1.3//EN" "https://checkstyle.org/dtds/configuration_1_3.dtd">
-<!-- The house format: what CONTRIBUTING.md says about the page, as far as a tool can see it. -->
+<!-- The code format of CONTRIBUTING.md, as far as Checkstyle can check it. -->
 <module name="Checker">
     <property name="charset" value="UTF-8"/>
     <module name="FileTabCharacter"/>

@@ -26,6 +26,7 @@
         <module>game</module>
         <module>client</module>
         <module>console</module>
+        <module>admin</module>
         <module>benchmarks</module>
         <module>replay-tools</module>
         <module>failover-tests</module>
@@ -40,36 +41,39 @@
         <aeron.version>1.51.0</aeron.version>
         <agrona.version>2.4.1</agrona.version>
         <sbe.version>1.38.1</sbe.version>
-        <!-- What nodes capture: an append costs half a microsecond and no garbage, and what was appended outlives a kill. -->
+        <!-- Captures of nodes: an append takes half a microsecond, creates no garbage and survives a kill of the process. -->
         <chronicle-queue.version>2026.4</chronicle-queue.version>
-        <!-- Its own parts ask for different ones; this is the newest. -->
+        <!-- Modules of Chronicle Queue require different versions; this is the newest. -->
         <chronicle-core.version>2026.5</chronicle-core.version>
         <!-- Players' connections: the field's standard event loop, WebSocket and TLS in one. -->
         <netty.version>4.2.18.Final</netty.version>
+        <!-- The admin API: routes and checks requests by its OpenAPI document, on the Netty that is here already.
+             5.2 needs a later Netty than the session nodes have. -->
+        <vertx.version>5.1.6</vertx.version>
         <!-- Settings files: units, includes, environment substitution, and errors that name file and line. -->
         <typesafe-config.version>1.4.9</typesafe-config.version>
         <!-- Command line: help pages, completion, no dependencies. -->
         <picocli.version>4.7.7</picocli.version>
-        <!-- The prompt of muster replay: history, completion, editing. The small artifacts; the bundle needs JDK 22. -->
+        <!-- The prompt of muster replay: history, completion, editing. The bundle of all its modules needs JDK 22. -->
         <jline.version>4.5.0</jline.version>
         <!-- Latency percentiles without allocation. -->
         <hdrhistogram.version>2.2.2</hdrhistogram.version>
         <!-- JSON reports and the nodes' status pages. -->
         <jackson.version>2.22.4</jackson.version>
-        <!-- Peers of the directory benchmark, and no part of any node. The indexed Java collection: queries on objects. -->
+        <!-- The next three are compared with the master by benchmarks, and not part of any node. An indexed Java collection. -->
         <cqengine.version>3.6.0</cqengine.version>
-        <!-- The in-memory SQL database of Java: indexes, a planner, prepared statements. -->
+        <!-- An SQL database in memory: indexes, a query planner, prepared statements. -->
         <h2.version>2.5.252</h2.version>
-        <!-- The Redis client that Redis itself maintains; the server is the system's own package. -->
+        <!-- The Redis client that Redis maintains. The server is a package of the operating system. -->
         <jedis.version>8.0.2</jedis.version>
-        <!-- Jedis and Chronicle log through SLF4J, which would warn at each start that nobody listens; ArchUnit's version. -->
+        <!-- Jedis and Chronicle log through SLF4J, which warns at each start if there is no logger. ArchUnit's version. -->
         <slf4j.version>2.0.18</slf4j.version>
-        <!-- Tests. The browser is Debian's chromium; this one drives it. -->
+        <!-- Tests. Playwright controls the Chromium of the operating system. -->
         <playwright.version>1.62.0</playwright.version>
         <junit.version>5.14.4</junit.version>
         <archunit.version>1.5.0</archunit.version>
         <!-- Checkstyle 13 and later need JDK 21; the build must run on 17. -->
-        <!-- Plugins that the project of a new game has, too: see ./muster new. -->
+        <!-- These plugins are also part of the projects that ./muster new creates. -->
         <maven.resources.version>3.5.0</maven.resources.version>
         <maven.compiler.version>3.15.0</maven.compiler.version>
         <maven.surefire.version>3.5.6</maven.surefire.version>
@@ -77,14 +81,20 @@
         <checkstyle.version>12.3.1</checkstyle.version>
 
         <!--
-            The one place for the flags that every JVM of Muster needs: tests by argLine below, ./muster and the nodes it
-            starts by the file that the console's build makes of this. Aeron needs the first two (Agrona's Unsafe, the
+            The only definition of the flags that every JVM of Muster needs. Tests get them by argLine below; ./muster and
+            the nodes get them by a file that the build of the console generates from here. Aeron needs the first two (Agrona's Unsafe, the
             archive's CRC-32C), Chronicle Queue the next two (it maps files); from JDK 24 on Netty and Agrona need the
             others to be quiet.
         -->
         <jvm.options>--add-opens java.base/jdk.internal.misc=ALL-UNNAMED --add-opens java.base/java.util.zip=ALL-UNNAMED --add-opens java.base/java.lang.reflect=ALL-UNNAMED --add-opens java.base/sun.nio.ch=ALL-UNNAMED</jvm.options>
         <jvm.options.24>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</jvm.options.24>
         <jvm.options.here/>
+
+        <!--
+            Number of test processes of a module that run at the same time. Tests that start clusters mostly wait, so
+            modules with many of them have two.
+        -->
+        <test.processes>1</test.processes>
     </properties>
 
     <dependencyManagement>
@@ -159,6 +169,21 @@
                 <groupId>net.openhft</groupId>
                 <artifactId>chronicle-core</artifactId>
                 <version>${chronicle-core.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.vertx</groupId>
+                <artifactId>vertx-web-openapi-router</artifactId>
+                <version>${vertx.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.vertx</groupId>
+                <artifactId>vertx-codegen-api</artifactId>
+                <version>${vertx.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.vertx</groupId>
+                <artifactId>vertx-codegen-json</artifactId>
+                <version>${vertx.version}</version>
             </dependency>
             <dependency>
                 <groupId>com.typesafe</groupId>
@@ -281,6 +306,11 @@
             </dependency>
             <dependency>
                 <groupId>io.muster</groupId>
+                <artifactId>muster-admin</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.muster</groupId>
                 <artifactId>muster-benchmarks</artifactId>
                 <version>${project.version}</version>
             </dependency>
@@ -334,14 +364,15 @@
                     <artifactId>maven-surefire-plugin</artifactId>
                     <version>${maven.surefire.version}</version>
                     <configuration>
-                        <argLine>${jvm.options} ${jvm.options.here} -XX:+UseSerialGC -Djava.net.preferIPv4Stack=true</argLine>
+                        <forkCount>${test.processes}</forkCount>
+                        <argLine>${jvm.options} ${jvm.options.here} -XX:+UseSerialGC</argLine>
                         <trimStackTrace>false</trimStackTrace>
                         <systemPropertyVariables>
                             <muster.root>${maven.multiModuleProjectDirectory}</muster.root>
                         </systemPropertyVariables>
                         <!--
                             Every test has a deadline, in a thread of its own, so that an endless loop fails one test and
-                            not the build. A test that needs longer has a @Timeout and says why.
+                            not the build. A test that needs longer has a @Timeout, with the reason.
                         -->
                         <properties>
                             <configurationParameters>
@@ -393,7 +424,7 @@
                                     <excludes>
                                         <!-- It carries a second copy of org.agrona under the same names. -->
                                         <exclude>io.aeron:aeron-all</exclude>
-                                        <!-- It phones home. -->
+                                        <!-- It sends usage statistics to its authors. -->
                                         <exclude>net.openhft:chronicle-analytics</exclude>
                                     </excludes>
                                 </bannedDependencies>

@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- Makes the codecs from the schemas; called by pom.xml when a schema is newer than the last codecs. -->
+<!-- Generates the codecs from the schemas. pom.xml calls it when a schema is newer than the codecs. -->
 <project name="generate-codecs">
     <property name="generator.classes" value="${sbe.output}/../../generator-classes"/>
     <target name="uptodate">
@@ -21,12 +21,12 @@
             <sysproperty key="sbe.java.generate.interfaces" value="false"/>
             <!-- A value of a later version is SBE_UNKNOWN, and never an exception. -->
             <sysproperty key="sbe.decode.unknown.enum.values" value="true"/>
-            <!-- The schema as SBE's tools read it, for who prints messages by it. -->
+            <!-- The intermediate representation of the schema, for SBE's own tools. -->
             <sysproperty key="sbe.generate.ir" value="true"/>
             <arg value="${basedir}/src/main/sbe/muster.xml"/>
             <arg value="${basedir}/src/main/sbe/samples.xml"/>
         </java>
-        <!-- Our own generator: frame checks, printers and sentences. -->
+        <!-- Our own generator: frame checks, printers and the sentences of refusals. -->
         <mkdir dir="${generator.classes}"/>
         <javac srcdir="${basedir}/src/generator/java" destdir="${generator.classes}" classpath="${sbe.classpath}"
                release="17" encoding="UTF-8" includeantruntime="false"/>

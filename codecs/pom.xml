@@ -30,7 +30,7 @@
     <build>
         <plugins>
             <plugin>
-                <!-- Ant, because it skips the work when the stamp is newer than the schemas; no SBE plugin for Maven exists. -->
+                <!-- There is no SBE plugin for Maven. Ant skips the generation if the codecs are newer than the schemas. -->
                 <artifactId>maven-antrun-plugin</artifactId>
                 <executions>
                     <execution>
@@ -66,7 +66,7 @@
                         </configuration>
                     </execution>
                     <execution>
-                        <!-- The build runs the generator before this module is compiled; tests see it, processes do not. -->
+                        <!-- The build runs the generator before it compiles this module. Only tests have it on their class path. -->
                         <id>test-generator</id>
                         <phase>generate-test-sources</phase>
                         <goals>
@@ -86,7 +86,7 @@
                     <execution>
                         <id>default-compile</id>
                         <configuration>
-                            <!-- Generated code is not held to our own warnings. -->
+                            <!-- Warnings are off for generated code. -->
                             <compilerArgs combine.self="override">
                                 <arg>-Xlint:none</arg>
                             </compilerArgs>

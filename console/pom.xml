@@ -58,7 +58,7 @@
         </resources>
         <plugins>
             <plugin>
-                <!-- Beside the libraries, so that one folder is the class path of ./muster. -->
+                <!-- In the directory of the libraries, which is the class path of ./muster. -->
                 <artifactId>maven-jar-plugin</artifactId>
                 <configuration>
                     <outputDirectory>${project.build.directory}/lib</outputDirectory>

@@ -11,6 +11,10 @@
     <artifactId>muster-failover-tests</artifactId>
     <name>Muster failover tests</name>
 
+    <properties>
+        <test.processes>2</test.processes>
+    </properties>
+
     <dependencies>
         <dependency>
             <groupId>io.muster</groupId>
@@ -52,10 +56,49 @@
             <groupId>info.picocli</groupId>
             <artifactId>picocli</artifactId>
         </dependency>
+        <!-- The source checks read the classes of all modules, so this one must be compiled before. -->
+        <dependency>
+            <groupId>io.muster</groupId>
+            <artifactId>muster-admin</artifactId>
+            <scope>test</scope>
+        </dependency>
         <dependency>
             <groupId>com.tngtech.archunit</groupId>
             <artifactId>archunit</artifactId>
             <scope>test</scope>
         </dependency>
+        <dependency>
+            <!-- Generates the codecs of the next release, with which clusters are tested. -->
+            <groupId>uk.co.real-logic</groupId>
+            <artifactId>sbe-tool</artifactId>
+            <scope>test</scope>
+        </dependency>
     </dependencies>
+
+    <build>
+        <plugins>
+            <!-- Tests with the tag "alone" request elections, which another master may win on an overloaded machine. -->
+            <plugin>
+                <artifactId>maven-surefire-plugin</artifactId>
+                <executions>
+                    <execution>
+                        <id>default-test</id>
+                        <configuration>
+                            <excludedGroups>alone</excludedGroups>
+                        </configuration>
+                    </execution>
+                    <execution>
+                        <id>alone</id>
+                        <goals>
+                            <goal>test</goal>
+                        </goals>
+                        <configuration>
+                            <groups>alone</groups>
+                            <forkCount>1</forkCount>
+                        </configuration>
+                    </execution>
+                </executions>
+            </plugin>
+        </plugins>
+    </build>
 </project>

@@ -13,7 +13,7 @@
     <description>The interfaces that authors of games implement, and the rehearsal for their unit tests.</description>
 
     <dependencies>
-        <!-- The only one: an author's jar brings nothing of Muster's processes with it. -->
+        <!-- The only dependency, so that the jar of a game contains nothing of the nodes. -->
         <dependency>
             <groupId>org.agrona</groupId>
             <artifactId>agrona</artifactId>

@@ -54,14 +54,14 @@
     <build>
         <plugins>
             <plugin>
-                <!-- Beside its libraries, so that the folder can be added to the class path of ./muster. -->
+                <!-- In the directory of its libraries, which ./muster adds to its class path. -->
                 <artifactId>maven-jar-plugin</artifactId>
                 <configuration>
                     <outputDirectory>${project.build.directory}/lib</outputDirectory>
                 </configuration>
             </plugin>
             <plugin>
-                <!-- What the console does not have beside it already. -->
+                <!-- Only the libraries that the console does not have. -->
                 <artifactId>maven-dependency-plugin</artifactId>
                 <executions>
                     <execution>

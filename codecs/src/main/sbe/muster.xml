@@ -1,28 +1,32 @@
 <?xml version="1.0" encoding="UTF-8" standalone="yes"?>
 <!--
-    The contract of Muster's processes. `semanticType` of a message names its sender and its receiver: `sender>receiver`;
-    several are separated by commas. `node` is a process with a link to the master (session, game); `player` is a client
-    of a session node; `asker` is a process that queries the replicas: a session node or the operator's console.
-    `master` receives through the log; `replica` is one copy of it, past the log. `capture` is a file of captured messages,
-    which no process receives.
-    A session node forwards `player>master` messages inside UserRequest and `master>player` messages inside UserMessage, unread.
-    Every `player>master` message begins with requestSeq.
-    Frame checks, printers and the sentences of refusals are generated from this file. Limits are types: `maxValue` of a
-    length or of `numInGroup`; `semanticType` of such a type names the refusal, else PAYLOAD_TOO_LARGE or
-    ENTRIES_TOO_MANY. Data whose type ends in `Message` is printed as a message; data whose type ends in `Secret` is not printed.
-    Over TCP a message travels in a FIX Simple Open Framing Header: message length (uint32, big endian, header included)
-    and encoding type 0xEB50 (uint16, big endian: SBE 1.0, little endian). Over WebSocket: one binary frame, one message.
+    The messages between Muster's processes. The `semanticType` of a message names its senders and its receivers as
+    `sender>receiver`; several are separated by commas:
+      player   a client of a session node
+      session  a session node; `game` a game node; `node` either of them
+      master   the replicated state machine, which receives commands through the log
+      replica  one copy of the master, which answers queries outside the log
+      client   a process that sends queries to the replicas: a session node or the operator's console
+      capture  a file of captured messages, which no process receives
+    A session node forwards `player>master` messages inside UserRequest and `master>player` messages inside UserMessage,
+    without decoding them. Every `player>master` message begins with requestSeq.
+    Frame checks, printers and the sentences of refusals are generated from this file. Limits are part of the types: the
+    `maxValue` of a length or of `numInGroup`. The `semanticType` of such a type names the refusal code; the default is
+    PAYLOAD_TOO_LARGE or ENTRIES_TOO_MANY. Data whose type ends in `Message` is printed as a message, and data whose type
+    ends in `Secret` is not printed.
+    Over TCP each message has a FIX Simple Open Framing Header: message length (uint32, big endian, header included) and
+    encoding type 0xEB50 (uint16, big endian: SBE 1.0, little endian). Over WebSocket each binary frame is one message.
     0 means "none" for every id and every sequence number; sequence numbers start at 1.
 -->
 <sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe"
                    package="io.muster.codecs"
                    id="901"
-                   version="2"
+                   version="4"
                    semanticVersion="0.1"
                    description="Players, session nodes, game nodes and the master"
                    byteOrder="littleEndian">
     <types>
-        <composite name="messageHeader" description="Which message this is, and how long its fixed block is">
+        <composite name="messageHeader" description="Identifies a message and gives the length of its fixed block">
             <type name="blockLength" primitiveType="uint16"/>
             <type name="templateId" primitiveType="uint16"/>
             <type name="schemaId" primitiveType="uint16"/>
@@ -40,7 +44,7 @@
             <type name="blockLength" primitiveType="uint16"/>
             <type name="numInGroup" primitiveType="uint16" minValue="0" maxValue="6"/>
         </composite>
-        <composite name="varString" description="UTF-8 text, at most 65,534 bytes; each field says its own limit">
+        <composite name="varString" description="UTF-8 text, at most 65,534 bytes; a field may have a lower limit">
             <type name="length" primitiveType="uint16"/>
             <type name="varData" length="0" primitiveType="uint8" characterEncoding="UTF-8"/>
         </composite>
@@ -68,11 +72,31 @@
             <type name="length" primitiveType="uint16" maxValue="32"/>
             <type name="varData" length="0" primitiveType="uint8" characterEncoding="UTF-8"/>
         </composite>
-        <composite name="inputBytes" description="The game's own; at most 4,096 bytes, and 1,024 unless the game type allows more">
+        <composite name="givenNameString" semanticType="NAME_TOO_LONG" description="A name as a player typed it: at most 256 bytes of UTF-8">
+            <type name="length" primitiveType="uint16" maxValue="256"/>
+            <type name="varData" length="0" primitiveType="uint8" characterEncoding="UTF-8"/>
+        </composite>
+        <composite name="operatorString" description="Name of an operator: at most 32 bytes of UTF-8">
+            <type name="length" primitiveType="uint16" maxValue="32"/>
+            <type name="varData" length="0" primitiveType="uint8" characterEncoding="UTF-8"/>
+        </composite>
+        <composite name="reasonString" description="An operator's reason: at most 160 bytes of UTF-8">
+            <type name="length" primitiveType="uint16" maxValue="160"/>
+            <type name="varData" length="0" primitiveType="uint8" characterEncoding="UTF-8"/>
+        </composite>
+        <composite name="phaseString" description="The current step of an operation, or its result: at most 128 bytes of UTF-8">
+            <type name="length" primitiveType="uint16" maxValue="128"/>
+            <type name="varData" length="0" primitiveType="uint8" characterEncoding="UTF-8"/>
+        </composite>
+        <composite name="parametersString" description="Parameters of an operation: at most 248 bytes of UTF-8">
+            <type name="length" primitiveType="uint16" maxValue="248"/>
+            <type name="varData" length="0" primitiveType="uint8" characterEncoding="UTF-8"/>
+        </composite>
+        <composite name="inputBytes" description="Payload that only the game interprets; at most 4,096 bytes, and 1,024 unless the game type allows more">
             <type name="length" primitiveType="uint16" maxValue="4096"/>
             <type name="varData" length="0" primitiveType="uint8"/>
         </composite>
-        <composite name="outputBytes" description="The game's own; at most 4,096 bytes">
+        <composite name="outputBytes" description="Payload that only the game interprets; at most 4,096 bytes">
             <type name="length" primitiveType="uint16" maxValue="4096"/>
             <type name="varData" length="0" primitiveType="uint8"/>
         </composite>
@@ -80,243 +104,326 @@
             <type name="length" primitiveType="uint16" maxValue="512"/>
             <type name="varData" length="0" primitiveType="uint8"/>
         </composite>
-        <composite name="joinBytes" description="Data of a player who joins; at most 256 bytes">
+        <composite name="joinBytes" description="Data of a joining player; at most 256 bytes">
             <type name="length" primitiveType="uint16" maxValue="256"/>
             <type name="varData" length="0" primitiveType="uint8"/>
         </composite>
-        <composite name="longBytes" description="Opaque bytes, as many as a captured message may have">
+        <composite name="longBytes" description="Opaque bytes, up to the length limit of a captured message">
             <type name="length" primitiveType="uint32" maxValue="16777216"/>
             <type name="varData" length="0" primitiveType="uint8"/>
         </composite>
         <type name="GameType" primitiveType="char" length="16" characterEncoding="US-ASCII"
               description="A kind of game, such as connect-four: lower case, padded with zeros"/>
         <type name="Keyword" primitiveType="uint64"
-              description="1 to 12 of a-z 0-9 - _ . as one number, or 0 for none: each character is a digit to the base of 40, the first the most significant; - is 1, . is 2, 0 to 9 are 3 to 12, _ is 13, a to z are 14 to 39"/>
+              description="A word of 1 to 12 characters of a-z 0-9 - _ . encoded as one number, or 0 for none. Each character is a digit in base 40, most significant first: - is 1, . is 2, 0 to 9 are 3 to 12, _ is 13, a to z are 14 to 39"/>
+        <type name="NumberSecret" primitiveType="int64" description="A number that no tool prints"/>
         <enum name="BooleanType" encodingType="uint8">
             <validValue name="FALSE">0</validValue>
             <validValue name="TRUE">1</validValue>
         </enum>
-        <enum name="NodeKind" encodingType="uint8" description="What a node is">
-            <validValue name="SESSION" description="Carries players">1</validValue>
+        <enum name="NodeKind" encodingType="uint8" description="The kind of a node">
+            <validValue name="SESSION" description="Accepts connections of players">1</validValue>
             <validValue name="GAME" description="Runs instances">2</validValue>
         </enum>
-        <enum name="InstanceState" encodingType="uint8" description="What an instance does">
-            <validValue name="STARTING" description="Placed on a game node that has not answered yet">1</validValue>
-            <validValue name="RUNNING" description="Ticks">2</validValue>
+        <enum name="InstanceState" encodingType="uint8" description="The state of an instance">
+            <validValue name="STARTING" description="Assigned to a game node that has not replied yet">1</validValue>
+            <validValue name="RUNNING" description="Running; its game is called at each tick">2</validValue>
         </enum>
         <type name="PlayerName" primitiveType="char" length="32" characterEncoding="UTF-8"
               description="UTF-8, padded with zeros"/>
         <type name="MessagePart" primitiveType="char" length="64" characterEncoding="ISO-8859-1"
               description="Opaque bytes, padded with zeros"/>
-        <enum name="UserState" encodingType="uint8" description="How far a user is on its way to a seat">
-            <validValue name="SEATLESS" description="Has no seat">0</validValue>
-            <validValue name="OFFERED" description="The game has not answered yet">1</validValue>
-            <validValue name="ACCEPTED" description="The game has let the user in; the instance does not run yet">2</validValue>
-            <validValue name="SEATED" description="Sits in a running instance">3</validValue>
+        <enum name="UserState" encodingType="uint8" description="The progress of a user towards a seat">
+            <validValue name="SEATLESS" description="No seat">0</validValue>
+            <validValue name="OFFERED" description="A seat is reserved; the game has not replied yet">1</validValue>
+            <validValue name="ACCEPTED" description="The game has accepted the user; the instance is not running yet">2</validValue>
+            <validValue name="SEATED" description="A seat in a running instance">3</validValue>
         </enum>
-        <enum name="ReplyKind" encodingType="uint8" description="How a user's last request was answered, in records of versions 0 and 1">
-            <validValue name="NONE" description="Not yet">0</validValue>
+        <enum name="ReplyKind" encodingType="uint8" description="The latest reply that a user has not acknowledged, in the user's record">
+            <validValue name="NONE" description="No reply yet">0</validValue>
             <validValue name="SEATED" description="A seat was granted">1</validValue>
             <validValue name="LEFT" description="The seat was given up">2</validValue>
             <validValue name="REFUSED" description="The request was refused">3</validValue>
         </enum>
-        <enum name="SeatReason" encodingType="uint8" description="Why a seat was closed">
-            <validValue name="LEFT" description="The player asked for it">1</validValue>
+        <enum name="SeatReason" encodingType="uint8" description="The reason for which a seat was closed">
+            <validValue name="LEFT" description="The player gave up the seat">1</validValue>
             <validValue name="INSTANCE_ENDED" description="The game is over">2</validValue>
-            <validValue name="GAME_NODE_LOST" description="The machine under the instance died">3</validValue>
-            <validValue name="REMOVED_BY_GAME" description="The game put the player out">4</validValue>
-            <validValue name="USER_GONE" description="The player logged out or stayed away too long">5</validValue>
+            <validValue name="GAME_NODE_LOST" description="The game node of the instance is down">3</validValue>
+            <validValue name="REMOVED_BY_GAME" description="The game removed the player">4</validValue>
+            <validValue name="USER_GONE" description="The player logged out, or was disconnected for longer than the grace time">5</validValue>
         </enum>
-        <enum name="AttributeKind" encodingType="uint8" description="What an attribute of an instance holds">
+        <enum name="AttributeKind" encodingType="uint8" description="The type of an attribute's value">
             <validValue name="KEYWORD" description="A word, such as the name of a map">1</validValue>
             <validValue name="INTEGER" description="A number, such as a rating">2</validValue>
         </enum>
-        <enum name="RecordKind" encodingType="uint8" description="Whose records are looked at">
-            <validValue name="NODES">1</validValue>
-            <validValue name="USERS">2</validValue>
-            <validValue name="INSTANCES">3</validValue>
+        <enum name="CellKind" encodingType="uint8" description="The type of a column of RecordsFound, and the encoding of its cells">
+            <validValue name="NUMBER" description="A number of 1, 2, 4 or 8 bytes; unsigned if it has 1 byte, otherwise signed">1</validValue>
+            <validValue name="KEYWORD" description="A Keyword, 8 bytes">2</validValue>
+            <validValue name="FLAG" description="1 byte: 1 for yes, 0 for no">3</validValue>
+            <validValue name="TEXT" description="1 byte with the length, then the text in UTF-8">4</validValue>
+            <validValue name="ATTRIBUTES" description="1 byte with the count, then 17 bytes for each attribute: name (Keyword), value (int64), AttributeKind">5</validValue>
+            <validValue name="TAGS" description="1 byte with the count, then a Keyword for each tag">6</validValue>
         </enum>
-        <enum name="ConditionTest" encodingType="uint8" description="How a record is looked at">
-            <validValue name="EQUAL" description="The field is low: a number, or a Keyword where the field holds words">1</validValue>
-            <validValue name="RANGE" description="The number is from low to high, both included">2</validValue>
+        <enum name="ConditionTest" encodingType="uint8" description="The comparison that a condition of a query makes">
+            <validValue name="EQUAL" description="The field equals low: a number, or a Keyword if the field holds words">1</validValue>
+            <validValue name="RANGE" description="The field is a number from low to high, both inclusive">2</validValue>
             <validValue name="TAGGED" description="The instance has the tag that the field names">3</validValue>
-            <validValue name="TEXT" description="The field is the text of the query">4</validValue>
+            <validValue name="TEXT" description="The field, or the name of its game type, equals the text of the query">4</validValue>
         </enum>
-        <enum name="CaptureWay" encodingType="uint8" description="Between whom a captured message passed">
-            <validValue name="FROM_PLAYER" description="A player said it; peer is the connection">1</validValue>
-            <validValue name="TO_PLAYER" description="A player was told it; peer is the connection">2</validValue>
+        <enum name="CaptureWay" encodingType="uint8" description="The direction of a captured message">
+            <validValue name="FROM_PLAYER" description="Received from a player; peer is the connection">1</validValue>
+            <validValue name="TO_PLAYER" description="Sent to a player; peer is the connection">2</validValue>
             <validValue name="PLAYER_CAME" description="A connection opened; there is no message">3</validValue>
             <validValue name="PLAYER_WENT" description="A connection closed; there is no message">4</validValue>
-            <validValue name="FROM_MASTER" description="The master, or a replica that was asked, said it">5</validValue>
-            <validValue name="TO_MASTER" description="The master, or a replica, was told or asked it">6</validValue>
-            <validValue name="JOURNAL" description="A game was called, or spoke; peer is the instance">7</validValue>
+            <validValue name="FROM_MASTER" description="Received from the master, or from a replica as the result of a query">5</validValue>
+            <validValue name="TO_MASTER" description="Sent to the master, or to a replica as a query">6</validValue>
+            <validValue name="JOURNAL" description="A call of a game, or an action of the game; peer is the instance">7</validValue>
         </enum>
-        <enum name="ClusterSetting" encodingType="uint8" description="A limit or time that changes results, and is therefore state in the log; master.* in the settings of a first start">
+        <enum name="ClusterSetting" encodingType="uint8" description="A limit or timeout that affects results. It is replicated state; the first leader of a new log takes it from the master.* settings">
             <validValue name="NODES_MAX" description="master.nodesMax">1</validValue>
             <validValue name="USERS_MAX" description="master.usersMax">2</validValue>
             <validValue name="INSTANCES_MAX" description="master.instancesMax">3</validValue>
             <validValue name="OUTBOX_BYTES_MAX" description="master.outboxMax, in bytes">4</validValue>
-            <validValue name="LEASE_MS" description="master.lease, in milliseconds, as all that follow">5</validValue>
+            <validValue name="LEASE_MS" description="master.lease, in milliseconds, as are all that follow">5</validValue>
             <validValue name="GRACE_MS" description="master.grace">6</validValue>
             <validValue name="START_TIMEOUT_MS" description="master.startTimeout">7</validValue>
             <validValue name="SILENCE_MAX_MS" description="master.silenceMax">8</validValue>
+            <validValue name="CLUSTER_ID" description="A random number that the first leader draws. It is part of every key of a user">9</validValue>
+            <validValue name="CREATE_INTERVAL_MS" description="master.createInterval, in milliseconds">10</validValue>
+            <validValue name="FEATURE_LEVEL" description="The version of this schema whose messages and records the master writes, in a mixed cluster too. Only RaiseFeatureLevel changes it">11</validValue>
         </enum>
-        <enum name="RefusalCode" encodingType="uint16" description="Why something was refused, or a connection closed. Codes are never given a second meaning">
+        <enum name="OperationKind" encodingType="uint8" description="A change of the cluster that an operator requests">
+            <validValue name="PROMOTE" description="A named master becomes the leader">1</validValue>
+            <validValue name="DEMOTE" description="Any other master becomes the leader">2</validValue>
+            <validValue name="DRAIN" description="A session or game node loses its players, so that it can stop">3</validValue>
+            <validValue name="REPLACE" description="Another node, or a new process of a master, takes the place of one">4</validValue>
+            <validValue name="START" description="A node starts">5</validValue>
+            <validValue name="STOP" description="A node stops">6</validValue>
+            <validValue name="RESTART" description="A node stops and starts">7</validValue>
+            <validValue name="ROLL" description="All or several nodes restart, one after the other">8</validValue>
+            <validValue name="SNAPSHOT" description="All masters write a snapshot">9</validValue>
+            <validValue name="BACKUP" description="A copy of a snapshot and the log is written to another directory">10</validValue>
+            <validValue name="KICK" description="A user is logged out">11</validValue>
+            <validValue name="CLOSE_INSTANCE" description="An instance ends">12</validValue>
+            <validValue name="CHANGE_SETTING" description="A setting of the cluster changes">13</validValue>
+            <validValue name="FINALIZE" description="The cluster enables what only the new version can do">14</validValue>
+            <validValue name="CHANGE_TOKEN" description="A token of an operator is created or revoked">15</validValue>
+            <validValue name="RESTORE" description="A cluster starts from a backup">16</validValue>
+            <validValue name="DRILL" description="A node is killed while simulated players play">17</validValue>
+        </enum>
+        <enum name="DeadlineAction" encodingType="uint8" description="What happens at the deadline of a drain if players are left">
+            <validValue name="KEEP" description="They stay; the node still takes no others">0</validValue>
+            <validValue name="STOP" description="They are disconnected, and their instances end">1</validValue>
+            <validValue name="CANCEL" description="The node takes new players and instances again">2</validValue>
+        </enum>
+        <enum name="TargetKind" encodingType="uint8" description="The type of the number that names the target of an operation">
+            <validValue name="CLUSTER" description="The whole cluster; the number is 0">0</validValue>
+            <validValue name="MASTER" description="The member id of a master">1</validValue>
+            <validValue name="NODE" description="The id of a session or game node">2</validValue>
+            <validValue name="USER" description="The id of a user">3</validValue>
+            <validValue name="INSTANCE" description="The id of an instance">4</validValue>
+        </enum>
+        <enum name="OperationState" encodingType="uint8" description="The progress of an operation">
+            <validValue name="RUNNING" description="Started, without a result yet">1</validValue>
+            <validValue name="DONE" description="Ended as requested">2</validValue>
+            <validValue name="FAILED" description="Ended with another result than requested">3</validValue>
+            <validValue name="REFUSED" description="Not started; nothing was changed">4</validValue>
+            <validValue name="PAUSED" description="Started, but its executor sent no update for longer than its lease. Another process can continue it">5</validValue>
+            <validValue name="CANCELLED" description="Ended early at an operator's request">6</validValue>
+        </enum>
+        <type name="BuildName" primitiveType="char" length="24" characterEncoding="US-ASCII"
+              description="The version of a build, such as 0.1.0; padded with zeros"/>
+        <type name="OperatorName" primitiveType="char" length="32" characterEncoding="UTF-8"
+              description="UTF-8, padded with zeros"/>
+        <type name="OperationPhase" primitiveType="char" length="128" characterEncoding="UTF-8"
+              description="UTF-8, padded with zeros"/>
+        <type name="OperationParameters" primitiveType="char" length="248" characterEncoding="UTF-8"
+              description="UTF-8, padded with zeros"/>
+        <type name="OperationReason" primitiveType="char" length="160" characterEncoding="UTF-8"
+              description="UTF-8, padded with zeros"/>
+        <enum name="RefusalCode" encodingType="uint16" description="The reason for which a request was refused or a connection closed. No code ever gets a second meaning">
             <validValue name="NONE" description="Nothing was refused">0</validValue>
-            <validValue name="FRAME_MALFORMED" description="The frame is not one message of this schema, or a field of it is out of range">1</validValue>
+            <validValue name="FRAME_MALFORMED" description="The frame is not one valid message of this schema, or one of its fields is out of range">1</validValue>
             <validValue name="FRAME_TOO_LARGE" description="The frame is longer than the limit">2</validValue>
-            <validValue name="FRAME_TRUNCATED" description="The frame ends before its message does">3</validValue>
-            <validValue name="TEMPLATE_UNKNOWN" description="No message that may be sent here has this template id">4</validValue>
+            <validValue name="FRAME_TRUNCATED" description="The frame ends before the end of its message">3</validValue>
+            <validValue name="TEMPLATE_UNKNOWN" description="The template id is unknown, or its message is not accepted here">4</validValue>
             <validValue name="SCHEMA_FOREIGN" description="The message belongs to another schema">5</validValue>
             <validValue name="NOT_LOGGED_IN" description="Log in first">6</validValue>
-            <validValue name="ALREADY_LOGGED_IN" description="This connection has a user">7</validValue>
-            <validValue name="KEY_EXPIRED" description="The key is too old; log in again">8</validValue>
-            <validValue name="KEY_FORGED" description="The key was not signed here">9</validValue>
-            <validValue name="NAME_EMPTY" description="A name has at least one character">10</validValue>
-            <validValue name="NAME_TOO_LONG" description="A name has at most 32 bytes of UTF-8">11</validValue>
-            <validValue name="NAME_MALFORMED" description="A name is UTF-8 text without control characters">12</validValue>
-            <validValue name="NAME_TAKEN" description="Someone else has this name now">13</validValue>
-            <validValue name="USER_UNKNOWN" description="The user was away too long and is forgotten; log in again">14</validValue>
-            <validValue name="USERS_FULL" description="No more users fit">15</validValue>
+            <validValue name="ALREADY_LOGGED_IN" description="This connection is already logged in">7</validValue>
+            <validValue name="KEY_EXPIRED" description="The key has expired; log in again">8</validValue>
+            <validValue name="KEY_FORGED" description="The signature of the key is not valid">9</validValue>
+            <validValue name="NAME_EMPTY" description="A name needs at least one visible character">10</validValue>
+            <validValue name="NAME_TOO_LONG" description="A name has at most 16 characters and 32 bytes of UTF-8">11</validValue>
+            <validValue name="NAME_MALFORMED" description="A name must be valid UTF-8 text without control characters and invisible characters">12</validValue>
+            <validValue name="NAME_TAKEN" description="Another player uses this name">13</validValue>
+            <validValue name="USER_UNKNOWN" description="The user was disconnected for longer than the grace time; log in again">14</validValue>
+            <validValue name="USERS_FULL" description="The limit of users is reached">15</validValue>
+            <validValue name="NAME_TOO_SHORT" description="A name has at least 2 characters">16</validValue>
+            <validValue name="NAME_SYMBOL" description="A name contains only letters, digits, spaces and the characters - _ . '">17</validValue>
+            <validValue name="NAME_MARKS" description="A name begins with a letter or digit, and has no repeated or stacked accents">18</validValue>
+            <validValue name="NAME_SCRIPTS" description="A name does not mix scripts that are not written together">19</validValue>
             <validValue name="GAME_TYPE_UNKNOWN" description="No game node runs this game">20</validValue>
             <validValue name="GAME_NODES_FULL" description="Every game node that runs this game is full">21</validValue>
-            <validValue name="INSTANCES_FULL" description="No more instances fit">22</validValue>
-            <validValue name="INSTANCE_UNKNOWN" description="There was never such an instance">23</validValue>
+            <validValue name="INSTANCES_FULL" description="The limit of instances is reached">22</validValue>
+            <validValue name="INSTANCE_UNKNOWN" description="There is no instance with this id">23</validValue>
             <validValue name="INSTANCE_ENDED" description="The instance has ended">24</validValue>
             <validValue name="INSTANCE_FULL" description="Every seat is taken">25</validValue>
-            <validValue name="ALREADY_SEATED" description="The user has a seat; leave it first">26</validValue>
-            <validValue name="NOT_SEATED" description="The user has no seat there">27</validValue>
-            <validValue name="SEAT_DECLINED" description="The game does not let this player in">28</validValue>
+            <validValue name="ALREADY_SEATED" description="The user already has a seat; leave it first">26</validValue>
+            <validValue name="NOT_SEATED" description="The user has no seat in this instance">27</validValue>
+            <validValue name="SEAT_DECLINED" description="The game did not accept this player">28</validValue>
             <validValue name="INSTANCE_NOT_STARTED" description="The game node could not start the instance">29</validValue>
-            <validValue name="GAME_NODE_LOST" description="The machine under the instance died">30</validValue>
-            <validValue name="SEATS_OUT_OF_RANGE" description="The game does not have that many seats">31</validValue>
+            <validValue name="GAME_NODE_LOST" description="The game node of the instance is down">30</validValue>
+            <validValue name="SEATS_OUT_OF_RANGE" description="The game does not support this number of seats">31</validValue>
+            <validValue name="NAME_RESERVED" description="The name is reserved, or looks like a reserved one">32</validValue>
             <validValue name="RATE_LIMITED" description="Too many messages of this kind; this one was dropped">40</validValue>
-            <validValue name="REQUEST_PENDING" description="The user has asked for a seat and has no answer yet; wait for it">41</validValue>
-            <validValue name="REQUEST_STALE" description="A later request of this user has been answered">42</validValue>
+            <validValue name="REQUEST_PENDING" description="An earlier request for a seat has no reply yet; wait for it">41</validValue>
+            <validValue name="REQUEST_STALE" description="A later request of this user has already been applied">42</validValue>
             <validValue name="PAYLOAD_TOO_LARGE" description="The payload is longer than the limit">43</validValue>
-            <validValue name="INPUTS_TOO_MANY" description="More inputs are unacknowledged than the limit">44</validValue>
-            <validValue name="MASTER_UNAVAILABLE" description="The master did not answer in time; ask again">45</validValue>
-            <validValue name="LIMIT_OUT_OF_RANGE" description="The limit of a search is from 1 to 100">46</validValue>
-            <validValue name="REQUESTS_TOO_MANY" description="Eight requests of this user have no answer yet; wait for one">47</validValue>
-            <validValue name="HEARTBEAT_MISSED" description="Nothing was heard for too long">50</validValue>
-            <validValue name="CONSUMER_TOO_SLOW" description="The player does not read what is sent">51</validValue>
-            <validValue name="USER_MOVED" description="The user came in by another connection">52</validValue>
-            <validValue name="NODE_STOPPING" description="This node is going away; use another">53</validValue>
-            <validValue name="CONNECTIONS_FULL" description="This node carries as many connections as it may">54</validValue>
+            <validValue name="INPUTS_TOO_MANY" description="Too many inputs are not acknowledged yet">44</validValue>
+            <validValue name="MASTER_UNAVAILABLE" description="The master did not reply in time; retry">45</validValue>
+            <validValue name="LIMIT_OUT_OF_RANGE" description="A search returns from 1 to 100 results">46</validValue>
+            <validValue name="REQUESTS_TOO_MANY" description="Eight requests of this user have no reply yet; wait for one">47</validValue>
+            <validValue name="HEARTBEAT_MISSED" description="No message was received for three heartbeat intervals">50</validValue>
+            <validValue name="CONSUMER_TOO_SLOW" description="The player does not read its messages fast enough">51</validValue>
+            <validValue name="USER_MOVED" description="The user is now connected by another connection">52</validValue>
+            <validValue name="NODE_STOPPING" description="This session node is stopping; connect to another one">53</validValue>
+            <validValue name="CONNECTIONS_FULL" description="The limit of connections is reached">54</validValue>
             <validValue name="LOGGED_OUT" description="The user logged out">55</validValue>
-            <validValue name="LOGIN_TOO_LATE" description="A connection must log in soon after it opens">56</validValue>
-            <validValue name="OUTPUTS_OVERRUN" description="The player was away for longer than its outputs could be kept">57</validValue>
-            <validValue name="NODE_UNKNOWN" description="The node is not registered; register anew with a higher incarnation">60</validValue>
+            <validValue name="LOGIN_TOO_LATE" description="The connection did not log in in time">56</validValue>
+            <validValue name="OUTPUTS_OVERRUN" description="The player did not acknowledge its outputs before their buffer was full">57</validValue>
+            <validValue name="NODE_UNKNOWN" description="The node is not registered; register again with a higher incarnation">60</validValue>
             <validValue name="INCARNATION_STALE" description="A later incarnation of this node has registered">61</validValue>
-            <validValue name="NODES_FULL" description="No more nodes fit">62</validValue>
-            <validValue name="LEASE_EXPIRED" description="The node was silent for longer than its lease">63</validValue>
-            <validValue name="OUTBOX_FULL" description="The node let its outbox fill">64</validValue>
+            <validValue name="NODES_FULL" description="The limit of nodes is reached">62</validValue>
+            <validValue name="LEASE_EXPIRED" description="The node sent nothing for longer than its lease">63</validValue>
+            <validValue name="OUTBOX_FULL" description="The node did not acknowledge its events before its outbox was full">64</validValue>
             <validValue name="NODE_STOPPED" description="The node deregistered">65</validValue>
             <validValue name="REGISTRATION_MALFORMED" description="A field of the registration is missing or out of range">66</validValue>
-            <validValue name="GAME_TYPES_FULL" description="No more game types fit; there may be 4,096 in all">67</validValue>
-            <validValue name="ATTRIBUTES_DIFFER" description="Another node that runs this game declares its attributes or tags differently">68</validValue>
-            <validValue name="QUERIES_FULL" description="The replica has as many waiting queries as it may; ask another">70</validValue>
-            <validValue name="POSITION_NOT_REACHED" description="The replica is behind the position asked for; ask another">71</validValue>
-            <validValue name="QUERY_MALFORMED" description="The query is not whole, or asks for a kind of record or a test that there is not">72</validValue>
-            <validValue name="FIELD_UNKNOWN" description="Such records have no such field, or it is not of the kind that the test or the order needs">73</validValue>
-            <validValue name="KEYWORD_MALFORMED" description="A value is no keyword, or not one that the field may hold">74</validValue>
+            <validValue name="GAME_TYPES_FULL" description="The limit of 4,096 game types is reached">67</validValue>
+            <validValue name="ATTRIBUTES_DIFFER" description="Another node with this game declares different attributes or tags">68</validValue>
+            <validValue name="NODE_ID_IN_USE" description="Another process with the same node id is running">69</validValue>
+            <validValue name="QUERIES_FULL" description="The replica has too many pending queries; query another one">70</validValue>
+            <validValue name="POSITION_NOT_REACHED" description="The replica has not applied the requested position yet; query another one">71</validValue>
+            <validValue name="QUERY_MALFORMED" description="The query is incomplete, or has an unknown kind of record or comparison">72</validValue>
+            <validValue name="FIELD_UNKNOWN" description="The records have no such field, or its type does not suit the comparison or the order">73</validValue>
+            <validValue name="KEYWORD_MALFORMED" description="A value is not a valid keyword, or not one that the field can hold">74</validValue>
             <validValue name="RANGE_IMPOSSIBLE" description="The low end of a range is above its high end">75</validValue>
             <validValue name="TEXT_TOO_LONG" description="The text is longer than the field">76</validValue>
             <validValue name="CONDITIONS_TOO_MANY" description="A query has at most 8 conditions">77</validValue>
-            <validValue name="CONTINUATION_FOREIGN" description="The continuation is of another query">78</validValue>
-            <validValue name="CONTINUATION_EXPIRED" description="What the fields mean has changed since the continuation was given; begin anew">79</validValue>
-            <validValue name="QUERY_TOO_DEAR" description="More than 100,000 records would have to be looked at; name a field that is indexed, or another order">80</validValue>
+            <validValue name="CONTINUATION_FOREIGN" description="The continuation belongs to another query">78</validValue>
+            <validValue name="CONTINUATION_EXPIRED" description="The declared fields have changed since the previous page; restart the query">79</validValue>
+            <validValue name="QUERY_TOO_DEAR" description="The query would scan more than 100,000 records; add a condition on an indexed field, or change the order">80</validValue>
+            <validValue name="TABLE_UNKNOWN" description="The master has no table with this name">81</validValue>
             <validValue name="ENTRIES_TOO_MANY" description="A group of the message has more entries than the schema allows">83</validValue>
             <validValue name="SETTINGS_STALE" description="The settings of the cluster have changed since the sender read them">86</validValue>
+            <validValue name="OPERATION_RUNNING" description="Another operation of this kind is running">90</validValue>
+            <validValue name="OPERATION_TIMED_OUT" description="The operation did not end within its timeout">91</validValue>
+            <validValue name="OTHER_LEADER" description="Another master than the chosen one became the leader">92</validValue>
+            <validValue name="OPERATION_UNKNOWN" description="There is no operation with this id">93</validValue>
+            <validValue name="OPERATION_ENDED" description="The operation has already ended">94</validValue>
+            <validValue name="OTHER_EXECUTOR" description="Another process carries out the operation">95</validValue>
+            <validValue name="OPERATION_KEY_REUSED" description="An operation with this key and other contents exists">96</validValue>
+            <validValue name="OPERATIONS_FULL" description="The limit of 64 running operations is reached">97</validValue>
+            <validValue name="LAST_NODE" description="No other node that is up could take new players, or new instances of one of its games">98</validValue>
+            <validValue name="NODES_TOO_FULL" description="The other session nodes have no room for all players of the node">99</validValue>
+            <validValue name="BUILD_TOO_OLD" description="The build of a node does not support the feature level of the cluster; upgrade the node">100</validValue>
+            <validValue name="NODE_DRAINING" description="The game node of the instance is about to stop, so the instance accepts no more players">101</validValue>
         </enum>
     </types>
 
     <!-- Players and session nodes -->
-    <sbe:message name="CheckIn" id="1" semanticType="player>session" description="Which session nodes are there? Allowed before a login">
-        <field name="sdkVersion" id="1" type="int32" description="The asker's own version, for the operator's statistics"/>
+    <sbe:message name="CheckIn" id="1" semanticType="player>session" description="Requests the list of session nodes. Allowed before a login">
+        <field name="sdkVersion" id="1" type="int32" description="The version of the client, for the operator's statistics"/>
     </sbe:message>
-    <sbe:message name="SessionNodes" id="2" semanticType="session>player" description="Every session node that is up, to be kept by the client">
+    <sbe:message name="SessionNodes" id="2" semanticType="session>player" description="The session nodes that are up. A client keeps the list, to connect to another node when it needs to">
         <group name="nodes" id="1" dimensionType="groupSizeEncoding">
             <field name="nodeId" id="2" type="int32"/>
             <field name="tcpPort" id="3" type="int32"/>
             <field name="webSocketPort" id="4" type="int32"/>
             <data name="host" id="5" type="varString"/>
         </group>
+        <group name="webSocketUrls" id="6" dimensionType="groupSizeEncoding" sinceVersion="4" description="For nodes behind a load balancer or a path. A client connects to the URL instead of host and webSocketPort">
+            <field name="nodeId" id="7" type="int32"/>
+            <data name="url" id="8" type="varString" description="ws:// or wss://"/>
+        </group>
     </sbe:message>
-    <sbe:message name="Login" id="3" semanticType="player>session" description="A guest comes in with a name. The same clientId and name again is the same guest, so a lost answer does not lock a name">
-        <field name="clientId" id="1" type="int64" description="Random, made once by the client"/>
-        <data name="name" id="2" type="nameString"/>
+    <sbe:message name="Login" id="3" semanticType="player>session" description="Logs a guest in with a name. The same clientId and name again are the same guest, so a lost reply does not block a name">
+        <field name="clientId" id="1" type="NumberSecret" description="A random number that the client draws once. It proves the identity of a guest: store it like a password"/>
+        <data name="name" id="2" type="givenNameString" description="Cleaned by the session node: Unicode NFKC, single spaces. The game and other players see the cleaned name"/>
     </sbe:message>
-    <sbe:message name="Resume" id="4" semanticType="player>session" description="A user comes back, on this or another session node">
-        <field name="eventSeq" id="1" type="int64" description="The last event that the player has seen; later ones are sent again"/>
-        <data name="key" id="2" type="varSecret" description="As given by Welcome"/>
+    <sbe:message name="Resume" id="4" semanticType="player>session" description="Attaches a user again, on this or another session node">
+        <field name="eventSeq" id="1" type="int64" description="The last event that the player has received; later ones are sent again"/>
+        <data name="key" id="2" type="varSecret" description="The key of the last Welcome"/>
     </sbe:message>
-    <sbe:message name="Welcome" id="5" semanticType="session>player" description="The user is in; what the master knows of it">
+    <sbe:message name="Welcome" id="5" semanticType="session>player" description="The user is logged in. Contains the state of the user in the master">
         <field name="userId" id="1" type="int64"/>
-        <field name="keyExpiresMs" id="2" type="int64" description="Epoch time after which the key is refused"/>
+        <field name="keyExpiresMs" id="2" type="int64" description="Epoch time at which the key expires"/>
         <field name="requestSeq" id="3" type="int64" description="The last request of this user that the master has applied"/>
-        <field name="eventSeq" id="4" type="int64" description="The last event of this user; the ones after Resume.eventSeq follow"/>
-        <field name="instanceId" id="5" type="int64" description="Where the user sits, or 0"/>
-        <field name="heartbeatMs" id="6" type="int32" description="Each side speaks at least this often, and closes after three times that of silence"/>
+        <field name="eventSeq" id="4" type="int64" description="The last event of this user; those after Resume.eventSeq follow"/>
+        <field name="instanceId" id="5" type="int64" description="The instance in which the user has a seat, or 0"/>
+        <field name="heartbeatMs" id="6" type="int32" description="Each peer sends at least one message in this interval, and closes the connection after three intervals without one"/>
         <field name="gameType" id="7" type="GameType"/>
         <field name="seat" id="8" type="uint8"/>
         <field name="seatsMax" id="9" type="uint8"/>
         <field name="resumed" id="10" type="BooleanType"/>
-        <data name="key" id="11" type="varSecret" description="Signed and timed; accepted by every session node"/>
+        <data name="key" id="11" type="varSecret" description="Signed and with an expiry time; every session node accepts it"/>
     </sbe:message>
     <sbe:message name="Refused" id="6" semanticType="session,master>player" description="A request, a query or a frame was refused, and nothing was changed">
         <field name="requestSeq" id="1" type="int64" description="The request, or 0"/>
         <field name="queryId" id="2" type="int64" description="The query, or 0"/>
-        <field name="eventSeq" id="3" type="int64" description="The event's number when the master refused, or 0 when the session node did"/>
+        <field name="eventSeq" id="3" type="int64" description="The event number if the master refused, or 0 if the session node did"/>
         <field name="code" id="4" type="RefusalCode"/>
         <data name="sentence" id="5" type="varString"/>
     </sbe:message>
-    <sbe:message name="Closing" id="7" semanticType="session>player" description="The last frame of a connection that the session node closes">
+    <sbe:message name="Closing" id="7" semanticType="session>player" description="The last message on a connection that the session node closes">
         <field name="code" id="1" type="RefusalCode"/>
         <data name="sentence" id="2" type="varString"/>
     </sbe:message>
-    <sbe:message name="Logout" id="8" semanticType="player>session" description="Forget the user; answered by Closing LOGGED_OUT">
+    <sbe:message name="MoveToNode" id="59" semanticType="session>player" sinceVersion="4" description="This session node is about to close the connection. Connect to the named one instead. Closing follows">
+        <field name="nodeId" id="1" type="int32" description="A node of the last SessionNodes"/>
+        <field name="delayMs" id="2" type="int32" description="Wait for this time first, so that not all players connect at once"/>
+    </sbe:message>
+    <sbe:message name="Logout" id="8" semanticType="player>session" description="Deletes the user and frees its seat; the reply is Closing with LOGGED_OUT">
         <field name="clientNs" id="1" type="int64" description="The player's clock"/>
     </sbe:message>
-    <sbe:message name="PlayerHeartbeat" id="9" semanticType="player>session" description="The player lives; answered by SessionHeartbeat">
-        <field name="clientNs" id="1" type="int64" description="The player's clock, echoed"/>
+    <sbe:message name="PlayerHeartbeat" id="9" semanticType="player>session" description="Keeps the connection alive; the reply is SessionHeartbeat">
+        <field name="clientNs" id="1" type="int64" description="The player's clock, returned in the reply"/>
     </sbe:message>
-    <sbe:message name="SessionHeartbeat" id="10" semanticType="session>player" description="The session node lives">
-        <field name="clientNs" id="1" type="int64" description="From the heartbeat that this answers, or 0"/>
+    <sbe:message name="SessionHeartbeat" id="10" semanticType="session>player" description="Keeps the connection alive">
+        <field name="clientNs" id="1" type="int64" description="From the heartbeat to which this is the reply, or 0"/>
     </sbe:message>
-    <sbe:message name="Create" id="11" semanticType="player>master" description="Start an instance and take a seat in it; answered by SeatGranted or Refused">
-        <field name="requestSeq" id="1" type="int64" description="Of this user, rising; up to 8 requests may have no answer yet"/>
+    <sbe:message name="Create" id="11" semanticType="player>master" description="Starts an instance and takes a seat in it; the reply is SeatGranted or Refused">
+        <field name="requestSeq" id="1" type="int64" description="The number of the request, rising for each user; at most 8 requests may have no reply yet"/>
         <field name="gameType" id="2" type="GameType"/>
-        <field name="seatsMax" id="3" type="uint8" description="0: as the game has it"/>
-        <group name="attributes" id="4" dimensionType="attributeGroup" sinceVersion="2" description="Typed parameters of the new instance, given to the game's init; at most 8">
+        <field name="seatsMax" id="3" type="uint8" description="0 for the default of the game"/>
+        <group name="attributes" id="4" dimensionType="attributeGroup" sinceVersion="2" description="Typed parameters of the new instance, passed to the game's init; at most 8">
             <field name="name" id="5" type="Keyword"/>
             <field name="value" id="6" type="int64" description="A number, or a Keyword"/>
             <field name="kind" id="7" type="AttributeKind"/>
         </group>
-        <data name="parameters" id="8" type="parameterBytes" sinceVersion="2" description="Opaque parameters of the new instance, given to the game's init; at most 512 bytes"/>
-        <data name="joinData" id="9" type="joinBytes" sinceVersion="2" description="Opaque data of the player who joins, given to the game's joinAttempt and join; at most 256 bytes"/>
+        <data name="parameters" id="8" type="parameterBytes" sinceVersion="2" description="Opaque parameters of the new instance, passed to the game's init; at most 512 bytes"/>
+        <data name="joinData" id="9" type="joinBytes" sinceVersion="2" description="Opaque data of the joining player, passed to the game's joinAttempt and join; at most 256 bytes"/>
     </sbe:message>
-    <sbe:message name="Join" id="12" semanticType="player>master" description="Take a free seat; answered by SeatGranted or Refused">
+    <sbe:message name="Join" id="12" semanticType="player>master" description="Takes a free seat; the reply is SeatGranted or Refused">
         <field name="requestSeq" id="1" type="int64"/>
         <field name="instanceId" id="2" type="int64"/>
-        <data name="joinData" id="3" type="joinBytes" sinceVersion="2" description="Opaque data of the player who joins, given to the game's joinAttempt and join; at most 256 bytes"/>
+        <data name="joinData" id="3" type="joinBytes" sinceVersion="2" description="Opaque data of the joining player, passed to the game's joinAttempt and join; at most 256 bytes"/>
     </sbe:message>
-    <sbe:message name="Leave" id="13" semanticType="player>master" description="Give the seat up; answered by SeatClosed or Refused">
+    <sbe:message name="Leave" id="13" semanticType="player>master" description="Gives up the seat; the reply is SeatClosed or Refused">
         <field name="requestSeq" id="1" type="int64"/>
         <field name="instanceId" id="2" type="int64"/>
     </sbe:message>
-    <sbe:message name="Find" id="14" semanticType="player>session" description="Which instances of a game have a free seat? Answered by Found or Refused">
+    <sbe:message name="Find" id="14" semanticType="player>session" description="Searches for instances of a game with a free seat; the reply is Found or Refused">
         <field name="queryId" id="1" type="int64"/>
         <field name="gameType" id="2" type="GameType"/>
-        <field name="instancesMax" id="3" type="uint8" description="1 to 100; with conditions as many as one answer of the master holds, oldest first"/>
-        <group name="conditions" id="4" dimensionType="conditionGroup" sinceVersion="1" description="On what the game declares, all to be met; at most 6. A message of version 0 ends before this">
-            <field name="field" id="5" type="Keyword" description="An attribute, or with the test TAGGED a tag"/>
+        <field name="instancesMax" id="3" type="uint8" description="1 to 100, oldest instances first"/>
+        <group name="conditions" id="4" dimensionType="conditionGroup" sinceVersion="1" description="Conditions on the declared attributes and tags, all of which must hold; at most 6. A message of version 0 ends before this group">
+            <field name="field" id="5" type="Keyword" description="An attribute, or a tag with the test TAGGED"/>
             <field name="low" id="6" type="int64"/>
             <field name="high" id="7" type="int64"/>
             <field name="test" id="8" type="ConditionTest"/>
         </group>
     </sbe:message>
-    <sbe:message name="Found" id="15" semanticType="session>player" description="Instances with a free seat, all true at one position of the log that is not before the asker's last answer">
+    <sbe:message name="Found" id="15" semanticType="session>player" description="Instances with a free seat, read at one log position that is not before the player's last event or query result">
         <field name="queryId" id="1" type="int64"/>
         <field name="position" id="2" type="int64"/>
         <group name="instances" id="3" dimensionType="groupSizeEncoding">
@@ -325,155 +432,216 @@
             <field name="seatsMax" id="6" type="uint8"/>
         </group>
     </sbe:message>
-    <sbe:message name="DescribeUser" id="16" semanticType="player>session" description="What does the master know of me? Answered by UserDescribed or Refused">
+    <sbe:message name="DescribeUser" id="16" semanticType="player>session" description="Requests the state of the player's own user; the reply is UserDescribed or Refused">
         <field name="queryId" id="1" type="int64"/>
     </sbe:message>
-    <sbe:message name="UserDescribed" id="17" semanticType="session>player" description="What a replica knows of the asker, at one position">
+    <sbe:message name="UserDescribed" id="17" semanticType="session>player" description="The state of the user in a replica, read at one log position">
         <field name="queryId" id="1" type="int64"/>
         <field name="position" id="2" type="int64"/>
         <field name="userId" id="3" type="int64"/>
-        <field name="requestSeq" id="4" type="int64" description="The last request applied"/>
-        <field name="eventSeq" id="5" type="int64" description="The last event told"/>
-        <field name="instanceId" id="6" type="int64" description="Where the user sits, or 0"/>
+        <field name="requestSeq" id="4" type="int64" description="The last request that was applied"/>
+        <field name="eventSeq" id="5" type="int64" description="The last event of the user"/>
+        <field name="instanceId" id="6" type="int64" description="The instance in which the user has a seat, or 0"/>
         <field name="seat" id="7" type="uint8"/>
     </sbe:message>
-    <sbe:message name="SeatGranted" id="18" semanticType="master>player" description="The user sits in a running instance">
+    <sbe:message name="SeatGranted" id="18" semanticType="master>player" description="The user has a seat in a running instance">
         <field name="requestSeq" id="1" type="int64"/>
-        <field name="eventSeq" id="2" type="int64" description="Of this user, rising by one; a jump after Resume means facts that later ones replace"/>
+        <field name="eventSeq" id="2" type="int64" description="The event number, rising by one for each user. A gap after Resume means that later events replace the missing ones"/>
         <field name="instanceId" id="3" type="int64"/>
         <field name="gameType" id="4" type="GameType"/>
         <field name="seat" id="5" type="uint8"/>
         <field name="seatsMax" id="6" type="uint8"/>
     </sbe:message>
-    <sbe:message name="SeatClosed" id="19" semanticType="master>player" description="The user's seat is gone">
-        <field name="requestSeq" id="1" type="int64" description="The Leave that this answers, or 0"/>
+    <sbe:message name="SeatClosed" id="19" semanticType="master>player" description="The user has lost or given up its seat">
+        <field name="requestSeq" id="1" type="int64" description="The Leave to which this is the reply, or 0"/>
         <field name="eventSeq" id="2" type="int64"/>
         <field name="instanceId" id="3" type="int64"/>
         <field name="reason" id="4" type="SeatReason"/>
     </sbe:message>
-    <sbe:message name="Input" id="21" semanticType="player>session" description="What a player does. Applied once and in order, whatever connections it takes">
+    <sbe:message name="Input" id="21" semanticType="player>session" description="An input of a player. It is applied once and in order, even if connections are lost in between">
         <field name="instanceId" id="1" type="int64"/>
-        <field name="inputSeq" id="2" type="int64" description="Of this player in this instance, from 1, rising by one"/>
-        <field name="ackedOutputSeq" id="3" type="int64" description="Every output up to here was seen"/>
-        <field name="ackedStateSeq" id="5" type="int64" sinceVersion="2" description="The player has received every state up to here, as State.previousStateSeq tells; 0 for none"/>
+        <field name="inputSeq" id="2" type="int64" description="The number of the input: from 1 for each player and instance, rising by one"/>
+        <field name="ackedOutputSeq" id="3" type="int64" description="The player has received every output up to this number"/>
+        <field name="ackedStateSeq" id="5" type="int64" sinceVersion="2" description="The player has received every state up to this number (see State.previousStateSeq); 0 for none"/>
+        <field name="eventSeq" id="6" type="int64" sinceVersion="2" description="The last mailbox message that the player has received; 0 if unknown. The game node drops a packet that the player sent before it received this seat"/>
         <data name="payload" id="4" type="inputBytes"/>
     </sbe:message>
-    <sbe:message name="Output" id="22" semanticType="session>player" description="What a player is shown">
+    <sbe:message name="Output" id="22" semanticType="session>player" description="An output of the game for a player">
         <field name="instanceId" id="1" type="int64"/>
-        <field name="outputSeq" id="2" type="int64" description="Of this player in this instance, from 1, rising by one; one seen before is to be dropped"/>
-        <field name="ackedInputSeq" id="3" type="int64" description="Every input up to here was given to the game"/>
+        <field name="outputSeq" id="2" type="int64" description="The number of the output: from 1 for each player and instance, rising by one. A client drops duplicates"/>
+        <field name="ackedInputSeq" id="3" type="int64" description="The game has received every input up to this number"/>
         <field name="tick" id="4" type="int64"/>
         <data name="payload" id="5" type="outputBytes"/>
     </sbe:message>
-    <sbe:message name="OutputAck" id="23" semanticType="player>session" description="Outputs seen, when there is no input to say it with">
+    <sbe:message name="OutputAck" id="23" semanticType="player>session" description="Acknowledges outputs and states when the player has no input to send">
         <field name="instanceId" id="1" type="int64"/>
         <field name="outputSeq" id="2" type="int64"/>
         <field name="ackedStateSeq" id="3" type="int64" sinceVersion="2" description="As in Input"/>
+        <field name="eventSeq" id="4" type="int64" sinceVersion="2" description="As in Input"/>
     </sbe:message>
-    <sbe:message name="Attached" id="24" semanticType="session>player" description="The game node hears this player from here on; inputs after ackedInputSeq are to be sent again">
+    <sbe:message name="Attached" id="24" semanticType="session>player" description="The game node accepts inputs from this connection. The player sends every input after ackedInputSeq again">
         <field name="instanceId" id="1" type="int64"/>
         <field name="ackedInputSeq" id="2" type="int64"/>
     </sbe:message>
-    <sbe:message name="EventAck" id="25" semanticType="player>session" sinceVersion="2" description="The player has received every message of its mailbox up to here. Send one for several messages; a request and Resume acknowledge too">
-        <field name="eventSeq" id="1" type="int64" description="Of SeatGranted, SeatClosed, Refused and the like"/>
+    <sbe:message name="EventAck" id="25" semanticType="player>session" sinceVersion="2" description="The player has received every mailbox message up to this number. One acknowledgement may cover several messages; requests and Resume acknowledge too">
+        <field name="eventSeq" id="1" type="int64" description="The event number of a SeatGranted, SeatClosed, Refused or similar message"/>
     </sbe:message>
-    <sbe:message name="State" id="26" semanticType="session>player" sinceVersion="2" description="The newest value under a key; replaces the value that the player has there. Players of an earlier version receive it as an Output">
+    <sbe:message name="State" id="26" semanticType="session>player" sinceVersion="2" description="The newest value under a key, which replaces the previous one. Players of an earlier version receive it as an Output">
         <field name="instanceId" id="1" type="int64"/>
-        <field name="stateSeq" id="2" type="int64" description="Of this player in this instance, rising; numbers of values that were replaced are skipped"/>
-        <field name="previousStateSeq" id="3" type="int64" description="The player may acknowledge stateSeq if it has acknowledged, or may acknowledge, this number; 0 for none"/>
-        <field name="ackedInputSeq" id="4" type="int64" description="Every input up to here was given to the game"/>
-        <field name="tick" id="5" type="int64" description="When the game set the value"/>
-        <field name="key" id="6" type="uint8" description="0 to 63; the game's own"/>
+        <field name="stateSeq" id="2" type="int64" description="The number of the state, rising for each player and instance; numbers of replaced values are skipped"/>
+        <field name="previousStateSeq" id="3" type="int64" description="The player may acknowledge stateSeq once it has received the state with this number; 0 for none"/>
+        <field name="ackedInputSeq" id="4" type="int64" description="The game has received every input up to this number"/>
+        <field name="tick" id="5" type="int64" description="The tick at which the game set the value"/>
+        <field name="key" id="6" type="uint8" description="0 to 63; the game defines its meaning"/>
         <data name="payload" id="7" type="outputBytes"/>
     </sbe:message>
-    <sbe:message name="Resync" id="27" semanticType="master>player" sinceVersion="2" description="The user's mailbox was full and messages were dropped: read the state again, with DescribeUser">
-        <field name="eventSeq" id="1" type="int64" description="Messages before this one that have not been received are lost"/>
-        <field name="requestSeq" id="2" type="int64" description="The last request that was applied; the answer to it or to an earlier one may be among the lost messages"/>
+    <sbe:message name="Resync" id="27" semanticType="master>player" sinceVersion="2" description="The user's mailbox was full and messages were dropped. The client reads the state again with DescribeUser">
+        <field name="eventSeq" id="1" type="int64" description="Messages before this number that the player has not received are lost"/>
+        <field name="requestSeq" id="2" type="int64" description="The last request that was applied; its reply, or that to an earlier request, may be among the lost messages"/>
     </sbe:message>
 
     <!-- The link: every node and the master -->
-    <sbe:message name="CommandBatch" id="40" semanticType="node>master" description="Commands of one node, in order. Empty: a heartbeat. Ingress of the cluster">
+    <sbe:message name="CommandBatch" id="40" semanticType="node>master" description="Commands of one node, in order. A batch without commands is a heartbeat. Sent to the ingress of the cluster">
         <field name="incarnation" id="1" type="int64" description="Rises with each start of the node"/>
-        <field name="firstCommandSeq" id="2" type="int64" description="Of the first command here, from 1 in each incarnation; of the next one when empty"/>
-        <field name="ackedEventSeq" id="3" type="int64" description="Every event up to here was taken"/>
+        <field name="firstCommandSeq" id="2" type="int64" description="The number of the first command, from 1 in each incarnation; in a heartbeat that of the next command"/>
+        <field name="ackedEventSeq" id="3" type="int64" description="The node has received every event up to this number"/>
         <field name="nodeId" id="4" type="int32"/>
         <group name="commands" id="5" dimensionType="groupSizeEncoding">
             <data name="message" id="6" type="varMessage" description="A whole command, message header first"/>
         </group>
     </sbe:message>
-    <sbe:message name="RegisterNode" id="41" semanticType="node>master" description="The first command of an incarnation. What an earlier incarnation had is cleaned up first">
-        <field name="capacity" id="1" type="int32" description="Users of a session node, instances of a game node"/>
-        <field name="tcpPort" id="2" type="int32" description="Where players connect, or 0"/>
-        <field name="webSocketPort" id="3" type="int32" description="Where browsers connect, or 0"/>
+    <sbe:message name="RegisterNode" id="41" semanticType="node>master" description="The first command of an incarnation. The state of an earlier incarnation is cleaned up first">
+        <field name="capacity" id="1" type="int32" description="Maximum number of users (session node) or instances (game node)"/>
+        <field name="tcpPort" id="2" type="int32" description="TCP port for players, or 0"/>
+        <field name="webSocketPort" id="3" type="int32" description="WebSocket port for players, or 0"/>
         <field name="kind" id="4" type="NodeKind"/>
+        <field name="featureLevel" id="14" type="uint16" sinceVersion="4" description="The highest feature level that the node supports: the version of its schema"/>
+        <field name="build" id="15" type="BuildName" sinceVersion="4"/>
         <group name="gameTypes" id="5" dimensionType="groupSizeEncoding">
             <field name="gameType" id="6" type="GameType"/>
-            <field name="seatsMin" id="7" type="uint8"/>
-            <field name="seatsMax" id="8" type="uint8" description="What the game has by default, and its most"/>
-            <field name="startTimeoutMs" id="12" type="int32" sinceVersion="2" description="An instance that has not started after this time is given up; 0: as the master has it"/>
+            <field name="seatsMin" id="7" type="uint8" description="The default number of seats"/>
+            <field name="seatsMax" id="8" type="uint8" description="The maximum number of seats"/>
+            <field name="startTimeoutMs" id="12" type="int32" sinceVersion="2" description="Time within which an instance must start; 0 for the default of the master"/>
         </group>
-        <data name="eventEndpoint" id="9" type="varString" description="host:port (UDP) at which this node hears the master"/>
-        <data name="playEndpoint" id="10" type="varString" description="host:port (UDP) at which this node hears the other kind"/>
-        <data name="playerHost" id="11" type="varString" description="Where players connect, or empty"/>
+        <data name="eventEndpoint" id="9" type="varString" description="host:port (UDP) at which this node receives events of the master"/>
+        <data name="playEndpoint" id="10" type="varString" description="host:port (UDP) at which this node receives packets of the other kind of nodes"/>
+        <data name="playerHost" id="11" type="varString" description="Host to which players connect, or empty"/>
+        <data name="webSocketUrl" id="13" type="varString" sinceVersion="4" description="URL to which players connect over WebSocket; empty for playerHost and webSocketPort"/>
     </sbe:message>
-    <sbe:message name="DeregisterNode" id="42" semanticType="node>master" description="The node stops; its users are detached, its instances lost">
+    <sbe:message name="DeregisterNode" id="42" semanticType="node>master" description="The node stops. Its users are detached, and its instances are lost">
         <field name="reserved" id="1" type="int32"/>
     </sbe:message>
-    <sbe:message name="ChangeSettings" id="44" semanticType="master>master" sinceVersion="2" description="Ingress of the cluster, outside of any link: changes limits and times from this entry of the log on. The first leader of a new log sends those of its file">
-        <field name="changesSeen" id="1" type="int64" description="How often the settings had been changed when the sender read them; refused with SETTINGS_STALE if that is no longer so"/>
+    <sbe:message name="RaiseFeatureLevel" id="43" semanticType="master>master" sinceVersion="4" description="Allows what a newer schema has added, after all processes were upgraded. Sent to the ingress of the cluster, outside of any link. The reply is SettingsChanged">
+        <field name="featureLevel" id="1" type="uint16" description="Refused with BUILD_TOO_OLD while a node is up that does not support it, and with SETTINGS_STALE if it is lower than the present one"/>
+    </sbe:message>
+    <sbe:message name="ChangeSettings" id="44" semanticType="master>master" sinceVersion="2" description="Changes limits and timeouts from this log entry on. Sent to the ingress of the cluster, outside of any link. The first leader of a new log sends those of its settings file">
+        <field name="changesSeen" id="1" type="int64" description="The number of changes so far, as read by the sender; refused with SETTINGS_STALE if it has risen since"/>
         <group name="settings" id="2" dimensionType="groupSizeEncoding">
             <field name="value" id="3" type="int64"/>
             <field name="setting" id="4" type="ClusterSetting"/>
         </group>
     </sbe:message>
-    <sbe:message name="UserEnter" id="50" semanticType="session>master" description="A connection brings a user; answered by UserEntered or UserRefused">
+    <sbe:message name="RevokeKeys" id="45" semanticType="master>master" sinceVersion="4" description="Makes the keys of a user invalid, and disconnects it. Sent to the ingress of the cluster, outside of any link. The reply is KeysRevoked">
+        <field name="userId" id="1" type="int64" description="0 for the keys of all users, who stay connected"/>
+        <field name="isClientIdRevoked" id="2" type="BooleanType" description="TRUE if the clientId of the user becomes invalid too. Then nobody can log in as this user again. It is ignored for all users"/>
+    </sbe:message>
+    <sbe:message name="KeysRevoked" id="46" semanticType="master>master" sinceVersion="4" description="Sent to the egress of the cluster: the leader has applied or refused RevokeKeys">
+        <field name="userId" id="1" type="int64" description="From RevokeKeys"/>
+        <field name="code" id="2" type="RefusalCode" description="NONE, or USER_UNKNOWN"/>
+    </sbe:message>
+    <sbe:message name="SettingsChanged" id="145" semanticType="master>master" sinceVersion="4" description="Sent to the egress of the cluster: the leader has applied or refused ChangeSettings or RaiseFeatureLevel">
+        <field name="code" id="1" type="RefusalCode" description="NONE, or the reason of the refusal"/>
+    </sbe:message>
+    <sbe:message name="BeginOperation" id="47" semanticType="master>master" sinceVersion="4" description="An operator requests a change of the cluster. Sent to the ingress of the cluster, outside of any link. The result is the OperationRecord with this key">
+        <field name="operationKey" id="1" type="int64" description="A random positive number. A repeated request with the same key is the same operation"/>
+        <field name="target" id="2" type="int64" description="The id of the target; targetKind is its type"/>
+        <field name="timeoutMs" id="3" type="int32" description="1 to 604,800,000; after this time the operation has failed"/>
+        <field name="kind" id="4" type="OperationKind"/>
+        <field name="targetKind" id="7" type="TargetKind"/>
+        <field name="leaseMs" id="8" type="int32" description="0 if the masters carry out the operation. Otherwise 1,000 to 600,000: the longest time without an UpdateOperation of the executor"/>
+        <field name="executor" id="9" type="int64" description="A random positive number of the process that carries out the operation, or 0"/>
+        <field name="partOf" id="11" type="int64" description="The id of the operation of which this one is a step, or 0. A step may use the lock of that operation"/>
+        <field name="spreadMs" id="12" type="int32" description="DRAIN of a session node: the time over which its players are moved, 0 to 3,600,000"/>
+        <field name="atDeadline" id="13" type="DeadlineAction" description="DRAIN only"/>
+        <field name="allowsJoins" id="14" type="BooleanType" description="DRAIN of a game node: TRUE if running instances accept more players"/>
+        <field name="isKept" id="15" type="BooleanType" description="DRAIN: TRUE if the node takes nobody after a restart either"/>
+        <field name="isForced" id="16" type="BooleanType" description="DRAIN: TRUE to drain the last node of its kind"/>
+        <data name="requestedBy" id="5" type="operatorString" description="Name of the operator"/>
+        <data name="reason" id="6" type="reasonString" description="The operator's reason, or empty"/>
+        <data name="parameters" id="10" type="parametersString" description="What else the executor needs to know, in its own format"/>
+    </sbe:message>
+    <sbe:message name="UpdateOperation" id="48" semanticType="master>master" sinceVersion="4" description="The executor of an operation reports its progress or its end, and renews its lease. Sent to the ingress of the cluster; the reply is OperationChanged">
+        <field name="operationId" id="1" type="int64"/>
+        <field name="executor" id="2" type="int64" description="As in BeginOperation. Another process can continue a PAUSED operation"/>
+        <field name="done" id="3" type="int64" description="The number of finished parts"/>
+        <field name="total" id="4" type="int64" description="The number of all parts, or 0 if it is not known"/>
+        <field name="code" id="5" type="RefusalCode" description="The reason if the operation failed, or NONE"/>
+        <field name="state" id="6" type="OperationState" description="RUNNING, DONE, FAILED, CANCELLED, or PAUSED to leave the rest to another process"/>
+        <data name="phase" id="7" type="phaseString" description="The current step; at the end the result"/>
+    </sbe:message>
+    <sbe:message name="CancelOperation" id="49" semanticType="master>master" sinceVersion="4" description="An operator wants an operation to end early. Sent to the ingress of the cluster; the reply is OperationChanged">
+        <field name="operationId" id="1" type="int64"/>
+        <data name="requestedBy" id="2" type="operatorString" description="Name of the operator"/>
+    </sbe:message>
+    <sbe:message name="OperationChanged" id="58" semanticType="master>master" sinceVersion="4" description="Sent to the egress of the cluster: the leader has applied or refused a BeginOperation, UpdateOperation or CancelOperation">
+        <field name="operationId" id="1" type="int64" description="0 if there is no such operation"/>
+        <field name="code" id="2" type="RefusalCode" description="NONE, or the reason why nothing changed"/>
+        <field name="state" id="3" type="OperationState" description="The state now"/>
+        <field name="isCancelled" id="4" type="BooleanType" description="TRUE if an operator wants the operation to end; its executor then sends CANCELLED"/>
+    </sbe:message>
+    <sbe:message name="UserEnter" id="50" semanticType="session>master" description="A player wants to log in or resume; the reply is UserEntered or UserRefused">
         <field name="connectionId" id="1" type="int64" description="Unique in this incarnation of the session node"/>
-        <field name="clientId" id="2" type="int64"/>
-        <field name="userId" id="3" type="int64" description="Proven by a key, or 0: found or made by name"/>
-        <field name="eventSeq" id="4" type="int64" description="The last event that the player has seen"/>
-        <data name="name" id="5" type="varString" description="Empty when a key proves the user"/>
+        <field name="clientId" id="2" type="NumberSecret"/>
+        <field name="userId" id="3" type="int64" description="The user that a key proves, or 0: the user is found or created by name"/>
+        <field name="eventSeq" id="4" type="int64" description="The last event that the player has received"/>
+        <field name="nameKeyHigh" id="6" type="int64" sinceVersion="3" description="First 8 bytes of the name's key, or 0. The key is the start of the SHA-256 of the name after Unicode NFKC_Casefold; names with the same key are the same name"/>
+        <field name="nameKeyLow" id="7" type="int64" sinceVersion="3" description="The next 8 bytes"/>
+        <field name="clusterId" id="8" type="int64" sinceVersion="3" description="From the key; refused with KEY_FORGED if it is another cluster's. 0 for a login by name"/>
+        <field name="keyGeneration" id="9" type="int64" sinceVersion="3" description="From the key; refused with KEY_FORGED unless it is the user's. For a login by name: the random number for a new user"/>
+        <data name="name" id="5" type="varString" description="Empty if a key proves the user"/>
     </sbe:message>
-    <sbe:message name="UserDetach" id="51" semanticType="session>master" description="The user's connection is gone; the user is kept for the grace time. Ignored when the user has come in elsewhere">
+    <sbe:message name="UserDetach" id="51" semanticType="session>master" description="The user's connection is closed; the master keeps the user for the grace time. Ignored if the user is attached to another connection">
         <field name="userId" id="1" type="int64"/>
         <field name="connectionId" id="2" type="int64"/>
     </sbe:message>
-    <sbe:message name="UserLeave" id="52" semanticType="session>master" description="The user logs out; answered by UserLeft. Ignored when the user has come in elsewhere">
+    <sbe:message name="UserLeave" id="52" semanticType="session>master" description="The user logs out; the reply is UserLeft. Ignored if the user is attached to another connection">
         <field name="userId" id="1" type="int64"/>
         <field name="connectionId" id="2" type="int64"/>
+        <field name="attachment" id="3" type="int32" sinceVersion="2" description="From UserEntered. A detached user is removed too if it was not attached again since then: its session node may have lost the link"/>
     </sbe:message>
-    <sbe:message name="UserRequest" id="56" semanticType="session>master" sinceVersion="2" description="A player's request, forwarded unread. Requests of a user are sent in the order of requestSeq; each is applied once and answered once, by a UserMessage with its requestSeq">
+    <sbe:message name="UserRequest" id="56" semanticType="session>master" sinceVersion="2" description="A player's request, forwarded without decoding it. Requests of a user are sent in the order of requestSeq. Each is applied once, and its reply is one UserMessage with its requestSeq">
         <field name="userId" id="1" type="int64"/>
-        <field name="requestSeq" id="2" type="int64" description="As the message has it"/>
-        <field name="ackedEventSeq" id="3" type="int64" description="The player has received every message of its mailbox up to here, as UserAck says it; 0 acknowledges nothing"/>
+        <field name="requestSeq" id="2" type="int64" description="As in the message"/>
+        <field name="ackedEventSeq" id="3" type="int64" description="The player has received every mailbox message up to this number, as in UserAck; 0 acknowledges nothing"/>
         <data name="message" id="4" type="requestMessage" description="A whole player>master message"/>
     </sbe:message>
-    <sbe:message name="UserAck" id="57" semanticType="session>master" sinceVersion="2" description="The player has received every message of its mailbox up to eventSeq; not answered">
+    <sbe:message name="UserAck" id="57" semanticType="session>master" sinceVersion="2" description="The player has received every mailbox message up to eventSeq; there is no reply">
         <field name="userId" id="1" type="int64"/>
         <field name="eventSeq" id="2" type="int64"/>
     </sbe:message>
-    <sbe:message name="InstanceStarted" id="60" semanticType="game>master" description="The instance runs">
+    <sbe:message name="InstanceStarted" id="60" semanticType="game>master" description="The instance is running">
         <field name="instanceId" id="1" type="int64"/>
     </sbe:message>
     <sbe:message name="InstanceNotStarted" id="61" semanticType="game>master" description="The instance could not be started">
         <field name="instanceId" id="1" type="int64"/>
         <field name="code" id="2" type="RefusalCode"/>
     </sbe:message>
-    <sbe:message name="SeatAccepted" id="62" semanticType="game>master" description="The game let the player in">
+    <sbe:message name="SeatAccepted" id="62" semanticType="game>master" description="The game accepted the player">
         <field name="instanceId" id="1" type="int64"/>
         <field name="userId" id="2" type="int64"/>
     </sbe:message>
-    <sbe:message name="SeatDeclined" id="63" semanticType="game>master" description="The game did not let the player in">
+    <sbe:message name="SeatDeclined" id="63" semanticType="game>master" description="The game did not accept the player">
         <field name="instanceId" id="1" type="int64"/>
         <field name="userId" id="2" type="int64"/>
     </sbe:message>
-    <sbe:message name="SeatReleased" id="64" semanticType="game>master" description="The game put the player out">
+    <sbe:message name="SeatReleased" id="64" semanticType="game>master" description="The game removed the player">
         <field name="instanceId" id="1" type="int64"/>
         <field name="userId" id="2" type="int64"/>
     </sbe:message>
-    <sbe:message name="InstanceEnded" id="65" semanticType="game>master" description="The game is over and every player has seen its outputs, or stayed away too long">
+    <sbe:message name="InstanceEnded" id="65" semanticType="game>master" description="The game is over, and its players have acknowledged the last outputs or the linger time has passed">
         <field name="instanceId" id="1" type="int64"/>
     </sbe:message>
-    <sbe:message name="DeclareGameType" id="66" semanticType="game>master" sinceVersion="1" description="Which attributes and tags the instances of a game may have; right after the registration. A node whose declaration is malformed, or differs from that of another node that is up, is declared down">
+    <sbe:message name="DeclareGameType" id="66" semanticType="game>master" sinceVersion="1" description="Declares the attributes and tags that instances of a game may have; follows the registration. A node is declared down if its declaration is malformed or differs from that of another node that is up">
         <field name="gameType" id="1" type="GameType"/>
         <group name="attributes" id="2" dimensionType="groupSizeEncoding" description="At most 8">
             <field name="name" id="3" type="Keyword"/>
@@ -483,7 +651,7 @@
             <field name="name" id="6" type="Keyword"/>
         </group>
     </sbe:message>
-    <sbe:message name="DescribeInstance" id="67" semanticType="game>master" sinceVersion="1" description="All attributes and tags that the instance has now; what is not named here is taken away, what was not declared is ignored">
+    <sbe:message name="DescribeInstance" id="67" semanticType="game>master" sinceVersion="1" description="All current attributes and tags of the instance. Those that are missing here are removed, and undeclared ones are ignored">
         <field name="instanceId" id="1" type="int64"/>
         <group name="attributes" id="2" dimensionType="groupSizeEncoding">
             <field name="name" id="3" type="Keyword"/>
@@ -493,30 +661,33 @@
             <field name="name" id="6" type="Keyword"/>
         </group>
     </sbe:message>
-    <sbe:message name="ChangeCapacity" id="68" semanticType="game>master" sinceVersion="2" description="From now on the node takes so many instances; the ones that it has stay. Replaces the capacity of its registration">
-        <field name="capacity" id="1" type="int32" description="0: no new instance is placed here"/>
+    <sbe:message name="ChangeCapacity" id="68" semanticType="game>master" sinceVersion="2" description="Replaces the capacity of the node's registration. Existing instances stay">
+        <field name="capacity" id="1" type="int32" description="0: the node gets no new instances"/>
+    </sbe:message>
+    <sbe:message name="ReportDrain" id="69" semanticType="node>master" sinceVersion="4" description="A draining node reports how much it has left. It sends 0 when it is empty">
+        <field name="left" id="1" type="int32" description="Connections of players (session node) or instances (game node)"/>
     </sbe:message>
 
-    <sbe:message name="EventBatch" id="70" semanticType="master>node" description="Events of one node's outbox, in order; every one executed alike by two replicas">
-        <field name="incarnation" id="1" type="int64" description="Of the node; batches for another one are dropped"/>
-        <field name="firstEventSeq" id="2" type="int64" description="Of the first event here, from 1 in each incarnation"/>
-        <field name="appliedCommandSeq" id="3" type="int64" description="Every command up to here was applied when the last event here was said"/>
-        <field name="position" id="4" type="int64" description="Of the log, when the last event here was said"/>
+    <sbe:message name="EventBatch" id="70" semanticType="master>node" description="Events of one node's outbox, in order. Two replicas have produced each of them with the same digest">
+        <field name="incarnation" id="1" type="int64" description="The incarnation of the node; a node drops batches for another one"/>
+        <field name="firstEventSeq" id="2" type="int64" description="The number of the first event, from 1 in each incarnation"/>
+        <field name="appliedCommandSeq" id="3" type="int64" description="Every command up to this number had been applied when the last event of the batch was produced"/>
+        <field name="position" id="4" type="int64" description="The log position at which the last event of the batch was produced"/>
         <field name="nodeId" id="5" type="int32"/>
         <group name="events" id="6" dimensionType="groupSizeEncoding">
             <data name="message" id="7" type="varMessage" description="A whole event, message header first"/>
         </group>
     </sbe:message>
-    <sbe:message name="NodeRegistered" id="71" semanticType="master>node" description="The node is in the directory; NodeUp of the others follow">
-        <field name="leaseMs" id="1" type="int64" description="Silence after which the node is declared down"/>
+    <sbe:message name="NodeRegistered" id="71" semanticType="master>node" description="The node is registered; NodeUp events for the other nodes follow">
+        <field name="leaseMs" id="1" type="int64" description="The node is declared down if it sends nothing for this time"/>
     </sbe:message>
-    <sbe:message name="CommandsApplied" id="72" semanticType="master>node" description="Nothing to say but that the commands were applied">
+    <sbe:message name="CommandsApplied" id="72" semanticType="master>node" description="Acknowledges commands that produced no other event">
         <field name="commandSeq" id="1" type="int64"/>
     </sbe:message>
-    <sbe:message name="CommandsWanted" id="73" semanticType="master>node" description="A batch began beyond this command and was refused; send again from here">
+    <sbe:message name="CommandsWanted" id="73" semanticType="master>node" description="A batch that began after this command was refused; the node sends its commands again from here">
         <field name="commandSeq" id="1" type="int64"/>
     </sbe:message>
-    <sbe:message name="NodeDown" id="74" semanticType="master>node" description="The last event of an incarnation: the hearer was declared down and must register anew">
+    <sbe:message name="NodeDown" id="74" semanticType="master>node" description="The last event of an incarnation: the receiving node was declared down and must register again">
         <field name="code" id="1" type="RefusalCode"/>
     </sbe:message>
     <sbe:message name="NodeUp" id="75" semanticType="master>node" description="Another node is up">
@@ -526,17 +697,30 @@
         <field name="kind" id="4" type="NodeKind"/>
         <data name="playEndpoint" id="5" type="varString"/>
         <data name="playerHost" id="6" type="varString"/>
+        <data name="webSocketUrl" id="7" type="varString" sinceVersion="4" description="As in RegisterNode"/>
     </sbe:message>
     <sbe:message name="NodeGone" id="76" semanticType="master>node" description="Another node is down">
         <field name="nodeId" id="1" type="int32"/>
     </sbe:message>
-    <sbe:message name="LinkRefused" id="77" semanticType="master>node" description="Egress of the cluster: the leader does not know this node, or knows a later incarnation">
-        <field name="incarnation" id="1" type="int64" description="As in the batch that was refused"/>
+    <sbe:message name="NodeDraining" id="79" semanticType="master>node" sinceVersion="4" description="A node takes no new players or instances, or takes them again. Sent to the node itself, and to all session nodes if it is one of them">
+        <field name="nodeId" id="1" type="int32"/>
+        <field name="spreadMs" id="2" type="int32" description="The time over which a session node moves its players"/>
+        <field name="isDraining" id="3" type="BooleanType"/>
+        <group name="targets" id="4" dimensionType="groupSizeEncoding" description="For a draining session node: up to 64 other ones">
+            <field name="nodeId" id="5" type="int32"/>
+            <field name="room" id="6" type="int32" description="The number of players that it can take"/>
+        </group>
+    </sbe:message>
+    <sbe:message name="LinkRefused" id="77" semanticType="master>node" description="Sent to the egress of the cluster: the leader does not know this node, or knows a later incarnation">
+        <field name="incarnation" id="1" type="int64" description="The incarnation of the refused batch"/>
         <field name="nodeId" id="2" type="int32"/>
         <field name="code" id="3" type="RefusalCode"/>
+        <field name="otherIncarnation" id="4" type="int64" sinceVersion="4" description="The incarnation that the master knows, or 0. The first one of a process is the epoch time of its start in milliseconds"/>
+        <field name="otherSilentMs" id="5" type="int32" sinceVersion="4" description="The time since the master received a batch of that incarnation"/>
+        <data name="otherEndpoint" id="6" type="varString" sinceVersion="4" description="The event endpoint of that incarnation, or empty"/>
     </sbe:message>
-    <sbe:message name="LeaderTerm" id="78" semanticType="master>node" sinceVersion="1" description="The speaker leads since this term, and hears only who speaks to it in it; said once, and no event: it has no number and no incarnation">
-        <field name="leadershipTermId" id="1" type="int64" description="Of Aeron Cluster: a later one is greater"/>
+    <sbe:message name="LeaderTerm" id="78" semanticType="master>node" sinceVersion="1" description="The sender is the leader since this term, and receives only from cluster sessions that know it. Sent once, and not an event: it has no number and no incarnation">
+        <field name="leadershipTermId" id="1" type="int64" description="The leadership term of Aeron Cluster; it rises with each leader"/>
         <field name="nodeId" id="2" type="int32"/>
     </sbe:message>
 
@@ -544,28 +728,30 @@
         <field name="connectionId" id="1" type="int64"/>
         <field name="userId" id="2" type="int64"/>
         <field name="requestSeq" id="3" type="int64"/>
-        <field name="eventSeq" id="4" type="int64" description="The last event of this user; missed ones follow"/>
-        <field name="instanceId" id="5" type="int64" description="Where the user sits (accepted by the game), or 0"/>
+        <field name="eventSeq" id="4" type="int64" description="The last event of this user; those that the player has not received follow"/>
+        <field name="instanceId" id="5" type="int64" description="The instance in which the user has a seat that the game has accepted, or 0"/>
         <field name="gameNodeId" id="6" type="int32"/>
-        <field name="attachment" id="7" type="int32" description="Rises with each UserEnter of this user; the game node heeds the highest"/>
+        <field name="attachment" id="7" type="int32" description="Rises with each UserEnter of this user; the game node accepts the highest"/>
         <field name="gameType" id="8" type="GameType"/>
         <field name="seat" id="9" type="uint8"/>
         <field name="seatsMax" id="10" type="uint8"/>
-        <field name="resumed" id="11" type="BooleanType" description="The user was there before"/>
+        <field name="resumed" id="11" type="BooleanType" description="TRUE if the user existed before"/>
+        <field name="clusterId" id="12" type="int64" sinceVersion="3" description="For the key of the user, as is the next field"/>
+        <field name="keyGeneration" id="13" type="int64" sinceVersion="3"/>
     </sbe:message>
-    <sbe:message name="UserRefused" id="81" semanticType="master>session" description="The user did not get in">
+    <sbe:message name="UserRefused" id="81" semanticType="master>session" description="The login or resume was refused">
         <field name="connectionId" id="1" type="int64"/>
         <field name="code" id="2" type="RefusalCode"/>
     </sbe:message>
-    <sbe:message name="UserMoved" id="82" semanticType="master>session" description="The user came in by another connection; this one is to be closed">
+    <sbe:message name="UserMoved" id="82" semanticType="master>session" description="The user is attached to another connection; this one must be closed">
         <field name="connectionId" id="1" type="int64"/>
         <field name="userId" id="2" type="int64"/>
     </sbe:message>
-    <sbe:message name="UserLeft" id="83" semanticType="master>session" description="The user is forgotten">
+    <sbe:message name="UserLeft" id="83" semanticType="master>session" description="The user is deleted">
         <field name="connectionId" id="1" type="int64"/>
         <field name="userId" id="2" type="int64"/>
     </sbe:message>
-    <sbe:message name="UserSeated" id="84" semanticType="master>session" description="The user sits in a running instance: where its play goes. The UserMessage for the player follows">
+    <sbe:message name="UserSeated" id="84" semanticType="master>session" description="The user has a seat in a running instance; its inputs go to this game node. The UserMessage for the player follows">
         <field name="userId" id="1" type="int64"/>
         <field name="requestSeq" id="2" type="int64"/>
         <field name="eventSeq" id="3" type="int64"/>
@@ -575,59 +761,61 @@
         <field name="seat" id="7" type="uint8"/>
         <field name="seatsMax" id="8" type="uint8"/>
     </sbe:message>
-    <sbe:message name="UserUnseated" id="85" semanticType="master>session" description="The user's seat is gone, and its play goes nowhere. The UserMessage for the player follows">
+    <sbe:message name="UserUnseated" id="85" semanticType="master>session" description="The user has no seat any more, and its inputs are refused. The UserMessage for the player follows">
         <field name="userId" id="1" type="int64"/>
-        <field name="requestSeq" id="2" type="int64" description="The leave that this answers, or 0"/>
+        <field name="requestSeq" id="2" type="int64" description="The Leave to which this is the reply, or 0"/>
         <field name="eventSeq" id="3" type="int64"/>
         <field name="instanceId" id="4" type="int64"/>
         <field name="reason" id="5" type="SeatReason"/>
     </sbe:message>
-    <sbe:message name="UserMessage" id="87" semanticType="master>session" sinceVersion="2" description="A message of the user's mailbox, forwarded to the player unread. Sent again after UserEntered until the player acknowledges it">
+    <sbe:message name="UserMessage" id="87" semanticType="master>session" sinceVersion="2" description="A message of the user's mailbox, forwarded to the player without decoding it. Sent again after UserEntered until the player acknowledges it">
         <field name="userId" id="1" type="int64"/>
-        <field name="eventSeq" id="2" type="int64" description="Of this user, rising; 0 for a refusal that is not kept"/>
-        <field name="requestSeq" id="3" type="int64" description="The request that this answers, or 0"/>
+        <field name="eventSeq" id="2" type="int64" description="The event number, rising for each user; 0 for a refusal that is not stored in the mailbox"/>
+        <field name="requestSeq" id="3" type="int64" description="The request to which this is the reply, or 0"/>
         <data name="message" id="4" type="mailboxMessage" description="A whole master>player message"/>
     </sbe:message>
-    <sbe:message name="StartInstance" id="90" semanticType="master>game" description="Start an instance; answered by InstanceStarted or InstanceNotStarted">
+    <sbe:message name="StartInstance" id="90" semanticType="master>game" description="Starts an instance; the reply is InstanceStarted or InstanceNotStarted">
         <field name="instanceId" id="1" type="int64"/>
-        <field name="seed" id="2" type="int64" description="The only randomness of the game"/>
+        <field name="seed" id="2" type="int64" description="The seed of the game's random numbers"/>
         <field name="gameType" id="3" type="GameType"/>
         <field name="seatsMax" id="4" type="uint8"/>
-        <group name="attributes" id="5" dimensionType="attributeGroup" sinceVersion="2" description="Typed parameters as the Create message had them; at most 8">
+        <group name="attributes" id="5" dimensionType="attributeGroup" sinceVersion="2" description="Typed parameters of the Create message; at most 8">
             <field name="name" id="6" type="Keyword"/>
             <field name="value" id="7" type="int64" description="A number, or a Keyword"/>
             <field name="kind" id="8" type="AttributeKind"/>
         </group>
-        <data name="parameters" id="9" type="parameterBytes" sinceVersion="2" description="Opaque parameters as the Create message had them; at most 512 bytes"/>
+        <data name="parameters" id="9" type="parameterBytes" sinceVersion="2" description="Opaque parameters of the Create message; at most 512 bytes"/>
     </sbe:message>
-    <sbe:message name="StopInstance" id="91" semanticType="master>game" description="Nobody needs the instance any more; not answered">
+    <sbe:message name="StopInstance" id="91" semanticType="master>game" description="The instance has no players left and is stopped; there is no reply">
         <field name="instanceId" id="1" type="int64"/>
     </sbe:message>
-    <sbe:message name="OfferSeat" id="92" semanticType="master>game" description="May this player in? Answered by SeatAccepted or SeatDeclined">
+    <sbe:message name="OfferSeat" id="92" semanticType="master>game" description="Offers a player to the game; the reply is SeatAccepted or SeatDeclined">
         <field name="instanceId" id="1" type="int64"/>
         <field name="userId" id="2" type="int64"/>
         <field name="seat" id="3" type="uint8"/>
         <field name="team" id="5" type="uint8" sinceVersion="2" description="The player's team, from 1; 0 for none"/>
         <field name="partyId" id="6" type="int64" sinceVersion="2" description="The player's party; 0 for none"/>
+        <field name="eventSeq" id="8" type="int64" sinceVersion="2" description="The last mailbox message of the user before this offer. Packets with a lower eventSeq belong to an earlier seat of the player"/>
         <data name="name" id="4" type="nameString"/>
-        <data name="joinData" id="7" type="joinBytes" sinceVersion="2" description="Opaque data of the player, as the Create or Join message had it; at most 256 bytes"/>
+        <data name="joinData" id="7" type="joinBytes" sinceVersion="2" description="Opaque data of the player, from the Create or Join message; at most 256 bytes"/>
     </sbe:message>
-    <sbe:message name="VacateSeat" id="93" semanticType="master>game" description="The player is gone; not answered">
+    <sbe:message name="VacateSeat" id="93" semanticType="master>game" description="The player has left the instance; there is no reply">
         <field name="instanceId" id="1" type="int64"/>
         <field name="userId" id="2" type="int64"/>
         <field name="reason" id="3" type="SeatReason"/>
     </sbe:message>
 
-    <!-- Play: session nodes and game nodes, past the master -->
-    <sbe:message name="AttachSeat" id="100" semanticType="session>game" description="A player is carried by this session node now; answered by SeatAttached and the outputs after outputSeq">
+    <!-- Play: packets between session nodes and game nodes, which do not pass through the master -->
+    <sbe:message name="AttachSeat" id="100" semanticType="session>game" description="The player is connected to this session node. The reply is SeatAttached and the outputs after outputSeq">
         <field name="instanceId" id="1" type="int64"/>
         <field name="userId" id="2" type="int64"/>
-        <field name="outputSeq" id="3" type="int64" description="The last output that the player has seen"/>
+        <field name="outputSeq" id="3" type="int64" description="The last output that the player has received"/>
         <field name="nodeId" id="4" type="int32" description="The session node"/>
-        <field name="attachment" id="5" type="int32" description="Heeded unless a higher one was"/>
-        <field name="playerVersion" id="6" type="int16" sinceVersion="2" description="Of the schema, as the player's client knows it; before 2 it is sent states as outputs"/>
+        <field name="attachment" id="5" type="int32" description="Ignored if the game node has seen a higher one"/>
+        <field name="playerVersion" id="6" type="int16" sinceVersion="2" description="Schema version of the player's client; before version 2 states are sent to it as outputs"/>
+        <field name="eventSeq" id="7" type="int64" sinceVersion="2" description="The last mailbox message of the user, as the session node knows it"/>
     </sbe:message>
-    <sbe:message name="DetachSeat" id="101" semanticType="session>game" description="The player's connection is gone; outputs are kept">
+    <sbe:message name="DetachSeat" id="101" semanticType="session>game" description="The player's connection is closed; the game node buffers its outputs">
         <field name="instanceId" id="1" type="int64"/>
         <field name="userId" id="2" type="int64"/>
         <field name="attachment" id="3" type="int32"/>
@@ -638,18 +826,21 @@
         <field name="inputSeq" id="3" type="int64"/>
         <field name="ackedOutputSeq" id="4" type="int64"/>
         <field name="ackedStateSeq" id="6" type="int64" sinceVersion="2"/>
+        <field name="eventSeq" id="7" type="int64" sinceVersion="2" description="As in Input; as in AttachSeat if the player does not send it"/>
         <data name="payload" id="5" type="inputBytes"/>
     </sbe:message>
-    <sbe:message name="SeatAck" id="103" semanticType="session>game" description="Outputs that a player has seen">
+    <sbe:message name="SeatAck" id="103" semanticType="session>game" description="Outputs and states that a player has received">
         <field name="instanceId" id="1" type="int64"/>
         <field name="userId" id="2" type="int64"/>
         <field name="outputSeq" id="3" type="int64"/>
         <field name="ackedStateSeq" id="4" type="int64" sinceVersion="2"/>
+        <field name="eventSeq" id="5" type="int64" sinceVersion="2" description="As in SeatInput"/>
     </sbe:message>
-    <sbe:message name="SeatAttached" id="110" semanticType="game>session" description="The game node hears this player; also said when an input came out of order">
+    <sbe:message name="SeatAttached" id="110" semanticType="game>session" description="The game node accepts inputs of this player. Also sent when an input arrives out of order">
         <field name="instanceId" id="1" type="int64"/>
         <field name="userId" id="2" type="int64"/>
-        <field name="ackedInputSeq" id="3" type="int64" description="Inputs after this are to be sent again"/>
+        <field name="ackedInputSeq" id="3" type="int64" description="The player sends every input after this number again"/>
+        <field name="eventSeq" id="4" type="int64" sinceVersion="4" description="The highest eventSeq of an AttachSeat for this seat. A packet with a lower one than the session node has sent may belong to an earlier seat, and is dropped"/>
     </sbe:message>
     <sbe:message name="SeatOutput" id="111" semanticType="game>session" description="A player's output">
         <field name="instanceId" id="1" type="int64"/>
@@ -657,12 +848,14 @@
         <field name="outputSeq" id="3" type="int64"/>
         <field name="ackedInputSeq" id="4" type="int64"/>
         <field name="tick" id="5" type="int64"/>
+        <field name="eventSeq" id="7" type="int64" sinceVersion="4" description="As in SeatAttached"/>
         <data name="payload" id="6" type="outputBytes"/>
     </sbe:message>
-    <sbe:message name="SeatRefused" id="112" semanticType="game>session" description="An input or an attach was refused">
+    <sbe:message name="SeatRefused" id="112" semanticType="game>session" description="An input or an AttachSeat was refused">
         <field name="instanceId" id="1" type="int64"/>
         <field name="userId" id="2" type="int64"/>
         <field name="code" id="3" type="RefusalCode"/>
+        <field name="eventSeq" id="4" type="int64" sinceVersion="4" description="That of the refused packet, or as in SeatAttached"/>
     </sbe:message>
     <sbe:message name="SeatState" id="113" semanticType="game>session" sinceVersion="2" description="The newest value under a key, for one player">
         <field name="instanceId" id="1" type="int64"/>
@@ -672,33 +865,18 @@
         <field name="ackedInputSeq" id="5" type="int64"/>
         <field name="tick" id="6" type="int64"/>
         <field name="key" id="7" type="uint8"/>
+        <field name="eventSeq" id="9" type="int64" sinceVersion="4" description="As in SeatAttached"/>
         <data name="payload" id="8" type="outputBytes"/>
     </sbe:message>
 
-    <!-- Queries: past the log, answered by any replica -->
-    <sbe:message name="FindInstances" id="120" semanticType="session>replica" description="Instances of a game with a free seat, oldest first">
-        <field name="queryId" id="1" type="int64" description="Unique in this incarnation of the session node"/>
-        <field name="position" id="2" type="int64" description="The answer may not be older than this"/>
-        <field name="nodeId" id="3" type="int32" description="The asker"/>
-        <field name="gameType" id="4" type="GameType"/>
-        <field name="instancesMax" id="5" type="uint8"/>
-    </sbe:message>
-    <sbe:message name="InstancesFound" id="121" semanticType="replica>session" description="Answer to FindInstances">
-        <field name="queryId" id="1" type="int64"/>
-        <field name="position" id="2" type="int64" description="At which this is true"/>
-        <group name="instances" id="3" dimensionType="groupSizeEncoding">
-            <field name="instanceId" id="4" type="int64"/>
-            <field name="seatsTaken" id="5" type="uint8"/>
-            <field name="seatsMax" id="6" type="uint8"/>
-        </group>
-    </sbe:message>
-    <sbe:message name="FindUser" id="122" semanticType="session>replica" description="One user, by id">
+    <!-- Queries, which any replica answers outside the log -->
+    <sbe:message name="FindUser" id="122" semanticType="session>replica" description="Reads one user by id">
         <field name="queryId" id="1" type="int64"/>
         <field name="position" id="2" type="int64"/>
         <field name="userId" id="3" type="int64"/>
         <field name="nodeId" id="4" type="int32"/>
     </sbe:message>
-    <sbe:message name="UserFound" id="123" semanticType="replica>session" description="Answer to FindUser">
+    <sbe:message name="UserFound" id="123" semanticType="replica>session" description="The result of FindUser">
         <field name="queryId" id="1" type="int64"/>
         <field name="position" id="2" type="int64"/>
         <field name="userId" id="3" type="int64"/>
@@ -707,135 +885,91 @@
         <field name="instanceId" id="6" type="int64"/>
         <field name="seat" id="7" type="uint8"/>
     </sbe:message>
-    <sbe:message name="QueryRefused" id="124" semanticType="replica>asker" description="The query was refused. Every answer to a query begins with the fields that this one begins with">
+    <sbe:message name="QueryRefused" id="124" semanticType="replica>client" description="The query was refused. Every query result begins with the same fields">
         <field name="queryId" id="1" type="int64"/>
         <field name="position" id="2" type="int64"/>
         <field name="code" id="3" type="RefusalCode"/>
+        <data name="known" id="4" type="varString" sinceVersion="2" description="The names of all tables with TABLE_UNKNOWN, of all fields of the table with FIELD_UNKNOWN, separated by blanks; otherwise empty"/>
     </sbe:message>
 
-    <sbe:message name="FindRecords" id="125" semanticType="asker>replica" sinceVersion="1" description="Records of one kind that meet all conditions; a page at a time">
-        <field name="queryId" id="1" type="int64" description="Unique in this incarnation of the asker"/>
-        <field name="position" id="2" type="int64" description="The answer may not be older than this"/>
-        <field name="orderBy" id="3" type="Keyword" description="A number of the record, lowest first; records that do not have it are not found. 0: as the records lie"/>
-        <field name="epoch" id="4" type="int64" description="This and the next three as the page before had them, or all 0"/>
-        <field name="queryHash" id="5" type="int64"/>
-        <field name="afterValue" id="6" type="int64"/>
-        <field name="afterKey" id="7" type="int64"/>
-        <field name="nodeId" id="8" type="int32" description="The asker, or 0 when the answer goes back the way that the query came"/>
-        <field name="gameType" id="9" type="GameType" description="Of INSTANCES, or zeros for all; only with it may attributes and tags be asked for"/>
-        <field name="kind" id="10" type="RecordKind"/>
-        <field name="recordsMax" id="11" type="uint8" description="1 to 100; fewer are told when the answer is long enough"/>
-        <field name="isExplained" id="12" type="BooleanType" description="Do not find anything, but say how it would be found"/>
+    <sbe:message name="FindRecords" id="132" semanticType="client>replica" sinceVersion="2" description="Searches for records of one table that meet all conditions, one page at a time">
+        <field name="queryId" id="1" type="int64" description="Unique in this incarnation of the sender"/>
+        <field name="position" id="2" type="int64" description="The replica answers only after it has applied this log position"/>
+        <field name="table" id="3" type="Keyword" description="The name of the table, such as users, instances or nodes"/>
+        <field name="orderBy" id="4" type="Keyword" description="The numeric field that defines the order, lowest first; records without it are left out. 0 for the order of their slots"/>
+        <field name="epoch" id="5" type="int64" description="This and the next three fields come from the previous page; all are 0 for the first page"/>
+        <field name="queryHash" id="6" type="int64"/>
+        <field name="afterValue" id="7" type="int64"/>
+        <field name="afterKey" id="8" type="int64"/>
+        <field name="nodeId" id="9" type="int32" description="The session node that sends the query, or 0 if the result returns on the same connection"/>
+        <field name="gameType" id="10" type="GameType" description="Limits instances to one game type, or zeros for all. Conditions on attributes and tags need it"/>
+        <field name="recordsMax" id="11" type="uint8" description="1 to 100. A page has fewer records if they do not fit into one message"/>
+        <field name="isExplained" id="12" type="BooleanType" description="TRUE to return the query plan instead of records"/>
         <group name="conditions" id="13" dimensionType="groupSizeEncoding" description="At most 8">
             <field name="field" id="14" type="Keyword"/>
             <field name="low" id="15" type="int64"/>
             <field name="high" id="16" type="int64"/>
             <field name="test" id="17" type="ConditionTest"/>
         </group>
-        <data name="text" id="18" type="varString" description="What conditions of the test TEXT compare with"/>
+        <group name="columns" id="18" dimensionType="groupSizeEncoding" description="The columns of the result in their order, without duplicates; none for all columns">
+            <field name="column" id="19" type="Keyword"/>
+        </group>
+        <data name="text" id="20" type="varString" description="The value for conditions with the test TEXT"/>
     </sbe:message>
-    <sbe:message name="UserRecordsFound" id="126" semanticType="replica>asker" sinceVersion="1" description="Answer to FindRecords for USERS">
+    <sbe:message name="RecordsFound" id="133" semanticType="replica>client" sinceVersion="2" description="The result of FindRecords. The definition of the table determines its columns">
         <field name="queryId" id="1" type="int64"/>
-        <field name="position" id="2" type="int64" description="At which this is true"/>
-        <field name="epoch" id="3" type="int64" description="This and the next three go into the query for the next page"/>
+        <field name="position" id="2" type="int64" description="The log position at which the result was read"/>
+        <field name="epoch" id="3" type="int64" description="This and the next three fields go into the query for the next page"/>
         <field name="queryHash" id="4" type="int64"/>
         <field name="afterValue" id="5" type="int64"/>
         <field name="afterKey" id="6" type="int64"/>
-        <field name="hasMore" id="7" type="BooleanType" description="There may be more; a page may be short, or empty, even so"/>
-        <group name="users" id="8" dimensionType="groupSizeEncoding">
-            <field name="userId" id="9" type="int64"/>
-            <field name="instanceId" id="10" type="int64" description="Where the user sits, or 0"/>
-            <field name="awayMs" id="11" type="int64" description="For how long the user has been detached, or 0"/>
-            <field name="nodeId" id="12" type="int32" description="The session node, or 0 while detached"/>
-            <field name="state" id="13" type="UserState"/>
-            <field name="seat" id="14" type="uint8"/>
-            <data name="name" id="15" type="varString"/>
+        <field name="hasMore" id="7" type="BooleanType" description="TRUE if there may be more records, even if this page is short or empty"/>
+        <group name="columns" id="8" dimensionType="groupSizeEncoding">
+            <field name="kind" id="9" type="CellKind"/>
+            <field name="bytes" id="10" type="uint8" description="The size of each cell, or 0 if a cell begins with its length or count"/>
+            <data name="name" id="11" type="varString" description="Such as seats-free"/>
+        </group>
+        <group name="records" id="12" dimensionType="groupSizeEncoding">
+            <data name="cells" id="13" type="varBytes" description="One cell for each column, without gaps, little endian"/>
         </group>
     </sbe:message>
-    <sbe:message name="InstanceRecordsFound" id="127" semanticType="replica>asker" sinceVersion="1" description="Answer to FindRecords for INSTANCES">
-        <field name="queryId" id="1" type="int64"/>
-        <field name="position" id="2" type="int64" description="At which this is true"/>
-        <field name="epoch" id="3" type="int64" description="This and the next three go into the query for the next page"/>
-        <field name="queryHash" id="4" type="int64"/>
-        <field name="afterValue" id="5" type="int64"/>
-        <field name="afterKey" id="6" type="int64"/>
-        <field name="hasMore" id="7" type="BooleanType" description="There may be more; a page may be short, or empty, even so"/>
-        <group name="instances" id="8" dimensionType="groupSizeEncoding">
-            <field name="instanceId" id="9" type="int64"/>
-            <field name="ageMs" id="10" type="int64"/>
-            <field name="nodeId" id="11" type="int32" description="The game node"/>
-            <field name="gameType" id="12" type="GameType"/>
-            <field name="seatsTaken" id="13" type="uint8"/>
-            <field name="seatsMax" id="14" type="uint8"/>
-            <field name="state" id="15" type="InstanceState"/>
-            <group name="attributes" id="16" dimensionType="groupSizeEncoding">
-                <field name="name" id="17" type="Keyword"/>
-                <field name="value" id="18" type="int64"/>
-                <field name="kind" id="19" type="AttributeKind"/>
-            </group>
-            <group name="tags" id="20" dimensionType="groupSizeEncoding">
-                <field name="name" id="21" type="Keyword"/>
-            </group>
-        </group>
-    </sbe:message>
-    <sbe:message name="NodeRecordsFound" id="128" semanticType="replica>asker" sinceVersion="1" description="Answer to FindRecords for NODES">
-        <field name="queryId" id="1" type="int64"/>
-        <field name="position" id="2" type="int64" description="At which this is true"/>
-        <field name="epoch" id="3" type="int64" description="This and the next three go into the query for the next page"/>
-        <field name="queryHash" id="4" type="int64"/>
-        <field name="afterValue" id="5" type="int64"/>
-        <field name="afterKey" id="6" type="int64"/>
-        <field name="hasMore" id="7" type="BooleanType" description="There may be more; a page may be short, or empty, even so"/>
-        <group name="nodes" id="8" dimensionType="groupSizeEncoding">
-            <field name="nodeId" id="9" type="int32"/>
-            <field name="capacity" id="10" type="int32"/>
-            <field name="load" id="11" type="int32" description="Users of a session node, instances of a game node"/>
-            <field name="tcpPort" id="12" type="int32"/>
-            <field name="webSocketPort" id="13" type="int32"/>
-            <field name="kind" id="14" type="NodeKind"/>
-            <field name="up" id="15" type="BooleanType"/>
-            <data name="eventEndpoint" id="16" type="varString"/>
-            <data name="playEndpoint" id="17" type="varString"/>
-            <data name="playerHost" id="18" type="varString"/>
-        </group>
-    </sbe:message>
-    <sbe:message name="QueryExplained" id="129" semanticType="replica>asker" sinceVersion="1" description="Answer to FindRecords with isExplained">
+    <sbe:message name="QueryExplained" id="129" semanticType="replica>client" sinceVersion="1" description="The query plan of a FindRecords with isExplained">
         <field name="queryId" id="1" type="int64"/>
         <field name="position" id="2" type="int64"/>
-        <data name="text" id="3" type="varString" description="For people"/>
+        <data name="text" id="3" type="varString" description="Text for operators"/>
     </sbe:message>
 
-    <!-- Replicas among themselves, and their snapshots -->
-    <sbe:message name="Applied" id="130" semanticType="replica>replica" description="Witness: a replica has applied the log up to a position, with this result">
+    <!-- Messages between replicas, and the records of snapshots -->
+    <sbe:message name="Applied" id="130" semanticType="replica>replica" description="Witness: the replica has applied the log up to a position, with this digest">
         <field name="position" id="1" type="int64"/>
         <field name="digest" id="2" type="int64"/>
         <field name="memberId" id="3" type="int32"/>
     </sbe:message>
-    <sbe:message name="Recorded" id="131" semanticType="replica>replica" description="Disk watch: a replica has the log on its disk up to a position; told many times a second">
-        <field name="leadershipTermId" id="1" type="int64" description="Of the leader whose log it is; positions of different terms do not compare"/>
+    <sbe:message name="Recorded" id="131" semanticType="replica>replica" description="Disk watch: the replica has recorded the log up to a position. Sent many times a second">
+        <field name="leadershipTermId" id="1" type="int64" description="The term of the leader that wrote the log; positions of different terms cannot be compared"/>
         <field name="position" id="2" type="int64"/>
         <field name="memberId" id="3" type="int32"/>
     </sbe:message>
-    <sbe:message name="SnapshotBegin" id="140" semanticType="master>master" description="First record of a snapshot">
-        <field name="digest" id="1" type="int64" description="Of everything that follows, as the replicas compare it"/>
+    <sbe:message name="SnapshotBegin" id="140" semanticType="master>master" description="The first record of a snapshot">
+        <field name="digest" id="1" type="int64" description="The digest of the state, as the replicas compare it"/>
         <field name="timestampMs" id="2" type="int64"/>
         <field name="nextUserId" id="3" type="int64"/>
         <field name="nextInstanceId" id="4" type="int64"/>
-        <field name="clockMs" id="5" type="int64" description="The log's time less its silences: what leases, grace and start time-outs are judged by"/>
-        <group name="nextIds" id="6" dimensionType="groupSizeEncoding" sinceVersion="2" description="Of every table">
-            <field name="nextId" id="7" type="int64" description="The id of the next record, or 1 when the table does not number its records itself"/>
+        <field name="clockMs" id="5" type="int64" description="The time of the log without its outages; leases, grace times and start timeouts depend on it"/>
+        <group name="nextIds" id="6" dimensionType="groupSizeEncoding" sinceVersion="2" description="The next id of each table">
+            <field name="nextId" id="7" type="int64" description="The id of the next record, or 1 if the table does not assign ids"/>
             <field name="recordTemplateId" id="8" type="uint16"/>
         </group>
     </sbe:message>
-    <sbe:message name="SnapshotSlab" id="141" semanticType="master>master" description="Up to 64 records of a directory, in slot order: for each its block, then its links">
-        <field name="live" id="1" type="uint64" description="A bit for each slot from firstSlot on: whether a record is there"/>
+    <sbe:message name="SnapshotSlab" id="141" semanticType="master>master" description="Up to 64 records of a directory in slot order, each as its block and its links">
+        <field name="live" id="1" type="uint64" description="A bit for each slot from firstSlot on; 1 if the slot has a record"/>
         <field name="firstSlot" id="2" type="int32" description="A multiple of 64"/>
-        <field name="recordTemplateId" id="3" type="uint16" description="UserRecord and the like"/>
-        <field name="recordBlockLength" id="4" type="uint16" description="Bytes of a block as its writer knew it"/>
-        <field name="links" id="5" type="uint16" description="32-bit links after each block, two a group, in the order of the groups"/>
+        <field name="recordTemplateId" id="3" type="uint16" description="The template of the records, such as UserRecord"/>
+        <field name="recordBlockLength" id="4" type="uint16" description="The block length of a record in the schema version of the writer"/>
+        <field name="links" id="5" type="uint16" description="The number of 32-bit links after each block: two for each group, in the order of the groups"/>
         <data name="records" id="6" type="varBytes"/>
     </sbe:message>
-    <sbe:message name="SnapshotRegistration" id="142" semanticType="master>master" description="What a node said about itself; its NodeRecord came before">
+    <sbe:message name="SnapshotRegistration" id="142" semanticType="master>master" description="The registration of a node; follows its NodeRecord">
         <field name="slot" id="1" type="int32"/>
         <field name="capacity" id="2" type="int32"/>
         <field name="tcpPort" id="3" type="int32"/>
@@ -850,6 +984,7 @@
         <data name="eventEndpoint" id="10" type="varString"/>
         <data name="playEndpoint" id="11" type="varString"/>
         <data name="playerHost" id="12" type="varString"/>
+        <data name="webSocketUrl" id="14" type="varString" sinceVersion="4"/>
     </sbe:message>
     <sbe:message name="SnapshotEvent" id="143" semanticType="master>master" description="An event that its node has not acknowledged">
         <field name="eventSeq" id="1" type="int64"/>
@@ -858,43 +993,50 @@
         <field name="nodeSlot" id="4" type="int32"/>
         <data name="message" id="5" type="varMessage"/>
     </sbe:message>
-    <sbe:message name="SnapshotEnd" id="144" semanticType="master>master" description="Last record of a snapshot; one without it is refused">
-        <field name="records" id="1" type="int64" description="Records between begin and end"/>
-        <field name="checksum" id="2" type="int64" description="Over all records before this one"/>
+    <sbe:message name="SnapshotEnd" id="144" semanticType="master>master" description="The last record of a snapshot. A snapshot without it is invalid">
+        <field name="records" id="1" type="int64" description="The number of records between SnapshotBegin and this one"/>
+        <field name="checksum" id="2" type="int64" description="The checksum over all records before this one"/>
     </sbe:message>
 
-    <!-- Records of the master's directories: blocks in slabs, never sent by themselves. Fields are appended, and 0 is what an older snapshot's record has there -->
-    <sbe:message name="GameTypeRecord" id="150" semanticType="master>master" description="A game type that a node has offered; never forgotten">
-        <field name="number" id="1" type="int64" description="By which instances and kept replies name it"/>
+    <!-- Records of the master's directories, stored as blocks in slabs and never sent on their own. New fields are appended; they are 0 in records of older snapshots -->
+    <sbe:message name="GameTypeRecord" id="150" semanticType="master>master" description="A game type that a node has offered; never deleted">
+        <field name="number" id="1" type="int64" description="The number by which instances and stored replies refer to the game type"/>
         <field name="gameType" id="2" type="GameType"/>
     </sbe:message>
-    <sbe:message name="NodeRecord" id="151" semanticType="master>master" description="A node, and the master's end of its link">
+    <sbe:message name="NodeRecord" id="151" semanticType="master>master" description="A node and the master's state of its link">
         <field name="incarnation" id="1" type="int64"/>
-        <field name="commandSeq" id="2" type="int64" description="Its last command that was applied"/>
-        <field name="eventSeq" id="3" type="int64" description="The last event that was said to it"/>
-        <field name="ackedEventSeq" id="4" type="int64" description="The last event that its outbox has dropped"/>
-        <field name="said" id="5" type="int64" description="A running hash over every event that was said to it"/>
-        <field name="registration" id="6" type="int64" description="A hash over its registration"/>
-        <field name="heardMs" id="7" type="int64" description="When it was last heard, or went down"/>
+        <field name="commandSeq" id="2" type="int64" description="The last command of the node that was applied"/>
+        <field name="eventSeq" id="3" type="int64" description="The last event for the node"/>
+        <field name="ackedEventSeq" id="4" type="int64" description="The last event that the node has acknowledged"/>
+        <field name="said" id="5" type="int64" description="A running hash over all events for the node"/>
+        <field name="registration" id="6" type="int64" description="A hash over the registration"/>
+        <field name="heardMs" id="7" type="int64" description="The time at which the node last sent a batch, or went down"/>
         <field name="nodeId" id="8" type="int32"/>
-        <field name="load" id="9" type="int32" description="Users of a session node, instances of a game node"/>
+        <field name="load" id="9" type="int32" description="Number of users (session node) or instances (game node)"/>
         <field name="kind" id="10" type="NodeKind"/>
-        <field name="up" id="11" type="uint8" description="1 while it is up"/>
-        <field name="wantedTold" id="12" type="uint8" description="1 when it knows that commands are missing"/>
+        <field name="up" id="11" type="uint8" description="1 while the node is up"/>
+        <field name="wantedTold" id="12" type="uint8" description="1 if CommandsWanted was sent and no command has been applied since"/>
+        <field name="isDraining" id="15" type="uint8" offset="67" sinceVersion="4" description="1 if the node takes no new players or instances, so that it can stop"/>
+        <field name="featureLevel" id="13" type="uint16" offset="68" sinceVersion="4" description="As in RegisterNode"/>
+        <field name="allowsJoins" id="16" type="uint8" offset="70" sinceVersion="4" description="1 if running instances of a draining node accept more players nevertheless"/>
+        <field name="isDrainKept" id="17" type="uint8" offset="71" sinceVersion="4" description="1 if a restart does not end the drain"/>
+        <field name="build" id="14" type="BuildName" offset="72" sinceVersion="4"/>
+        <field name="drainId" id="18" type="int64" sinceVersion="4" description="The id of the operation that drains the node, or 0"/>
+        <field name="drainLeft" id="19" type="int32" sinceVersion="4" description="The last ReportDrain of the node, plus 1; 0 if there is none yet"/>
     </sbe:message>
-    <sbe:message name="InstanceRecord" id="152" semanticType="master>master" description="A game that starts or runs, and which of its seats are taken">
+    <sbe:message name="InstanceRecord" id="152" semanticType="master>master" description="A starting or running instance, and its taken seats">
         <field name="instanceId" id="1" type="int64"/>
-        <field name="createdMs" id="2" type="int64" description="When it was asked for"/>
+        <field name="createdMs" id="2" type="int64" description="The time at which it was requested"/>
         <field name="seatsTaken" id="3" type="uint64" description="A bit for each of the seats 0 to 63"/>
         <field name="nodeId" id="4" type="int32" description="The game node"/>
-        <field name="gameType" id="5" type="int32" description="Number of its GameTypeRecord"/>
-        <field name="openType" id="6" type="int32" description="gameType while it runs and has a free seat, else 0"/>
+        <field name="gameType" id="5" type="int32" description="The number of its GameTypeRecord"/>
+        <field name="openType" id="6" type="int32" description="The same as gameType while the instance is running and has a free seat, else 0"/>
         <field name="state" id="7" type="InstanceState"/>
         <field name="seatsMax" id="8" type="uint8"/>
         <field name="seatsFree" id="9" type="uint8"/>
         <field name="attributesSet" id="10" type="uint8" sinceVersion="1" description="A bit for each attribute that is set"/>
         <field name="tags" id="11" type="uint64" sinceVersion="1" description="A bit for each tag that its game type declared"/>
-        <field name="attribute0" id="12" type="int64" sinceVersion="1" description="What its game type declared as attribute 0: a number or a Keyword; 0 while it is not set"/>
+        <field name="attribute0" id="12" type="int64" sinceVersion="1" description="The value of the first declared attribute: a number or a Keyword; 0 if it is not set"/>
         <field name="attribute1" id="13" type="int64" sinceVersion="1"/>
         <field name="attribute2" id="14" type="int64" sinceVersion="1"/>
         <field name="attribute3" id="15" type="int64" sinceVersion="1"/>
@@ -906,80 +1048,126 @@
         <field name="seatsTaken2" id="21" type="uint64" sinceVersion="2" description="Seats 128 to 191"/>
         <field name="seatsTaken3" id="22" type="uint64" sinceVersion="2" description="Seats 192 to 199"/>
     </sbe:message>
-    <sbe:message name="UserRecord" id="153" semanticType="master>master" description="A player: who, where attached, where seated, and the last request. Versions 0 and 1 have the last answer and the latest lost seat in reply and fact; since version 2 these are in the mailbox">
+    <sbe:message name="UserRecord" id="153" semanticType="master>master" description="A player: identity, connection, seat and the latest reply that it has not acknowledged. Versions 0 and 1 store the last lost seat in the fields whose names begin with fact">
         <field name="userId" id="1" type="int64"/>
-        <field name="clientId" id="2" type="int64"/>
-        <field name="connectionId" id="3" type="int64" description="By which it is attached, or 0"/>
-        <field name="requestSeq" id="4" type="int64" description="Its last request that was applied"/>
-        <field name="eventSeq" id="5" type="int64" description="Its last event"/>
-        <field name="instanceId" id="6" type="int64" description="Where it has a seat, or 0"/>
-        <field name="detachedMs" id="7" type="int64" description="0 while attached"/>
+        <field name="clientId" id="2" type="NumberSecret"/>
+        <field name="connectionId" id="3" type="int64" description="The connection to which the user is attached, or 0"/>
+        <field name="requestSeq" id="4" type="int64" description="The last request that was applied"/>
+        <field name="eventSeq" id="5" type="int64" description="The last event of the user"/>
+        <field name="instanceId" id="6" type="int64" description="The instance in which the user has a seat, or 0"/>
+        <field name="detachedMs" id="7" type="int64" description="The time at which the user was detached; 0 while it is attached"/>
         <field name="name" id="8" type="PlayerName"/>
-        <field name="replySeq" id="9" type="int64" description="The request that waits for its game, or 0. Versions 0 and 1: event number of the answer to requestSeq"/>
-        <field name="replyInstanceId" id="10" type="int64"/>
-        <field name="factSeq" id="11" type="int64" description="Event number of a Resync that the player has not received, or 0. Versions 0 and 1: of the latest lost seat"/>
+        <field name="replySeq" id="9" type="int64" description="The request that waits for a reply of its game, or 0. Versions 0 and 1: the event number of the reply to requestSeq"/>
+        <field name="replyInstanceId" id="10" type="int64" description="The instance that the user has joined or left"/>
+        <field name="factSeq" id="11" type="int64" description="The event number of a Resync that the player has not received, or 0. Versions 0 and 1: the event number of the last lost seat"/>
         <field name="factInstanceId" id="12" type="int64" description="The last request before that Resync. Versions 0 and 1: the instance of the lost seat"/>
         <field name="nodeId" id="13" type="int32" description="The session node, or -1 while detached"/>
-        <field name="attachment" id="14" type="int32" description="How often it was attached"/>
-        <field name="replyNodeId" id="15" type="int32"/>
-        <field name="replyGameType" id="16" type="int32" description="Number of a GameTypeRecord"/>
-        <field name="replyCode" id="17" type="RefusalCode"/>
+        <field name="attachment" id="14" type="int32" description="The number of times that the user was attached"/>
+        <field name="replyNodeId" id="15" type="int32" description="The lower half of the event number of the reply. Versions 0 and 1: a node"/>
+        <field name="replyGameType" id="16" type="int32" description="The number of a GameTypeRecord"/>
+        <field name="replyCode" id="17" type="RefusalCode" description="The reason of a refusal, or the granted seat"/>
         <field name="state" id="18" type="UserState"/>
         <field name="seat" id="19" type="uint8"/>
         <field name="replyKind" id="20" type="ReplyKind"/>
-        <field name="replySeat" id="21" type="uint8" description="1 if the player has ever acknowledged by EventAck. Versions 0 and 1: the seat that was granted"/>
-        <field name="replySeatsMax" id="22" type="uint8"/>
-        <field name="factReason" id="23" type="SeatReason" description="Why it was lost; 0 with no lost seat"/>
+        <field name="replySeat" id="21" type="uint8" description="1 if the player has ever sent an EventAck. Versions 0 and 1: the granted seat"/>
+        <field name="replySeatsMax" id="22" type="uint8" description="The number of seats of the instance"/>
+        <field name="factReason" id="23" type="SeatReason" description="1 if the user has messages in its mailbox. Versions 0 and 1: the reason for which the seat was lost, or 0"/>
+        <field name="replyRequestSeq" id="24" type="int64" sinceVersion="2" description="The request to which the stored reply belongs"/>
+        <field name="nameKeyHigh" id="25" type="int64" sinceVersion="3" description="The key of the name, as in UserEnter; 0 if the session node sent none"/>
+        <field name="nameKeyLow" id="26" type="int64" sinceVersion="3"/>
+        <field name="keyGeneration" id="27" type="int64" sinceVersion="3" description="A random number that rises by one when the keys are revoked. Keys with another number are invalid, or of another user with this id"/>
+        <field name="createsUntilMs" id="28" type="int64" sinceVersion="4" description="The time up to which the user has used its rate of Creates, or 0"/>
+        <field name="movedBy" id="29" type="int64" sinceVersion="4" description="While the user is detached: the id of the operation that drained its session node, or 0"/>
     </sbe:message>
     <sbe:message name="AttributeRecord" id="154" semanticType="master>master" sinceVersion="1" description="An attribute or a tag that a game type has declared">
-        <field name="number" id="1" type="int64" description="128 times the number of the GameTypeRecord, and from 1 on for attributes, from 9 on for tags"/>
+        <field name="number" id="1" type="int64" description="128 times the number of the GameTypeRecord, plus 1 to 8 for attributes and 9 and higher for tags"/>
         <field name="name" id="2" type="Keyword"/>
         <field name="kind" id="3" type="uint8" description="AttributeKind, or 3 for a tag"/>
     </sbe:message>
-    <sbe:message name="SettingRecord" id="156" semanticType="master>master" sinceVersion="2" description="A limit or time that was set by ChangeSettings">
+    <sbe:message name="SettingRecord" id="156" semanticType="master>master" sinceVersion="2" description="A limit or timeout that ChangeSettings has set">
         <field name="setting" id="1" type="int64" description="A ClusterSetting"/>
         <field name="value" id="2" type="int64"/>
     </sbe:message>
 
-    <sbe:message name="MailboxRecord" id="155" semanticType="master>master" sinceVersion="2" description="A message that a user has not received yet, or 64 bytes of it: the records of a message follow each other in the order of its bytes">
+    <sbe:message name="MailboxRecord" id="155" semanticType="master>master" sinceVersion="2" description="A message that a user has not received yet, or 64 bytes of it. The records of a longer message follow each other in the order of its bytes">
         <field name="recordId" id="1" type="int64"/>
         <field name="userId" id="2" type="int64"/>
         <field name="eventSeq" id="3" type="int64"/>
-        <field name="requestSeq" id="4" type="int64" description="The request that the message answers, or 0"/>
-        <field name="topic" id="5" type="int32" description="Only the newest message of a topic is kept; 0 for a message that is delivered in any case"/>
-        <field name="messageBytes" id="6" type="uint16" description="Length of the message in its first record; 0 in the others"/>
+        <field name="requestSeq" id="4" type="int64" description="The request to which the message is the reply, or 0"/>
+        <field name="topic" id="5" type="int32" description="Only the newest message of a topic is stored; 0 for a message that must be delivered"/>
+        <field name="messageBytes" id="6" type="uint16" description="The length of the message in its first record; 0 in the others"/>
         <field name="reserved" id="7" type="uint16" description="0"/>
         <field name="part" id="8" type="MessagePart"/>
     </sbe:message>
+    <sbe:message name="OperationRecord" id="157" semanticType="master>master" sinceVersion="4" description="An operation of an operator, running or ended. The latest 10,000 are kept, as an audit">
+        <field name="operationId" id="1" type="int64"/>
+        <field name="operationKey" id="2" type="int64" description="As in BeginOperation"/>
+        <field name="target" id="3" type="int64" description="As in BeginOperation"/>
+        <field name="position" id="4" type="int64" description="The log position of the request"/>
+        <field name="beganMs" id="5" type="int64" description="Epoch time of the request, by the leader's clock"/>
+        <field name="endedMs" id="6" type="int64" description="Epoch time of the end; 0 while it is running"/>
+        <field name="deadlineMs" id="7" type="int64" description="The time of the log at which the operation fails"/>
+        <field name="leaderId" id="8" type="int32" description="The member id of the new leader, plus 1; 0 if there was none"/>
+        <field name="code" id="9" type="RefusalCode" description="The reason why it failed or was refused, or NONE"/>
+        <field name="kind" id="10" type="OperationKind"/>
+        <field name="state" id="11" type="OperationState"/>
+        <field name="requestedBy" id="12" type="OperatorName"/>
+        <field name="reason" id="13" type="OperationReason"/>
+        <field name="leaseUntilMs" id="14" type="int64" description="The time of the log at which the lease of the executor ends; 0 if the masters carry out the operation"/>
+        <field name="executor" id="15" type="int64" description="As in BeginOperation"/>
+        <field name="done" id="16" type="int64" description="As in UpdateOperation"/>
+        <field name="total" id="17" type="int64" description="As in UpdateOperation"/>
+        <field name="contentHash" id="18" type="int64" description="A hash over the request. A repetition has the same one, another request with the same key has not"/>
+        <field name="updatedMs" id="19" type="int64" description="Epoch time of the last update, by the leader's clock"/>
+        <field name="leaseMs" id="20" type="int32" description="As in BeginOperation"/>
+        <field name="targetKind" id="21" type="TargetKind"/>
+        <field name="isCancelled" id="22" type="uint8" description="1 if an operator wants the operation to end"/>
+        <field name="reserved" id="23" type="uint16" description="0"/>
+        <field name="phase" id="24" type="OperationPhase"/>
+        <field name="parameters" id="25" type="OperationParameters"/>
+        <field name="partOf" id="26" type="int64" description="As in BeginOperation"/>
+        <field name="newest" id="29" type="int64" description="The negative operationId: queries that order by it return the newest operation first"/>
+        <field name="blockedBy" id="28" type="int64" description="The id of the operation for which this one was refused, or 0"/>
+        <field name="cancelledBy" id="27" type="OperatorName" description="The operator who requested the end, or empty"/>
+        <field name="spreadMs" id="30" type="int32" description="As in BeginOperation, as are the next three"/>
+        <field name="atDeadline" id="31" type="DeadlineAction"/>
+        <field name="allowsJoins" id="32" type="uint8"/>
+        <field name="isKept" id="33" type="uint8"/>
+        <field name="reserved2" id="34" type="uint8" description="0"/>
+        <field name="moved" id="35" type="int32" description="DRAIN: users that were moved and are connected again"/>
+        <field name="away" id="36" type="int32" description="DRAIN: users that were moved and are not connected yet"/>
+        <field name="lost" id="37" type="int32" description="DRAIN: users that were moved and did not connect within the grace time"/>
+        <field name="longestAwayMs" id="38" type="int32" description="DRAIN: the longest time that a moved user was not connected"/>
+    </sbe:message>
 
-    <!-- Captures: what a process wrote down of what it heard and said. Never sent -->
-    <sbe:message name="CaptureBatch" id="160" semanticType="capture>capture" sinceVersion="1" description="What a process captured in one go: after this block, again and again a Captured (its block only) and the message that it is about, those of one thread after those of another">
+    <!-- Captures: files of the messages that a process has received and sent. Never sent themselves -->
+    <sbe:message name="CaptureBatch" id="160" semanticType="capture>capture" sinceVersion="1" description="Messages that a process wrote to the disk together. Behind this block each message is preceded by the block of a Captured. The messages of one thread are together">
         <field name="checksum" id="1" type="int32" description="CRC-32C of everything after this field"/>
         <field name="nodeId" id="2" type="int32"/>
-        <field name="startMs" id="3" type="int64" description="When this process began to capture; epoch time"/>
-        <field name="batchSeq" id="4" type="int64" description="From 1 at the start of the process"/>
-        <field name="dropped" id="5" type="int64" description="Messages since the start of the process that were not captured, up to this batch"/>
-        <field name="capturedBlockLength" id="6" type="uint16" description="Bytes of a Captured as its writer knew it"/>
+        <field name="startMs" id="3" type="int64" description="The epoch time at which the process began to capture"/>
+        <field name="batchSeq" id="4" type="int64" description="The number of the batch, from 1 at the start of the process"/>
+        <field name="dropped" id="5" type="int64" description="The number of messages that the process could not capture, from its start up to this batch"/>
+        <field name="capturedBlockLength" id="6" type="uint16" description="The block length of Captured in the schema version of the writer"/>
         <field name="nodeKind" id="7" type="NodeKind"/>
     </sbe:message>
-    <sbe:message name="Captured" id="161" semanticType="capture>capture" sinceVersion="1" description="When a message passed, between whom, and what was known then">
-        <field name="timeNs" id="1" type="int64" description="Nanoseconds since 1970 by the clock of the machine when the process began, and the time that has passed since; one tick, or one read of a socket, has one time"/>
-        <field name="position" id="2" type="int64" description="Highest position of the log that the process had seen"/>
-        <field name="peer" id="3" type="int64" description="A connection of this process, or an instance, as way tells; or 0"/>
-        <field name="userId" id="4" type="int64" description="The player's, once it is logged in"/>
+    <sbe:message name="Captured" id="161" semanticType="capture>capture" sinceVersion="1" description="The time, the direction and the context of a captured message">
+        <field name="timeNs" id="1" type="int64" description="Nanoseconds since 1970. The wall clock is read at the start of the process, and a monotonic clock from then on. All messages of one tick, or of one read of a socket, have the same time"/>
+        <field name="position" id="2" type="int64" description="The highest log position that the process had seen"/>
+        <field name="peer" id="3" type="int64" description="A connection of this process or an instance, depending on way; or 0"/>
+        <field name="userId" id="4" type="int64" description="The user of the player, once it is logged in"/>
         <field name="length" id="5" type="int32" description="Bytes of the message"/>
         <field name="way" id="6" type="CaptureWay"/>
     </sbe:message>
 
-    <!-- The journal of an instance, part of a capture: what its game was called with, and what it said. Each says the number of the step (from 1, without gaps) and the tick -->
-    <sbe:message name="GameBegun" id="170" semanticType="game>game" sinceVersion="1" description="init was called">
+    <!-- The journal of an instance, part of a capture: the calls of its game and the actions of the game. Each record has the number of the step (from 1, without gaps) and the tick -->
+    <sbe:message name="GameBegun" id="170" semanticType="game>game" sinceVersion="1" description="The game's init was called">
         <field name="instanceId" id="1" type="int64"/>
         <field name="step" id="2" type="int64"/>
         <field name="tick" id="3" type="int64"/>
-        <field name="seed" id="4" type="int64" description="Of the dice"/>
+        <field name="seed" id="4" type="int64" description="The seed of the game's random numbers"/>
         <field name="gameType" id="5" type="GameType"/>
         <field name="seatsMax" id="6" type="uint8"/>
-        <field name="loadedChecksum" id="7" type="int64" sinceVersion="2" description="Of what the game loaded before; 0 for none"/>
+        <field name="loadedChecksum" id="7" type="int64" sinceVersion="2" description="The checksum of the data that the game loaded before init; 0 for none"/>
         <group name="parameterAttributes" id="8" dimensionType="attributeGroup" sinceVersion="2" description="As in StartInstance">
             <field name="name" id="9" type="Keyword"/>
             <field name="value" id="10" type="int64" description="A number, or a Keyword"/>
@@ -987,7 +1175,7 @@
         </group>
         <data name="parameters" id="12" type="parameterBytes" sinceVersion="2" description="As in StartInstance"/>
     </sbe:message>
-    <sbe:message name="GameAsked" id="171" semanticType="game>game" sinceVersion="1" description="joinAttempt was called; it granted the seat if GameJoined is the next call">
+    <sbe:message name="GameAsked" id="171" semanticType="game>game" sinceVersion="1" description="The game's joinAttempt was called; it accepted the player if GameJoined is the next call">
         <field name="instanceId" id="1" type="int64"/>
         <field name="step" id="2" type="int64"/>
         <field name="tick" id="3" type="int64"/>
@@ -998,7 +1186,7 @@
         <data name="name" id="5" type="nameString"/>
         <data name="joinData" id="9" type="joinBytes" sinceVersion="2" description="As in OfferSeat"/>
     </sbe:message>
-    <sbe:message name="GameJoined" id="172" semanticType="game>game" sinceVersion="1" description="join was called">
+    <sbe:message name="GameJoined" id="172" semanticType="game>game" sinceVersion="1" description="The game's join was called">
         <field name="instanceId" id="1" type="int64"/>
         <field name="step" id="2" type="int64"/>
         <field name="tick" id="3" type="int64"/>
@@ -1009,59 +1197,59 @@
         <data name="name" id="6" type="nameString"/>
         <data name="joinData" id="9" type="joinBytes" sinceVersion="2" description="As in OfferSeat"/>
     </sbe:message>
-    <sbe:message name="GameLeft" id="173" semanticType="game>game" sinceVersion="1" description="leave was called">
+    <sbe:message name="GameLeft" id="173" semanticType="game>game" sinceVersion="1" description="The game's leave was called">
         <field name="instanceId" id="1" type="int64"/>
         <field name="step" id="2" type="int64"/>
         <field name="tick" id="3" type="int64"/>
         <field name="seat" id="4" type="uint8"/>
         <field name="reason" id="5" type="SeatReason"/>
     </sbe:message>
-    <sbe:message name="GameInput" id="174" semanticType="game>game" sinceVersion="1" description="input was called">
+    <sbe:message name="GameInput" id="174" semanticType="game>game" sinceVersion="1" description="The game's input was called">
         <field name="instanceId" id="1" type="int64"/>
         <field name="step" id="2" type="int64"/>
         <field name="tick" id="3" type="int64"/>
         <field name="seat" id="4" type="uint8"/>
         <data name="payload" id="5" type="inputBytes"/>
     </sbe:message>
-    <sbe:message name="GameTicked" id="175" semanticType="game>game" sinceVersion="1" description="tick was called">
+    <sbe:message name="GameTicked" id="175" semanticType="game>game" sinceVersion="1" description="The game's tick was called">
         <field name="instanceId" id="1" type="int64"/>
         <field name="step" id="2" type="int64"/>
         <field name="tick" id="3" type="int64"/>
     </sbe:message>
-    <sbe:message name="GameTerminated" id="176" semanticType="game>game" sinceVersion="1" description="terminate was called">
+    <sbe:message name="GameTerminated" id="176" semanticType="game>game" sinceVersion="1" description="The game's terminate was called">
         <field name="instanceId" id="1" type="int64"/>
         <field name="step" id="2" type="int64"/>
         <field name="tick" id="3" type="int64"/>
     </sbe:message>
-    <sbe:message name="GameSaid" id="177" semanticType="game>game" sinceVersion="1" description="The game, within the call before, said something to a seat or to all">
+    <sbe:message name="GameSaid" id="177" semanticType="game>game" sinceVersion="1" description="During the previous call the game sent an output to one seat or to all">
         <field name="instanceId" id="1" type="int64"/>
         <field name="step" id="2" type="int64"/>
         <field name="tick" id="3" type="int64"/>
-        <field name="seat" id="4" type="int16" description="-1: to everyone who sits"/>
+        <field name="seat" id="4" type="int16" description="-1 for all seats"/>
         <data name="payload" id="5" type="outputBytes"/>
     </sbe:message>
-    <sbe:message name="GameReleased" id="178" semanticType="game>game" sinceVersion="1" description="The game, within the call before, put a player out">
+    <sbe:message name="GameReleased" id="178" semanticType="game>game" sinceVersion="1" description="During the previous call the game removed a player">
         <field name="instanceId" id="1" type="int64"/>
         <field name="step" id="2" type="int64"/>
         <field name="tick" id="3" type="int64"/>
         <field name="seat" id="4" type="int16"/>
     </sbe:message>
-    <sbe:message name="GameEnded" id="179" semanticType="game>game" sinceVersion="1" description="The game, within the call before, said that it is over">
+    <sbe:message name="GameEnded" id="179" semanticType="game>game" sinceVersion="1" description="During the previous call the game ended">
         <field name="instanceId" id="1" type="int64"/>
         <field name="step" id="2" type="int64"/>
         <field name="tick" id="3" type="int64"/>
     </sbe:message>
-    <sbe:message name="GameThrew" id="180" semanticType="game>game" sinceVersion="1" description="The call before ended with an exception, and with it the game">
+    <sbe:message name="GameThrew" id="180" semanticType="game>game" sinceVersion="1" description="The previous call threw an exception, which ended the game">
         <field name="instanceId" id="1" type="int64"/>
         <field name="step" id="2" type="int64"/>
         <field name="tick" id="3" type="int64"/>
-        <data name="exception" id="4" type="varString" description="Its class and message, at most 256 bytes"/>
+        <data name="exception" id="4" type="varString" description="The class and message of the exception, at most 256 bytes"/>
     </sbe:message>
-    <sbe:message name="GameState" id="181" semanticType="game>game" sinceVersion="1" description="All that is needed to go on from here: once a while, and at the end">
+    <sbe:message name="GameState" id="181" semanticType="game>game" sinceVersion="1" description="The full state of the instance, from which it can continue. Written at an interval and at the end">
         <field name="instanceId" id="1" type="int64"/>
         <field name="step" id="2" type="int64"/>
         <field name="tick" id="3" type="int64"/>
-        <field name="dice" id="4" type="int64" description="Their state"/>
+        <field name="dice" id="4" type="int64" description="The state of the random number generator"/>
         <field name="tags" id="5" type="uint64" description="A bit for each tag that is set, in the order of the game type"/>
         <field name="gameType" id="6" type="GameType"/>
         <field name="seatsMax" id="7" type="uint8"/>
@@ -1075,47 +1263,52 @@
             <field name="value" id="15" type="int64" description="A number, or a Keyword"/>
             <field name="kind" id="16" type="AttributeKind"/>
         </group>
-        <group name="timers" id="17" dimensionType="groupSizeEncoding" sinceVersion="2" description="Those that are set">
+        <group name="timers" id="17" dimensionType="groupSizeEncoding" sinceVersion="2" description="The active timers">
             <field name="dueTick" id="18" type="int64"/>
-            <field name="period" id="19" type="int32" description="Ticks from one call to the next; 0: called once"/>
+            <field name="period" id="19" type="int32" description="Ticks between two calls; 0 for a timer that is called once"/>
             <field name="timer" id="20" type="uint16"/>
         </group>
-        <group name="players" id="21" dimensionType="groupSizeEncoding" sinceVersion="2" description="Those who sit">
+        <group name="players" id="21" dimensionType="groupSizeEncoding" sinceVersion="2" description="The players with a seat">
             <field name="userId" id="22" type="int64"/>
             <field name="partyId" id="23" type="int64"/>
             <field name="team" id="24" type="uint8"/>
             <field name="seat" id="25" type="uint8"/>
-            <field name="isAway" id="26" type="uint8" description="1: the connection is lost"/>
+            <field name="isAway" id="26" type="uint8" description="1 if the player is disconnected"/>
             <data name="name" id="27" type="nameString"/>
             <data name="joinData" id="28" type="joinBytes"/>
         </group>
-        <data name="state" id="11" type="longBytes" description="What the game wrote as its snapshot"/>
+        <data name="state" id="11" type="longBytes" description="The snapshot that the game wrote"/>
         <data name="parameters" id="12" type="parameterBytes" sinceVersion="2" description="As in StartInstance"/>
     </sbe:message>
-    <sbe:message name="GameStateSent" id="182" semanticType="game>game" sinceVersion="2" description="The game, within the call before, sent a state to a seat or to all">
+    <sbe:message name="GameStateSent" id="182" semanticType="game>game" sinceVersion="2" description="During the previous call the game set a state for one seat or for all">
         <field name="instanceId" id="1" type="int64"/>
         <field name="step" id="2" type="int64"/>
         <field name="tick" id="3" type="int64"/>
-        <field name="seat" id="4" type="int16" description="-1: to everyone who sits"/>
+        <field name="seat" id="4" type="int16" description="-1 for all seats"/>
         <field name="key" id="5" type="uint8"/>
         <data name="payload" id="6" type="outputBytes"/>
     </sbe:message>
-    <sbe:message name="GameAway" id="183" semanticType="game>game" sinceVersion="2" description="away was called">
+    <sbe:message name="GameAway" id="183" semanticType="game>game" sinceVersion="2" description="The game's disconnect was called">
         <field name="instanceId" id="1" type="int64"/>
         <field name="step" id="2" type="int64"/>
         <field name="tick" id="3" type="int64"/>
         <field name="seat" id="4" type="uint8"/>
     </sbe:message>
-    <sbe:message name="GameBack" id="184" semanticType="game>game" sinceVersion="2" description="back was called">
+    <sbe:message name="GameBack" id="184" semanticType="game>game" sinceVersion="2" description="The game's reconnect was called">
         <field name="instanceId" id="1" type="int64"/>
         <field name="step" id="2" type="int64"/>
         <field name="tick" id="3" type="int64"/>
         <field name="seat" id="4" type="uint8"/>
     </sbe:message>
-    <sbe:message name="GameTimer" id="185" semanticType="game>game" sinceVersion="2" description="timer was called">
+    <sbe:message name="GameTimer" id="185" semanticType="game>game" sinceVersion="2" description="The game's timer was called">
         <field name="instanceId" id="1" type="int64"/>
         <field name="step" id="2" type="int64"/>
         <field name="tick" id="3" type="int64"/>
         <field name="timer" id="4" type="uint16"/>
+    </sbe:message>
+    <sbe:message name="GameDraining" id="94" semanticType="game>game" sinceVersion="4" description="The game's nodeStopping was called">
+        <field name="instanceId" id="1" type="int64"/>
+        <field name="step" id="2" type="int64"/>
+        <field name="tick" id="3" type="int64"/>
     </sbe:message>
 </sbe:messageSchema>

@@ -1,166 +1,182 @@
-// Two players of Connect Four who know Muster by its schema alone: they check in, log in, meet in an instance and play to
-// the end. The last line of output is what both saw, as JSON; the exit status is 0 only if they saw the same.
+// Two players of Connect Four, written with the schema alone: they check in, log in, join one instance and play to the
+// end. If a connection is lost, they continue on another session node. The last line of output is the result as JSON.
+// The exit status is 0 only if both received the same result.
 //
-//     node player.mjs <folder of the schemas> <host> <TCP port of a session node>
+//     node player.mjs <folder of the schemas> <tcp://host:port or ws://host:port of a session node> [ms for each move]
+//
+// WebSocket needs Node.js 22, or 20 with --experimental-websocket.
 
-import net from 'node:net';
 import path from 'node:path';
 import { randomBytes } from 'node:crypto';
+import { Connection, ConnectionLost } from './connection.mjs';
+import { SessionNodes, pause, pauseAfterFailure, pauseAfterLoss } from './session-nodes.mjs';
 import { Schema } from './sbe.mjs';
 
-const [schemas, host, port] = process.argv.slice(2);
+const [schemas, firstUrl, moveMs = '0'] = process.argv.slice(2);
 const muster = new Schema(path.join(schemas, 'muster.xml'));
 const samples = new Schema(path.join(schemas, 'samples.xml'));
 
-const FRAME_HEADER = 6;
-const ENCODING_SBE_LITTLE_ENDIAN = 0xEB50;
 const GAME = 'connect-four';
 const COLUMNS = 7;
 const ROWS = 6;
-const ANSWER_MS = 15_000;
 
-/** One TCP connection to a session node: frames out, messages in. */
-class Connection
-{
-    #socket;
-    #bytes = Buffer.alloc(0);
-    #heard = [];
-    #waiting = null;
-    #failure = null;
-
-    static open(host, port)
-    {
-        return new Promise((resolve, reject) =>
-        {
-            const connection = new Connection();
-            connection.#socket = net.connect({ host, port, noDelay: true }, () => resolve(connection));
-            connection.#socket.on('error', reject);
-            connection.#socket.on('data', bytes => connection.#hear(bytes));
-            connection.#socket.on('close', () => connection.#fail(new Error('the session node closed the connection')));
-        });
-    }
-
-    say(name, values)
-    {
-        const message = muster.encode(name, values);
-        const frame = Buffer.alloc(FRAME_HEADER);
-        frame.writeUInt32BE(FRAME_HEADER + message.length, 0);
-        frame.writeUInt16BE(ENCODING_SBE_LITTLE_ENDIAN, 4);
-        this.#socket.write(Buffer.concat([frame, message]));
-    }
-
-    #hear(bytes)
-    {
-        this.#bytes = Buffer.concat([this.#bytes, bytes]);
-        while (this.#bytes.length >= FRAME_HEADER && this.#bytes.length >= this.#bytes.readUInt32BE(0))
-        {
-            const length = this.#bytes.readUInt32BE(0);
-            this.#heard.push(muster.decode(this.#bytes.subarray(FRAME_HEADER, length)));
-            this.#bytes = this.#bytes.subarray(length);
-        }
-        this.#wake();
-    }
-
-    #fail(failure)
-    {
-        this.#failure ??= failure;
-        this.#wake();
-    }
-
-    #wake()
-    {
-        this.#waiting?.();
-        this.#waiting = null;
-    }
-
-    /** The next message that is one of these; a refusal or a goodbye that is not waited for is an error. */
-    async next(...names)
-    {
-        const timer = setTimeout(() => this.#fail(new Error(`no ${names} within ${ANSWER_MS} ms`)), ANSWER_MS);
-        try
-        {
-            for (;;)
-            {
-                while (this.#heard.length > 0)
-                {
-                    const message = this.#heard.shift();
-                    if (names.includes(message.message))
-                    {
-                        return message;
-                    }
-                    if (message.message === 'Refused' || message.message === 'Closing')
-                    {
-                        throw new Error(`${message.message} ${message.code}: ${message.sentence}`);
-                    }
-                }
-                if (this.#failure)
-                {
-                    throw this.#failure;
-                }
-                await new Promise(resolve => { this.#waiting = resolve; });
-            }
-        }
-        finally
-        {
-            clearTimeout(timer);
-        }
-    }
-
-    close()
-    {
-        this.#socket.destroy();
-    }
-}
-
-/** A guest with a name, logged in at one of the session nodes that the check-in listed. */
+/** A player that is logged in, and stays so when its connection is lost. */
 class Player
 {
+    #nodes;
+    #url;
+    #identity;
     #connection;
     #heartbeat;
+    #key;
+    #eventSeq = 0n;
     #requestSeq = 0n;
     #queryId = 0n;
+    /** The request or query that has no reply yet, as its name and values. */
+    #pending = null;
+    /** Inputs that the game has not acknowledged. */
+    #inputs = [];
+    reconnects = 0;
     seat;
     instanceId;
 
-    static async login(name, nodes)
+    static async login(name, nodes, url)
     {
         const player = new Player();
-        player.#connection = await openFirst(nodes);
-        player.#connection.say('Login', { clientId: randomBytes(8).readBigInt64LE(), name });
-        const welcome = await player.#connection.next('Welcome');
-        player.#heartbeat = setInterval(
-            () => player.#connection.say('PlayerHeartbeat', { clientNs: process.hrtime.bigint() }), welcome.heartbeatMs);
+        player.#nodes = nodes;
+        player.#url = url;
+        player.#identity = { clientId: randomBytes(8).readBigInt64LE(), name };
+        const welcome = await player.#enter('Login', player.#identity);
         console.log(`${name} is user ${welcome.userId}`);
         return player;
     }
 
-    async create()
+    /** Connects and logs in or resumes. After a failure it tries a random other node. */
+    async #enter(name, values)
     {
-        this.#connection.say('Create', { requestSeq: ++this.#requestSeq, gameType: GAME });
-        await this.#seated();
+        for (let failures = 1;; failures++)
+        {
+            try
+            {
+                this.#connection = await Connection.open(this.#url, muster);
+                this.#connection.send(name, values);
+                const welcome = await this.#connection.next('Welcome');
+                this.#key = welcome.key;
+                this.#heartbeat = setInterval(
+                    () => this.#connection.send('PlayerHeartbeat', { clientNs: process.hrtime.bigint() }),
+                    welcome.heartbeatMs / 2);
+                return welcome;
+            }
+            catch (error)
+            {
+                this.#leaveNode(error);
+                await pauseAfterFailure(failures);
+            }
+        }
     }
 
-    /** Find instances with a free seat until this one is among them, then join it. */
+    /** Chooses another node. Any error but the loss of a connection ends the player. */
+    #leaveNode(error)
+    {
+        if (!(error instanceof ConnectionLost))
+        {
+            throw error;
+        }
+        this.#url = this.#nodes.otherThan(this.#url);
+    }
+
+    /** Returns the next message of one of these types, over as many connections as it takes. */
+    async #next(...names)
+    {
+        for (;;)
+        {
+            try
+            {
+                const message = await this.#connection.next(...names);
+                const isRepeated = message.eventSeq !== undefined && message.eventSeq <= this.#eventSeq;
+                if (!isRepeated)
+                {
+                    this.#eventSeq = message.eventSeq ?? this.#eventSeq;
+                    return message;
+                }
+            }
+            catch (error)
+            {
+                await this.#resume(error);
+            }
+        }
+    }
+
+    /** Continues on another connection, and sends the message without a reply again. */
+    async #resume(error)
+    {
+        clearInterval(this.#heartbeat);
+        this.#connection.close();
+        if (error.code !== 'NONE')
+        {
+            this.#leaveNode(error);
+        }
+        await pauseAfterLoss(error.code);
+        const welcome = await this.#reenter();
+        this.reconnects++;
+        console.log(`user ${welcome.userId} continues at ${this.#url}`);
+        if (this.#pending !== null && !(this.#pending.values.requestSeq <= welcome.requestSeq))
+        {
+            this.#connection.send(this.#pending.name, this.#pending.values);
+        }
+    }
+
+    /** Resumes with the key, or logs in as the same guest if the key is not valid any more. */
+    async #reenter()
+    {
+        try
+        {
+            return await this.#enter('Resume', { eventSeq: this.#eventSeq, key: this.#key });
+        }
+        catch (error)
+        {
+            if (!['KEY_EXPIRED', 'KEY_FORGED'].includes(error.code))
+            {
+                throw error;
+            }
+            this.#connection.close();
+            return this.#enter('Login', this.#identity);
+        }
+    }
+
+    async #exchange(name, values, reply)
+    {
+        this.#pending = { name, values };
+        this.#connection.send(name, values);
+        const message = await this.#next(reply);
+        this.#pending = null;
+        return message;
+    }
+
+    async create()
+    {
+        this.#sit(await this.#exchange('Create', { requestSeq: ++this.#requestSeq, gameType: GAME }, 'SeatGranted'));
+    }
+
+    /** Searches for instances with a free seat until this one is among them, then joins it. */
     async join(instanceId)
     {
         for (let found = false; !found;)
         {
-            this.#connection.say('Find', { queryId: ++this.#queryId, gameType: GAME, instancesMax: 100 });
-            const answer = await this.#connection.next('Found');
-            found = answer.instances.some(instance => instance.instanceId === instanceId);
+            const result = await this.#exchange(
+                'Find', { queryId: ++this.#queryId, gameType: GAME, instancesMax: 100 }, 'Found');
+            found = result.instances.some(instance => instance.instanceId === instanceId);
         }
-        this.#connection.say('Join', { requestSeq: ++this.#requestSeq, instanceId });
-        await this.#seated();
+        this.#sit(await this.#exchange('Join', { requestSeq: ++this.#requestSeq, instanceId }, 'SeatGranted'));
     }
 
-    async #seated()
+    #sit(granted)
     {
-        const granted = await this.#connection.next('SeatGranted');
         this.seat = granted.seat;
         this.instanceId = granted.instanceId;
     }
 
-    /** Play to the end; returns the last board and the reason why the seat was closed. */
+    /** Plays to the end; returns the last board and the reason for the end. */
     async play()
     {
         let outputSeq = 0n;
@@ -169,10 +185,20 @@ class Player
         let board = null;
         for (;;)
         {
-            const message = await this.#connection.next('Output', 'SeatClosed');
+            const message = await this.#next('Output', 'Attached', 'SeatClosed');
             if (message.message === 'SeatClosed')
             {
                 return { board, reason: message.reason, inputs: inputSeq };
+            }
+            this.#inputs = this.#inputs.filter(input => input.inputSeq > message.ackedInputSeq);
+            if (message.message === 'Attached')
+            {
+                this.#inputs.forEach(input => this.#connection.send('Input', input));
+                continue;
+            }
+            if (message.outputSeq <= outputSeq)
+            {
+                continue; // The game sends outputs again after a reconnect.
             }
             if (message.outputSeq !== outputSeq + 1n)
             {
@@ -183,13 +209,15 @@ class Player
             if (board.outcome === 'PLAYING' && board.turn === this.seat && board.moves > movesSeen)
             {
                 movesSeen = board.moves;
+                await pause(Number(moveMs));
                 const payload = samples.encode('ConnectFourMove', { column: chooseColumn(board) });
-                this.#connection.say('Input',
-                    { instanceId: this.instanceId, inputSeq: ++inputSeq, ackedOutputSeq: outputSeq, payload });
+                const input = { instanceId: this.instanceId, inputSeq: ++inputSeq, ackedOutputSeq: outputSeq, payload };
+                this.#inputs.push(input);
+                this.#connection.send('Input', input);
             }
             else
             {
-                this.#connection.say('OutputAck', { instanceId: this.instanceId, outputSeq });
+                this.#connection.send('OutputAck', { instanceId: this.instanceId, outputSeq });
             }
         }
     }
@@ -197,7 +225,7 @@ class Player
     async logout()
     {
         clearInterval(this.#heartbeat);
-        this.#connection.say('Logout', {});
+        this.#connection.send('Logout', {});
         const closing = await this.#connection.next('Closing');
         if (closing.code !== 'LOGGED_OUT')
         {
@@ -207,7 +235,7 @@ class Player
     }
 }
 
-/** Any column that is not full. */
+/** Returns a column that is not full. */
 function chooseColumn(board)
 {
     const discs = board.discsOfSeat0 | board.discsOfSeat1;
@@ -215,7 +243,7 @@ function chooseColumn(board)
     return free[Math.floor(Math.random() * free.length)];
 }
 
-/** Four in a row, found by shifting the board over itself: up, right and both diagonals. */
+/** True if there are four in a row; compares the board with itself, shifted up, right and along both diagonals. */
 function hasFour(discs)
 {
     return [1n, 7n, 6n, 8n].some(step =>
@@ -225,7 +253,7 @@ function hasFour(discs)
     });
 }
 
-/** What a player who knows the rules says about the last board. */
+/** Returns the result of the last board by the rules of the game. */
 function outcomeOf(board)
 {
     if (hasFour(board.discsOfSeat0))
@@ -239,46 +267,37 @@ function outcomeOf(board)
     return board.moves === COLUMNS * ROWS ? 'DRAWN' : 'PLAYING';
 }
 
-/** A node that is listed may have died since: try the next. */
-async function openFirst([node, ...others])
-{
-    try
-    {
-        return await Connection.open(node.host, node.tcpPort);
-    }
-    catch (error)
-    {
-        if (others.length === 0)
-        {
-            throw error;
-        }
-        return openFirst(others);
-    }
-}
-
 async function checkIn()
 {
-    const connection = await Connection.open(host, Number(port));
-    connection.say('CheckIn', { sdkVersion: 1 });
-    const { nodes } = await connection.next('SessionNodes');
+    const connection = await Connection.open(firstUrl, muster);
+    connection.send('CheckIn', { sdkVersion: 1 });
+    const list = await connection.next('SessionNodes');
     connection.close();
-    return nodes;
+    return new SessionNodes(list, !firstUrl.startsWith('tcp:'));
 }
 
 const nodes = await checkIn();
 const suffix = randomBytes(3).toString('hex');
 const [ada, bob] = await Promise.all(
-    [Player.login(`Ada-${suffix}`, nodes), Player.login(`Bob-${suffix}`, [...nodes].reverse())]);
+    [Player.login(`Ada-${suffix}`, nodes, nodes.at(0)), Player.login(`Bob-${suffix}`, nodes, nodes.at(-1))]);
 await ada.create();
 await bob.join(ada.instanceId);
+console.log('both players have a seat');
 const [seenByAda, seenByBob] = await Promise.all([ada.play(), bob.play()]);
 await Promise.all([ada.logout(), bob.logout()]);
 
-const boards = [seenByAda, seenByBob].map(seen => JSON.stringify(seen.board, (_, v) => typeof v === 'bigint' ? `${v}` : v));
+const toText = (_, value) => typeof value === 'bigint' ? `${value}` : value;
+const boards = [seenByAda, seenByBob].map(seen => JSON.stringify(seen.board, toText));
 const judged = outcomeOf(seenByAda.board);
 const isOk = boards[0] === boards[1] && judged === seenByAda.board.outcome &&
     seenByAda.reason === 'INSTANCE_ENDED' && seenByBob.reason === 'INSTANCE_ENDED' &&
     Number(seenByAda.inputs + seenByBob.inputs) === seenByAda.board.moves;
-console.log(JSON.stringify(
-    { ok: isOk, sessionNodes: nodes.length, outcome: seenByAda.board.outcome, judged, moves: seenByAda.board.moves }));
+console.log(JSON.stringify({
+    ok: isOk,
+    sessionNodes: nodes.count,
+    reconnects: ada.reconnects + bob.reconnects,
+    outcome: seenByAda.board.outcome,
+    judged,
+    moves: seenByAda.board.moves
+}));
 process.exit(isOk ? 0 : 1);

@@ -1,5 +1,5 @@
-// A small reader of SBE schemas: it turns an XML schema into functions that write and read its messages. It knows what
-// Muster's schemas use: fixed fields, arrays of characters, enums, groups and data, little endian.
+// A small SBE codec: it reads an XML schema, and writes and reads the messages of it. It supports what Muster's schemas
+// use: fixed fields, arrays of characters, enums, groups and data, little endian.
 
 import { readFileSync } from 'node:fs';
 
@@ -18,7 +18,7 @@ const PRIMITIVES =
 
 const MESSAGE_BYTES_MAX = 65536;
 
-/** The elements of an XML text as { name, attributes, children, text }; enough XML for a schema. */
+/** Parses XML into { name, attributes, children, text }; supports only what a schema needs. */
 function parseXml(text)
 {
     const root = { name: '', attributes: {}, children: [], text: '' };
@@ -51,7 +51,7 @@ function parseXml(text)
     return root.children[0];
 }
 
-/** How a field of a type is written and read: { size, read, write }. */
+/** Returns the codec of a field type: { size, read, write }. */
 function codecOf(typeName, types)
 {
     if (PRIMITIVES[typeName])
@@ -93,7 +93,7 @@ function arrayCodec(type)
     };
 }
 
-/** Fields with their offsets, groups and data of a message or a group. */
+/** Returns the fields with their offsets, the groups and the data of a message or a group. */
 function layoutOf(element, types)
 {
     const layout = { fields: [], groups: [], data: [], blockLength: 0 };
@@ -177,7 +177,7 @@ function read(buffer, begin, layout, blockLength, values)
     return at;
 }
 
-/** The messages of a schema file, to be written and read by name. */
+/** The messages of a schema file, written and read by name. */
 export class Schema
 {
     #id;
@@ -202,7 +202,7 @@ export class Schema
         }
     }
 
-    /** A message with its header, as bytes. Fields that are not given are 0. */
+    /** Returns the bytes of a message with its header. Missing fields are 0. */
     encode(name, values = {})
     {
         const { template, layout } = this.#byName.get(name);
@@ -211,7 +211,7 @@ export class Schema
         return buffer.subarray(0, write(buffer, 8, layout, values));
     }
 
-    /** What some bytes say: the values of the fields, and the message's name as `message`. */
+    /** Decodes a message: returns the values of its fields, and its name as `message`. */
     decode(buffer)
     {
         const [blockLength, template, schemaId] = [0, 2, 4].map(at => buffer.readUInt16LE(at));

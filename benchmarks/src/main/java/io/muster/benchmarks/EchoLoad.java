@@ -9,14 +9,16 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 import java.util.concurrent.TimeUnit;
 
-/** Messages of 64 bytes, one command each, as a client of raw Aeron Cluster sends them. */
-public final class EchoLoad implements Load, EgressListener
+/** Sends messages of one size as a client of raw Aeron Cluster. */
+public final class EchoLoad implements ClusterLoad, EgressListener
 {
-    private static final int MESSAGE_BYTES = 64;
+    /** Length of a message with a single command. */
+    public static final int COMMAND_BYTES = 64;
+
     private static final int POLLS_PER_CYCLE = 16;
 
-    private final UnsafeBuffer message = new UnsafeBuffer(new byte[MESSAGE_BYTES]);
-    private final Pace pace = new Pace();
+    private final UnsafeBuffer message;
+    private final SendSchedule schedule = new SendSchedule();
     private final Histogram roundTripNs;
     private final AeronCluster cluster;
     private final int window;
@@ -24,21 +26,39 @@ public final class EchoLoad implements Load, EgressListener
     private long echoed;
     private long nowNs;
 
+    /** Sends messages of {@link #COMMAND_BYTES}. */
     public EchoLoad(
-        final LoadDriver driver, final String ingressEndpoints, final int window, final Histogram roundTripNs)
+        final LoadClient client, final String ingressEndpoints, final int window, final Histogram roundTripNs)
     {
+        this(client, ingressEndpoints, COMMAND_BYTES, window, roundTripNs);
+    }
+
+    /**
+     * Connects to the cluster.
+     *
+     * @param messageBytes length of each message, at least 8.
+     * @param window       maximum number of messages without a reply.
+     */
+    public EchoLoad(
+        final LoadClient client,
+        final String ingressEndpoints,
+        final int messageBytes,
+        final int window,
+        final Histogram roundTripNs)
+    {
+        message = new UnsafeBuffer(new byte[messageBytes]);
         this.window = window;
         this.roundTripNs = roundTripNs;
-        final String channel = "aeron:udp?term-length=" + driver.settings.termBytes;
+        final String channel = "aeron:udp?term-length=" + client.settings.termBytes;
         cluster = AeronCluster.connect(new AeronCluster.Context()
-            .aeron(driver.aeron)
+            .aeron(client.aeron)
             .ownsAeronClient(false)
             .ingressChannel(channel)
             .ingressEndpoints(ingressEndpoints)
             .isIngressExclusive(true)
             .egressChannel(channel + "|endpoint=127.0.0.1:0")
             .egressListener(this)
-            // As a node's link has it: the default of twice the leader's time-out closes the client in an election.
+            // As in the link of a node: the default, twice the leader's timeout, closes the client in an election.
             .newLeaderTimeoutNs(TimeUnit.SECONDS.toNanos(3))
             .messageTimeoutNs(TimeUnit.SECONDS.toNanos(30)));
     }
@@ -48,7 +68,7 @@ public final class EchoLoad implements Load, EgressListener
     {
         nowNs = timeNs;
         int work = 0;
-        while (sent - echoed < window && pace.isDue(nowNs) && offer())
+        while (sent - echoed < window && schedule.isDue(nowNs) && offer())
         {
             work++;
         }
@@ -65,12 +85,12 @@ public final class EchoLoad implements Load, EgressListener
 
     private boolean offer()
     {
-        message.putLong(0, pace.dueNs(nowNs));
-        if (cluster.offer(message, 0, MESSAGE_BYTES) < 0)
+        message.putLong(0, schedule.dueNs(nowNs));
+        if (cluster.offer(message, 0, message.capacity()) < 0)
         {
             return false;
         }
-        pace.advance();
+        schedule.advance();
         sent++;
         return true;
     }
@@ -88,7 +108,7 @@ public final class EchoLoad implements Load, EgressListener
         roundTripNs.recordValue(System.nanoTime() - buffer.getLong(offset));
     }
 
-    /** What was on its way to the old leader is lost, and nobody sends it again. */
+    /** Messages in flight to the previous leader are lost. They are not sent again. */
     @Override
     public void onNewLeader(
         final long clusterSessionId,
@@ -112,9 +132,9 @@ public final class EchoLoad implements Load, EgressListener
     }
 
     @Override
-    public void pace(final int commandsPerSecond, final long timeNs)
+    public void setRate(final int commandsPerSecond, final long timeNs)
     {
-        pace.begin(commandsPerSecond, timeNs);
+        schedule.start(commandsPerSecond, timeNs);
     }
 
     @Override

@@ -2,26 +2,24 @@ package io.muster.benchmarks;
 
 import io.muster.master.MasterSettings;
 import io.muster.master.Replica;
-import io.muster.node.Drivers;
+import io.muster.node.AeronLauncher;
 import io.muster.node.Node;
 import io.muster.node.NodeProcess;
+import io.muster.node.NodeResources;
+import io.muster.node.peer.PeerAuthentication;
 import io.muster.node.settings.Settings;
 import io.muster.node.status.Counters;
 import io.muster.node.status.StatusPage;
-import org.agrona.CloseHelper;
 import org.agrona.ErrorHandler;
 
-/** One member of a raw Aeron Cluster: launched exactly as a replica of the master, with an echo for a service. */
+/** A member of a raw Aeron Cluster, launched exactly like a replica of the master, with an echo service. */
 public final class EchoNode implements Node
 {
-    private static final String HOST = "127.0.0.1";
-
     private final MasterSettings settings;
     private final Counters counters = new Counters();
-    private Replica replica;
-    private StatusPage statusPage;
+    private final NodeResources resources = new NodeResources();
 
-    /** @param settings those of a master. */
+    /** @param settings the settings of a master. */
     public EchoNode(final Settings settings)
     {
         this.settings = new MasterSettings(settings);
@@ -35,11 +33,17 @@ public final class EchoNode implements Node
     @Override
     public String start(final ErrorHandler onFailure)
     {
+        final Replica replica = resources.add(new Replica(
+            settings, PeerAuthentication.DISABLED, AeronLauncher.fatalErrorFilter(onFailure), onFailure));
+        final EchoHandover handover = new EchoHandover(settings.member(), replica.elections().nominationDelay());
         final EchoService service = new EchoService(
             counters.counter("is_leader", "1 while this member leads"),
-            counters.counter("leadership_term", "of the present leader"));
-        replica = new Replica(settings, Drivers.onlyFatal(onFailure), onFailure);
-        statusPage = new StatusPage(HOST, settings.statusPort(), counters, replica::isInService).start();
+            counters.counter("leadership_term", "the current term"),
+            handover);
+        resources.add(new StatusPage(settings.status(), counters, replica::isInService))
+            .command("/nominate", handover::nominate)
+            .command("/elect", handover::elect)
+            .start();
         replica.launch(service);
         return "echo";
     }
@@ -47,6 +51,6 @@ public final class EchoNode implements Node
     @Override
     public void close()
     {
-        CloseHelper.closeAll(statusPage, replica);
+        resources.close();
     }
 }

@@ -2,6 +2,7 @@ package io.muster.benchmarks;
 
 import io.aeron.ExclusivePublication;
 import io.aeron.Image;
+import io.aeron.Publication;
 import io.aeron.cluster.codecs.CloseReason;
 import io.aeron.cluster.service.ClientSession;
 import io.aeron.cluster.service.Cluster;
@@ -12,21 +13,24 @@ import org.agrona.concurrent.status.AtomicCounter;
 
 import java.util.concurrent.TimeUnit;
 
-/** The least that a clustered service can do: says what it hears. */
+/** The simplest clustered service: it returns each message. */
 final class EchoService implements ClusteredService
 {
     private final AtomicCounter isLeader;
     private final AtomicCounter term;
+    private final EchoHandover handover;
     private Cluster cluster;
 
     /**
-     * @param isLeader 1 while this member leads.
-     * @param term     of the present leader.
+     * @param isLeader set to 1 while this member leads.
+     * @param term     set to the current term.
+     * @param handover changes the leader on request.
      */
-    EchoService(final AtomicCounter isLeader, final AtomicCounter term)
+    EchoService(final AtomicCounter isLeader, final AtomicCounter term, final EchoHandover handover)
     {
         this.isLeader = isLeader;
         this.term = term;
+        this.handover = handover;
     }
 
     @Override
@@ -58,10 +62,22 @@ final class EchoService implements ClusteredService
         final int length,
         final Header header)
     {
-        while (session.offer(buffer, offset, length) < 0 && !session.isClosing())
+        while (isTemporary(session.offer(buffer, offset, length)))
         {
             cluster.idleStrategy().idle();
         }
+    }
+
+    /** A client that has disconnected never returns, and waiting for it would stop the service. */
+    private static boolean isTemporary(final long offerResult)
+    {
+        return offerResult == Publication.BACK_PRESSURED || offerResult == Publication.ADMIN_ACTION;
+    }
+
+    @Override
+    public int doBackgroundWork(final long nowNs)
+    {
+        return cluster.role() == Cluster.Role.LEADER ? handover.poll(cluster.aeron(), term.get()) : 0;
     }
 
     @Override

@@ -1,63 +1,119 @@
 package io.muster.benchmarks;
 
-import io.aeron.Aeron;
-import io.aeron.driver.MediaDriver;
-import io.muster.node.Drivers;
-import io.muster.node.NodeSettings;
-import io.muster.node.settings.Settings;
-import org.agrona.CloseHelper;
-import org.agrona.ErrorHandler;
+import io.muster.console.command.ProgressLine;
+import io.muster.console.command.WarmUp;
+import io.muster.node.error.ErrorCode;
 import org.agrona.concurrent.IdleStrategy;
 
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.HashMap;
-import java.util.Map;
+import java.util.Locale;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 
-/** The client's side of a benchmark: one media driver and one client for all of its nodes. */
-public final class LoadDriver implements AutoCloseable
+/** Runs loads on the main thread, measures their rates, and shows the progress. */
+public final class LoadDriver
 {
-    final NodeSettings settings;
-    final Aeron aeron;
-    private final MediaDriver driver;
+    private static final int SAMPLE_SECONDS = 1;
+    private static final int SAMPLES_COMPARED = 10;
+    private static final long REPLY_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(20);
 
-    /** @param networkSettings of the driver, the same as the replicas'. */
-    public LoadDriver(final Map<String, String> networkSettings)
+    private final IdleStrategy idleStrategy;
+    private final ProgressLine progress = new ProgressLine();
+    private final WarmUp warmUp;
+    private String measured;
+
+    /** @param warmUpSecondsMax time limit of each warm-up. */
+    public LoadDriver(final IdleStrategy idleStrategy, final int warmUpSecondsMax)
     {
-        this(networkSettings, LoadDriver::fail);
+        this.idleStrategy = idleStrategy;
+        warmUp = new WarmUp(SAMPLES_COMPARED, warmUpSecondsMax);
     }
 
-    /** @param onFailure is told what a load cannot go on after, such as a driver that the machine stopped for long. */
-    public LoadDriver(final Map<String, String> networkSettings, final ErrorHandler onFailure)
+    /** Sets the name of what is measured next. */
+    public void begin(final String name)
     {
-        final Map<String, String> all = new HashMap<>(networkSettings);
-        all.put("node.aeronDir", baseDir().resolve("muster-bench-client-" + ProcessHandle.current().pid()).toString());
-        settings = new NodeSettings(Settings.of(null, all), "benchmark");
-        driver = Drivers.launch(settings, onFailure);
-        aeron = Drivers.connect(settings, onFailure);
+        measured = name;
+        progress.begin(name + ": starting ...");
     }
 
-    /** Where media drivers keep their buffers: in memory, where there is such a place. */
-    static Path baseDir()
+    /** Clears the progress line, so that other output can follow. */
+    public void end()
     {
-        final Path memory = Path.of("/dev/shm");
-        return Files.isDirectory(memory) ? memory : Path.of(System.getProperty("java.io.tmpdir"));
+        progress.clear();
     }
 
-    public IdleStrategy idleStrategy()
+    /** True if the rate of each load was steady before it was measured. */
+    public boolean isSteady()
     {
-        return Drivers.idleStrategy(settings);
+        return warmUp.isSteady();
     }
 
-    private static void fail(final Throwable reason)
+    /** Generates load until its rate is steady, but not longer than the limit. */
+    public void warmUp(final Load load)
     {
-        reason.printStackTrace();
-        Runtime.getRuntime().halt(1);
+        warmUp.run(() ->
+        {
+            final long startNs = System.nanoTime();
+            final long before = load.commands();
+            run(load, measured + ", warm-up", SAMPLE_SECONDS);
+            return perSecond(load, before, startNs);
+        });
     }
 
-    @Override
-    public void close()
+    /**
+     * Generates load for a time, and on a very busy machine until there is a reply. Returns the number of commands with
+     * a reply per second.
+     *
+     * @throws io.muster.node.error.CodedException CLUSTER_INCOMPLETE without any reply, since 0 is no measurement.
+     */
+    public double measure(final Load load, final int seconds)
     {
-        CloseHelper.closeAll(aeron, driver);
+        final long startNs = System.nanoTime();
+        final long before = load.commands();
+        run(load, measured, seconds);
+        runWhile(load, () -> load.commands() == before && System.nanoTime() - startNs < REPLY_TIMEOUT_NS);
+        if (load.commands() == before)
+        {
+            throw ErrorCode.CLUSTER_INCOMPLETE.exception(measured + ": no command received a reply");
+        }
+        return perSecond(load, before, startNs);
+    }
+
+    /** Generates load for a time. */
+    public void run(final Load load, final int seconds)
+    {
+        run(load, measured, seconds);
+    }
+
+    private void run(final Load load, final String step, final int seconds)
+    {
+        final long startNs = System.nanoTime();
+        final long endNs = startNs + TimeUnit.SECONDS.toNanos(seconds);
+        final long before = load.commands();
+        runWhile(load, () ->
+        {
+            progress.update(() -> String.format(
+                Locale.ROOT, "%s: %,.0f a second", step, perSecond(load, before, startNs)));
+            return System.nanoTime() - endNs < 0;
+        });
+    }
+
+    private static double perSecond(final Load load, final long before, final long startNs)
+    {
+        return (load.commands() - before) * 1e9 / (System.nanoTime() - startNs);
+    }
+
+    /** Shows how many items of a step are done. */
+    public void show(final String step, final long done, final long all)
+    {
+        progress.update(step, done, all);
+    }
+
+    /** Generates load while a condition holds. */
+    public void runWhile(final Load load, final BooleanSupplier condition)
+    {
+        while (condition.getAsBoolean())
+        {
+            idleStrategy.idle(load.poll(System.nanoTime()));
+        }
     }
 }

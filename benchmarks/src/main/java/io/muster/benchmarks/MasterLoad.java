@@ -1,11 +1,10 @@
 package io.muster.benchmarks;
 
-import io.muster.codecs.NodeKind;
 import io.muster.node.NodeSettings;
 import io.muster.node.capture.Capture;
 import io.muster.node.link.LinkSettings;
 import io.muster.node.link.MasterLink;
-import io.muster.node.link.Registration;
+import io.muster.node.link.NodeRegistration;
 import io.muster.node.settings.Settings;
 import io.muster.node.status.Counters;
 import org.HdrHistogram.Histogram;
@@ -20,61 +19,65 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A session node and a game node, each over a real link, on one thread: users come in, create and join instances, leave
- * them, and go; instances start and let players in; nodes are heard by their batches.
+ * Simulates a session node and a game node on one thread, each with a real link. Users log in, create, join and leave
+ * instances, and log out; instances start and accept players.
  */
-public final class MasterLoad implements Load
+public final class MasterLoad implements ClusterLoad
 {
+    /**
+     * Settings of the replicas for this load. One cycle may acknowledge all commands of a window, and before the JIT
+     * compiler has finished, the last start of an instance in a window may take long.
+     */
+    public static final Map<String, String> REPLICA_SETTINGS =
+        Map.of("master.outboxMax", "16m", "master.nodesMax", "4", "master.startTimeout", "600s");
+
     private static final int SESSION_NODE = 1;
     private static final int GAME_NODE = 2;
     private static final int CAPACITY = 1_000_000;
 
-    private final SessionLoad session;
-    private final GameLoad game = new GameLoad();
+    private final SessionNodeLoad session;
+    private final GameNodeLoad game = new GameNodeLoad();
     private final MasterLink sessionLink;
     private final MasterLink gameLink;
+    private volatile boolean isEnding;
 
     public MasterLoad(
-        final LoadDriver driver,
+        final LoadClient client,
         final Map<String, String> networkSettings,
         final String members,
         final int window,
         final Histogram roundTripNs)
     {
-        session = new SessionLoad(window, roundTripNs);
-        sessionLink = link(driver, networkSettings, members, SESSION_NODE);
-        gameLink = link(driver, networkSettings, members, GAME_NODE);
+        session = new SessionNodeLoad(window, roundTripNs);
+        sessionLink = link(client, networkSettings, members, SESSION_NODE);
+        gameLink = link(client, networkSettings, members, GAME_NODE);
         session.sendBy(sessionLink);
         game.sendBy(gameLink);
     }
 
     private MasterLink link(
-        final LoadDriver driver, final Map<String, String> networkSettings, final String members, final int nodeId)
+        final LoadClient client, final Map<String, String> networkSettings, final String members, final int nodeId)
     {
         final Map<String, String> all = new HashMap<>(networkSettings);
         all.put("master.members", members);
         all.put("node.id", Integer.toString(nodeId));
-        // Wider than the benchmark's own window, which is to be the only limit.
+        // Larger than the window of the benchmark, which is to be the only limit.
         all.put("link.window", "64m");
         all.put("link.commandsMax", "262144");
         final Settings settings = Settings.of(null, all);
         final boolean isSession = nodeId == SESSION_NODE;
         return new MasterLink(
             new LinkSettings(settings, new NodeSettings(settings, isSession ? "session" : "game")),
-            driver.aeron,
-            new Registration(
-                isSession ? NodeKind.SESSION : NodeKind.GAME,
+            client.aeron,
+            new NodeRegistration(
                 CAPACITY,
-                isSession ? 1 : 0,
-                isSession ? 2 : 0,
-                isSession ? "127.0.0.1" : "",
                 "127.0.0.1:" + freePort(),
                 "127.0.0.1:" + freePort(),
-                isSession ? List.of() : List.of(
-                    new Registration.GameTypeOffer(SessionLoad.GAME_TYPE, 1, SessionLoad.SEATS))),
+                isSession ? new NodeRegistration.SessionPart(1, 2, "127.0.0.1") : new NodeRegistration.GamePart(
+                    List.of(new NodeRegistration.GameTypeOffer(SessionNodeLoad.GAME_TYPE, 1, SessionNodeLoad.SEATS)))),
             isSession ? session : game,
             new Counters(),
-            Capture.OFF.ring());
+            Capture.DISABLED.createRing());
     }
 
     private static int freePort()
@@ -90,11 +93,11 @@ public final class MasterLoad implements Load
         }
     }
 
-    /** The game node first: what it answers makes the session node's next commands. */
+    /** Polls the game node first, because its replies cause the session node's next commands. */
     @Override
     public int poll(final long nowNs)
     {
-        return gameLink.poll(nowNs) + sessionLink.poll(nowNs) + (isReady() ? session.send(nowNs) : 0);
+        return gameLink.poll(nowNs) + sessionLink.poll(nowNs) + (isReady() && !isEnding ? session.send(nowNs) : 0);
     }
 
     @Override
@@ -106,19 +109,31 @@ public final class MasterLoad implements Load
     @Override
     public long commands()
     {
-        return session.answered() + game.sent();
+        return session.replies() + game.sent();
     }
 
     @Override
-    public void pace(final int commandsPerSecond, final long nowNs)
+    public void setRate(final int commandsPerSecond, final long nowNs)
     {
         session.pace(commandsPerSecond, nowNs);
     }
 
-    /** Requests that the master refused; a benchmark with any is none. */
+    /** Returns the number of rejected requests; if there are any, the benchmark is not valid. */
     public long refused()
     {
         return session.refused();
+    }
+
+    /** Sends no more requests. The replies to earlier ones still arrive. Any thread may call this. */
+    public void end()
+    {
+        isEnding = true;
+    }
+
+    /** Returns the number of commands without a reply. Call it when no thread polls any more. */
+    public int unanswered()
+    {
+        return session.unanswered();
     }
 
     @Override

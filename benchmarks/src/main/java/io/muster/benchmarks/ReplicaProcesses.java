@@ -4,9 +4,13 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.NullNode;
-import io.muster.node.Members;
-import io.muster.node.Members.Member;
-import io.muster.node.Members.Port;
+import io.muster.node.MasterMembers;
+import io.muster.node.MasterMembers.Member;
+import io.muster.node.MasterMembers.ReplicaPort;
+import io.muster.node.ProgressDeadline;
+import io.muster.node.error.CodedException;
+import io.muster.node.error.ErrorCode;
+import io.muster.node.status.AccessToken;
 import org.agrona.IoUtil;
 
 import java.io.IOException;
@@ -14,19 +18,22 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.lang.management.ManagementFactory;
 import java.net.DatagramSocket;
+import java.net.HttpURLConnection;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.URI;
-import java.net.URLConnection;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 
-/** Three replicas on this machine, a process each, which end with this one. */
+/** Three replicas on this machine, each in its own process, which end with this one. */
 public final class ReplicaProcesses implements AutoCloseable
 {
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -36,32 +43,41 @@ public final class ReplicaProcesses implements AutoCloseable
     private static final int FIRST_PORT = 21_000;
     private static final int LAST_PORT = 32_000;
     private static final int STOP_SECONDS = 10;
-    private static final int ANSWER_MS = 1_000;
-    /** By which Aeron keeps a second process out, for ten seconds after a kill. */
-    private static final List<String> MARKS =
+    private static final long READY_NS = TimeUnit.SECONDS.toNanos(60);
+    private static final int REPLY_TIMEOUT_MS = 1_000;
+    /** Aeron's mark files. For ten seconds after a kill they prevent the start of another process. */
+    private static final List<String> MARK_FILES =
         List.of("archive/archive-mark.dat", "cluster/cluster-mark.dat", "cluster/cluster-mark-service-0.dat");
 
+    private static final String TOKEN_FILE = "status.token";
+
+    private final AccessToken token = AccessToken.random();
     private final Path dir;
     private final Path driverDir;
-    private final Members members;
+    private final MasterMembers members;
     private final List<Process> processes = new ArrayList<>();
     private final Class<?> mainClass;
     private final Map<String, String> settings;
 
     /**
-     * Start them.
+     * Starts the replicas.
      *
      * @param settings of every replica.
      */
     public ReplicaProcesses(final Class<?> mainClass, final Map<String, String> settings)
     {
         this.mainClass = mainClass;
-        this.settings = settings;
+        this.settings = new HashMap<>(settings);
+        // The users of a load create instances in a loop.
+        this.settings.putIfAbsent("master.createInterval", "0s");
         try
         {
             dir = Files.createTempDirectory("muster-bench-");
-            driverDir = LoadDriver.baseDir().resolve(dir.getFileName());
-            members = Members.parse(freePorts());
+            final Path tokenFile = Files.createFile(dir.resolve(TOKEN_FILE),
+                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+            Files.writeString(tokenFile, token.value());
+            driverDir = LoadClient.baseDir().resolve(dir.getFileName());
+            members = MasterMembers.parse(freePorts());
             Files.createDirectories(driverDir);
             for (final Member member : members.all())
             {
@@ -87,20 +103,20 @@ public final class ReplicaProcesses implements AutoCloseable
         return members.ingressEndpoints();
     }
 
-    /** The status page of the replica that leads, or null while there is none. */
-    JsonNode leaderStatus()
+    /** Returns the status page of the leader, or null if there is none. */
+    public JsonNode leaderStatus()
     {
         return members.all().stream().map(this::status).filter(ReplicaProcesses::leads).findFirst().orElse(null);
     }
 
-    /** The member that leads, or -1 while there is none. */
+    /** Returns the member id of the leader, or -1 if there is none. */
     public int leaderId()
     {
         return members.all().stream().filter((member) -> leads(status(member))).map(Member::memberId)
             .findFirst().orElse(-1);
     }
 
-    /** The leader's term, or -1 while there is none. */
+    /** Returns the term of the leader, or -1 if there is none. */
     public long term()
     {
         final JsonNode status = leaderStatus();
@@ -112,26 +128,39 @@ public final class ReplicaProcesses implements AutoCloseable
         return status.path("is_leader").asInt() == 1;
     }
 
-    /** Empty while it does not answer: the caller asks again. */
+    /** Returns the status page, or an empty node if the replica does not reply. */
     private JsonNode status(final Member member)
     {
         return read(member, "/status");
     }
 
-    /** Whether the replica says that it leads or follows. */
+    /** True if the replica reports that it leads or follows. */
     public boolean isHealthy(final int memberId)
     {
-        return processes.get(memberId).isAlive() && !read(members.member(memberId), "/health").isMissingNode();
+        return processes.get(memberId).isAlive() && status(members.member(memberId)).path("healthy").asBoolean();
     }
 
-    private static JsonNode read(final Member member, final String page)
+    /** Sends a command to the status page of a replica. Returns false if it was not accepted. */
+    public boolean command(final int memberId, final String path)
     {
-        final URI uri = URI.create("http://" + member.endpoint(Port.STATUS) + page);
+        return !request("POST", members.member(memberId), path).isMissingNode();
+    }
+
+    private JsonNode read(final Member member, final String page)
+    {
+        return request("GET", member, page);
+    }
+
+    private JsonNode request(final String method, final Member member, final String page)
+    {
+        final URI uri = URI.create("http://" + member.endpoint(ReplicaPort.STATUS) + page);
         try
         {
-            final URLConnection connection = uri.toURL().openConnection();
-            connection.setConnectTimeout(ANSWER_MS);
-            connection.setReadTimeout(ANSWER_MS);
+            final HttpURLConnection connection = (HttpURLConnection)uri.toURL().openConnection();
+            connection.setRequestMethod(method);
+            connection.setRequestProperty("Authorization", token.header());
+            connection.setConnectTimeout(REPLY_TIMEOUT_MS);
+            connection.setReadTimeout(REPLY_TIMEOUT_MS);
             try (InputStream stream = connection.getInputStream())
             {
                 final byte[] body = stream.readAllBytes();
@@ -144,20 +173,27 @@ public final class ReplicaProcesses implements AutoCloseable
         }
     }
 
-    /** SIGKILL, without waiting for the end. */
+    /** Returns the processor time that all replicas have used so far. */
+    public long processorNs()
+    {
+        return processes.stream()
+            .mapToLong((process) -> process.info().totalCpuDuration().map(Duration::toNanos).orElse(0L)).sum();
+    }
+
+    /** Sends SIGKILL, and does not wait until the process has ended. */
     public void kill(final int memberId)
     {
         processes.get(memberId).destroyForcibly();
     }
 
-    /** Start a killed replica with what it has on disk. The marks of its life are taken away, for it is dead. */
+    /** Restarts a killed replica from its disk. Deletes the mark files, because their process has ended. */
     public void restart(final int memberId)
     {
         try
         {
             processes.get(memberId).waitFor();
             final Path replica = dir.resolve("replica-" + memberId);
-            for (final String mark : MARKS)
+            for (final String mark : MARK_FILES)
             {
                 Files.deleteIfExists(replica.resolve(mark));
             }
@@ -174,14 +210,21 @@ public final class ReplicaProcesses implements AutoCloseable
         }
     }
 
-    /** @throws IllegalStateException with what it printed, when a replica has ended by itself. */
+    /** Returns a time limit for the replicas to become ready, which is extended while they compute or log. */
+    public ProgressDeadline readyDeadline()
+    {
+        return new ProgressDeadline(READY_NS, () -> processes.stream().map(Process::toHandle),
+            () -> members.all().stream().mapToLong((member) -> log(member.memberId()).toFile().length()).sum());
+    }
+
+    /** @throws CodedException NODE_FAILED with its output, when a replica has ended unexpectedly. */
     public void requireAlive()
     {
         for (int i = 0; i < processes.size(); i++)
         {
             if (!processes.get(i).isAlive())
             {
-                throw new IllegalStateException("replica " + i + " has ended: " + printedBy(i));
+                throw ErrorCode.NODE_FAILED.exception("replica " + i + " has ended: " + outputOf(i));
             }
         }
     }
@@ -213,12 +256,14 @@ public final class ReplicaProcesses implements AutoCloseable
         final List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments());
-        command.addAll(List.of("-XX:+UseSerialGC", "-Xms256m", "-Xmx512m", "-Djava.net.preferIPv4Stack=true"));
-        command.addAll(List.of("-cp", System.getProperty("java.class.path"), mainClass.getName(), "--leashed"));
+        command.addAll(List.of("-XX:+UseSerialGC", "-Xms256m", "-Xmx512m"));
+        command.addAll(List.of("-cp", System.getProperty("java.class.path"), mainClass.getName()));
+        command.add("--stop-with-parent");
         set(command, "master.members", members());
         set(command, "master.memberId", Integer.toString(memberId));
         set(command, "master.dir", dir.resolve("replica-" + memberId).toString());
         set(command, "node.aeronDir", driverDir.resolve("replica-" + memberId).toString());
+        set(command, "node.statusTokenFile", dir.resolve(TOKEN_FILE).toString());
         settings.forEach((name, value) -> set(command, name, value));
         return new ProcessBuilder(command)
             .redirectErrorStream(true)
@@ -237,7 +282,7 @@ public final class ReplicaProcesses implements AutoCloseable
         return dir.resolve("replica-" + memberId + ".log");
     }
 
-    private String printedBy(final int memberId)
+    private String outputOf(final int memberId)
     {
         try
         {

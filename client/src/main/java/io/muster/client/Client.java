@@ -1,5 +1,6 @@
 package io.muster.client;
 
+import io.muster.client.state.Identity;
 import io.muster.client.wire.Connection;
 import io.muster.client.wire.KnownNodes;
 import org.agrona.CloseHelper;
@@ -17,16 +18,24 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * The sockets of any number of players, and the list of session nodes that they share. It has no thread: call
- * {@link #poll} in a loop, and idle for up to a millisecond when it returns 0. Not thread safe; one thread uses a
- * client and its players.
+ * The connections of any number of players, and their common list of session nodes. A client has no thread: call
+ * {@link #poll} in a loop, and {@link #await} or idle for up to a millisecond if it returns 0. Not thread-safe; one
+ * thread uses a client and its players.
  */
 public final class Client implements AutoCloseable
 {
-    /** How often the players' timers are looked at. They are about 100 ms and more, so this is fine enough. */
-    private static final long TIMERS_EVERY_NS = TimeUnit.MILLISECONDS.toNanos(1);
+    /** Interval for checking the timers of some players. The timers are at least 100 ms long. */
+    private static final long TIMERS_EVERY_NS = TimeUnit.MILLISECONDS.toNanos(5);
+
+    /** Players that are checked at a time, at least; and the number of intervals in which all are checked. */
+    private static final int TIMERS_MIN = 1_024;
+    private static final int TIMERS_STEPS = 4;
 
     private static final int RECEIVE_BYTES = 4 * Connection.FRAME_BYTES_MAX;
+
+    private static final Consumer<SelectionKey> LEAVE_TO_POLL = (ignored) ->
+    {
+    };
 
     private final ClientSettings settings;
     private final KnownNodes nodes;
@@ -36,13 +45,14 @@ public final class Client implements AutoCloseable
     private final Random random = new Random(clientIds.nextLong());
     private final Consumer<SelectionKey> onReady = (key) -> ((Connection)key.attachment()).onReady();
     private final ArrayList<Player> players = new ArrayList<>();
-    private final ArrayList<Player> toBeFlushed = new ArrayList<>();
+    private final ArrayList<Player> unflushed = new ArrayList<>();
     private long nowNs;
     private long timersNs;
+    private int nextTimer;
 
     /**
      * @throws IllegalArgumentException if a setting is out of range.
-     * @throws UncheckedIOException     if the operating system gives no selector.
+     * @throws UncheckedIOException     if the operating system provides no selector.
      */
     public Client(final ClientSettings settings)
     {
@@ -61,35 +71,77 @@ public final class Client implements AutoCloseable
         }
     }
 
-    /** Another player, not logged in yet, with a random clientId of its own. */
+    /** Returns a new player, which is not logged in yet. It has a random clientId. */
     public Player player(final PlayerListener listener)
     {
-        final Player player = new Player(this, settings, clientIds.nextLong(), listener);
-        players.add(player);
-        toBeFlushed.ensureCapacity(players.size());
+        return player(clientIds.nextLong(), listener);
+    }
+
+    /**
+     * Returns a player with the identity of an earlier start. {@link Player#login} with the same name continues as the
+     * same user with its seat, if the player was disconnected for less than the grace time.
+     */
+    public Player player(final Identity identity, final PlayerListener listener)
+    {
+        final Player player = player(identity.clientId(), listener);
+        player.session.restore(identity);
         return player;
     }
 
     /**
-     * Hear the session nodes, tell the players, send what they say. Never blocks, but for resolving a host name when a
-     * connection is opened.
+     * Returns the identity of a player, to store for the next start; null before its first login. It changes with each
+     * {@link PlayerListener#onWelcome}.
+     */
+    public Identity identity(final Player player)
+    {
+        return player.session.identity();
+    }
+
+    private Player player(final long clientId, final PlayerListener listener)
+    {
+        final Player player = new Player(this, settings, clientId, listener);
+        players.add(player);
+        unflushed.ensureCapacity(players.size());
+        return player;
+    }
+
+    /**
+     * Receives messages, calls the listeners of the players, and sends messages. Never blocks, except to resolve a host
+     * name when it opens a connection.
      *
-     * @param nowNs the time, as of {@link System#nanoTime}; it may not go back.
-     * @return how many sockets and timers had something to do.
+     * @param nowNs the time of {@link System#nanoTime}; must not go back.
+     * @return the number of sockets with work.
      */
     public int poll(final long nowNs)
     {
         this.nowNs = nowNs;
-        return receive() + keepTime() + flush();
+        return receive() + checkTimers() + flush();
     }
 
-    /** Session nodes as now known, the most trusted first; an application may keep them for its next start. */
+    /**
+     * Blocks until a message arrives or the time has passed. To be called when {@link #poll} has returned 0.
+     *
+     * @param maxMs at least 1. Timers of players are late by up to this time.
+     */
+    public void await(final long maxMs)
+    {
+        try
+        {
+            selector.select(LEAVE_TO_POLL, maxMs);
+        }
+        catch (final IOException ex)
+        {
+            throw new UncheckedIOException(ex);
+        }
+    }
+
+    /** Returns the known session nodes in the order of preference. An application may store them for its next start. */
     public List<SessionNode> sessionNodes()
     {
         return nodes.all();
     }
 
-    /** Close every player's connection without a word, and the selector. */
+    /** Closes all connections without a logout, and the selector. */
     @Override
     public void close()
     {
@@ -122,18 +174,18 @@ public final class Client implements AutoCloseable
         return receiveBytes;
     }
 
-    void onSessionNodes(final List<SessionNode> told)
+    void onSessionNodes(final List<SessionNode> listed)
     {
-        nodes.onTold(told, nowNs);
+        nodes.update(listed, nowNs);
     }
 
-    /** What players say in one cycle leaves in one write each. */
+    /** Marks a player whose messages are sent with one write at the end of the cycle. */
     void flushLater(final Player player)
     {
         if (!player.isFlushPending)
         {
             player.isFlushPending = true;
-            toBeFlushed.add(player);
+            unflushed.add(player);
         }
     }
 
@@ -149,29 +201,31 @@ public final class Client implements AutoCloseable
         }
     }
 
-    /** After {@link #receive}, so that silence is judged with everything heard. */
-    private int keepTime()
+    /** Called after {@link #receive}, so that timeouts take all received messages into account. */
+    private int checkTimers()
     {
         if (nowNs - timersNs < TIMERS_EVERY_NS)
         {
             return 0;
         }
         timersNs = nowNs;
-        for (int i = 0; i < players.size(); i++)
+        final int count = Math.min(players.size(), Math.max(TIMERS_MIN, players.size() / TIMERS_STEPS + 1));
+        for (int i = 0; i < count; i++)
         {
-            players.get(i).poll(nowNs);
+            nextTimer = nextTimer < players.size() ? nextTimer : 0;
+            players.get(nextTimer++).poll(nowNs);
         }
         return 0;
     }
 
     private int flush()
     {
-        final int count = toBeFlushed.size();
-        for (int i = 0; i < toBeFlushed.size(); i++)
+        final int count = unflushed.size();
+        for (int i = 0; i < unflushed.size(); i++)
         {
-            toBeFlushed.get(i).flush();
+            unflushed.get(i).flush();
         }
-        toBeFlushed.clear();
+        unflushed.clear();
         return count;
     }
 }

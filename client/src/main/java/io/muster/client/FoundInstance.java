@@ -1,11 +1,11 @@
 package io.muster.client;
 
 /**
- * An instance with a free seat, as it was at the position of the answer. The seat may be gone when it is asked for.
+ * An instance with a free seat at the time of the query. The seat may be taken in the meantime.
  *
- * @param instanceId to be joined with {@link Player#join}.
- * @param seatsTaken seats that are taken or promised.
- * @param seatsMax   seats in all.
+ * @param instanceId for {@link Player#join}.
+ * @param seatsTaken number of taken and reserved seats.
+ * @param seatsMax   total number of seats.
  */
 public record FoundInstance(long instanceId, int seatsTaken, int seatsMax)
 {

@@ -3,7 +3,7 @@ package io.muster.client;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** What a player is shown. One object per player, filled anew for each output: valid during the callback only. */
+/** An output or a state of the game. Each player reuses one object, which is valid during the callback only. */
 public final class Output
 {
     final UnsafeBuffer payload = new UnsafeBuffer(0, 0);
@@ -16,31 +16,31 @@ public final class Output
     {
     }
 
-    /** The instance that shows it. */
+    /** Returns the instance that sent it. */
     public long instanceId()
     {
         return instanceId;
     }
 
-    /** Of this player in this instance, from 1, rising by one. */
+    /** Returns its number, from 1 for each player and instance, rising by one. */
     public long outputSeq()
     {
         return outputSeq;
     }
 
-    /** Every input up to here was given to the game. */
+    /** Returns the last input that the game had received. */
     public long ackedInputSeq()
     {
         return ackedInputSeq;
     }
 
-    /** The instance's step in which it was made. */
+    /** Returns the tick of the instance in which it was sent. */
     public long tick()
     {
         return tick;
     }
 
-    /** The game's own bytes, at most 4,096, and nothing else. */
+    /** Returns the payload of the game, at most 4,096 bytes. */
     public DirectBuffer payload()
     {
         return payload;

@@ -1,12 +1,13 @@
 package io.muster.client;
 
-import io.muster.client.memory.Seat;
+import io.muster.client.state.Seat;
 import io.muster.client.request.InstanceOptions;
 import io.muster.client.request.RequestWriter;
-import io.muster.client.wire.FrameTap;
+import io.muster.client.wire.FrameListener;
 import io.muster.codecs.DescribeUserEncoder;
 import io.muster.codecs.FindEncoder;
 import io.muster.codecs.GameTypes;
+import io.muster.codecs.InputBytesEncoder;
 import io.muster.codecs.OutputDecoder;
 import io.muster.codecs.SeatGrantedDecoder;
 import io.muster.codecs.SeatReason;
@@ -17,33 +18,33 @@ import org.agrona.DirectBuffer;
 import java.nio.charset.StandardCharsets;
 
 /**
- * One player: logs in, stays in whatever dies in between, asks for instances, plays. Made by {@link Client#player};
- * moved on by {@link Client#poll}, in whose thread every method here is to be called. No method blocks.
+ * A player that logs in, stays logged in across failures, joins instances and plays. Created by {@link Client#player}.
+ * {@link Client#poll} runs it, and all methods must be called on the same thread. No method blocks.
  * <p>
- * A request ({@link #create}, {@link #join}, {@link #leave}) is applied once and answered once; it survives lost
- * connections and lost session nodes. Up to eight may have no answer. There is one query ({@link #find},
- * {@link #describe}) at a time. A method returns 0 when too many are unanswered.
+ * A request ({@link #create}, {@link #join}, {@link #leave}) is applied once and has one reply, even if connections or
+ * session nodes are lost. Up to eight requests may have no reply yet. Only one query ({@link #find}, {@link #describe})
+ * is possible at a time. The methods return 0 if there are too many.
  */
 public final class Player
 {
-    /** Longest input, in bytes. */
-    public static final int INPUT_BYTES_MAX = 1_024;
+    /** Longest input in bytes. A game may allow less: then the session node refuses with PAYLOAD_TOO_LARGE. */
+    public static final int INPUT_BYTES_MAX = InputBytesEncoder.lengthMaxValue();
 
-    /** Longest name, in bytes of UTF-8. */
-    public static final int NAME_BYTES_MAX = 32;
+    /** Longest name before the session node cleans it, in bytes of UTF-8. */
+    public static final int NAME_BYTES_MAX = 256;
 
-    /** Most instances that a {@link #find} may ask for. */
+    /** Maximum number of instances in the result of {@link #find}. */
     public static final int FOUND_MAX = 100;
 
     private static final byte[] NO_BYTES = {};
 
     private final Client client;
     private final PlayerListener listener;
-    private final Attachment attachment;
+    final PlayerSession session;
     private final SessionPublisher publisher;
     private final Seat seat;
-    private final Questions questions;
-    private final InstancePlay play;
+    private final PendingOperations pending;
+    private final InstanceTraffic play;
     private final long clientId;
     private long userId;
     private long eventSeq;
@@ -55,42 +56,42 @@ public final class Player
         this.client = client;
         this.clientId = clientId;
         this.listener = listener;
-        attachment = new Attachment(this, client, settings, listener);
-        publisher = attachment.publisher();
-        questions = new Questions(this, client, listener, settings.queryTimeoutNs);
+        session = new PlayerSession(this, client, settings, listener);
+        publisher = session.publisher();
+        pending = new PendingOperations(this, client, listener, settings.queryTimeoutNs);
         seat = new Seat(settings.inputsMax, settings.inputBytesMax);
-        play = new InstancePlay(this, client, listener, publisher, seat);
+        play = new InstanceTraffic(this, client, listener, publisher, seat);
     }
 
     /**
-     * Come in as a guest. {@link PlayerListener#onWelcome} follows, or {@link PlayerListener#onClosed} with what was
-     * wrong with the name. Until {@link #logout} or {@link #close} the player comes back by itself when a connection is
-     * lost. After a {@link #close}, the same name brings the same user back, with its seat.
+     * Logs in as a guest. {@link PlayerListener#onWelcome} follows, or {@link PlayerListener#onClosed} if the name is
+     * refused. Until {@link #logout} or {@link #close} the player reconnects by itself. A login with the same name
+     * after {@link #close} resumes the same user with its seat.
      *
-     * @throws IllegalArgumentException unless the name has 1 to 32 bytes of UTF-8.
-     * @throws IllegalStateException    if the player is in already, or about to be.
+     * @throws IllegalArgumentException unless the name has 1 to 256 bytes of UTF-8.
+     * @throws IllegalStateException    if the player is already logged in or logging in.
      */
     public void login(final String name)
     {
         final byte[] bytes = name.getBytes(StandardCharsets.UTF_8);
-        require(bytes.length >= 1 && bytes.length <= NAME_BYTES_MAX, "a name has 1 to 32 bytes of UTF-8");
-        if (!attachment.start(bytes))
+        require(bytes.length >= 1 && bytes.length <= NAME_BYTES_MAX, "a name has 1 to 256 bytes of UTF-8");
+        if (!session.login(bytes))
         {
-            forgetUser();
+            resetUser();
         }
     }
 
-    /** Have the user forgotten, and its seat with it; {@link PlayerListener#onClosed} follows. */
+    /** Deletes the user and frees its seat; {@link PlayerListener#onClosed} follows. */
     public void logout()
     {
-        attachment.logout();
-        attachment.poll(client.nowNs());
+        session.logout();
+        session.poll(client.nowNs());
     }
 
-    /** Drop the connection without a word: the master keeps the user and its seat for the grace time. */
+    /** Closes the connection without a logout. The master keeps the user and its seat for the grace time. */
     public void close()
     {
-        attachment.close();
+        session.close();
     }
 
     /** Creates an instance with default options; see {@link #create(String, InstanceOptions)}. */
@@ -104,12 +105,12 @@ public final class Player
      * {@link PlayerListener#onRequestRefused} follows.
      *
      * @param gameType 1 to 16 of {@code a-z 0-9 -}.
-     * @return the request's number, or 0 when eight are unanswered or the player is not logged in.
+     * @return the number of the request, or 0 if eight have no reply yet or the player is not logged in.
      */
     public long create(final String gameType, final InstanceOptions options)
     {
         final byte[] type = GameTypes.bytesOf(gameType);
-        return asked(isIn() ? questions.create(type, options) : 0);
+        return sendNow(hasUser() ? pending.create(type, options) : 0);
     }
 
     /** Takes a seat in an instance; see {@link #join(long, byte[])}. */
@@ -119,124 +120,123 @@ public final class Player
     }
 
     /**
-     * Takes a seat in an instance; answered as {@link #create(String, InstanceOptions)} is.
+     * Takes a seat in an instance. The reply is the same as for {@link #create(String, InstanceOptions)}.
      *
-     * @param joinData up to 256 bytes about this player, which the game receives.
-     * @return the request's number, or 0 when eight are unanswered or the player is not logged in.
+     * @param joinData up to 256 bytes about this player for the game.
+     * @return the number of the request, or 0 if eight have no reply yet or the player is not logged in.
      */
     public long join(final long instanceId, final byte[] joinData)
     {
         require(joinData.length <= RequestWriter.JOIN_BYTES_MAX, "data of a player who joins has at most 256 bytes");
-        return asked(isIn() ? questions.join(instanceId, joinData) : 0);
+        return sendNow(hasUser() ? pending.join(instanceId, joinData) : 0);
     }
 
     /**
-     * Gives the seat up; {@link PlayerListener#onSeatClosed} or {@link PlayerListener#onRequestRefused} follows.
+     * Gives up the seat; {@link PlayerListener#onSeatClosed} or {@link PlayerListener#onRequestRefused} follows.
      *
-     * @return the request's number, or 0 when eight are unanswered or the player is not logged in.
+     * @return the number of the request, or 0 if eight have no reply yet or the player is not logged in.
      */
     public long leave(final long instanceId)
     {
-        return asked(isIn() ? questions.leave(instanceId) : 0);
+        return sendNow(hasUser() ? pending.leave(instanceId) : 0);
     }
 
-    /** Look for any instances of a game with a free seat. */
+    /** Searches for instances of a game with a free seat. */
     public long find(final String gameType, final int instancesMax)
     {
-        return find(gameType, instancesMax, Wanted.ANYTHING);
+        return find(gameType, instancesMax, InstanceFilter.ANY);
     }
 
     /**
-     * Look for instances of a game with a free seat; {@link PlayerListener#onFound} or
-     * {@link PlayerListener#onQueryRefused} follows. The answer is never older than the player's last event.
+     * Searches for instances of a game with a free seat; {@link PlayerListener#onFound} or {@link
+     * PlayerListener#onQueryRefused} follows. The result is never older than the player's last event.
      *
      * @param instancesMax 1 to 100.
-     * @return the query's number, or 0 when one is unanswered or the player is not logged in.
+     * @return the number of the query, or 0 if another one is pending or the player is not logged in.
      */
-    public long find(final String gameType, final int instancesMax, final Wanted wanted)
+    public long find(final String gameType, final int instancesMax, final InstanceFilter filter)
     {
-        require(instancesMax >= 1 && instancesMax <= FOUND_MAX, "a search is for 1 to 100 instances");
+        require(instancesMax >= 1 && instancesMax <= FOUND_MAX, "a search returns 1 to 100 instances");
         final byte[] type = GameTypes.bytesOf(gameType);
-        return asked(isIn() ? questions.query(FindEncoder.TEMPLATE_ID, type, instancesMax, wanted) : 0);
+        return sendNow(hasUser() ? pending.query(FindEncoder.TEMPLATE_ID, type, instancesMax, filter) : 0);
     }
 
     /**
-     * Ask what the master knows of this user; {@link PlayerListener#onDescribed} or
-     * {@link PlayerListener#onQueryRefused} follows.
+     * Reads the state of this user in the master; {@link PlayerListener#onDescribed} or {@link
+     * PlayerListener#onQueryRefused} follows.
      *
-     * @return the query's number, or 0 when one is unanswered or the player is not logged in.
+     * @return the number of the query, or 0 if another one is pending or the player is not logged in.
      */
     public long describe()
     {
-        return asked(isIn() ? questions.query(DescribeUserEncoder.TEMPLATE_ID, null, 0, null) : 0);
+        return sendNow(hasUser() ? pending.query(DescribeUserEncoder.TEMPLATE_ID, null, 0, null) : 0);
     }
 
     /**
-     * Do something in the instance. The input is given to the game once and in order, whatever connections it takes; it
-     * is copied, and kept until the game has it.
+     * Sends an input to the instance. The game receives each input once and in order. The bytes are copied.
      *
-     * @return the input's number, from 1 in each instance; 0 when there is no seat, or as many inputs are
-     *     unacknowledged as {@link ClientSettings} allows: drop it, or try again after an output.
-     * @throws IllegalArgumentException if it is longer than 1,024 bytes.
+     * @return the number of the input, from 1 in each instance; 0 if there is no seat, or the limits of {@link
+     *     ClientSettings} for unacknowledged inputs are reached: drop the input, or retry it after the next output.
+     * @throws IllegalArgumentException if it is longer than {@link #INPUT_BYTES_MAX}.
      */
     public long input(final DirectBuffer buffer, final int offset, final int length)
     {
-        require(length >= 0 && length <= INPUT_BYTES_MAX, "an input has at most 1,024 bytes");
-        return asked(play.input(buffer, offset, length));
+        require(length >= 0 && length <= INPUT_BYTES_MAX, "an input is longer than INPUT_BYTES_MAX");
+        return sendNow(play.input(buffer, offset, length));
     }
 
-    /** Have a recorder hear every frame; null for none. */
-    public void tap(final FrameTap tap)
+    /** Sets a listener for all frames, or null for none. */
+    public void frameListener(final FrameListener frameListener)
     {
-        attachment.tap(tap);
+        session.frameListener(frameListener);
     }
 
-    /** What the player does about its connection. */
+    /** Returns the state of the connection. */
     public PlayerState state()
     {
-        return attachment.state();
+        return session.state();
     }
 
-    /** The session node that carries the player, or is tried next; null before the first login. */
+    /** Returns the present session node, or the one that is tried next; null before the first login. */
     public SessionNode sessionNode()
     {
-        return attachment.node();
+        return session.node();
     }
 
-    /** As the master has it; 0 before the first welcome. */
+    /** Returns the user id in the master; 0 before the first login. */
     public long userId()
     {
         return userId;
     }
 
-    /** The last event that the player was told. */
+    /** Returns the number of the last event. */
     public long eventSeq()
     {
         return eventSeq;
     }
 
-    /** Where the player sits, or 0. */
+    /** Returns the instance in which the player has a seat, or 0. */
     public long instanceId()
     {
         return seat.instanceId();
     }
 
-    /** Which seat, from 0; without meaning while there is none. */
+    /** Returns the seat, from 0. Undefined without a seat. */
     public int seat()
     {
         return seat.index();
     }
 
-    /** Seats of the instance; without meaning while there is none. */
+    /** Returns the number of seats of the instance. Undefined without a seat. */
     public int seatsMax()
     {
         return seat.seatsMax();
     }
 
-    /** Heartbeat to the session node and back, the last one; 0 before the first. */
+    /** Returns the round-trip time of the last heartbeat; 0 before the first. */
     public long roundTripNs()
     {
-        return attachment.roundTripNs();
+        return session.roundTripNs();
     }
 
     SessionPublisher publisher()
@@ -244,9 +244,9 @@ public final class Player
         return publisher;
     }
 
-    Questions questions()
+    PendingOperations pending()
     {
-        return questions;
+        return pending;
     }
 
     long clientId()
@@ -256,8 +256,8 @@ public final class Player
 
     void poll(final long nowNs)
     {
-        attachment.poll(nowNs);
-        if (attachment.state() == PlayerState.ATTACHED)
+        session.poll(nowNs);
+        if (session.state() == PlayerState.ATTACHED)
         {
             play.checkProgress(nowNs);
             send(nowNs);
@@ -267,7 +267,7 @@ public final class Player
     void flush()
     {
         isFlushPending = false;
-        attachment.flush();
+        session.flush();
     }
 
     void onWelcome(final WelcomeDecoder message)
@@ -278,13 +278,13 @@ public final class Player
 
     private void onWelcome(final long userId, final long requestSeq, final boolean resumed)
     {
-        final boolean isAnew = this.userId != 0 && this.userId != userId;
-        if (isAnew)
+        final boolean isReplaced = this.userId != 0 && this.userId != userId;
+        if (isReplaced)
         {
-            forgetUser();
-            listener.onStartedAnew(this, attachment.anewCode(), attachment.anewSentence());
+            resetUser();
+            listener.onUserReplaced(this, session.resumeRefusalCode(), session.resumeRefusalSentence());
         }
-        questions.onWelcome(requestSeq, this.userId == userId);
+        pending.onWelcome(requestSeq, this.userId == userId);
         this.userId = userId;
         seat.resume(client.nowNs());
         listener.onWelcome(this, resumed);
@@ -293,23 +293,23 @@ public final class Player
 
     void onSeatGranted(final SeatGrantedDecoder message)
     {
-        if (isNews(message.eventSeq()))
+        if (isNewEvent(message.eventSeq()))
         {
             seat.take(message.instanceId(), message.seat(), message.seatsMax(), client.nowNs());
-            questions.onRequestAnswered(message.requestSeq());
+            pending.onReply(message.requestSeq());
             listener.onSeatGranted(this, message.requestSeq());
         }
     }
 
     void onSeatClosed(final long requestSeq, final long eventSeq, final long instanceId, final SeatReason reason)
     {
-        if (isNews(eventSeq))
+        if (isNewEvent(eventSeq))
         {
             if (seat.instanceId() == instanceId)
             {
                 seat.release();
             }
-            questions.onRequestAnswered(requestSeq);
+            pending.onReply(requestSeq);
             listener.onSeatClosed(this, requestSeq, instanceId, reason);
         }
     }
@@ -332,37 +332,37 @@ public final class Player
         send(client.nowNs());
     }
 
-    /** Messages of the master are lost; answers to requests may be among them. */
+    /** Mailbox messages are lost, which may include replies to requests. */
     void onResync(final long eventSeq, final long requestSeq)
     {
-        if (isNews(eventSeq))
+        if (isNewEvent(eventSeq))
         {
-            questions.onResync(requestSeq);
+            pending.onResync(requestSeq);
             play.onResync(eventSeq);
             listener.onResync(this);
         }
     }
 
-    private long asked(final long seq)
+    private long sendNow(final long seq)
     {
         send(client.nowNs());
         return seq;
     }
 
-    /** What is asked before the first welcome would be asked of nobody in particular. */
-    private boolean isIn()
+    /** True once the player has been logged in; earlier requests would belong to no user. */
+    private boolean hasUser()
     {
-        return userId != 0 && attachment.state() != PlayerState.CLOSED;
+        return userId != 0 && session.state() != PlayerState.CLOSED;
     }
 
-    /** Sends what has room. Requests go first: they are rare, and somebody waits for them. */
+    /** Sends requests first, since they are rare and have a reply, and then inputs. */
     private void send(final long nowNs)
     {
-        if (attachment.state() != PlayerState.ATTACHED)
+        if (session.state() != PlayerState.ATTACHED)
         {
             return;
         }
-        questions.send(nowNs);
+        pending.send(nowNs);
         play.send(nowNs);
         if (eventSeq > ackedEventSeq && publisher.eventAck(eventSeq))
         {
@@ -370,8 +370,8 @@ public final class Player
         }
     }
 
-    /** Events are told once: one that was told before is dropped. */
-    boolean isNews(final long seq)
+    /** True if the event is new; duplicates are dropped. */
+    boolean isNewEvent(final long seq)
     {
         final boolean isNews = seq > eventSeq;
         if (isNews)
@@ -381,13 +381,13 @@ public final class Player
         return isNews;
     }
 
-    private void forgetUser()
+    private void resetUser()
     {
         userId = 0;
         eventSeq = 0;
         ackedEventSeq = 0;
         seat.release();
-        questions.forget();
+        pending.clear();
     }
 
     static void require(final boolean holds, final String sentence)

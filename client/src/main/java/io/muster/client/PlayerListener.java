@@ -6,61 +6,63 @@ import io.muster.codecs.SeatReason;
 import java.util.List;
 
 /**
- * What a player is told. Called from {@link Client#poll} only, one call at a time; each call may use the player. A code
- * that a newer server speaks and this SDK does not know is {@link RefusalCode#NULL_VAL}: read the sentence.
+ * Receives the events of a player. Called in {@link Client#poll} only, one call at a time. Each method may call the
+ * player. A code of a newer server that this SDK does not know is {@link RefusalCode#NULL_VAL}; show the sentence
+ * instead.
  */
 public interface PlayerListener
 {
     /**
-     * The player is logged in and connected: the first time, after a resume, or anew.
+     * The player is logged in and connected, after a login or a resume.
      *
-     * @param resumed the user was there before.
+     * @param resumed true if the user existed before.
      */
     default void onWelcome(final Player player, final boolean resumed)
     {
     }
 
-    /** The connection is gone. The player connects again by itself, and {@link #onWelcome} follows. */
+    /** The connection is lost. The player reconnects by itself, and {@link #onWelcome} follows. */
     default void onDisconnected(final Player player, final RefusalCode code, final String sentence)
     {
     }
 
     /**
-     * The user could not be resumed, and a new one with the same name was made: seat, unanswered request and
-     * unacknowledged inputs are gone. {@link #onWelcome} follows.
+     * The user could not be resumed and was replaced by a new one with the same name. Its seat, requests and inputs are
+     * lost. {@link #onWelcome} follows.
      *
-     * @param code why: {@code KEY_EXPIRED}, {@code KEY_FORGED} or {@code USER_UNKNOWN}.
+     * @param code the reason: {@code KEY_EXPIRED}, {@code KEY_FORGED} or {@code USER_UNKNOWN}.
      */
-    default void onStartedAnew(final Player player, final RefusalCode code, final String sentence)
+    default void onUserReplaced(final Player player, final RefusalCode code, final String sentence)
     {
     }
 
-    /** The end: logged out ({@code LOGGED_OUT}), refused at login, or in by another connection ({@code USER_MOVED}). */
+    /** The player is logged out ({@code LOGGED_OUT}), refused, or connected elsewhere ({@code USER_MOVED}). */
     default void onClosed(final Player player, final RefusalCode code, final String sentence)
     {
     }
 
     /**
-     * The player sits in a running instance: {@link Player#instanceId}, {@link Player#seat}, {@link Player#seatsMax}.
+     * The player has a seat in a running instance: {@link Player#instanceId}, {@link Player#seat}, {@link
+     * Player#seatsMax}.
      *
-     * @param requestSeq the create or join that this answers.
+     * @param requestSeq the create or join to which this is the reply.
      */
     default void onSeatGranted(final Player player, final long requestSeq)
     {
     }
 
     /**
-     * The player's seat is gone.
+     * The player has lost or given up its seat.
      *
-     * @param requestSeq the leave that this answers, or 0.
-     * @param instanceId where the seat was.
+     * @param requestSeq the leave to which this is the reply, or 0.
+     * @param instanceId the instance of the seat.
      */
     default void onSeatClosed(
         final Player player, final long requestSeq, final long instanceId, final SeatReason reason)
     {
     }
 
-    /** A create, join or leave was refused, and nothing was changed. */
+    /** A create, join or leave was refused; nothing was changed. */
     default void onRequestRefused(
         final Player player, final long requestSeq, final RefusalCode code, final String sentence)
     {
@@ -72,43 +74,43 @@ public interface PlayerListener
     {
     }
 
-    /** An input, or a frame that cannot be named, was refused. Inputs are sent again as long as the seat is held. */
+    /** An input or an unknown frame was refused. Inputs are sent again while the player has its seat. */
     default void onFrameRefused(final Player player, final RefusalCode code, final String sentence)
     {
     }
 
-    /** Answer to {@link Player#find}: instances with a free seat, oldest first. */
+    /** The result of {@link Player#find}: instances with a free seat, oldest first. */
     default void onFound(final Player player, final long queryId, final List<FoundInstance> instances)
     {
     }
 
-    /** Answer to {@link Player#describe}. */
+    /** The result of {@link Player#describe}. */
     default void onDescribed(final Player player, final long queryId, final UserDescription user)
     {
     }
 
-    /** The game node hears the player by the present connection; told again when it asks for inputs once more. */
+    /** The game node accepts inputs. Called again whenever the game node requests missing inputs. */
     default void onAttached(final Player player)
     {
     }
 
     /**
-     * The game shows a new value under a key, from 0 to 63. It replaces the value that the player has there; values in
-     * between are left out. States have numbers of their own.
+     * The game has set a new value for a key from 0 to 63, which replaces the previous one. Values in between may be
+     * skipped. States have sequence numbers of their own.
      */
     default void onState(final Player player, final int key, final Output state)
     {
     }
 
     /**
-     * Messages of the master were lost, since too many came while the player was away. Answers to requests may be
-     * missing. {@link Player#instanceId} is right again.
+     * Mailbox messages were lost, because there were too many while the player was disconnected. Replies to requests
+     * may be missing. {@link Player#instanceId} is up to date again.
      */
     default void onResync(final Player player)
     {
     }
 
-    /** The player is shown something: every output once, and in order. */
+    /** The game has sent an output. Outputs arrive once and in order. */
     default void onOutput(final Player player, final Output output)
     {
     }

@@ -1,27 +1,27 @@
 package io.muster.client;
 
-/** What a {@link Player} is doing about its connection. */
+/** The state of a {@link Player}'s connection. */
 public enum PlayerState
 {
-    /** {@link Player#login} was not called yet. */
+    /** {@link Player#login} has not been called yet. */
     IDLE,
 
-    /** A pause before the next attempt. */
+    /** Pausing before the next attempt. */
     WAITING,
 
-    /** A TCP connection is being opened. */
+    /** Opening a TCP connection. */
     CONNECTING,
 
-    /** Login or resume was sent and has no answer yet. */
+    /** Waiting for the reply to a login or resume. */
     ENTERING,
 
     /** Logged in and connected. */
     ATTACHED,
 
-    /** Ended: logged out, refused or closed. {@link Player#login} may be called again. */
+    /** Logged out, refused or closed. {@link Player#login} may be called again. */
     CLOSED;
 
-    /** May this state follow directly? Every state may be closed or end in a pause. */
+    /** True if this transition is allowed. Every state may change to CLOSED or WAITING. */
     boolean mayBecome(final PlayerState next)
     {
         return switch (next)

@@ -1,10 +1,11 @@
 package io.muster.client;
 
-import io.muster.client.wire.FrameTap;
+import io.muster.client.wire.FrameListener;
 import io.muster.codecs.AttachedDecoder;
 import io.muster.codecs.ClosingDecoder;
 import io.muster.codecs.FoundDecoder;
 import io.muster.codecs.MessageHeaderDecoder;
+import io.muster.codecs.MoveToNodeDecoder;
 import io.muster.codecs.OutputDecoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.RefusedDecoder;
@@ -24,13 +25,14 @@ import java.util.List;
 
 import static io.muster.codecs.frame.MusterFrames.FRAMES;
 
-/** Hears what a session node says to a player. A frame is checked as a whole before anybody is told of it. */
+/** Receives the messages for a player from its session node. Each frame is checked before it is decoded. */
 final class SessionAdapter
 {
     private static final Flow RECEIVED = Flow.of("session,master>player");
 
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final SessionNodesDecoder sessionNodes = new SessionNodesDecoder();
+    private final MoveToNodeDecoder moveToNode = new MoveToNodeDecoder();
     private final WelcomeDecoder welcome = new WelcomeDecoder();
     private final RefusedDecoder refused = new RefusedDecoder();
     private final ClosingDecoder closing = new ClosingDecoder();
@@ -45,42 +47,42 @@ final class SessionAdapter
     private final ResyncDecoder resync = new ResyncDecoder();
 
     private final Player player;
-    private final Attachment attachment;
+    private final PlayerSession session;
     private final Client client;
-    private FrameTap tap;
+    private FrameListener frameListener;
 
-    SessionAdapter(final Player player, final Attachment attachment, final Client client)
+    SessionAdapter(final Player player, final PlayerSession session, final Client client)
     {
         this.player = player;
-        this.attachment = attachment;
+        this.session = session;
         this.client = client;
     }
 
-    void tap(final FrameTap tap)
+    void frameListener(final FrameListener tap)
     {
-        this.tap = tap;
+        this.frameListener = tap;
     }
 
     void onFrame(final DirectBuffer frame)
     {
-        final RefusalCode flaw = FRAMES.check(RECEIVED, frame, 0, frame.capacity());
-        if (flaw != RefusalCode.NONE)
+        final RefusalCode code = FRAMES.check(RECEIVED, frame, 0, frame.capacity());
+        if (code != RefusalCode.NONE)
         {
-            attachment.onLost(flaw, "the session node sent " + frame.capacity() + " bytes that are no message: " +
-                flaw);
+            session.onLost(code, "the session node sent an invalid message of " + frame.capacity() + " bytes: " +
+                code);
             return;
         }
         header.wrap(frame, 0);
-        if (tap != null)
+        if (frameListener != null)
         {
-            tap.onReceived(header.templateId(), frame, client.nowNs());
+            frameListener.onReceived(header.templateId(), frame, client.nowNs());
         }
         dispatch(header.templateId(), frame);
     }
 
     private void dispatch(final int templateId, final DirectBuffer frame)
     {
-        attachment.onHeard();
+        session.onFrameReceived();
         switch (templateId)
         {
             case SessionNodesDecoder.TEMPLATE_ID -> on(sessionNodes.wrapAndApplyHeader(frame, 0, header));
@@ -88,7 +90,7 @@ final class SessionAdapter
             case RefusedDecoder.TEMPLATE_ID -> on(refused.wrapAndApplyHeader(frame, 0, header));
             case ClosingDecoder.TEMPLATE_ID -> on(closing.wrapAndApplyHeader(frame, 0, header));
             case SessionHeartbeatDecoder.TEMPLATE_ID ->
-                attachment.onHeartbeat(heartbeat.wrapAndApplyHeader(frame, 0, header).clientNs());
+                session.onHeartbeat(heartbeat.wrapAndApplyHeader(frame, 0, header).clientNs());
             case FoundDecoder.TEMPLATE_ID -> on(found.wrapAndApplyHeader(frame, 0, header));
             case UserDescribedDecoder.TEMPLATE_ID -> on(userDescribed.wrapAndApplyHeader(frame, 0, header));
             case SeatGrantedDecoder.TEMPLATE_ID ->
@@ -97,17 +99,23 @@ final class SessionAdapter
             case OutputDecoder.TEMPLATE_ID -> player.onOutput(output.wrapAndApplyHeader(frame, 0, header));
             case StateDecoder.TEMPLATE_ID -> player.onState(state.wrapAndApplyHeader(frame, 0, header));
             case ResyncDecoder.TEMPLATE_ID -> on(resync.wrapAndApplyHeader(frame, 0, header));
+            case MoveToNodeDecoder.TEMPLATE_ID -> on(moveToNode.wrapAndApplyHeader(frame, 0, header));
             case AttachedDecoder.TEMPLATE_ID -> on(attached.wrapAndApplyHeader(frame, 0, header));
             default ->
             {
-                // A message that this SDK does not use.
+                // Not used by this SDK.
             }
         }
     }
 
     private void on(final ClosingDecoder message)
     {
-        attachment.onClosing(message.code(), message.sentence());
+        session.onClosing(message.code(), message.sentence());
+    }
+
+    private void on(final MoveToNodeDecoder message)
+    {
+        session.onMove(message.nodeId(), message.delayMs());
     }
 
     private void on(final ResyncDecoder message)
@@ -125,7 +133,12 @@ final class SessionAdapter
         final List<SessionNode> nodes = new ArrayList<>();
         for (final SessionNodesDecoder.NodesDecoder node : message.nodes())
         {
-            nodes.add(new SessionNode(node.nodeId(), node.host(), node.tcpPort()));
+            final int tcpPort = node.tcpPort();
+            final SessionNode next = new SessionNode(node.nodeId(), node.host(), tcpPort);
+            if (tcpPort != 0)
+            {
+                nodes.add(next);
+            }
         }
         client.onSessionNodes(nodes);
     }
@@ -134,7 +147,7 @@ final class SessionAdapter
     {
         final byte[] key = new byte[message.keyLength()];
         message.getKey(key, 0, key.length);
-        if (attachment.onWelcome(key, message.heartbeatMs()))
+        if (session.onWelcome(key, message.heartbeatMs()))
         {
             player.onWelcome(message);
         }
@@ -145,15 +158,15 @@ final class SessionAdapter
         final RefusalCode code = message.code();
         if (message.requestSeq() != 0)
         {
-            player.questions().onRequestRefused(message.requestSeq(), message.eventSeq(), code, message.sentence());
+            player.pending().onRequestRefused(message.requestSeq(), message.eventSeq(), code, message.sentence());
         }
         else if (message.queryId() != 0)
         {
-            player.questions().onQueryRefused(message.queryId(), code, message.sentence());
+            player.pending().onQueryRefused(message.queryId(), code, message.sentence());
         }
         else
         {
-            attachment.onRefused(code, message.sentence());
+            session.onRefused(code, message.sentence());
         }
     }
 
@@ -164,12 +177,12 @@ final class SessionAdapter
         {
             instances.add(new FoundInstance(it.instanceId(), it.seatsTaken(), it.seatsMax()));
         }
-        player.questions().onFound(message.queryId(), instances);
+        player.pending().onFound(message.queryId(), instances);
     }
 
     private void on(final UserDescribedDecoder message)
     {
-        player.questions().onDescribed(message.queryId(), new UserDescription(
+        player.pending().onDescribed(message.queryId(), new UserDescription(
             message.position(),
             message.userId(),
             message.requestSeq(),

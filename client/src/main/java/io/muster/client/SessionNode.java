@@ -1,20 +1,20 @@
 package io.muster.client;
 
 /**
- * Where a session node is reached.
+ * The address of a session node.
  *
- * @param nodeId  the node, or 0 while it is known by its address only.
- * @param host    name or address. A name is resolved at each connect, and that blocks.
- * @param tcpPort for framed SBE over TCP.
+ * @param nodeId  the id of the node, or 0 if unknown.
+ * @param host    name or address. Resolving a name blocks each time a connection is opened.
+ * @param tcpPort port for SBE messages over TCP.
  */
 public record SessionNode(int nodeId, String host, int tcpPort)
 {
     private static final int PORT_MAX = 65_535;
 
     /**
-     * A well-known session node as people write it.
+     * Parses the address of a session node.
      *
-     * @throws IllegalArgumentException unless the text is {@code host:port}.
+     * @throws IllegalArgumentException unless the text is {@code host:port}, or {@code [address]:port} for IPv6.
      */
     public static SessionNode of(final String hostAndPort)
     {
@@ -28,6 +28,13 @@ public record SessionNode(int nodeId, String host, int tcpPort)
         {
             throw new IllegalArgumentException("a port is 1 to " + PORT_MAX + ", not " + port);
         }
-        return new SessionNode(0, hostAndPort.substring(0, colon), port);
+        final String host = hostAndPort.substring(0, colon);
+        final boolean isBracketed = host.startsWith("[") && host.endsWith("]");
+        if (!isBracketed && host.indexOf(':') >= 0)
+        {
+            throw new IllegalArgumentException("an IPv6 address needs brackets, such as [::1]:7000: '" + hostAndPort +
+                "'");
+        }
+        return new SessionNode(0, isBracketed ? host.substring(1, host.length() - 1) : host, port);
     }
 }

@@ -1,11 +1,11 @@
 package io.muster.client;
 
-import io.muster.client.memory.InputWindow;
-import io.muster.client.memory.Question;
-import io.muster.client.memory.Seat;
+import io.muster.client.state.InputWindow;
+import io.muster.client.state.PendingQuery;
+import io.muster.client.state.Seat;
 import io.muster.client.request.Request;
 import io.muster.client.wire.Connection;
-import io.muster.client.wire.FrameTap;
+import io.muster.client.wire.FrameListener;
 import io.muster.codecs.CheckInEncoder;
 import io.muster.codecs.DescribeUserEncoder;
 import io.muster.codecs.EventAckEncoder;
@@ -43,7 +43,7 @@ final class SessionPublisher
     private final Client client;
     private final Connection connection;
     private long sentNs;
-    private FrameTap tap;
+    private FrameListener frameListener;
 
     SessionPublisher(final Player player, final Client client, final Connection connection)
     {
@@ -52,12 +52,12 @@ final class SessionPublisher
         this.connection = connection;
     }
 
-    void tap(final FrameTap tap)
+    void frameListener(final FrameListener tap)
     {
-        this.tap = tap;
+        this.frameListener = tap;
     }
 
-    /** When something was said last. */
+    /** Returns the time at which the last message was sent. */
     long sentNs()
     {
         return sentNs;
@@ -142,13 +142,13 @@ final class SessionPublisher
         return sent(EventAckEncoder.TEMPLATE_ID, eventSeq);
     }
 
-    boolean question(final Question question, final Wanted wanted)
+    boolean query(final PendingQuery query, final InstanceFilter filter)
     {
-        return switch (question.templateId())
+        return switch (query.templateId())
         {
-            case FindEncoder.TEMPLATE_ID -> find(question, wanted);
-            case DescribeUserEncoder.TEMPLATE_ID -> describeUser(question);
-            default -> throw new IllegalStateException("no question has template " + question.templateId());
+            case FindEncoder.TEMPLATE_ID -> find(query, filter);
+            case DescribeUserEncoder.TEMPLATE_ID -> describeUser(query);
+            default -> throw new IllegalStateException("unknown query template " + query.templateId());
         };
     }
 
@@ -167,6 +167,7 @@ final class SessionPublisher
             .inputSeq(inputSeq)
             .ackedOutputSeq(seat.outputSeq())
             .ackedStateSeq(seat.stateSeq())
+            .eventSeq(player.eventSeq())
             .putPayload(inputs.buffer(), inputs.offset(inputSeq), length);
         return sent(InputEncoder.TEMPLATE_ID, inputSeq);
     }
@@ -181,43 +182,44 @@ final class SessionPublisher
         outputAck.wrapAndApplyHeader(connection.buffer(), at, header)
             .instanceId(seat.instanceId())
             .outputSeq(seat.outputSeq())
-            .ackedStateSeq(seat.stateSeq());
+            .ackedStateSeq(seat.stateSeq())
+            .eventSeq(player.eventSeq());
         return sent(OutputAckEncoder.TEMPLATE_ID, seat.outputSeq());
     }
 
-    private boolean find(final Question question, final Wanted wanted)
+    private boolean find(final PendingQuery query, final InstanceFilter filter)
     {
-        final int at = connection.claim(HEADER + FindEncoder.BLOCK_LENGTH + wanted.bytes());
+        final int at = connection.claim(HEADER + FindEncoder.BLOCK_LENGTH + filter.bytes());
         if (at < 0)
         {
             return false;
         }
         find.wrapAndApplyHeader(connection.buffer(), at, header)
-            .queryId(question.seq())
-            .putGameType(question.gameType(), 0)
-            .instancesMax((short)question.count());
-        wanted.encode(find);
-        return sent(FindEncoder.TEMPLATE_ID, question.seq());
+            .queryId(query.seq())
+            .putGameType(query.gameType(), 0)
+            .instancesMax((short)query.count());
+        filter.encode(find);
+        return sent(FindEncoder.TEMPLATE_ID, query.seq());
     }
 
-    private boolean describeUser(final Question question)
+    private boolean describeUser(final PendingQuery query)
     {
         final int at = connection.claim(HEADER + DescribeUserEncoder.BLOCK_LENGTH);
         if (at < 0)
         {
             return false;
         }
-        describeUser.wrapAndApplyHeader(connection.buffer(), at, header).queryId(question.seq());
-        return sent(DescribeUserEncoder.TEMPLATE_ID, question.seq());
+        describeUser.wrapAndApplyHeader(connection.buffer(), at, header).queryId(query.seq());
+        return sent(DescribeUserEncoder.TEMPLATE_ID, query.seq());
     }
 
     private boolean sent(final int templateId, final long seq)
     {
         sentNs = client.nowNs();
         client.flushLater(player);
-        if (tap != null)
+        if (frameListener != null)
         {
-            tap.onSent(templateId, seq, sentNs);
+            frameListener.onSent(templateId, seq, sentNs);
         }
         return true;
     }

@@ -1,14 +1,14 @@
 package io.muster.client;
 
 /**
- * What a replica of the master knows of a user.
+ * The state of a user in a replica of the master.
  *
- * @param position   of the log, at which this is true.
- * @param userId     the asker.
- * @param requestSeq the last request applied.
- * @param eventSeq   the last event told.
- * @param instanceId where the user sits, or 0.
- * @param seat       which seat, if any.
+ * @param position   the log position at which it was read.
+ * @param userId     the player's own user.
+ * @param requestSeq the last request that was applied.
+ * @param eventSeq   the last event of the user.
+ * @param instanceId the instance in which the user has a seat, or 0.
+ * @param seat       the seat, if there is one.
  */
 public record UserDescription(long position, long userId, long requestSeq, long eventSeq, long instanceId, int seat)
 {

@@ -1,17 +1,17 @@
 /**
- * The Java SDK: what a game's client needs to be a player of Muster.
+ * The Java SDK for game clients.
  * <pre>
  *   application ──► Player ──► SessionPublisher ──► Connection ══► session node
  *        ▲            ▲                                 │
  *        └ PlayerListener ◄── Player ◄── SessionAdapter ◄┘
  * </pre>
- * A {@link io.muster.client.Client} owns the sockets of any number of players and starts no thread: the application
- * calls {@link io.muster.client.Client#poll} in its own loop, and is called back from there. One thread owns a client,
- * its players and everything below them. This is a whole player, which walks east for as long as a round lasts:
+ * A {@link io.muster.client.Client} owns the connections of any number of players and starts no thread. The application
+ * calls {@link io.muster.client.Client#poll} in its own loop, which calls the listeners. One thread owns a client, its
+ * players and all objects below them. The following player is complete; it moves east until the round ends:
  * <pre>{@code
  * final ClientSettings settings = new ClientSettings();
  * settings.sessionNodes = List.of(SessionNode.of("127.0.0.1:7000"));
- * final UnsafeBuffer east = ...; // What the game understands: at most 1,024 bytes.
+ * final UnsafeBuffer east = ...; // An input of the game, at most 1,024 bytes.
  *
  * try (Client client = new Client(settings))
  * {
@@ -28,7 +28,7 @@
  *         }
  *
  *         public void onSeatClosed(
- *             final Player player, final long requestSeq, final long instanceId, final SeatReason reason)
+ *             final Player player, final long requestSeq, final long instanceId, final LeaveReason reason)
  *         {
  *             player.logout();
  *         }
@@ -40,10 +40,11 @@
  *     }
  * }
  * }</pre>
- * Lost connections and dead session nodes need no code: the player comes back by itself, with what it asked, where it
- * sits, its inputs and its outputs. Left to the application are refusals, which come with a code and a sentence.
+ * Lost connections and session nodes need no code in the application: the player reconnects by itself, and keeps its
+ * requests, its seat, its inputs and its outputs. The application only handles refusals, which have a code and a
+ * sentence.
  * <p>
- * Hears what the schema calls {@code session>player}, says {@code player>session}; sees no other process. It never
- * blocks but for resolving a host name, and allocates nothing for an input, an output or a heartbeat.
+ * Receives the messages of the schema from session and master to player, and sends those in the other direction. Never
+ * blocks, except to resolve a host name, and allocates nothing for an input, an output or a heartbeat.
  */
 package io.muster.client;

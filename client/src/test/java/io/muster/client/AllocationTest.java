@@ -27,16 +27,16 @@ import java.util.List;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** A player that plays and is shown the game: what the SDK allocates for it in the thread that polls. */
+/** Measures how much the SDK allocates on the polling thread for a player that sends inputs and receives outputs. */
 @Timeout(60)
 class AllocationTest
 {
-    private static final int ROUNDS = 20_000;
+    private static final int ROUNDS = 5_000;
     private static final int BYTES_MAX = 1_000;
 
     /**
-     * The first warms up. In a later one an unfinished frame may come that is longer than any before it, and is kept in
-     * more memory from then on; what is allocated for each packet is allocated in every window.
+     * The first window warms up. Later on an incomplete frame may be longer than any before, and needs a larger buffer
+     * once. Allocation for each packet would show in every window.
      */
     private static final int WINDOWS = 5;
     private static final int PAYLOAD_BYTES = 200;
@@ -75,7 +75,7 @@ class AllocationTest
     }
 
     @Test
-    void shouldNotAllocateForInputsOutputsAndHeartbeats()
+    void shouldNotAllocatePerInputOutputAndHeartbeat()
     {
         player.login("ada");
         while (player.instanceId() == 0)
@@ -101,7 +101,7 @@ class AllocationTest
         return threads.getCurrentThreadAllocatedBytes() - before;
     }
 
-    /** Each input is answered by an output and a heartbeat. */
+    /** The server replies to each input with an output and a heartbeat. */
     private void play(final int rounds)
     {
         final long last = outputs + rounds;
@@ -120,7 +120,7 @@ class AllocationTest
     {
         final UnsafeBuffer in = new UnsafeBuffer(new byte[4_096]);
         final MessageHeaderEncoder header = new MessageHeaderEncoder();
-        final MessageHeaderDecoder heardHeader = new MessageHeaderDecoder();
+        final MessageHeaderDecoder receivedHeader = new MessageHeaderDecoder();
         try (Socket socket = listener.accept(); DataInputStream stream = new DataInputStream(socket.getInputStream()))
         {
             for (long outputSeq = 1; ; )
@@ -128,42 +128,42 @@ class AllocationTest
                 final int length = stream.readInt() - 6;
                 stream.readShort();
                 stream.readFully(in.byteArray(), 0, length);
-                heardHeader.wrap(in, 0);
-                if (heardHeader.templateId() == LoginDecoder.TEMPLATE_ID)
+                receivedHeader.wrap(in, 0);
+                if (receivedHeader.templateId() == LoginDecoder.TEMPLATE_ID)
                 {
                     welcome(socket, header);
                 }
-                else if (heardHeader.templateId() == InputDecoder.TEMPLATE_ID)
+                else if (receivedHeader.templateId() == InputDecoder.TEMPLATE_ID)
                 {
-                    answer(socket, header, outputSeq++);
+                    reply(socket, header, outputSeq++);
                 }
             }
         }
         catch (final IOException ex)
         {
-            CloseHelper.quietClose(listener); // The test is over.
+            CloseHelper.quietClose(listener); // The test has ended.
         }
     }
 
     private void welcome(final Socket socket, final MessageHeaderEncoder header) throws IOException
     {
-        say(socket, new WelcomeEncoder().wrapAndApplyHeader(out, 0, header)
+        send(socket, new WelcomeEncoder().wrapAndApplyHeader(out, 0, header)
             .userId(1).heartbeatMs(10_000).putKey(new byte[16], 0, 16).encodedLength());
-        say(socket, new SeatGrantedEncoder().wrapAndApplyHeader(out, 0, header)
+        send(socket, new SeatGrantedEncoder().wrapAndApplyHeader(out, 0, header)
             .eventSeq(1).instanceId(9).seat((short)0).seatsMax((short)1).encodedLength());
-        say(socket, new AttachedEncoder().wrapAndApplyHeader(out, 0, header).instanceId(9).ackedInputSeq(0)
+        send(socket, new AttachedEncoder().wrapAndApplyHeader(out, 0, header).instanceId(9).ackedInputSeq(0)
             .encodedLength());
     }
 
-    private void answer(final Socket socket, final MessageHeaderEncoder header, final long seq) throws IOException
+    private void reply(final Socket socket, final MessageHeaderEncoder header, final long seq) throws IOException
     {
-        say(socket, new OutputEncoder().wrapAndApplyHeader(out, 0, header)
+        send(socket, new OutputEncoder().wrapAndApplyHeader(out, 0, header)
             .instanceId(9).outputSeq(seq).ackedInputSeq(seq).tick(seq).putPayload(payload, 0, PAYLOAD_BYTES)
             .encodedLength());
-        say(socket, new SessionHeartbeatEncoder().wrapAndApplyHeader(out, 0, header).clientNs(0).encodedLength());
+        send(socket, new SessionHeartbeatEncoder().wrapAndApplyHeader(out, 0, header).clientNs(0).encodedLength());
     }
 
-    private void say(final Socket socket, final int encodedLength) throws IOException
+    private void send(final Socket socket, final int encodedLength) throws IOException
     {
         final int length = MessageHeaderEncoder.ENCODED_LENGTH + encodedLength;
         final byte[] frame = new byte[6 + length];

@@ -1,6 +1,6 @@
 package io.muster.client;
 
-import io.muster.client.fake.Fault;
+import io.muster.client.fake.FrameFault;
 import io.muster.client.request.InstanceOptions;
 import io.muster.codecs.JoinDecoder;
 import io.muster.codecs.MessageHeaderDecoder;
@@ -19,68 +19,68 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 /** Messages of schema version 2: states of the game, lost messages, and the parameters of a new instance. */
 class PlayerMessagesTest
 {
-    private final PlayerRig rig = new PlayerRig();
+    private final PlayerFixture fixture = new PlayerFixture();
     private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[256]);
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
 
     @AfterEach
     void close()
     {
-        rig.close();
+        fixture.close();
     }
 
     @Test
     void shouldReceiveStates()
     {
-        rig.sitInArena();
+        fixture.joinArena();
         send(new StateEncoder().wrapAndApplyHeader(buffer, 0, header)
-            .instanceId(rig.player.instanceId()).stateSeq(4).previousStateSeq(0).ackedInputSeq(0).tick(12)
+            .instanceId(fixture.player.instanceId()).stateSeq(4).previousStateSeq(0).ackedInputSeq(0).tick(12)
             .key((short)3).putPayload(new byte[]{ 77 }, 0, 1).encodedLength());
 
-        rig.await(() -> rig.listener.told.contains("state 3 of tick 12 is 77"));
+        fixture.await(() -> fixture.listener.calls.contains("state 3 of tick 12 is 77"));
     }
 
-    /** The player comes back, and the events that told it of its seat are lost: the welcome told it too. */
+    /** The player resumes, and the events about its seat are lost. Welcome contains the seat too. */
     @Test
-    void shouldTakeTheSeatThatTheMasterKnowsWhenEventsAreLost()
+    void shouldUseTheSeatOfTheWelcomeWhenEventsAreLost()
     {
-        rig.sitInArena();
-        final long instanceId = rig.player.instanceId();
-        rig.servers.takeSeat(rig.servers.user());
-        rig.first.cutAll();
-        rig.await(() -> rig.listener.told.contains("resumed"));
-        assertEquals(instanceId, rig.player.instanceId());
+        fixture.joinArena();
+        final long instanceId = fixture.player.instanceId();
+        fixture.servers.takeSeat(fixture.servers.user());
+        fixture.first.cutAll();
+        fixture.await(() -> fixture.listener.calls.contains("resumed"));
+        assertEquals(instanceId, fixture.player.instanceId());
 
-        rig.servers.user().eventSeq++;
-        rig.first.cutAll();
-        rig.second.cutAll();
-        rig.await(() -> rig.listener.told.stream().filter("resumed"::equals).count() == 2);
-        resync(rig.player.eventSeq() + 1, 0);
-        rig.await(() -> rig.listener.told.contains("resync"));
+        fixture.servers.user().eventSeq++;
+        fixture.first.cutAll();
+        fixture.second.cutAll();
+        fixture.await(() -> fixture.listener.calls.stream().filter("resumed"::equals).count() == 2);
+        resync(fixture.player.eventSeq() + 1, 0);
+        fixture.await(() -> fixture.listener.calls.contains("resync"));
 
-        assertEquals(0, rig.player.instanceId());
+        assertEquals(0, fixture.player.instanceId());
     }
 
     @Test
-    void shouldNotWaitForAnswersThatAreLost()
+    void shouldNotWaitForLostReplies()
     {
-        rig.login();
+        fixture.login();
         for (int i = 0; i < 8; i++)
         {
-            rig.first.next(JoinDecoder.TEMPLATE_ID, Fault.IGNORE);
-            assertNotEquals(0, rig.player.join(1));
-            final int heard = i + 1;
-            rig.await(() -> rig.first.heard(JoinDecoder.TEMPLATE_ID) == heard);
+            fixture.first.next(JoinDecoder.TEMPLATE_ID, FrameFault.IGNORE);
+            assertNotEquals(0, fixture.player.join(1));
+            final int expectedJoins = i + 1;
+            fixture.await(() -> fixture.first.received(JoinDecoder.TEMPLATE_ID) == expectedJoins);
         }
-        assertEquals(0, rig.player.join(1));
+        assertEquals(0, fixture.player.join(1));
         resync(1, 8);
-        rig.await(() -> rig.listener.told.contains("resync"));
+        fixture.await(() -> fixture.listener.calls.contains("resync"));
 
-        assertEquals(9, rig.player.join(1));
+        assertEquals(9, fixture.player.join(1));
     }
 
     @Test
-    void shouldRefuseOptionsBeyondTheirLimits()
+    void shouldRejectOptionsAboveTheirLimits()
     {
         final InstanceOptions options = InstanceOptions.DEFAULT;
 
@@ -105,7 +105,7 @@ class PlayerMessagesTest
     private void send(final int encodedLength)
     {
         assertTrue(encodedLength > 0);
-        rig.servers.nodes.forEach((node) -> node.connections.forEach((it) ->
+        fixture.servers.nodes.forEach((node) -> node.connections.forEach((it) ->
             it.send(buffer, MessageHeaderDecoder.ENCODED_LENGTH + encodedLength)));
     }
 }

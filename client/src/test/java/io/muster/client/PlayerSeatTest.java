@@ -2,7 +2,7 @@ package io.muster.client;
 
 import io.muster.client.fake.FakeServers;
 import io.muster.client.fake.FakeSessionNode;
-import io.muster.client.fake.Fault;
+import io.muster.client.fake.FrameFault;
 import io.muster.codecs.CreateDecoder;
 import io.muster.codecs.EventAckDecoder;
 import io.muster.codecs.FindDecoder;
@@ -23,16 +23,16 @@ import java.util.stream.LongStream;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-/** What a player asks, does and is shown: each once, whatever dies in between. */
+/** Requests, inputs and outputs of a player: each is handled once, even if connections are lost. */
 @Timeout(20)
 class PlayerSeatTest
 {
-    private final PlayerRig rig = new PlayerRig();
-    private final FakeServers servers = rig.servers;
-    private final FakeSessionNode first = rig.first;
-    private final FakeSessionNode second = rig.second;
-    private final RecordingListener listener = rig.listener;
-    private final Player player = rig.player;
+    private final PlayerFixture fixture = new PlayerFixture();
+    private final FakeServers servers = fixture.servers;
+    private final FakeSessionNode first = fixture.first;
+    private final FakeSessionNode second = fixture.second;
+    private final RecordingListener listener = fixture.listener;
+    private final Player player = fixture.player;
     private final UnsafeBuffer move = new UnsafeBuffer(new byte[16]);
     private final int moveLength = MessageHeaderEncoder.ENCODED_LENGTH + new ArenaMoveEncoder()
         .wrapAndApplyHeader(move, 0, new MessageHeaderEncoder()).dx((byte)1).dy((byte)0).encodedLength();
@@ -40,49 +40,49 @@ class PlayerSeatTest
     @AfterEach
     void close()
     {
-        rig.close();
+        fixture.close();
     }
 
     @Test
-    void shouldAskAgainOnlyForWhatTheMasterHasNotApplied()
+    void shouldRepeatARequestThatTheMasterHasNotApplied()
     {
-        rig.login();
-        first.next(CreateDecoder.TEMPLATE_ID, Fault.CUT_BEFORE);
+        fixture.login();
+        first.next(CreateDecoder.TEMPLATE_ID, FrameFault.CUT_BEFORE);
         player.create("arena", 0);
-        rig.await(() -> player.instanceId() != 0);
+        fixture.await(() -> player.instanceId() != 0);
 
         assertEquals(List.of(1L), servers.user().applied);
-        assertEquals(2, first.heard(CreateDecoder.TEMPLATE_ID) + second.heard(CreateDecoder.TEMPLATE_ID));
+        assertEquals(2, first.received(CreateDecoder.TEMPLATE_ID) + second.received(CreateDecoder.TEMPLATE_ID));
     }
 
     @Test
-    void shouldNotAskAgainForWhatTheMasterHasApplied()
+    void shouldNotRepeatARequestThatTheMasterHasApplied()
     {
-        rig.login();
-        first.next(CreateDecoder.TEMPLATE_ID, Fault.CUT_AFTER);
+        fixture.login();
+        first.next(CreateDecoder.TEMPLATE_ID, FrameFault.CUT_AFTER);
         player.create("arena", 0);
-        rig.await(() -> player.instanceId() != 0);
+        fixture.await(() -> player.instanceId() != 0);
 
-        assertEquals(1, first.heard(CreateDecoder.TEMPLATE_ID) + second.heard(CreateDecoder.TEMPLATE_ID));
-        assertEquals(1, listener.told.stream().filter("granted 1"::equals).count());
+        assertEquals(1, first.received(CreateDecoder.TEMPLATE_ID) + second.received(CreateDecoder.TEMPLATE_ID));
+        assertEquals(1, listener.calls.stream().filter("granted 1"::equals).count());
     }
 
     @Test
-    void shouldAskAgainUnderTheSameNumberWhenTheMasterDidNotAnswerInTime()
+    void shouldRepeatARequestWithTheSameNumberAfterATimeoutOfTheMaster()
     {
-        rig.login();
-        first.next(CreateDecoder.TEMPLATE_ID, Fault.UNAVAILABLE);
+        fixture.login();
+        first.next(CreateDecoder.TEMPLATE_ID, FrameFault.UNAVAILABLE);
         player.create("arena", 0);
-        rig.await(() -> listener.told.contains("attached"));
+        fixture.await(() -> listener.calls.contains("attached"));
 
-        assertEquals(List.of("welcome", "granted 1", "attached"), listener.told);
+        assertEquals(List.of("welcome", "granted 1", "attached"), listener.calls);
         assertEquals(List.of(1L), servers.user().applied);
     }
 
     @Test
-    void shouldHaveEightRequestsAtATime()
+    void shouldAllowEightPendingRequests()
     {
-        rig.login();
+        fixture.login();
         for (int requestSeq = 1; requestSeq <= 8; requestSeq++)
         {
             assertEquals(requestSeq, player.join(12_345));
@@ -90,131 +90,143 @@ class PlayerSeatTest
         assertEquals(0, player.join(12_345));
         assertEquals(0, player.create("arena", 0));
 
-        rig.await(() -> listener.told.size() == 9);
+        fixture.await(() -> listener.calls.size() == 9);
         assertEquals(9, player.create("arena", 0));
-        rig.await(() -> listener.told.contains("granted 9"));
+        fixture.await(() -> listener.calls.contains("granted 9"));
         assertEquals(List.of(1L, 2L, 3L, 4L, 5L, 6L, 7L, 8L, 9L), servers.user().applied);
     }
 
     @Test
-    void shouldSendRequestsAgainInOrderThatALostConnectionTookAlong()
+    void shouldRepeatLostRequestsInOrder()
     {
-        rig.login();
-        first.next(JoinDecoder.TEMPLATE_ID, Fault.CUT_BEFORE);
+        fixture.login();
+        first.next(JoinDecoder.TEMPLATE_ID, FrameFault.CUT_BEFORE);
         player.join(1);
         player.join(2);
         player.join(3);
-        rig.await(() -> listener.told.stream().filter("refused INSTANCE_FULL"::equals).count() == 3);
+        fixture.await(() -> listener.calls.stream().filter("refused INSTANCE_FULL"::equals).count() == 3);
 
         assertEquals(List.of(1L, 2L, 3L), servers.user().applied);
     }
 
     @Test
-    void shouldAcknowledgeWhatTheMasterHasToldIt()
+    void shouldAcknowledgeMailboxMessages()
     {
-        rig.login();
+        fixture.login();
         player.join(12_345);
-        rig.await(() -> servers.user().ackedEventSeq == 1);
+        fixture.await(() -> servers.user().ackedEventSeq == 1);
 
-        assertEquals(1, first.heard(EventAckDecoder.TEMPLATE_ID));
+        assertEquals(1, first.received(EventAckDecoder.TEMPLATE_ID));
     }
 
     @Test
-    void shouldCarryTheRefusalOfARequest()
+    void shouldReportTheRefusalOfARequest()
     {
-        rig.login();
+        fixture.login();
         player.join(12_345);
-        rig.await(() -> listener.told.size() == 2);
+        fixture.await(() -> listener.calls.size() == 2);
 
-        assertEquals(List.of("welcome", "refused INSTANCE_FULL"), listener.told);
+        assertEquals(List.of("welcome", "refused INSTANCE_FULL"), listener.calls);
         assertEquals("no: INSTANCE_FULL", listener.sentence);
-        assertEquals(1, first.heard(JoinDecoder.TEMPLATE_ID));
+        assertEquals(1, first.received(JoinDecoder.TEMPLATE_ID));
     }
 
     @Test
-    void shouldAskAQueryAgainThatWasNotAnswered()
+    void shouldRepeatAQueryWithoutAResult()
     {
-        rig.login();
-        first.next(FindDecoder.TEMPLATE_ID, Fault.IGNORE);
-        player.find("arena", 10, Wanted.ANYTHING.word("hall", "small").number("ends-tick", -1, 9).tag("fresh"));
-        rig.await(() -> first.heard(FindDecoder.TEMPLATE_ID) == 1);
-        assertEquals(0, player.find("arena", 10, Wanted.ANYTHING.tag("other")), "one at a time");
+        fixture.login();
+        first.next(FindDecoder.TEMPLATE_ID, FrameFault.IGNORE);
+        player.find("arena", 10, InstanceFilter.ANY.word("hall", "small").number("ends-tick", -1, 9).tag("fresh"));
+        fixture.await(() -> first.received(FindDecoder.TEMPLATE_ID) == 1);
+        assertEquals(0, player.find("arena", 10, InstanceFilter.ANY.tag("other")), "one at a time");
         for (int i = 0; i < 10; i++)
         {
-            rig.pass(400); // In steps, so that the heartbeats go on.
+            fixture.advance(400); // In small steps, so that heartbeats continue.
         }
-        rig.await(() -> listener.told.contains("found"));
+        fixture.await(() -> listener.calls.contains("found"));
 
-        assertEquals(2, first.heard(FindDecoder.TEMPLATE_ID));
-        assertEquals(List.of(
-            "hall EQUAL " + Keyword.of("small") + " 0", "ends-tick RANGE -1 9", "fresh TAGGED 0 0"), servers.wanted);
+        assertEquals(2, first.received(FindDecoder.TEMPLATE_ID));
+        assertEquals(
+            List.of("hall EQUAL " + Keyword.of("small") + " 0", "ends-tick RANGE -1 9", "fresh TAGGED 0 0"),
+            servers.conditions);
     }
 
     @Test
-    void shouldRefuseASearchWithMoreConditionsThanThereMayBe()
+    void shouldRejectASearchWithTooManyOrInvalidConditions()
     {
-        Wanted wanted = Wanted.ANYTHING;
-        for (int i = 0; i < Wanted.CONDITIONS_MAX; i++)
+        InstanceFilter filter = InstanceFilter.ANY;
+        for (int i = 0; i < InstanceFilter.CONDITIONS_MAX; i++)
         {
-            wanted = wanted.number("elo", 0, i);
+            filter = filter.number("elo", 0, i);
         }
-        final Wanted all = wanted;
+        final InstanceFilter all = filter;
         assertThrows(IllegalArgumentException.class, () -> all.tag("ranked"));
-        assertThrows(IllegalArgumentException.class, () -> Wanted.ANYTHING.word("hall", "Not a word"));
+        assertThrows(IllegalArgumentException.class, () -> InstanceFilter.ANY.word("hall", "Not a word"));
     }
 
     @Test
-    void shouldTellAnEventOnceThoughItIsSentTwice()
+    void shouldReportADuplicateEventOnce()
     {
-        servers.doubleEvents = true;
-        rig.sitInArena();
+        servers.duplicateEvents = true;
+        fixture.joinArena();
         servers.end(servers.user().instance, SeatReason.INSTANCE_ENDED);
-        rig.await(() -> player.instanceId() == 0);
+        fixture.await(() -> player.instanceId() == 0);
         player.describe();
-        rig.await(() -> listener.described != null);
+        fixture.await(() -> listener.described != null);
 
         assertEquals(
-            List.of("welcome", "granted 1", "attached", "unseated INSTANCE_ENDED", "described"), listener.told);
+            List.of("welcome", "granted 1", "attached", "unseated INSTANCE_ENDED", "described"), listener.calls);
         assertEquals(2, listener.described.eventSeq());
     }
 
     @Test
-    void shouldGiveEachInputOnceAndInOrderWhateverConnectionsItTakes()
+    void shouldDeliverInputsOnceAndInOrderAcrossConnections()
     {
-        rig.sitInArena();
+        fixture.joinArena();
         for (int i = 1; i <= 40; i++)
         {
             assertEquals(i, player.input(move, 0, moveLength));
             if (i % 10 == 0)
             {
                 (i % 20 == 0 ? first : second).cutAll();
-                first.next(InputDecoder.TEMPLATE_ID, Fault.CUT_AFTER);
+                first.next(InputDecoder.TEMPLATE_ID, FrameFault.CUT_AFTER);
             }
-            rig.pass(1);
+            fixture.advance(1);
         }
-        rig.await(() -> servers.user().inputsGiven.size() >= 40);
+        fixture.await(() -> servers.user().inputsGiven.size() >= 40);
 
         assertEquals(LongStream.rangeClosed(1, 40).boxed().toList(), servers.user().inputsGiven);
     }
 
     @Test
-    void shouldSendAnInputAgainThatWasDroppedOnTheWay()
+    void shouldRepeatALostInput()
     {
-        rig.sitInArena();
-        first.next(InputDecoder.TEMPLATE_ID, Fault.IGNORE);
+        fixture.joinArena();
+        first.next(InputDecoder.TEMPLATE_ID, FrameFault.IGNORE);
         player.input(move, 0, moveLength);
-        rig.await(() -> first.heard(InputDecoder.TEMPLATE_ID) == 1);
-        rig.pass(500);
-        rig.pass(600);
-        rig.await(() -> servers.user().inputsGiven.size() == 1);
+        fixture.await(() -> first.received(InputDecoder.TEMPLATE_ID) == 1);
+        fixture.advance(500);
+        fixture.advance(600);
+        fixture.await(() -> servers.user().inputsGiven.size() == 1);
 
-        assertEquals(2, first.heard(InputDecoder.TEMPLATE_ID));
+        assertEquals(2, first.received(InputDecoder.TEMPLATE_ID));
     }
 
     @Test
-    void shouldRefuseInputsBeyondItsWindow()
+    void shouldSendTheLongestInputThatSessionNodesAccept()
     {
-        rig.sitInArena();
+        fixture.joinArena();
+        final UnsafeBuffer longest = new UnsafeBuffer(new byte[4_096]);
+        longest.putBytes(0, move, 0, moveLength);
+        assertEquals(1, player.input(longest, 0, longest.capacity()));
+
+        fixture.await(() -> servers.user().inputsGiven.size() == 1);
+    }
+
+    @Test
+    void shouldRefuseInputsAboveItsLimits()
+    {
+        fixture.joinArena();
         first.isHanging = true;
         for (int i = 1; i <= new ClientSettings().inputsMax; i++)
         {
@@ -223,21 +235,21 @@ class PlayerSeatTest
 
         assertEquals(0, player.input(move, 0, moveLength));
         assertThrows(
-            IllegalArgumentException.class, () -> player.input(new UnsafeBuffer(new byte[1_025]), 0, 1_025));
+            IllegalArgumentException.class, () -> player.input(new UnsafeBuffer(new byte[4_097]), 0, 4_097));
     }
 
     @Test
-    void shouldShowEachOutputOnceAndInOrderWhateverConnectionsItTakes()
+    void shouldReportOutputsOnceAndInOrderAcrossConnections()
     {
-        rig.sitInArena();
+        fixture.joinArena();
         for (int i = 0; i < 5; i++)
         {
             final int seen = listener.outputs.size();
-            rig.await(() -> listener.outputs.size() > seen);
+            fixture.await(() -> listener.outputs.size() > seen);
             first.cutAll();
             second.cutAll();
         }
-        rig.await(() -> player.instanceId() == 0);
+        fixture.await(() -> player.instanceId() == 0);
 
         assertEquals(LongStream.rangeClosed(1, 20).boxed().toList(), listener.outputs);
     }

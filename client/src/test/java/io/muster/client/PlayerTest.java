@@ -2,7 +2,7 @@ package io.muster.client;
 
 import io.muster.client.fake.FakeServers;
 import io.muster.client.fake.FakeSessionNode;
-import io.muster.client.fake.Fault;
+import io.muster.client.fake.FrameFault;
 import io.muster.codecs.CheckInDecoder;
 import io.muster.codecs.LoginDecoder;
 import io.muster.codecs.LogoutDecoder;
@@ -14,121 +14,122 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.List;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** How a player comes in, stays in, and comes back. */
+/** Login, heartbeats and resume of a player. */
 @Timeout(20)
 class PlayerTest
 {
-    private final PlayerRig rig = new PlayerRig();
-    private final FakeServers servers = rig.servers;
-    private final FakeSessionNode first = rig.first;
-    private final FakeSessionNode second = rig.second;
-    private final RecordingListener listener = rig.listener;
-    private final Player player = rig.player;
+    private final PlayerFixture fixture = new PlayerFixture();
+    private final FakeServers servers = fixture.servers;
+    private final FakeSessionNode first = fixture.first;
+    private final FakeSessionNode second = fixture.second;
+    private final RecordingListener listener = fixture.listener;
+    private final Player player = fixture.player;
 
     @AfterEach
     void close()
     {
-        rig.close();
+        fixture.close();
     }
 
     @Test
-    void shouldFetchAndKeepTheFullListOfSessionNodes()
+    void shouldRequestAndStoreTheListOfSessionNodes()
     {
-        rig.login();
+        fixture.login();
 
-        assertEquals(List.of(first.address(), second.address()), rig.client.sessionNodes());
-        assertEquals(1, first.heard(CheckInDecoder.TEMPLATE_ID));
+        assertEquals(List.of(first.address(), second.address()), fixture.client.sessionNodes());
+        assertEquals(1, first.received(CheckInDecoder.TEMPLATE_ID));
     }
 
     @Test
-    void shouldTryTheNextNodeWhenOneDoesNotAnswer()
+    void shouldTryTheNextNodeWhenOneDoesNotRespond()
     {
         first.close();
-        try (Client client = PlayerRig.clientOf(first, second))
+        try (Client client = PlayerFixture.clientOf(first, second))
         {
             final Player player = client.player(listener);
             player.login("ada");
-            rig.await(client, () -> player.state() == PlayerState.ATTACHED);
+            fixture.await(client, () -> player.state() == PlayerState.ATTACHED);
 
             assertEquals(second.address().tcpPort(), player.sessionNode().tcpPort());
         }
     }
 
     @Test
-    void shouldTellTheApplicationWhyALoginIsRefused()
+    void shouldReportTheReasonOfARefusedLogin()
     {
         player.login("taken");
-        rig.await(() -> player.state() == PlayerState.CLOSED);
+        fixture.await(() -> player.state() == PlayerState.CLOSED);
 
-        assertEquals(List.of("closed NAME_TAKEN"), listener.told);
+        assertEquals(List.of("closed NAME_TAKEN"), listener.calls);
         assertEquals("no: NAME_TAKEN", listener.sentence);
     }
 
     @Test
-    void shouldBeTheSameGuestWhenTheAnswerToALoginIsLost()
+    void shouldKeepTheSameUserWhenTheReplyToALoginIsLost()
     {
-        first.next(LoginDecoder.TEMPLATE_ID, Fault.CUT_AFTER);
+        first.next(LoginDecoder.TEMPLATE_ID, FrameFault.CUT_AFTER);
 
-        rig.login();
+        fixture.login();
 
         assertEquals(1, servers.users.size());
-        assertEquals(List.of("resumed"), listener.told);
+        assertEquals(List.of("resumed"), listener.calls);
     }
 
     @Test
-    void shouldResumeOnAnotherNodeWhenItsNodeDies()
+    void shouldResumeOnAnotherNodeWhenItsNodeFails()
     {
-        rig.sitInArena();
+        fixture.joinArena();
         first.close();
-        rig.await(() -> listener.told.contains("resumed"));
+        fixture.await(() -> listener.calls.contains("resumed"));
 
         assertEquals(second.address().tcpPort(), player.sessionNode().tcpPort());
         assertEquals(servers.user().instance.instanceId(), player.instanceId());
     }
 
     @Test
-    void shouldGoAwayWhenTheNodeIsSilentForThreeHeartbeats()
+    void shouldReconnectAfterThreeHeartbeatIntervalsWithoutAFrame()
     {
-        rig.login();
+        fixture.login();
         first.isHanging = true;
-        rig.pass(1_400);
+        fixture.advance(1_400);
         assertEquals(PlayerState.ATTACHED, player.state());
-        rig.pass(200);
-        rig.await(() -> listener.told.contains("resumed"));
+        fixture.advance(200);
+        fixture.await(() -> listener.calls.contains("resumed"));
 
-        assertEquals("disconnected HEARTBEAT_MISSED", listener.told.get(1));
+        assertEquals("disconnected HEARTBEAT_MISSED", listener.calls.get(1));
         assertEquals(second.address().tcpPort(), player.sessionNode().tcpPort());
     }
 
     @Test
-    void shouldKeepAnIdleConnectionWithHeartbeats()
+    void shouldKeepAnIdleConnectionOpenWithHeartbeats()
     {
-        rig.login();
+        fixture.login();
         for (int i = 0; i < 20; i++)
         {
-            rig.pass(260);
+            fixture.advance(260);
         }
 
-        assertEquals(List.of("welcome"), listener.told);
-        assertTrue(first.heard(PlayerHeartbeatDecoder.TEMPLATE_ID) >= 18);
+        assertEquals(List.of("welcome"), listener.calls);
+        assertTrue(first.received(PlayerHeartbeatDecoder.TEMPLATE_ID) >= 18);
         assertTrue(player.roundTripNs() > 0);
     }
 
     @Test
-    void shouldStartAnewWhenItIsForgotten()
+    void shouldLogInAgainWhenItsUserIsDeleted()
     {
-        rig.sitInArena();
+        fixture.joinArena();
         final long userId = player.userId();
         servers.users.clear();
         first.cutAll();
-        rig.await(() -> listener.told.contains("anew USER_UNKNOWN"));
-        rig.await(() -> player.state() == PlayerState.ATTACHED);
+        fixture.await(() -> listener.calls.contains("replaced USER_UNKNOWN"));
+        fixture.await(() -> player.state() == PlayerState.ATTACHED);
 
         assertNotEquals(userId, player.userId());
         assertEquals(0, player.instanceId());
@@ -136,68 +137,89 @@ class PlayerTest
     }
 
     @Test
-    void shouldLoseNothingWhenOnlyItsKeyHasExpired()
+    void shouldKeepItsUserWhenOnlyItsKeyHasExpired()
     {
-        rig.sitInArena();
+        fixture.joinArena();
         final long userId = player.userId();
         servers.expireKey = true;
         first.cutAll();
-        rig.await(() -> listener.told.contains("resumed"));
-        rig.await(() -> listener.told.lastIndexOf("attached") > listener.told.indexOf("resumed"));
+        fixture.await(() -> listener.calls.contains("resumed"));
+        fixture.await(() -> listener.calls.lastIndexOf("attached") > listener.calls.indexOf("resumed"));
 
         assertEquals(userId, player.userId());
         assertEquals(servers.user().instance.instanceId(), player.instanceId());
-        assertEquals(1, listener.told.stream().filter("granted 1"::equals).count());
+        assertEquals(1, listener.calls.stream().filter("granted 1"::equals).count());
     }
 
     @Test
-    void shouldNotDriveOutWhoeverCameInInItsPlace()
+    void shouldNotReconnectWhenItsUserIsConnectedElsewhere()
     {
-        rig.login();
+        fixture.login();
         servers.close(servers.user(), RefusalCode.USER_MOVED);
-        rig.await(() -> player.state() == PlayerState.CLOSED);
+        fixture.await(() -> player.state() == PlayerState.CLOSED);
 
-        assertEquals(List.of("welcome", "closed USER_MOVED"), listener.told);
+        assertEquals(List.of("welcome", "closed USER_MOVED"), listener.calls);
     }
 
     @Test
-    void shouldGoToAnotherNodeWhenItsNodeStops()
+    void shouldConnectToAnotherNodeWhenItsNodeStops()
     {
-        rig.login();
+        fixture.login();
         servers.close(servers.user(), RefusalCode.NODE_STOPPING);
-        rig.await(() -> listener.told.contains("resumed"));
+        fixture.await(() -> listener.calls.contains("resumed"));
 
-        assertEquals(List.of("welcome", "disconnected NODE_STOPPING", "resumed"), listener.told);
+        assertEquals(List.of("welcome", "disconnected NODE_STOPPING", "resumed"), listener.calls);
         assertEquals(second.address().tcpPort(), player.sessionNode().tcpPort());
     }
 
+    /** A stopping node disconnects all its players at once. Others would refuse logins if all came at the same time. */
     @Test
-    void shouldComeBackAsTheSameUserAfterAClose()
+    void shouldSpreadThePlayersOfAStoppingNodeOverTime()
     {
-        rig.sitInArena();
+        final List<Player> players = new ArrayList<>();
+        for (int i = 0; i < 20; i++)
+        {
+            players.add(fixture.client.player(listener));
+            players.get(i).login("player-" + i);
+        }
+        fixture.await(() -> players.stream().allMatch((it) -> it.state() == PlayerState.ATTACHED));
+        servers.users.values().forEach((user) -> servers.close(user, RefusalCode.NODE_STOPPING));
+        fixture.await(() -> players.stream().noneMatch((it) -> it.state() == PlayerState.ATTACHED));
+
+        fixture.advance(500);
+        final long early = players.stream().filter((it) -> it.state() != PlayerState.WAITING).count();
+        assertTrue(early >= 2 && early <= 18, early + " of 20 players came back within half a second");
+        fixture.advance(500);
+        fixture.await(() -> players.stream().allMatch((it) -> it.state() == PlayerState.ATTACHED));
+    }
+
+    @Test
+    void shouldResumeTheSameUserAfterAClose()
+    {
+        fixture.joinArena();
         player.close();
         assertEquals(PlayerState.CLOSED, player.state());
 
-        rig.login();
+        fixture.login();
 
         assertEquals(servers.user().userId, player.userId());
         assertEquals(servers.user().instance.instanceId(), player.instanceId());
     }
 
     @Test
-    void shouldLogOutEvenThoughTheAnswerIsLost()
+    void shouldLogOutEvenIfTheReplyIsLost()
     {
-        rig.login();
-        first.next(LogoutDecoder.TEMPLATE_ID, Fault.CUT_AFTER);
+        fixture.login();
+        first.next(LogoutDecoder.TEMPLATE_ID, FrameFault.CUT_AFTER);
         player.logout();
-        rig.await(() -> player.state() == PlayerState.CLOSED);
+        fixture.await(() -> player.state() == PlayerState.CLOSED);
 
-        assertEquals("closed LOGGED_OUT", listener.told.get(listener.told.size() - 1));
+        assertEquals("closed LOGGED_OUT", listener.calls.get(listener.calls.size() - 1));
         assertEquals(0, servers.users.size());
     }
 
     @Test
-    void shouldCloseAConnectionThatSpeaksNonsense()
+    void shouldCloseAConnectionWithMalformedFrames()
     {
         loseConnectionBy(bytesOf(20, 0xEB51, 5, 901), RefusalCode.FRAME_MALFORMED);
         loseConnectionBy(bytesOf(13, 0xEB50, 5, 901), RefusalCode.FRAME_MALFORMED);
@@ -210,14 +232,14 @@ class PlayerTest
 
     private void loseConnectionBy(final ByteBuffer bytes, final RefusalCode code)
     {
-        listener.told.clear();
+        listener.calls.clear();
         if (player.state() == PlayerState.IDLE)
         {
-            rig.login();
+            fixture.login();
         }
-        rig.await(() -> player.state() == PlayerState.ATTACHED);
+        fixture.await(() -> player.state() == PlayerState.ATTACHED);
         servers.nodes.forEach((node) -> node.connections.forEach((it) -> it.sendRaw(bytes.duplicate())));
-        rig.await(() -> listener.told.contains("disconnected " + code));
+        fixture.await(() -> listener.calls.contains("disconnected " + code));
         assertTrue(listener.sentence.length() > 20, listener.sentence);
     }
 

@@ -8,30 +8,30 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /**
- * The 16 characters of a game type as two longs, so that they are kept and compared without an object.
+ * Represents the 16 characters of a game type as two longs, so that it is stored and compared without an object.
  */
 public final class GameTypes
 {
-    /** Characters of a game type, in bytes. */
+    /** Length of a game type in bytes. */
     public static final int LENGTH = 16;
 
     private GameTypes()
     {
     }
 
-    /** First half of the game type at an index, to be used with {@link #tail}. */
+    /** Returns the first half of the game type at an index, for use with {@link #tail}. */
     public static long head(final DirectBuffer buffer, final int index)
     {
         return buffer.getLong(index, ByteOrder.LITTLE_ENDIAN);
     }
 
-    /** Second half of the game type at an index. */
+    /** Returns the second half of the game type at an index. */
     public static long tail(final DirectBuffer buffer, final int index)
     {
         return buffer.getLong(index + Long.BYTES, ByteOrder.LITTLE_ENDIAN);
     }
 
-    /** Write a game type that was read as {@link #head} and {@link #tail}. */
+    /** Writes a game type that was read with {@link #head} and {@link #tail}. */
     public static void put(final MutableDirectBuffer buffer, final int index, final long head, final long tail)
     {
         buffer.putLong(index, head, ByteOrder.LITTLE_ENDIAN);
@@ -39,7 +39,7 @@ public final class GameTypes
     }
 
     /**
-     * The bytes of a game type's name, padded with zeros.
+     * Returns the name of a game type as bytes, padded with zeros.
      *
      * @throws IllegalArgumentException unless the name is 1 to 16 of {@code a-z 0-9 -}.
      */

@@ -1,20 +1,22 @@
 package io.muster.codecs;
 
+import org.agrona.MutableDirectBuffer;
+
 /**
- * A word as a number: 1 to 12 of {@code a-z 0-9 - _ .}, each a digit to the base of 40, the first the most
- * significant. So a record keeps and compares a word as it does any number. 0 is none.
+ * Encodes a word of 1 to 12 characters from {@code a-z 0-9 - _ .} as one number in base 40, most significant character
+ * first. Records store and compare words as they do numbers. 0 is no word.
  */
 public final class Keyword
 {
     /** No word. */
     public static final long NONE = 0;
 
-    /** Characters of a word; 40 to the power of 12 is just below 2 to the power of 64. */
+    /** Maximum length of a word; 40 to the power of 12 is just below 2 to the power of 64. */
     public static final int LENGTH_MAX = 12;
 
     private static final int BASE = 40;
 
-    /** By digit. The digit 0 is in no word, so that none is the beginning of another with zeros behind it. */
+    /** Characters by digit. No word contains the digit 0, so a word never equals a longer one with zeros at its end. */
     private static final String CHARACTERS = "\0-.0123456789_abcdefghijklmnopqrstuvwxyz";
 
     private static final byte[] DIGITS = new byte[128];
@@ -31,7 +33,7 @@ public final class Keyword
     {
     }
 
-    /** Can this text be one? */
+    /** True if the text is a valid word. */
     public static boolean isKeyword(final CharSequence text)
     {
         for (int i = 0; i < text.length(); i++)
@@ -44,7 +46,7 @@ public final class Keyword
         return text.length() > 0 && text.length() <= LENGTH_MAX;
     }
 
-    /** Is this number one? {@link #NONE} is not. */
+    /** True if the number is a valid word; {@link #NONE} is not. */
     public static boolean isKeyword(final long number)
     {
         long rest = number;
@@ -60,9 +62,9 @@ public final class Keyword
     }
 
     /**
-     * The number of a word.
+     * Returns the number of a word.
      *
-     * @throws IllegalArgumentException when it is longer, empty, or of other characters.
+     * @throws IllegalArgumentException if the word is empty, too long, or has other characters.
      */
     public static long of(final CharSequence text)
     {
@@ -79,15 +81,36 @@ public final class Keyword
     }
 
     /**
-     * The word of a number, or the empty text for {@link #NONE}.
+     * Writes the word of a number as ASCII, and returns its length. Allocates nothing.
      *
-     * @throws IllegalArgumentException when it is neither.
+     * @param number a valid word, see {@link #isKeyword(long)}.
+     */
+    public static int put(final MutableDirectBuffer into, final int index, final long number)
+    {
+        int length = 0;
+        for (long rest = number; rest != 0; rest = Long.divideUnsigned(rest, BASE))
+        {
+            length++;
+        }
+        long rest = number;
+        for (int i = length - 1; i >= 0; i--)
+        {
+            into.putByte(index + i, (byte)CHARACTERS.charAt((int)Long.remainderUnsigned(rest, BASE)));
+            rest = Long.divideUnsigned(rest, BASE);
+        }
+        return length;
+    }
+
+    /**
+     * Returns the word of a number, or an empty text for {@link #NONE}.
+     *
+     * @throws IllegalArgumentException if the number is neither a word nor {@code NONE}.
      */
     public static String text(final long number)
     {
         if (number != NONE && !isKeyword(number))
         {
-            throw new IllegalArgumentException(Long.toUnsignedString(number) + " is no keyword");
+            throw new IllegalArgumentException(Long.toUnsignedString(number) + " is not a keyword");
         }
         final StringBuilder text = new StringBuilder(LENGTH_MAX);
         for (long rest = number; rest != 0; rest = Long.divideUnsigned(rest, BASE))

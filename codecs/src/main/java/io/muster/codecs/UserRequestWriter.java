@@ -5,8 +5,8 @@ import org.agrona.MutableDirectBuffer;
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
 /**
- * Writes a request of a player inside UserRequest, as a session node sends it: for tools that act as a session node and
- * its players at once. Allocates nothing once it is made.
+ * Writes a player's request inside a UserRequest, as a session node sends it. For tools that simulate a session node
+ * and its players. Allocates only in the constructor.
  */
 public final class UserRequestWriter
 {
@@ -26,8 +26,8 @@ public final class UserRequestWriter
     /**
      * Begins a request. One of the methods below must follow.
      *
-     * @param target        that the command is written to, from 0 on.
-     * @param ackedEventSeq up to which the player has received its messages, or 0.
+     * @param target        the buffer to which the command is written, from index 0.
+     * @param ackedEventSeq the last mailbox message that the player has received, or 0.
      */
     public UserRequestWriter begin(
         final MutableDirectBuffer target, final long userId, final long seq, final long ackedEventSeq)
@@ -38,7 +38,7 @@ public final class UserRequestWriter
         return this;
     }
 
-    /** Ends it with a Create, and returns the bytes of the command, header included. */
+    /** Completes the request with a Create, and returns the length of the command, header included. */
     public int create(final byte[] gameType, final int seatsMax)
     {
         create.wrapAndApplyHeader(buffer, MESSAGE_AT, header)
@@ -47,27 +47,27 @@ public final class UserRequestWriter
             .seatsMax((short)seatsMax)
             .attributesCount(0);
         create.putParameters(NO_BYTES, 0, 0).putJoinData(NO_BYTES, 0, 0);
-        return end(create.encodedLength());
+        return finish(create.encodedLength());
     }
 
-    /** Ends it with a Join, and returns the bytes of the command, header included. */
+    /** Completes the request with a Join, and returns the length of the command, header included. */
     public int join(final long instanceId)
     {
         join.wrapAndApplyHeader(buffer, MESSAGE_AT, header)
             .requestSeq(requestSeq)
             .instanceId(instanceId)
             .putJoinData(NO_BYTES, 0, 0);
-        return end(join.encodedLength());
+        return finish(join.encodedLength());
     }
 
-    /** Ends it with a Leave, and returns the bytes of the command, header included. */
+    /** Completes the request with a Leave, and returns the length of the command, header included. */
     public int leave(final long instanceId)
     {
         leave.wrapAndApplyHeader(buffer, MESSAGE_AT, header).requestSeq(requestSeq).instanceId(instanceId);
-        return end(leave.encodedLength());
+        return finish(leave.encodedLength());
     }
 
-    private int end(final int encodedLength)
+    private int finish(final int encodedLength)
     {
         final int messageBytes = HEADER_BYTES + encodedLength;
         buffer.putShort(LENGTH_AT, (short)messageBytes, LITTLE_ENDIAN);

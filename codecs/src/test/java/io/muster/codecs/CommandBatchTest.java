@@ -11,7 +11,7 @@ import java.util.stream.IntStream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-/** A message in messages, as commands travel: the form that the hot path depends on. */
+/** Messages nested in a batch, the encoding of commands on the hot path. */
 class CommandBatchTest
 {
     private static final int COMMANDS = 20;
@@ -30,14 +30,14 @@ class CommandBatchTest
     private final UserDetachDecoder detachDecoder = new UserDetachDecoder();
 
     @Test
-    void shouldCarryWholeCommandsInOrder()
+    void shouldDecodeNestedCommandsInOrder()
     {
         encode();
 
         assertEquals(IntStream.rangeClosed(1, COMMANDS).sum(), sumOfUserIds());
     }
 
-    /** In the best of some rounds: the compiler may make something of its own once, but not in each. */
+    /** Takes the best of several rounds: the JIT compiler may allocate in one of them, but not in all. */
     @Test
     void shouldAllocateNothing()
     {

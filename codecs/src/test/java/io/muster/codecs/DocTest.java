@@ -8,15 +8,15 @@ import java.nio.file.Path;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** The page that a client's author reads says what the schemas say. */
+/** Compares the protocol page with the schemas. */
 class DocTest
 {
     private static final Path PRELUDE = Path.of("src/test/resources/protocol-prelude.md");
-    private static final Path PAGE = Contract.ROOT.resolve("docs/protocol.md");
+    private static final Path PAGE = SchemaFile.ROOT.resolve("docs/protocol.md");
     private static final String REWRITE = "./mvnw -q -pl codecs test -Dtest=DocTest -Dprotocol.rewrite=true";
 
     @Test
-    void shouldKeepTheProtocolPageAsTheSchemasHaveIt() throws IOException
+    void shouldMatchTheProtocolPageWithTheSchemas() throws IOException
     {
         final String expected = ProtocolPage.of(Files.readString(PRELUDE));
         if (Boolean.getBoolean("protocol.rewrite"))
@@ -24,6 +24,6 @@ class DocTest
             Files.writeString(PAGE, expected);
         }
         assertTrue(Files.exists(PAGE) && Files.readString(PAGE).equals(expected),
-            "docs/protocol.md is not what the schemas and its prelude say; this rewrites it: " + REWRITE);
+            "docs/protocol.md differs from the schemas and its prelude; this command rewrites it: " + REWRITE);
     }
 }

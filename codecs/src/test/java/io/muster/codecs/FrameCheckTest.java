@@ -28,7 +28,7 @@ import static java.nio.ByteOrder.LITTLE_ENDIAN;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
-/** The generated frame check, message by message. Each frame is a buffer of its own, so a read outside it throws. */
+/** The generated frame check for every message. Each frame is a buffer of its own, so a read outside of it throws. */
 class FrameCheckTest
 {
     private static final int TIMES = 50;
@@ -39,18 +39,18 @@ class FrameCheckTest
     private final MutableDirectBuffer buffer = new ExpandableArrayBuffer(1 << 16);
 
     @TestFactory
-    Stream<DynamicTest> shouldAcceptWholeMessagesAndRefuseCutOnes()
+    Stream<DynamicTest> shouldAcceptWholeMessagesAndRefuseTruncatedOnes()
     {
         final long seed = Long.getLong("seed", new Random().nextLong());
-        return Contract.all().stream().flatMap((contract) -> contract.messages().stream().map((message) ->
+        return SchemaFile.all().stream().flatMap((schemaFile) -> schemaFile.messages().stream().map((message) ->
             DynamicTest.dynamicTest(message.name() + " -Dseed=" + seed,
-                () -> checkWholeAndCut(contract, message, new Random(seed)))));
+                () -> checkWholeAndCut(schemaFile, message, new Random(seed)))));
     }
 
-    private void checkWholeAndCut(final Contract contract, final Message message, final Random random)
+    private void checkWholeAndCut(final SchemaFile schemaFile, final Message message, final Random random)
     {
-        final FrameSchema frames = SCHEMAS.get(contract.name());
-        final GeneratedCodec codec = new GeneratedCodec(contract, message);
+        final FrameSchema frames = SCHEMAS.get(schemaFile.name());
+        final GeneratedCodec codec = new GeneratedCodec(schemaFile, message);
         for (int i = 0; i < TIMES; i++)
         {
             final int length = codec.write(buffer, 0, random).length();
@@ -63,7 +63,7 @@ class FrameCheckTest
     }
 
     @Test
-    void shouldAcceptAVersionThatHadLessAndOneThatHasMore()
+    void shouldAcceptMessagesOfEarlierAndLaterVersions()
     {
         final MessageHeaderEncoder header = new MessageHeaderEncoder();
         final int length = MessageHeaderEncoder.ENCODED_LENGTH + CreateEncoder.BLOCK_LENGTH;
@@ -81,7 +81,7 @@ class FrameCheckTest
     }
 
     @Test
-    void shouldRefuseWhatExceedsALimitOfTheSchema()
+    void shouldRefuseDataAboveTheLimitOfTheSchema()
     {
         final InputEncoder input = new InputEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder());
         final int length = MessageHeaderEncoder.ENCODED_LENGTH + input.putPayload(new byte[4096], 0, 4096)
@@ -94,7 +94,7 @@ class FrameCheckTest
     }
 
     @Test
-    void shouldRefuseEntriesWithoutBytesHoweverMany()
+    void shouldRefuseTooManyEntriesEvenWithoutBytes()
     {
         final FindEncoder find = new FindEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder());
         find.conditionsCount(6);
@@ -112,7 +112,7 @@ class FrameCheckTest
     }
 
     @Test
-    void shouldRefuseWhatMayNotPass()
+    void shouldRefuseMessagesThatTheReceiverDoesNotAccept()
     {
         final int length = MessageHeaderEncoder.ENCODED_LENGTH + LogoutEncoder.BLOCK_LENGTH;
         final MessageHeaderEncoder header = new MessageHeaderEncoder();

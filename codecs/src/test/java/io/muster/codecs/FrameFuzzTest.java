@@ -15,8 +15,8 @@ import static io.muster.codecs.frame.MusterFrames.FRAMES;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /**
- * Mutated frames of every message against every flow that an entry point of a process accepts. The buffer ends with the
- * frame, so a read outside it throws. {@code -Dseed=…} runs a failure again, {@code -Dframes=…} sets their number.
+ * Checks mutated frames of every message with the flow of every entry point. The buffer ends with the frame, so a read
+ * outside of it throws. {@code -Dseed=…} repeats a failure, {@code -Dframes=…} sets the number of frames.
  */
 class FrameFuzzTest
 {
@@ -29,8 +29,8 @@ class FrameFuzzTest
         Flow.of("session,master>player"),
         Flow.of("node>master"),
         Flow.of("master>node"),
-        Flow.of("asker>replica"),
-        Flow.of("replica>asker"),
+        Flow.of("client>replica"),
+        Flow.of("replica>client"),
         Flow.of("replica>replica"),
         Flow.of("session>game"),
         Flow.of("game>session"),
@@ -44,7 +44,7 @@ class FrameFuzzTest
     private long admitted;
 
     @Test
-    void shouldNeitherThrowNorReadOutsideNorAllocate()
+    void shouldNeitherThrowNorReadOutsideTheFrameNorAllocate()
     {
         final int frames = Integer.getInteger("frames", 10_000_000);
         check(WARM_UP);
@@ -83,11 +83,11 @@ class FrameFuzzTest
 
     private byte[][] originals()
     {
-        final Contract contract = Contract.of("muster");
+        final SchemaFile schemaFile = SchemaFile.of("muster");
         final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();
-        return contract.messages().stream().flatMap((message) -> new Random(seed).ints(SAMPLES).mapToObj((sample) ->
+        return schemaFile.messages().stream().flatMap((message) -> new Random(seed).ints(SAMPLES).mapToObj((sample) ->
         {
-            final int length = new GeneratedCodec(contract, message).write(buffer, 0, new Random(sample)).length();
+            final int length = new GeneratedCodec(schemaFile, message).write(buffer, 0, new Random(sample)).length();
             final byte[] original = new byte[Math.min(length, FRAME_BYTES_MAX)];
             buffer.getBytes(0, original);
             return original;

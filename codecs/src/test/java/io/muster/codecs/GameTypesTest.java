@@ -11,7 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 class GameTypesTest
 {
     @Test
-    void shouldCarryAGameTypeAsTwoLongs()
+    void shouldConvertAGameTypeToTwoLongsAndBack()
     {
         final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();
         final CreateEncoder create = new CreateEncoder().wrap(buffer, 0).gameType("connect-four");
@@ -38,7 +38,7 @@ class GameTypesTest
 
     @ParameterizedTest
     @ValueSource(strings = { "", "Arena", "seventeen-letters", "two words", "schön" })
-    void shouldNotTakeANameThatDoesNotFit(final String name)
+    void shouldRejectAnInvalidName(final String name)
     {
         assertThrows(IllegalArgumentException.class, () -> GameTypes.bytesOf(name));
     }

@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
 
-/** The generated encoder and decoder of one message, called by the names that its schema gives the fields. */
+/** Calls the generated encoder and decoder of one message through the field names of its schema. */
 final class GeneratedCodec
 {
     private static final int ENTRIES_MAX = 5;
@@ -28,31 +28,31 @@ final class GeneratedCodec
     private final String packageName;
     private final Message message;
 
-    GeneratedCodec(final Contract contract, final Message message)
+    GeneratedCodec(final SchemaFile schemaFile, final Message message)
     {
-        this.packageName = contract.schema().packageName() + '.';
+        this.packageName = schemaFile.schema().packageName() + '.';
         this.message = message;
     }
 
-    /** Writes random values, now and then the least and the greatest that a field can carry. */
-    Reading write(final MutableDirectBuffer buffer, final int offset, final Random random)
+    /** Writes random values, sometimes the minimum or the maximum of a field. */
+    DecodedMessage write(final MutableDirectBuffer buffer, final int offset, final Random random)
     {
         final Object header = make("MessageHeaderEncoder");
         final Object encoder = make(message.name() + "Encoder");
         call(encoder, "wrapAndApplyHeader", buffer, offset, header);
         final List<String> values = new ArrayList<>();
         message.fields().forEach((field) -> write(encoder, field, values, random));
-        return new Reading(values, (int)call(header, "encodedLength") + (int)call(encoder, "encodedLength"));
+        return new DecodedMessage(values, (int)call(header, "encodedLength") + (int)call(encoder, "encodedLength"));
     }
 
-    Reading read(final DirectBuffer buffer, final int offset)
+    DecodedMessage read(final DirectBuffer buffer, final int offset)
     {
         final Object header = make("MessageHeaderDecoder");
         final Object decoder = make(message.name() + "Decoder");
         call(decoder, "wrapAndApplyHeader", buffer, offset, header);
         final List<String> values = new ArrayList<>();
         message.fields().forEach((field) -> read(decoder, field, values));
-        return new Reading(values, (int)call(header, "encodedLength") + (int)call(decoder, "encodedLength"));
+        return new DecodedMessage(values, (int)call(header, "encodedLength") + (int)call(decoder, "encodedLength"));
     }
 
     private static void write(final Object encoder, final Field field, final List<String> values, final Random random)
@@ -132,7 +132,7 @@ final class GeneratedCodec
                 .collect(StringBuilder::new, StringBuilder::appendCodePoint, StringBuilder::append).toString();
     }
 
-    /** The limit of the schema, or ours where that is too large for a test. */
+    /** Returns the limit of the schema, or a lower one for tests. */
     private static int bytesMax(final Field field)
     {
         final EncodedDataType length = (EncodedDataType)((CompositeType)field.type()).getType("length");
@@ -144,7 +144,7 @@ final class GeneratedCodec
     {
         if (field.type() instanceof EnumType type)
         {
-            final List<EnumType.ValidValue> names = Contract.values(type);
+            final List<EnumType.ValidValue> names = SchemaFile.values(type);
             final String name = names.get(random.nextInt(names.size())).name();
             final Class<?> constants = load(encoder.getClass().getPackageName() + '.' + type.name());
             return Arrays.stream(constants.getEnumConstants())
@@ -161,7 +161,7 @@ final class GeneratedCodec
         };
     }
 
-    /** As the encoder takes it: the least Java type that holds every value; 64 bits as they are. */
+    /** Returns the Java type that the encoder expects: the smallest one that holds every value of the field. */
     private static Object number(final PrimitiveType type, final long bits)
     {
         return switch (type)

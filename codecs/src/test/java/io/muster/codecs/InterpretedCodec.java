@@ -14,12 +14,12 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Reads a message by the schema's tokens, without generated code. */
+/** Decodes a message from the tokens of its schema, without generated code. */
 final class InterpretedCodec extends AbstractTokenListener
 {
     private final List<String> values = new ArrayList<>();
 
-    static Reading read(final DirectBuffer buffer, final int offset, final Ir ir)
+    static DecodedMessage read(final DirectBuffer buffer, final int offset, final Ir ir)
     {
         final OtfHeaderDecoder header = new OtfHeaderDecoder(ir.headerStructure());
         final InterpretedCodec listener = new InterpretedCodec();
@@ -30,7 +30,7 @@ final class InterpretedCodec extends AbstractTokenListener
             header.getBlockLength(buffer, offset),
             ir.getMessage(header.getTemplateId(buffer, offset)),
             listener);
-        return new Reading(listener.values, end - offset);
+        return new DecodedMessage(listener.values, end - offset);
     }
 
     @Override

@@ -19,7 +19,7 @@ class KeywordTest
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3})
-    void shouldBeReadAsItWasWrittenAndNeverMeanTwoWords(final long seed)
+    void shouldConvertEachWordToItsOwnNumberAndBack(final long seed)
     {
         final SplittableRandom random = new SplittableRandom(seed);
         final Map<Long, String> words = new HashMap<>();
@@ -35,10 +35,10 @@ class KeywordTest
         }
     }
 
-    /** A number from the wire is a word, or it is refused: no two numbers read as one word. */
+    /** Every number from the wire is either one word or refused, so two numbers never stand for the same word. */
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3})
-    void shouldRefuseEveryNumberThatIsNoWord(final long seed)
+    void shouldRefuseNumbersThatAreNotAWord(final long seed)
     {
         final SplittableRandom random = new SplittableRandom(seed);
         int refused = 0;
@@ -55,19 +55,19 @@ class KeywordTest
                 refused++;
             }
         }
-        assertTrue(refused > 1_000, "numbers that are no word were among them: " + refused);
+        assertTrue(refused > 1_000, "numbers that are not a word: " + refused);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", "Dust", "thirteenchars", "two words", "schön", "a\0", "/"})
-    void shouldRefuseATextThatIsNoWord(final String text)
+    void shouldRefuseInvalidText(final String text)
     {
         assertFalse(Keyword.isKeyword(text));
         assertThrows(IllegalArgumentException.class, () -> Keyword.of(text));
     }
 
     @Test
-    void shouldHoldTheGreatestWord()
+    void shouldEncodeTheGreatestWord()
     {
         final long greatest = Keyword.of("zzzzzzzzzzzz");
 
@@ -77,7 +77,7 @@ class KeywordTest
     }
 
     @Test
-    void shouldReadNoneAsTheEmptyText()
+    void shouldConvertNoneToEmptyText()
     {
         assertEquals("", Keyword.text(Keyword.NONE));
         assertFalse(Keyword.isKeyword(Keyword.NONE));

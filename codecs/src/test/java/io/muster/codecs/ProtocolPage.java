@@ -15,16 +15,20 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Writes {@code docs/protocol.md}: the prelude as it is, then everything that the schemas say. Offsets and lengths are
- * those that SBE's own parser computes.
+ * Writes {@code docs/protocol.md}: the prelude, then tables of all messages and types of the schemas. Offsets and
+ * lengths are those that SBE's parser computes.
  */
 final class ProtocolPage
 {
     private static final int SOFH_LENGTH = 6;
     private static final short SOFH_SBE_LITTLE_ENDIAN = (short)0xEB50;
+
+    /** A line of prose, up to a blank. No line begins with a character that could start a list, heading or quote. */
+    private static final Pattern LINE = Pattern.compile("(.{1,116})(?: (?![-+*#>|\\d])|$)");
 
     private static final Map<String, String> ENDS = Map.of(
         "player", "players",
@@ -34,44 +38,44 @@ final class ProtocolPage
         "replica", "the master's replicas",
         "node", "every node",
         "capture", "capture files",
-        "asker", "whoever asks");
+        "client", "query clients");
 
     private final StringBuilder page = new StringBuilder();
 
-    /** The whole page. */
+    /** Returns the whole page. */
     static String of(final String prelude)
     {
         final ProtocolPage page = new ProtocolPage();
         page.add(prelude.replace("{login-frame}", exampleFrame()).strip()).add("");
-        page.contract(Contract.of("muster"), "The messages");
-        page.contract(Contract.of("samples"), "The payloads of the sample games");
+        page.contract(SchemaFile.of("muster"), "The messages");
+        page.contract(SchemaFile.of("samples"), "The payloads of the sample games");
         return page.page.toString().strip() + '\n';
     }
 
-    private void contract(final Contract contract, final String title)
+    private void contract(final SchemaFile schemaFile, final String title)
     {
         add("## " + title).add("");
-        add("Schema id " + contract.schema().id() + ", version " + contract.schema().version() +
-            ", " + contract.schema().byteOrder().toString().toLowerCase(Locale.ROOT).replace('_', ' ') +
-            ", `codecs/src/main/sbe/" + contract.name() + ".xml`.").add("");
-        overview(contract.messages());
-        bySection(contract.messages()).forEach((section, messages) ->
+        add("Schema id " + schemaFile.schema().id() + ", version " + schemaFile.schema().version() +
+            ", " + schemaFile.schema().byteOrder().toString().toLowerCase(Locale.ROOT).replace('_', ' ') +
+            ", `codecs/src/main/sbe/" + schemaFile.name() + ".xml`.").add("");
+        overview(schemaFile.messages());
+        bySection(schemaFile.messages()).forEach((section, messages) ->
         {
             add("### " + section).add("");
             messages.forEach(this::message);
         });
-        add("### Types of " + contract.name() + ".xml").add("");
-        contract.schema().types().stream()
+        add("### Types of " + schemaFile.name() + ".xml").add("");
+        schemaFile.schema().types().stream()
             .filter((type) -> !(type instanceof EnumType))
             .sorted((a, b) -> a.name().compareTo(b.name()))
             .forEach(this::type);
         add("");
-        contract.enums().forEach(this::enumeration);
+        schemaFile.enums().forEach(this::enumeration);
     }
 
     private void overview(final List<Message> messages)
     {
-        add("| id | message | speaker > hearer |").add("|---:|---|---|");
+        add("| id | message | sender > receiver |").add("|---:|---|---|");
         messages.forEach((message) -> add("| " + message.id() + " | [" + message.name() + "](#" +
             message.name().toLowerCase(Locale.ROOT) + ") | " + message.semanticType().replace(">", " > ") + " |"));
         add("");
@@ -83,8 +87,8 @@ final class ProtocolPage
             (message) ->
             {
                 final TreeSet<String> ends = new TreeSet<>((a, b) -> rank(a) - rank(b));
-                ends.add(Contract.speaker(message).split(",")[0]);
-                ends.add(Contract.hearer(message));
+                ends.add(SchemaFile.sender(message).split(",")[0]);
+                ends.add(SchemaFile.receiver(message));
                 return ends.size() == 1 ?
                     "Among " + ENDS.get(ends.first()) :
                     "Between " + ENDS.get(ends.first()) + " and " + ENDS.get(ends.last());
@@ -95,27 +99,30 @@ final class ProtocolPage
 
     private static int rank(final String end)
     {
-        return List.of("player", "node", "session", "game", "asker", "master", "replica", "capture").indexOf(end);
+        return List.of("player", "node", "session", "game", "client", "master", "replica", "capture").indexOf(end);
     }
 
     private void message(final Message message)
     {
         add("#### " + message.name()).add("");
-        add("Template " + message.id() + ", " + message.semanticType().replace(">", " > ") +
-            ", a block of " + bytes(message.blockLength()) + ". " + sentence(message.description())).add("");
+        add(wrapped("Template " + message.id() + ", " + message.semanticType().replace(">", " > ") +
+            ", a block of " + bytes(message.blockLength()) + ". " + sentence(message.description()), "")).add("");
         add("| field | type | offset | bytes | meaning |").add("|---|---|---:|---:|---|");
         message.fields().forEach((field) -> field(field, "", ""));
         add("");
     }
 
-    /** Offsets in a group count from the entry's own beginning; what varies in length follows what was before it. */
+    /**
+     * Offsets in a group start at the beginning of the entry; a field behind one of variable length has no fixed
+     * offset.
+     */
     private void field(final Field field, final String path, final String plus)
     {
         if (field.groupFields() != null)
         {
             row(path + field.name(), "group", "then", String.valueOf(field.dimensionType().encodedLength()),
-                "`" + field.dimensionType().name() + "`, then each entry: a block of " +
-                bytes(field.computedBlockLength()) + " and what follows it. " + sentence(field.description()));
+                "`" + field.dimensionType().name() + "`, then for each entry a block of " +
+                bytes(field.computedBlockLength()) + " and its groups and data. " + sentence(field.description()));
             field.groupFields().forEach((inner) -> field(inner, path + field.name() + "[].", "+"));
         }
         else if (field.isVariableLength())
@@ -146,7 +153,7 @@ final class ProtocolPage
             encodedName((EncodedDataType)type);
         if (!form.equals(type.name()))
         {
-            add(("- **" + type.name() + "**: " + form + ". " + sentence(type.description())).strip());
+            add(wrapped("- **" + type.name() + "**: " + form + ". " + sentence(type.description()), "  "));
         }
     }
 
@@ -154,9 +161,9 @@ final class ProtocolPage
     {
         final String meaning = sentence(type.description());
         add("#### " + type.name()).add("");
-        add(type.encodingType().primitiveName() + (meaning.isEmpty() ? "." : ". " + meaning)).add("");
+        add(wrapped(type.encodingType().primitiveName() + (meaning.isEmpty() ? "." : ". " + meaning), "")).add("");
         add("| value | name | meaning |").add("|---:|---|---|");
-        Contract.values(type).forEach((value) ->
+        SchemaFile.values(type).forEach((value) ->
             add("| " + value.primitiveValue() + " | `" + value.name() + "` | " + sentence(value.description()) + " |"));
         add("");
     }
@@ -183,6 +190,11 @@ final class ProtocolPage
         return count + (count == 1 ? " byte" : " bytes");
     }
 
+    private static String wrapped(final String prose, final String indent)
+    {
+        return LINE.matcher(prose.strip()).replaceAll("$1\n" + indent).strip();
+    }
+
     private static String sentence(final String description)
     {
         if (description == null || description.isBlank())
@@ -192,7 +204,9 @@ final class ProtocolPage
         return description.matches(".*[.?!]$") ? description : description + '.';
     }
 
-    /** A Login as it goes over TCP, made by the real codec, in rows of hexadecimal: framing, header, block, name. */
+    /**
+     * A Login as it is sent over TCP, written by the real codec, in rows of hexadecimal: framing, header, block, name.
+     */
     private static String exampleFrame()
     {
         final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();

@@ -14,8 +14,8 @@ import java.util.stream.Stream;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 /**
- * Every message of every schema comes back as it went: what the generated encoder wrote is read alike by the generated
- * decoder and by SBE's own interpreter of the schema, and both read it to its last byte.
+ * Encodes every message of every schema with the generated encoder. The generated decoder and SBE's interpreter of the
+ * schema must both read the same values up to the last byte.
  */
 class RoundTripTest
 {
@@ -23,26 +23,26 @@ class RoundTripTest
     private static final int OFFSET = 24;
 
     @TestFactory
-    Stream<DynamicTest> shouldComeBackAsItWent()
+    Stream<DynamicTest> shouldDecodeWhatWasEncoded()
     {
         final long seed = Long.getLong("seed", new Random().nextLong());
-        return Contract.all().stream().flatMap((contract) ->
+        return SchemaFile.all().stream().flatMap((schemaFile) ->
         {
-            final Ir ir = new IrGenerator().generate(contract.schema());
-            return contract.messages().stream().map((message) -> DynamicTest.dynamicTest(
+            final Ir ir = new IrGenerator().generate(schemaFile.schema());
+            return schemaFile.messages().stream().map((message) -> DynamicTest.dynamicTest(
                 message.name() + " -Dseed=" + seed,
-                () -> comesBack(new GeneratedCodec(contract, message), ir, new Random(seed))));
+                () -> checkRoundTrip(new GeneratedCodec(schemaFile, message), ir, new Random(seed))));
         });
     }
 
-    private static void comesBack(final GeneratedCodec codec, final Ir ir, final Random random)
+    private static void checkRoundTrip(final GeneratedCodec codec, final Ir ir, final Random random)
     {
         final MutableDirectBuffer buffer = new ExpandableArrayBuffer(1 << 16);
         IntStream.range(0, TIMES).forEach((time) ->
         {
-            final Reading spoken = codec.write(buffer, OFFSET, random);
-            assertEquals(spoken, codec.read(buffer, OFFSET));
-            assertEquals(spoken, InterpretedCodec.read(buffer, OFFSET, ir));
+            final DecodedMessage written = codec.write(buffer, OFFSET, random);
+            assertEquals(written, codec.read(buffer, OFFSET));
+            assertEquals(written, InterpretedCodec.read(buffer, OFFSET, ir));
         });
     }
 }

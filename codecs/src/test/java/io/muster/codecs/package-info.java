@@ -1,5 +1,5 @@
 /**
- * Tests of the contract: that what a schema says is complete, that its ids never change their meaning, that every
- * message comes back as it went, and that {@code docs/protocol.md} says the same as the schemas.
+ * Tests of the schemas: complete descriptions, stable ids, correct codecs for every message, and a protocol page that
+ * matches the schemas.
  */
 package io.muster.codecs;

@@ -6,10 +6,10 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** The benchmarks, each of which is a command that another module brings. */
+/** The parent of all benchmarks; other modules contribute them as subcommands. */
 @Command(
     name = "bench",
-    header = "Measure: the master and its failover against raw Aeron Cluster, its directory engine against peers.",
+    header = "Run a benchmark, such as the master against raw Aeron Cluster.",
     footer = {
         "  ./muster bench master --seconds 10 --json bench.json",
         "  ./muster bench directory --help"

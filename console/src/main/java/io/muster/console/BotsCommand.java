@@ -1,14 +1,15 @@
 package io.muster.console;
 
 import io.muster.client.SessionNode;
-import io.muster.client.simulation.Crowd;
-import io.muster.client.simulation.CrowdSettings;
-import io.muster.console.command.JsonFile;
+import io.muster.client.simulation.PlayerSimulation;
+import io.muster.client.simulation.PlayerSimulationSettings;
+import io.muster.console.command.JsonFileOption;
 import io.muster.console.command.MusterCommand;
+import io.muster.console.command.OpenFileLimit;
 import io.muster.console.command.ProgressLine;
-import io.muster.console.command.Range;
+import io.muster.console.command.OptionRange;
 import io.muster.console.local.LocalCluster;
-import io.muster.console.local.StandingCluster;
+import io.muster.console.local.BackgroundCluster;
 import io.muster.console.report.StatusLine;
 import io.muster.console.report.Verdict;
 import picocli.CommandLine.Command;
@@ -22,13 +23,13 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
-/** Simulated players against whatever is up. */
+/** Runs simulated players against a running cluster. */
 @Command(
     name = "bots",
-    header = "Let simulated players play on a cluster that is up.",
+    header = "Run simulated players against a running cluster.",
     description = {
-        "They log in, find or create instances and play them to the end, again and again; at the end stands what they" +
-            " noticed."
+        "They log in, find or create instances and play them to the end, repeatedly. At the end the command prints" +
+            " losses, duplicates and latencies."
     },
     footer = {
         "  ./muster bots --players 50 --seconds 20",
@@ -40,40 +41,40 @@ public final class BotsCommand implements MusterCommand
     private static final int PLAYERS_MAX = 100_000;
     private static final int SECONDS_MAX = 86_400;
     private static final int FINISH_S = 30;
-    private static final long LOOK_NS = TimeUnit.MILLISECONDS.toNanos(100);
+    private static final long CHECK_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
     @Spec
     private CommandSpec spec;
 
     @Mixin
-    private Folders folders;
+    private DataFolderOption dataOption;
 
     @Option(
         names = "--players",
         paramLabel = "N",
         defaultValue = "100",
-        description = "simulated players")
-    @Range(min = 1, max = PLAYERS_MAX)
+        description = "number of simulated players")
+    @OptionRange(min = 1, max = PLAYERS_MAX)
     private int players;
 
     @Option(
         names = "--seconds",
         paramLabel = "S",
         defaultValue = "20",
-        description = "how long they start new games")
-    @Range(min = 1, max = SECONDS_MAX, unit = "s")
+        description = "time during which they start new games")
+    @OptionRange(min = 1, max = SECONDS_MAX, unit = "s")
     private int seconds;
 
     @Option(
         names = "--game",
         paramLabel = "GAME",
-        description = "a game that they play; may be repeated (default: all that the cluster runs)")
+        description = "a game to play; may be repeated (default: all games of the cluster)")
     private List<String> games = List.of();
 
     @Option(
         names = "--input",
         paramLabel = "TEXT",
-        description = "what they send in a game of your own, whose rules they do not know; may be repeated" +
+        description = "an input for games of your own, whose rules the players do not know; may be repeated" +
             " (default: numbers from 0 to 99)")
     private List<String> inputs = List.of();
 
@@ -81,36 +82,37 @@ public final class BotsCommand implements MusterCommand
         names = "--nodes",
         paramLabel = "HOST:PORT",
         split = ",",
-        description = "session nodes to begin with (default: those of `muster up`)")
+        description = "session nodes to connect to (default: those of `muster up`)")
     private List<String> nodes;
 
     @Mixin
-    private JsonFile json;
+    private JsonFileOption json;
 
     @Override
     public Integer call()
     {
-        final LocalCluster cluster = nodes == null ? StandingCluster.find(folders.data) : null;
-        final CrowdSettings settings = new CrowdSettings();
+        OpenFileLimit.ofThisProcess().require(players);
+        final LocalCluster cluster = nodes == null ? BackgroundCluster.find(dataOption.data) : null;
+        final PlayerSimulationSettings settings = new PlayerSimulationSettings();
         settings.players = players;
         settings.games = gamesOf(cluster);
         settings.inputs = inputs;
-        // When a game is finished is known of these only.
-        settings.gamesMin = settings.games.stream().anyMatch(Crowd.KNOWN_GAMES::contains) ? 1 : 0;
+        // Only for these games the players know when one is finished.
+        settings.gamesMin = settings.games.stream().anyMatch(PlayerSimulation.KNOWN_GAMES::contains) ? 1 : 0;
         settings.sessionNodes = sessionNodes(cluster);
         settings.finishMaxNs = TimeUnit.SECONDS.toNanos(FINISH_S);
         settings.seed = System.nanoTime();
         final Verdict verdict = play(settings);
-        spec.commandLine().getOut().println(verdict.inWords(null));
+        spec.commandLine().getOut().println(verdict.summary(null, ""));
         return verdict.isOk() ? 0 : 1;
     }
 
-    /** @param cluster that runs here, or null: nobody can be asked which games there are. */
+    /** @param cluster on this machine, or null: then its games are unknown. */
     private List<String> gamesOf(final LocalCluster cluster)
     {
         if (cluster == null)
         {
-            return games.isEmpty() ? Crowd.KNOWN_GAMES : games;
+            return games.isEmpty() ? PlayerSimulation.KNOWN_GAMES : games;
         }
         final List<String> running = cluster.gameTypes();
         if (!running.containsAll(games))
@@ -123,10 +125,10 @@ public final class BotsCommand implements MusterCommand
 
     private List<SessionNode> sessionNodes(final LocalCluster cluster)
     {
-        final List<String> given = cluster != null ? cluster.playerEndpoints() : nodes;
+        final List<String> endpoints = cluster != null ? cluster.playerEndpoints() : nodes;
         try
         {
-            return given.stream().map(SessionNode::of).toList();
+            return endpoints.stream().map(SessionNode::of).toList();
         }
         catch (final IllegalArgumentException ex)
         {
@@ -134,24 +136,24 @@ public final class BotsCommand implements MusterCommand
         }
     }
 
-    private Verdict play(final CrowdSettings settings)
+    private Verdict play(final PlayerSimulationSettings settings)
     {
-        try (CrowdThread crowd = new CrowdThread(settings))
+        try (PlayerSimulationThread simulation = new PlayerSimulationThread(settings))
         {
-            final long beginNs = System.nanoTime();
+            final long startNs = System.nanoTime();
             final ProgressLine progress = new ProgressLine(spec.commandLine().getOut());
-            crowd.start();
-            while (!crowd.isDone())
+            simulation.start();
+            while (!simulation.isDone())
             {
-                LockSupport.parkNanos(LOOK_NS);
-                if (System.nanoTime() - beginNs >= TimeUnit.SECONDS.toNanos(seconds))
+                LockSupport.parkNanos(CHECK_INTERVAL_NS);
+                if (System.nanoTime() - startNs >= TimeUnit.SECONDS.toNanos(seconds))
                 {
-                    crowd.stopPlaying();
+                    simulation.stopPlaying();
                 }
-                progress.update(() -> StatusLine.of(crowd.live()));
+                progress.update(() -> StatusLine.of(simulation.live()));
             }
-            progress.end();
-            final Verdict verdict = new Verdict(crowd.result(), List.of());
+            progress.clear();
+            final Verdict verdict = new Verdict(simulation.result(), List.of());
             json.write(verdict.json());
             return verdict;
         }

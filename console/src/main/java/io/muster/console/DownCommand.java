@@ -1,25 +1,23 @@
 package io.muster.console;
 
 import io.muster.console.command.MusterCommand;
-import io.muster.console.local.LocalCluster;
-import io.muster.console.local.LocalNode;
-import io.muster.console.local.StandingCluster;
+import io.muster.console.local.BackgroundCluster;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
-/** Stops the cluster that {@code up} started, and nothing else. */
+/** Stops the cluster that {@code up} started. */
 @Command(
     name = "down",
-    header = "Stop that cluster.",
+    header = "Stop the cluster that `up` started.",
     description = {
-        "The nodes that players see end first, the masters last. Only processes that `muster up` started are touched." +
-            " The data stays, and the next `up` goes on with it."
+        "Session and game nodes stop first, then the masters. Only processes that `muster up` started are stopped." +
+            " The data remain, and the next `up` continues with them."
     },
     footer = {
         "  ./muster down",
-        "  ./muster down && rm -r data logs       and forget everything"
+        "  ./muster down && rm -r data logs       also delete all data"
     })
 public final class DownCommand implements MusterCommand
 {
@@ -27,15 +25,12 @@ public final class DownCommand implements MusterCommand
     private CommandSpec spec;
 
     @Mixin
-    private Folders folders;
+    private DataFolderOption dataOption;
 
     @Override
     public Integer call()
     {
-        final LocalCluster cluster = StandingCluster.find(folders.data);
-        final long alive = cluster.nodes().stream().filter(LocalNode::isAlive).count();
-        StandingCluster.stop(cluster, folders.data);
-        spec.commandLine().getOut().println(alive + " nodes stopped.");
+        spec.commandLine().getOut().println(BackgroundCluster.stop(dataOption.data) + " nodes stopped.");
         return 0;
     }
 }

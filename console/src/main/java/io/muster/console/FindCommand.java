@@ -1,18 +1,19 @@
 package io.muster.console;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.muster.codecs.RecordKind;
-import io.muster.console.command.JsonFile;
+import io.muster.console.command.JsonFileOption;
 import io.muster.console.command.MusterCommand;
-import io.muster.console.command.Range;
-import io.muster.console.find.Finder;
-import io.muster.console.find.Query;
-import io.muster.console.find.RowTable;
-import io.muster.console.local.Kind;
+import io.muster.console.command.OptionRange;
+import io.muster.console.find.RecordFinder;
+import io.muster.console.find.RecordQuery;
+import io.muster.console.find.Replicas;
+import io.muster.console.local.BackgroundCluster;
 import io.muster.console.local.LocalCluster;
 import io.muster.console.local.LocalNode;
-import io.muster.console.local.StandingCluster;
+import io.muster.console.local.ProcessKind;
+import io.muster.console.remote.RecordPage;
+import io.muster.console.remote.RecordReader;
+import io.muster.console.remote.ServerOption;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -23,29 +24,30 @@ import picocli.CommandLine.Spec;
 
 import java.io.PrintWriter;
 import java.util.List;
-import java.util.Locale;
 
-/** Looks records up in a replica of the master. */
+/** Queries a replica of the master for records. */
 @Command(
     name = "find",
-    header = "Find users, instances or nodes.",
+    header = "Find users, instances, nodes, or the records of any other table.",
     description = {
-        "Any master answers, a standby as well as the leader, from what it knows at one position of the log. Fields:",
+        "Any master can reply, the leader or a follower, with the records at one position of its log. Fields:",
         "",
         "  users      id name node instance detached-ms, state: seatless offered accepted seated",
         "  instances  id type node seats-max seats-free created-ms, state: starting running;",
         "             with type=GAME also the attributes that the game declares, and tag=WORD",
         "  nodes      id load, kind: session game, up: yes no",
         "",
-        "Conditions are field=value, field=10..20, and < <= > >= for numbers; free and seats are short for seats-free" +
-            " and seats-max. A name with blanks goes in quotes."
+        "If a table or field is unknown, the command lists the existing ones.",
+        "",
+        "A condition is field=value, field=10..20, or < <= > >= with a number. free and seats are short for" +
+            " seats-free and seats-max. Quote names with spaces."
     },
     footer = {
         "  ./muster find users --where 'name=\"Ann B\"'",
         "  ./muster find instances --where 'state=running free>0' --order created-ms",
         "  ./muster find instances --where 'type=arena hall=small ends-tick=200..400 tag=fresh'",
         "  ./muster find nodes --json",
-        "  ./muster find users --where 'node=1' --explain       how it would be found"
+        "  ./muster find users --where 'node=1' --explain       print the query plan"
     })
 public final class FindCommand implements MusterCommand
 {
@@ -55,39 +57,39 @@ public final class FindCommand implements MusterCommand
     private CommandSpec spec;
 
     @Mixin
-    private Folders folders;
+    private ServerOption server;
 
-    @Parameters(index = "0", paramLabel = "KIND", description = "users, instances or nodes")
-    private String kind;
+    @Parameters(index = "0", paramLabel = "TABLE", description = "such as users, instances or nodes")
+    private String table;
 
     @Option(
         names = "--where",
         paramLabel = "CONDITIONS",
         defaultValue = "",
-        description = "what they must be, by blanks; all of it (default: nothing)")
+        description = "conditions separated by spaces; all must match (default: none)")
     private String where;
 
     @Option(
         names = "--order",
         paramLabel = "FIELD",
-        description = "a field that holds numbers, lowest first (default: as the records lie)")
+        description = "numeric field to sort by, ascending (default: storage order)")
     private String order;
 
     @Option(
         names = "--limit",
         paramLabel = "N",
         defaultValue = "20",
-        description = "the most records that are shown")
-    @Range(min = 1, max = LIMIT_MAX)
+        description = "maximum number of records")
+    @OptionRange(min = 1, max = LIMIT_MAX)
     private int limit;
 
     @Option(
         names = "--master",
         paramLabel = "NUMBER",
-        description = "ask this one only (default: whichever answers, the leader last)")
+        description = "query only this master (default: any, the leader last)")
     private Integer master;
 
-    @Option(names = "--explain", description = "tell how it would be found, and find nothing")
+    @Option(names = "--explain", description = "print the query plan instead of records")
     private boolean isExplained;
 
     @Option(names = "--json", description = "print JSON instead of a table")
@@ -96,47 +98,48 @@ public final class FindCommand implements MusterCommand
     @Override
     public Integer call()
     {
-        final RecordKind recordKind = kindOf(kind);
-        final Query query = new Query(recordKind, where, order, isExplained);
-        final LocalCluster cluster = StandingCluster.find(folders.data);
-        final Finder finder = new Finder(cluster, replicas(cluster));
+        final RecordQuery query = new RecordQuery(table, where, order, isExplained);
+        if (server.isRemote())
+        {
+            return findRemote();
+        }
+        final LocalCluster cluster = BackgroundCluster.find(server.data());
+        final Replicas replicas = new Replicas(cluster, replicas(cluster));
+        final RecordFinder finder = new RecordFinder(replicas);
         finder.find(query, limit);
 
         final PrintWriter out = spec.commandLine().getOut();
-        if (isJson)
+        if (isExplained)
         {
-            printJson(out, finder);
-        }
-        else if (isExplained)
-        {
-            out.println(finder.explanation());
+            out.println(isJson ? explanation(finder, replicas.respondingReplica()) : finder.explanation());
         }
         else
         {
-            printTable(out, finder);
+            new RecordPage(finder.rows(), finder.hasMore(), finder.position(), replicas.respondingReplica().name())
+                .print(out, isJson);
         }
         return 0;
     }
 
-    private RecordKind kindOf(final String word)
+    private int findRemote()
     {
-        for (final RecordKind known : List.of(RecordKind.USERS, RecordKind.INSTANCES, RecordKind.NODES))
+        if (isExplained || master != null)
         {
-            if (known.name().toLowerCase(Locale.ROOT).equals(word))
-            {
-                return known;
-            }
+            throw new ParameterException(spec.commandLine(), "--server supports neither --explain nor --master");
         }
-        throw new ParameterException(spec.commandLine(), "KIND is users, instances or nodes, not " + word);
+        new RecordReader(server).read(table, table, where, order, limit).print(spec.commandLine().getOut(), isJson);
+        return 0;
     }
 
-    /** The leader has enough to do; a standby knows as much. */
+    /**
+     * Returns the replicas to query. Followers come first: they have the same records and less load than the leader.
+     */
     private List<LocalNode> replicas(final LocalCluster cluster)
     {
-        final List<LocalNode> masters = cluster.nodes(Kind.MASTER);
+        final List<LocalNode> masters = cluster.nodes(ProcessKind.MASTER);
         if (master != null)
         {
-            return masters.stream().filter((node) -> node.place().number() == master).findFirst().map(List::of)
+            return masters.stream().filter((node) -> node.spec().number() == master).findFirst().map(List::of)
                 .orElseThrow(() -> new ParameterException(spec.commandLine(), "there is no master " + master));
         }
         final LocalNode leader = cluster.leader().orElse(null);
@@ -144,29 +147,11 @@ public final class FindCommand implements MusterCommand
             .sorted((a, b) -> Boolean.compare(a.equals(leader), b.equals(leader))).toList();
     }
 
-    private static void printTable(final PrintWriter out, final Finder finder)
+    private static String explanation(final RecordFinder finder, final LocalNode respondingReplica)
     {
-        new RowTable(finder.rows()).print(out);
-        final int count = finder.rows().size();
-        out.printf(Locale.ROOT,
-            "%d found%s, by %s at position %d.%n", count, finder.hasMore() ? ", and there may be more" : "",
-            finder.answerer(), finder.position());
-    }
-
-    private static void printJson(final PrintWriter out, final Finder finder)
-    {
-        final ObjectMapper mapper = new ObjectMapper();
-        final ObjectNode root = mapper.createObjectNode()
+        return JsonFileOption.pretty(new ObjectMapper().createObjectNode()
             .put("position", finder.position())
-            .put("answeredBy", finder.answerer().name());
-        if (finder.explanation() == null)
-        {
-            root.put("hasMore", finder.hasMore()).putArray("found").addAll(finder.rows());
-        }
-        else
-        {
-            root.put("explanation", finder.explanation());
-        }
-        out.println(JsonFile.pretty(root));
+            .put("answeredBy", respondingReplica.name())
+            .put("explanation", finder.explanation()));
     }
 }

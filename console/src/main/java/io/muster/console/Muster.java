@@ -1,10 +1,10 @@
 package io.muster.console;
 
-import io.muster.console.command.Commands;
+import io.muster.console.command.CommandRegistry;
 import io.muster.console.command.MusterCommand;
 import io.muster.console.command.ProgressLine;
-import io.muster.console.local.Foreground;
-import io.muster.console.local.Jvm;
+import io.muster.console.local.ForegroundProcess;
+import io.muster.console.local.JvmCommandLine;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 import picocli.CommandLine;
@@ -22,38 +22,41 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The {@code muster} command: {@code ./muster --help} lists what it can do. */
+/** The {@code muster} command; {@code ./muster --help} lists its subcommands. */
 @Command(
     name = "muster",
     header = "The backend of instance-based online games: a replicated master, session nodes and game nodes.",
     exitCodeList = {
         "0:done; a verdict is ok",
-        "1:a verdict is not ok, or Muster itself is wrong",
-        "2:a wrong request: an option or a setting",
-        "3:the world is not as it must be: a port, a disk, memory, a node that ended"
+        "1:a verdict is not ok, or Muster has a defect",
+        "2:an option or a setting is invalid",
+        "3:the environment prevents it: a port, a disk, memory, a failed node",
+        "4:an operation was refused, and nothing was changed",
+        "5:an operation has no result yet",
+        "6:an operation had another result than requested"
     },
     footer = {
-        "  ./muster demo                     three masters, 200 players, and a leader that dies",
-        "  ./muster up                       a cluster that stays",
-        "  ./muster bots --players 50        players for it",
-        "  ./muster status                   which master leads, and what there is",
-        "  ./muster find instances           what runs, by what it is",
-        "  ./muster down                     stop it",
-        "  ./muster replay data/master-0     its past, at a prompt",
-        "  ./muster help demo                what a command can do"
+        "  ./muster demo                     three masters, 200 players, and a killed leader",
+        "  ./muster up                       start a cluster in the background",
+        "  ./muster bots --players 50        run simulated players against it",
+        "  ./muster status                   show the leader, and the state of all nodes",
+        "  ./muster find instances           search running instances",
+        "  ./muster down                     stop the cluster",
+        "  ./muster replay data/master-0     step through its recorded log",
+        "  ./muster help demo                describe a command"
     })
 public final class Muster implements Runnable
 {
-    /** Set in a process that was started for one command: see {@link MusterCommand#ownJvm}. */
+    /** Set in a process that runs a single command: see {@link MusterCommand#ownJvm}. */
     private static final String IS_OWN_JVM = "muster.ownJvm";
 
-    /** The folder of the project, set by the launch script. */
+    /** The root directory of the project, set by the launch script. */
     private static final String ROOT = "muster.root";
 
     @Spec
     private CommandSpec spec;
 
-    /** Ends the process with the exit status that {@code --help} lists. */
+    /** Exits with a status that {@code --help} lists. */
     public static void main(final String[] args)
     {
         System.exit(commandLine(Boolean.getBoolean(IS_OWN_JVM)).execute(args));
@@ -68,20 +71,20 @@ public final class Muster implements Runnable
         return status;
     }
 
-    /** Returns what starts a command in a JVM of its own; the words of the command are to be added. */
+    /** Returns the command line that starts a JVM for one command, whose arguments are to be appended. */
     public static List<String> inOwnJvm(final List<String> flags)
     {
         final List<String> all = new ArrayList<>(flags);
         all.add("-D" + IS_OWN_JVM + "=true");
         Stream.of(ROOT, ProgressLine.TERMINAL).filter((name) -> System.getProperty(name) != null)
             .forEach((name) -> all.add("-D" + name + '=' + System.getProperty(name)));
-        return Jvm.command(Muster.class, all);
+        return JvmCommandLine.command(Muster.class, all);
     }
 
-    /** Returns the whole command. @param isOwnJvm true if every command runs in this process. */
+    /** Returns the parser of all commands. @param isOwnJvm true if every command runs in this process. */
     public static CommandLine commandLine(final boolean isOwnJvm)
     {
-        return Commands.addTo(new CommandLine(new Muster()))
+        return CommandRegistry.addTo(new CommandLine(new Muster()))
             .setExecutionStrategy((parsed) -> execute(parsed, isOwnJvm))
             .setParameterExceptionHandler(Muster::refuse)
             .setExecutionExceptionHandler((ex, failed, parsed) -> fail(ex, failed));
@@ -98,7 +101,7 @@ public final class Muster implements Runnable
         final CommandLine last = commands.get(commands.size() - 1);
         try
         {
-            Commands.check(last);
+            CommandRegistry.check(last);
         }
         catch (final CodedException ex)
         {
@@ -114,7 +117,7 @@ public final class Muster implements Runnable
         }
         final List<String> command = inOwnJvm(flags.get());
         command.addAll(parsed.originalArgs());
-        return Foreground.run(command);
+        return ForegroundProcess.run(command);
     }
 
     @Override
@@ -127,10 +130,10 @@ public final class Muster implements Runnable
     {
         final CommandLine command = ex.getCommandLine();
         final PrintWriter err = command.getErr();
-        err.println(ErrorCode.OPTION_REFUSED.because(ex.getMessage()).report());
+        err.println(ErrorCode.OPTION_INVALID.exception(ex.getMessage()).report());
         UnmatchedArgumentException.printSuggestions(ex, err);
         err.println("Try '" + command.getCommandSpec().qualifiedName() + " --help'.");
-        return ErrorCode.OPTION_REFUSED.exitStatus();
+        return ErrorCode.OPTION_INVALID.exitStatus();
     }
 
     private static int fail(final Exception ex, final CommandLine command)
@@ -141,8 +144,8 @@ public final class Muster implements Runnable
             err.println(known.report());
             return known.error().exitStatus();
         }
-        err.println(ErrorCode.DEFECT_OF_TOOL.because(ex.toString()).report());
+        err.println(ErrorCode.COMMAND_BUG.exception(ex.toString()).report());
         ex.printStackTrace(err);
-        return ErrorCode.DEFECT_OF_TOOL.exitStatus();
+        return ErrorCode.COMMAND_BUG.exitStatus();
     }
 }

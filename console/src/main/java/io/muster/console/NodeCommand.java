@@ -1,10 +1,10 @@
 package io.muster.console;
 
-import io.muster.console.command.GameJars;
+import io.muster.console.command.GameJarsOption;
 import io.muster.console.command.MusterCommand;
-import io.muster.console.local.Foreground;
-import io.muster.console.local.Jvm;
-import io.muster.console.local.Kind;
+import io.muster.console.local.ForegroundProcess;
+import io.muster.console.local.JvmCommandLine;
+import io.muster.console.local.ProcessKind;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -15,48 +15,48 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** One node in the foreground, as production would run it. */
+/** Runs one node in the foreground, as in production. */
 @Command(
     name = "node",
     header = "Run one node, as in production.",
     description = {
-        "It stays in the foreground, prints one line that begins with `ready` when it is up, and closes in order on" +
-            " SIGTERM or SIGINT."
+        "It runs in the foreground, prints a line that begins with `ready` when it is up, and shuts down gracefully" +
+            " on SIGTERM or SIGINT."
     },
     footer = {
         "  ./muster node master --config master-0.conf",
         "  ./muster node session --config session.conf --set session.tcpPort=7000",
-        "  ./muster node game --print-settings          every setting: value, default, range, what it is for",
+        "  ./muster node game --print-settings      every setting with its default, range and purpose",
         "  ./muster node master --config master-0.conf --jvm -Xmx4g --jvm -XX:+UseZGC"
     })
 public final class NodeCommand implements MusterCommand
 {
-    /** As written on the command line. */
-    enum Word
+    /** The kinds of nodes, as written on the command line. */
+    enum KindArgument
     {
         master, session, game
     }
 
     @Parameters(index = "0", paramLabel = "KIND", description = "${COMPLETION-CANDIDATES}")
-    private Word kind;
+    private KindArgument kind;
 
-    @Option(names = "--config", paramLabel = "FILE", description = "the node's settings, in HOCON")
+    @Option(names = "--config", paramLabel = "FILE", description = "settings of the node, in HOCON")
     private Path config;
 
     @Option(
         names = "--set",
         paramLabel = "NAME=VALUE",
-        description = "a setting that wins over the file; may be repeated")
+        description = "a setting that overrides the file; may be repeated")
     private List<String> settings = List.of();
 
-    @Option(names = "--print-settings", description = "print every setting and end")
+    @Option(names = "--print-settings", description = "print every setting and exit")
     private boolean isPrint;
 
-    @Option(names = "--jvm", paramLabel = "FLAG", description = "a flag of the node's JVM; may be repeated")
+    @Option(names = "--jvm", paramLabel = "FLAG", description = "a JVM flag of the node; may be repeated")
     private List<String> jvmFlags = List.of();
 
     @Mixin
-    private GameJars games;
+    private GameJarsOption games;
 
     @Override
     public Integer call()
@@ -75,8 +75,9 @@ public final class NodeCommand implements MusterCommand
         {
             arguments.add("--print-settings");
         }
-        final List<String> command = Jvm.node(Kind.valueOf(kind.name().toUpperCase(Locale.ROOT)), jvmFlags);
+        final List<String> command = JvmCommandLine.node(ProcessKind.valueOf(kind.name().toUpperCase(Locale.ROOT)),
+            jvmFlags);
         command.addAll(arguments);
-        return Foreground.run(command);
+        return ForegroundProcess.run(command);
     }
 }

@@ -3,12 +3,15 @@ package io.muster.console;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.muster.console.command.JsonFile;
+import io.muster.console.command.JsonFileOption;
 import io.muster.console.command.MusterCommand;
+import io.muster.console.host.ClusterFile;
+import io.muster.console.host.ClusterFile.ProcessEntry;
+import io.muster.console.local.BackgroundCluster;
 import io.muster.console.local.LocalCluster;
 import io.muster.console.local.LocalNode;
 import io.muster.console.local.NodeStatus;
-import io.muster.console.local.StandingCluster;
+import io.muster.console.remote.ServerOption;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -16,29 +19,36 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 import java.io.PrintWriter;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Shows the cluster that {@code up} started, as its nodes' status pages tell. */
+/** Shows the state of the cluster that {@code up} started, as its nodes' status pages report it. */
 @Command(
     name = "status",
-    header = "Show who leads, and what there is.",
+    header = "Show the leader and the state of all nodes.",
     description = {
-        "A line for each node: its role, and how far along the log it is; how many nodes, users and instances it knows."
+        "One line per node: its role, its term and position in the log, and its numbers of nodes, users and" +
+            " instances. The lines below show restarts. With --server it shows the same as `top --once`."
     },
     footer = {
         "  ./muster status",
-        "  ./muster status --json        everything that the nodes' status pages say"
+        "  ./muster status --json        all values of the nodes' status pages"
     })
 public final class StatusCommand implements MusterCommand
 {
     private static final String ROW = "%-11s %-8s %-9s %6s %12s %8s %8s %10s%n";
 
+    private static final DateTimeFormatter TIME =
+        DateTimeFormatter.ofPattern("HH:mm:ss", Locale.ROOT).withZone(ZoneId.systemDefault());
+
     @Spec
     private CommandSpec spec;
 
     @Mixin
-    private Folders folders;
+    private ServerOption server;
 
     @Option(names = "--json", description = "print JSON instead of a table")
     private boolean isJson;
@@ -46,7 +56,13 @@ public final class StatusCommand implements MusterCommand
     @Override
     public Integer call()
     {
-        final LocalCluster cluster = StandingCluster.find(folders.data);
+        if (server.isRemote())
+        {
+            final ClusterOverview overview = new ClusterOverview(server);
+            spec.commandLine().getOut().println((isJson ? overview.json() : overview.text()).stripTrailing());
+            return 0;
+        }
+        final LocalCluster cluster = BackgroundCluster.find(server.data());
         if (isJson)
         {
             printJson(cluster);
@@ -71,26 +87,47 @@ public final class StatusCommand implements MusterCommand
                 out.printf(Locale.ROOT, ROW, node, pid, node.isAlive() ? "silent" : "gone", "-", "-", "-", "-", "-");
                 continue;
             }
-            final NodeStatus said = status.get();
+            final NodeStatus reported = status.get();
             out.printf(Locale.ROOT,
-                ROW, node, pid, said.role(), said.shown(NodeStatus.TERM), said.shown(NodeStatus.POSITION),
-                said.shown(NodeStatus.NODES), said.shown(NodeStatus.USERS), said.shown(NodeStatus.INSTANCES));
+                ROW, node, pid, reported.role(), reported.textOrDash(NodeStatus.TERM),
+                    reported.textOrDash(NodeStatus.POSITION),
+                reported.textOrDash(NodeStatus.NODES), reported.textOrDash(NodeStatus.USERS),
+                reported.textOrDash(NodeStatus.INSTANCES));
         }
+        printRestarts(out, BackgroundCluster.file(server.data()));
         out.println(cluster.leader().map((leader) -> leader + " leads.").orElse("No master leads."));
+    }
+
+    private static void printRestarts(final PrintWriter out, final ClusterFile file)
+    {
+        for (final ProcessEntry node : file.nodes())
+        {
+            if (node.restarts() > 0)
+            {
+                out.printf(Locale.ROOT, "Restarts of %s: %d, the last at %s%s%n", node.name(), node.restarts(),
+                    TIME.format(Instant.ofEpochMilli(node.restartedMs())),
+                    node.lastError() == null ? "." : " after " + node.lastError());
+            }
+        }
+        out.println(BackgroundCluster.supervisor(file).isPresent() ?
+            "Nodes that stop are restarted." : "Nodes that stop are not restarted.");
     }
 
     private void printJson(final LocalCluster cluster)
     {
+        final ClusterFile file = BackgroundCluster.file(server.data());
         final ObjectMapper mapper = new ObjectMapper();
         final ObjectNode root = mapper.createObjectNode();
         root.put("leader", cluster.leader().map(LocalNode::name).orElse(null));
+        root.put("restartsNodes", BackgroundCluster.supervisor(file).isPresent());
         final ArrayNode nodes = root.putArray("nodes");
         for (final LocalNode node : cluster.nodes())
         {
-            final ObjectNode entry = nodes.addObject().put("name", node.name()).put("alive", node.isAlive());
+            final ObjectNode entry = nodes.addObject().put("name", node.name()).put("alive", node.isAlive())
+                .put("restarts", file.node(node.name()).restarts());
             node.process().ifPresent((process) -> entry.put("pid", process.pid()));
             cluster.status(node).ifPresent((status) -> entry.set("status", status.values()));
         }
-        spec.commandLine().getOut().println(JsonFile.pretty(root));
+        spec.commandLine().getOut().println(JsonFileOption.pretty(root));
     }
 }

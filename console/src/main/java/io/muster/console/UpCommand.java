@@ -1,12 +1,13 @@
 package io.muster.console;
 
-import io.muster.console.command.GameJars;
+import io.muster.console.command.GameJarsOption;
 import io.muster.console.command.MusterCommand;
-import io.muster.console.command.Range;
-import io.muster.console.local.Kind;
+import io.muster.console.command.OptionRange;
+import io.muster.console.local.ProcessKind;
 import io.muster.console.local.LocalCluster;
 import io.muster.console.local.LocalNode;
-import io.muster.console.local.StandingCluster;
+import io.muster.console.local.BackgroundCluster;
+import io.muster.console.remote.LocalAdminApi;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -15,20 +16,22 @@ import picocli.CommandLine.Spec;
 
 import java.io.PrintWriter;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/** Starts a cluster that stays when this process ends. */
+/** Starts a cluster that keeps running when this process exits. */
 @Command(
     name = "up",
-    header = "Start a cluster that stays.",
+    header = "Start a cluster in the background.",
     description = {
-        "Three masters, two session nodes and two game nodes run on this machine until `muster down`. It is refused" +
-            " when a port is taken, memory is short, or a cluster is up already."
+        "Three masters, two session nodes and two game nodes run on this machine until `muster down`. The command" +
+            " fails if a port is in use, memory is short, or a cluster already runs. A node that stops is restarted."
     },
     footer = {
         "  ./muster up                         data in ./data, logs in ./logs, ports from 20000",
-        "  ./muster up --games my-game/target/my-game.jar       with a game of your own",
+        "  ./muster up --games my-game/target/my-game.jar       with your own game",
         "  ./muster up --first-port 30000 --data /tmp/other --logs /tmp/other-logs"
     })
 public final class UpCommand implements MusterCommand
@@ -40,50 +43,67 @@ public final class UpCommand implements MusterCommand
     private CommandSpec spec;
 
     @Mixin
-    private Folders folders;
+    private DataFolderOption dataOption;
 
     @Option(
         names = "--logs",
-        paramLabel = "FOLDER",
+        paramLabel = "DIRECTORY",
         defaultValue = "logs",
-        description = "a log file for each node (default: ./${DEFAULT-VALUE})")
+        description = "directory of the log files, one per node (default: ./${DEFAULT-VALUE})")
     private Path logs;
 
     @Option(
         names = "--first-port",
         paramLabel = "PORT",
         defaultValue = "20000",
-        description = "first of a hundred ports on 127.0.0.1")
-    @Range(min = PORT_MIN, max = PORT_MAX)
+        description = "first of 100 ports on 127.0.0.1")
+    @OptionRange(min = PORT_MIN, max = PORT_MAX)
     private int firstPort;
 
     @Mixin
-    private GameJars games;
+    private GameJarsOption games;
+
+    @Option(names = "--no-restart", description = "do not restart nodes that stop")
+    private boolean isUnsupervised;
 
     @Override
     public Integer call()
     {
-        final long beginNs = System.nanoTime();
+        final long startNs = System.nanoTime();
         final PrintWriter out = spec.commandLine().getOut();
         out.println("Starting three masters, two session nodes and two game nodes ...");
         out.flush();
-        final LocalCluster cluster = StandingCluster.start(folders.data, logs, firstPort, games.setting());
+        final LocalCluster cluster = BackgroundCluster.start(dataOption.data, logs, firstPort, games.setting());
+        final Map<String, List<String>> admin = LocalAdminApi.command(dataOption.data);
+        if (isUnsupervised)
+        {
+            admin.values().forEach((command) -> LocalAdminApi.start(dataOption.data, command));
+        }
+        else
+        {
+            BackgroundCluster.supervise(dataOption.data, admin);
+        }
         for (final LocalNode node : cluster.nodes())
         {
             out.printf(Locale.ROOT,
                 "  %-10s pid %-8d %s%n", node.name(), node.process().orElseThrow().pid(), ports(node));
         }
-        final long tenths = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - beginNs) / 100;
+        final long tenths = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNs) / 100;
         out.printf(Locale.ROOT, "Ready after %d.%d s; %s leads.%n", tenths / 10, tenths % 10, cluster.awaitLeader());
+        if (!admin.isEmpty())
+        {
+            out.println("Admin API: " + LocalAdminApi.url(dataOption.data) + "/v1/cluster, with the token in " +
+                dataOption.data.resolve("conf").resolve("admin.token"));
+        }
         out.println("Next: ./muster status, ./muster bots --players 50, ./muster down");
         return 0;
     }
 
     private static String ports(final LocalNode node)
     {
-        final String status = "status page http://127.0.0.1:" + node.place().statusPort() + "/status";
-        return node.place().kind() == Kind.SESSION ?
-            status + ", players at TCP " + node.place().tcpPort() + " and WebSocket " + node.place().webSocketPort() :
+        final String status = "http://127.0.0.1:" + node.spec().statusPort() + "/readyz";
+        return node.spec().kind() == ProcessKind.SESSION ?
+            status + ", players at TCP " + node.spec().tcpPort() + " and WebSocket " + node.spec().webSocketPort() :
             status;
     }
 }

@@ -1,11 +1,11 @@
 /**
- * The {@code muster} command: one class a sub-command, and what they say to a person.
+ * The {@code muster} command, with one class per subcommand.
  * <p>
- * Hears: a command line; what simulated players saw. Says: status lines, a verdict, JSON; config files and signals by
- * way of {@link io.muster.console.local}.
+ * Receives a command line and the results of simulated players. Prints status lines, a verdict or JSON, and controls
+ * processes through {@link io.muster.console.local}.
  * <p>
- * Owner: the main thread. Simulated players run on the client module's threads.
+ * Owned by the main thread; simulated players run on threads of the client module.
  * <p>
- * Never: calls a node's code in this process; takes a server's word for what a player saw.
+ * Never calls the code of a node in this process, and never relies on a server's report about what a player received.
  */
 package io.muster.console;

@@ -1,12 +1,13 @@
 package io.muster.console;
 
-import io.muster.console.command.JsonFile;
+import io.muster.console.command.JsonFileOption;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
@@ -30,8 +31,11 @@ class MusterTest
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"demo", "up", "down", "status", "find", "bots", "node", "bench"})
-    void shouldExplainEachCommandWithExamples(final String name)
+    @ValueSource(strings = {
+        "demo", "up", "down", "status", "find", "bots", "node", "bench", "promote", "demote", "drain", "leave",
+        "operations", "operation", "snapshot", "settings", "upgrade", "start", "stop", "restart", "replace", "roll",
+        "host", "top", "audit", "kick", "close-instance", "token", "users", "nodes", "instances"})
+    void shouldDescribeEachCommandWithExamples(final String name)
     {
         assertEquals(0, run("help", name));
 
@@ -40,7 +44,7 @@ class MusterTest
     }
 
     @Test
-    void shouldListItsCommandsAndExitStatusesWhenAskedForNothing()
+    void shouldListItsCommandsAndExitStatusesWithoutArguments()
     {
         assertEquals(0, run());
 
@@ -48,8 +52,36 @@ class MusterTest
         assertTrue(out.toString().contains("Exit status:\n  0   done; a verdict is ok"), out.toString());
     }
 
+    /** The commands that need only the masters work for clusters on other machines. */
+    @ParameterizedTest
+    @ValueSource(strings = {
+        "operations", "operation op-3", "settings list", "settings set master.grace 3s", "upgrade status",
+        "upgrade finalize 0.2.0", "snapshot --list"})
+    void shouldFindTheMastersInASettingsFile(final String command) throws IOException
+    {
+        final Path file = folder.resolve("a master.conf");
+        Files.writeString(file, "master.members = \"0=127.0.0.1:1024,1=127.0.0.1:1034,2=127.0.0.1:1044\"\n");
+
+        assertEquals(3, run((command + " --config " + file).split(" ", command.split(" ").length + 2)));
+        assertTrue(err.toString().startsWith("muster: M0222 no master repl"), err.toString());
+    }
+
     @Test
-    void shouldSuggestTheOptionThatWasMeant()
+    void shouldNotSendATokenWithoutEncryption()
+    {
+        assertEquals(2, run("nodes", "--server", "http://admin.example.com:20090", "--token-file", "missing"));
+        assertTrue(err.toString().startsWith("muster: M0375 "), err.toString());
+    }
+
+    @Test
+    void shouldNotRevokeKeysOfTheLocalClusterWhenAServerIsGiven()
+    {
+        assertEquals(2, run("users", "--server", "https://admin.example.com:20090", "revoke", "ada"));
+        assertTrue(err.toString().contains("revoke does not support --server"), err.toString());
+    }
+
+    @Test
+    void shouldSuggestTheCorrectSpellingOfAnOption()
     {
         assertEquals(2, run("demo", "--player", "3"));
 
@@ -70,20 +102,20 @@ class MusterTest
         "up --first-port 80,         '--first-port is from 1024 to 65400, not 80'",
         "up --games no.jar,          'there is no no.jar'",
         "new 9lives,                 'the name of a game is 1 to 16 of a-z, 0-9 and -, a letter first, not 9lives'",
-        "find,                       'Missing required parameter: ''KIND'''",
-        "find guilds,                'KIND is users, instances or nodes, not guilds'",
+        "find,                       'Missing required parameter: ''TABLE'''",
+        "find Guilds,                '''Guilds'' is not a table, such as users'",
         "find users --limit 0,       '--limit is from 1 to 100000, not 0'",
         "node, 'Missing required parameter: ''KIND'''"
     })
-    void shouldRefuseWhatIsOutOfRangeBeforeAnythingIsStarted(final String line, final String sentence)
+    void shouldRejectInvalidArgumentsBeforeItStartsAnything(final String line, final String message)
     {
         assertEquals(2, run(line.split(" ")));
 
-        assertEquals("muster: M0201 " + sentence, err.toString().lines().findFirst().orElseThrow());
+        assertEquals("muster: M0201 " + message, err.toString().lines().findFirst().orElseThrow());
     }
 
     @Test
-    void shouldRefuseAJsonFileThatCannotBeWrittenBeforeAnythingIsStarted()
+    void shouldRejectAnUnwritableJsonFileBeforeItStartsAnything()
     {
         assertEquals(3, run("demo", "--json", folder.resolve("missing/demo.json").toString()));
 
@@ -91,19 +123,19 @@ class MusterTest
     }
 
     @Test
-    void shouldLeaveNoTraceOfTheCheckOfAFile() throws Exception
+    void shouldCheckAFileWithoutChangingOrCreatingIt() throws Exception
     {
         final Path existing = Files.writeString(folder.resolve("old.json"), "{}");
 
-        JsonFile.requireWritable(existing);
-        JsonFile.requireWritable(folder.resolve("new.json"));
+        JsonFileOption.requireWritable(existing);
+        JsonFileOption.requireWritable(folder.resolve("new.json"));
 
         assertEquals("{}", Files.readString(existing));
         assertFalse(Files.exists(folder.resolve("new.json")));
     }
 
     @Test
-    void shouldTellRangeUnitAndDefaultOfEachNumber()
+    void shouldShowRangeUnitAndDefaultOfNumericOptions()
     {
         assertEquals(0, run("demo", "--help"));
 
@@ -112,7 +144,7 @@ class MusterTest
 
     @ParameterizedTest
     @ValueSource(strings = {"down", "status", "bots", "find users"})
-    void shouldSayThatNothingIsUp(final String name)
+    void shouldReportThatNoClusterIsRunning(final String name)
     {
         assertEquals(3, run((name + " --data " + folder).split(" ")));
 

@@ -1,2 +1,2 @@
-/** Tests of the console, without starting one; failover-tests starts them. */
+/** Tests of the console that start no processes; failover-tests has those that do. */
 package io.muster.console;

@@ -22,15 +22,17 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
-/** Who may use whom. Change a rule in a commit of its own, and say why. */
+/**
+ * Checks which modules and packages may depend on each other. Change a rule in a commit of its own, with the reason.
+ */
 final class Architecture
 {
     private static final String ENGINE = "io.muster.master.engine..";
 
     /**
-     * A row of the table of modules in ARCHITECTURE.md: a module, what it is, what it may use. The packages of
-     * {@code failover-tests} begin with the first half of its name, and so do those of {@code game-api}: to the author
-     * of a game both modules of {@code io.muster.game} are one.
+     * A row of the table of modules in ARCHITECTURE.md: a module, its purpose, and the modules that it may use. The
+     * packages of {@code failover-tests} begin with the first half of the module's name, and so do those of {@code
+     * game-api}: for the author of a game, both modules of {@code io.muster.game} are one.
      */
     private static final Pattern ROW = Pattern.compile("(?m)^\\| `([a-z]+)(?:-[a-z]+)?` \\|[^|]*\\|([^|]*)\\|$");
 
@@ -50,8 +52,8 @@ final class Architecture
                 (one, other) -> Stream.concat(one.stream(), other.stream()).toList()));
     }
 
-    /** Modules use each other as the table in ARCHITECTURE.md says, and nothing else of ours. */
-    List<String> modulesThatMeetOffTheWire()
+    /** Modules depend on each other only as the table in ARCHITECTURE.md allows. */
+    List<String> forbiddenModuleDependencies()
     {
         final List<String> errors = new ArrayList<>();
         mayUse.forEach((module, used) ->
@@ -66,20 +68,22 @@ final class Architecture
         });
         all.stream()
             .filter((type) -> !mayUse.containsKey(type.getPackageName().replaceAll("io\\.muster\\.(\\w+).*", "$1")))
-            .map((type) -> type.getName() + " is in no module of the table in ARCHITECTURE.md")
+            .map((type) -> type.getName() + " belongs to no module of the table in ARCHITECTURE.md")
             .forEach(errors::add);
         return errors;
     }
 
-    /** Which libraries are for which modules only. */
-    List<String> librariesOutOfPlace()
+    /** Some libraries may be used only by certain modules. */
+    List<String> misplacedLibraries()
     {
         return Stream.of(
             only("io.netty..", "session"),
             only("com.typesafe.config..", "node"),
-            only("com.sun.net.httpserver..", "node"),
-            only("picocli..", "console", "replay", "benchmarks", "failover"),
+            only("com.sun.net.httpserver.."),
+            only("picocli..", "console", "admin", "replay", "benchmarks", "failover"),
             only("org.jline..", "replay"),
+            only("io.vertx..", "admin"),
+            only("org.yaml.snakeyaml..", "admin"),
             only("uk.co.real_logic.."),
             only("com.googlecode.cqengine..", "benchmarks"),
             only("redis.clients..", "benchmarks"),
@@ -88,8 +92,8 @@ final class Architecture
             .flatMap((rule) -> violations(rule).stream()).toList();
     }
 
-    /** Replicas must act alike: the engine takes time from the log, randomness from the log, and visits by slot. */
-    List<String> whereReplicasMightDiffer()
+    /** The engine must be deterministic: time and randomness come from the log, and records are visited by slot. */
+    List<String> nondeterminism()
     {
         return Stream.of(
             classes().that().resideInAPackage(ENGINE).should().onlyDependOnClassesThat(
@@ -106,8 +110,8 @@ final class Architecture
             .flatMap((rule) -> violations(rule).stream()).toList();
     }
 
-    /** A game's author needs Agrona and nothing else to write and test a game. */
-    List<String> gamesThatSeeTheServer()
+    /** A game can be written and tested with Agrona as its only dependency. */
+    List<String> gameServerDependencies()
     {
         return Stream.of(
             classes().that().resideInAnyPackage("io.muster.game", "io.muster.game.runner")
@@ -119,8 +123,8 @@ final class Architecture
             .flatMap((rule) -> violations(rule).stream()).toList();
     }
 
-    /** The packages below a module's own build on one another in one direction; the module's own puts them together. */
-    List<String> packagesInCircles()
+    /** Packages of a module have no cyclic dependencies; the module's root package composes them. */
+    List<String> packageCycles()
     {
         return violations(slices().matching("io.muster.(*).(**)").should().beFreeOfCycles());
     }
@@ -140,7 +144,7 @@ final class Architecture
 
     private static DescribedPredicate<JavaAccess<?>> clockOrChance()
     {
-        return describe("of a clock, of chance or of an address", (access) ->
+        return describe("of a clock, of randomness or of an address", (access) ->
         {
             final String owner = access.getTargetOwner().getName();
             final String name = access.getTarget().getName();
@@ -152,7 +156,7 @@ final class Architecture
 
     private static DescribedPredicate<JavaAccess<?>> mapIteration()
     {
-        return describe("of a map's or set's order", (access) ->
+        return describe("of the iteration order of a map or set", (access) ->
             access.getTargetOwner().getPackageName().equals("org.agrona.collections") &&
             access.getTargetOwner().getSimpleName().matches(".*(Map|Set|Cache).*") &&
             ITERATION.matcher(access.getTarget().getName()).matches());

@@ -6,39 +6,39 @@ import java.util.List;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-/** What the compiler does not check about the architecture. */
+/** Rules of the architecture that the compiler does not check. */
 class ArchitectureTest
 {
-    private static final Architecture ARCHITECTURE = new Architecture(SourceTree.ours());
+    private static final Architecture ARCHITECTURE = new Architecture(SourceTree.ofBuild());
 
     @Test
-    void shouldMeetOtherProcessesOnlyOnTheWire()
+    void shouldConnectModulesOnlyByMessages()
     {
-        expectNone(ARCHITECTURE.modulesThatMeetOffTheWire());
+        expectNone(ARCHITECTURE.forbiddenModuleDependencies());
     }
 
     @Test
     void shouldKeepTheEngineDeterministic()
     {
-        expectNone(ARCHITECTURE.whereReplicasMightDiffer());
+        expectNone(ARCHITECTURE.nondeterminism());
     }
 
     @Test
-    void shouldLetAGameBeWrittenWithoutAServer()
+    void shouldLetGamesBeWrittenWithoutTheServer()
     {
-        expectNone(ARCHITECTURE.gamesThatSeeTheServer());
+        expectNone(ARCHITECTURE.gameServerDependencies());
     }
 
     @Test
-    void shouldKeepLibrariesWhereTheyBelong()
+    void shouldRestrictLibrariesToTheirModules()
     {
-        expectNone(ARCHITECTURE.librariesOutOfPlace());
+        expectNone(ARCHITECTURE.misplacedLibraries());
     }
 
     @Test
-    void shouldBuildPackagesOnOneAnotherInOneDirection()
+    void shouldHaveNoCyclesBetweenPackages()
     {
-        expectNone(ARCHITECTURE.packagesInCircles());
+        expectNone(ARCHITECTURE.packageCycles());
     }
 
     private static void expectNone(final List<String> violations)

@@ -8,10 +8,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Texts that may not stand in the source, and what to write instead.
+ * Finds banned texts in the source, and names alternatives.
  * <p>
- * {@code ArchitectureTest} sees most of what is banned in the engine too, but only where it is compiled and called; the
- * text is found wherever it stands.
+ * {@code ArchitectureTest} also finds most texts that are banned in the engine, but only in code that is compiled and
+ * called.
  */
 final class BannedTexts
 {
@@ -21,13 +21,13 @@ final class BannedTexts
     private static final String ANY = ".*";
 
     private static final String LOCALE =
-        "String.format(Locale.ROOT, ...) and its like: what is printed is the same in every locale";
+        "String.format(Locale.ROOT, ...) or similar: output is the same in every locale";
 
-    /** Comments, text blocks, strings and characters: where a banned text of {@link #CODE} does no harm. */
+    /** Comments, text blocks, strings and characters, in which the texts of {@link #CODE} are allowed. */
     private static final Pattern NO_CODE = Pattern.compile(
         "//[^\n]*|/\\*.*?\\*/|\"\"\".*?\"\"\"|\"(?:\\\\.|[^\"\\\\\n])*\"|'(?:\\\\.|[^'\\\\\n])+'", Pattern.DOTALL);
 
-    private static final List<Ban> CODE = List.of(
+    private static final List<BannedText> CODE = List.of(
         ban(ENGINE, "System\\s*(\\.|::)\\s*(?!arraycopy)\\w+", "the log's timestamp, or a value carried in the log"),
         ban(ENGINE, "\\b(Instant|Clock|LocalDateTime|Date)\\b", "the log's timestamp, in milliseconds"),
         ban(ENGINE, "\\b(\\w*Random|UUID)\\b|Math\\s*(\\.|::)\\s*random", "a seed that is derived from the log"),
@@ -44,15 +44,15 @@ final class BannedTexts
             "\\bSystem\\s*\\.\\s*(out|err|exit)\\b",
             "a counter, an ErrorHandler, or an exception that ends the process; a node's main passes the stream in"),
         ban(TEST + "(?<!Smoke.java)", "\\bThread\\s*(\\.|::)\\s*sleep\\b", "an awaited condition with a deadline"),
-        ban(TEST, "@Disabled\\b", "a test that passes, or none"),
+        ban(TEST, "@Disabled\\b", "a test that passes, or no test"),
         ban(TEST, "\\bMockito\\b", "a real object, or a fake by hand"));
 
-    private static final List<Ban> TEXT = List.of(
+    private static final List<BannedText> TEXT = List.of(
         ban(ANY, "\\b(TODO|FIXME|XXX)\\b", "an issue, or the work itself"),
-        ban(ANY, "(?m)//\\s*(return|import|throw|break|continue)\\b.*;\\s*$", "nothing: history remembers code"),
+        ban(ANY, "(?m)//\\s*(return|import|throw|break|continue)\\b.*;\\s*$", "nothing: Git keeps old code"),
         ban(ANY, "(?m)//\\s*[\\w.<>\\[\\], ]*\\w(\\([^)\n]*\\)|\\s[-+*/|&^]?=\\s.*);\\s*$",
-            "nothing: history remembers code"),
-        ban(ANY, "(?m)//\\s*[{}]\\s*$", "nothing: history remembers code"));
+            "nothing: Git keeps old code"),
+        ban(ANY, "(?m)//\\s*[{}]\\s*$", "nothing: Git keeps old code"));
 
     private final SourceTree tree;
 
@@ -76,19 +76,19 @@ final class BannedTexts
 
         final List<String> errors = new ArrayList<>();
         CODE.stream().filter((ban) -> name.matches(ban.where)).forEach((ban) -> ban.find(name, code, errors));
-        if (!name.endsWith("/BannedTexts.java")) // It holds them itself.
+        if (!name.endsWith("/BannedTexts.java")) // It contains them.
         {
             TEXT.forEach((ban) -> ban.find(name, text, errors));
         }
         return errors;
     }
 
-    private static Ban ban(final String where, final String text, final String instead)
+    private static BannedText ban(final String where, final String text, final String instead)
     {
-        return new Ban(where, Pattern.compile(text), instead);
+        return new BannedText(where, Pattern.compile(text), instead);
     }
 
-    private record Ban(String where, Pattern text, String instead)
+    private record BannedText(String where, Pattern text, String instead)
     {
         void find(final String name, final String content, final List<String> errors)
         {

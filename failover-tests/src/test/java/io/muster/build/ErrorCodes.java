@@ -9,7 +9,7 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The codes of errors, as the enum {@code ErrorCode} defines them, and where else they are mentioned. */
+/** Checks the codes of errors, which the enum {@code ErrorCode} defines, wherever they are mentioned. */
 final class ErrorCodes
 {
     private static final Pattern DEFINED = Pattern.compile("(?m)^    ([A-Z][A-Z_]+)\\((\\d{3}), ");
@@ -22,7 +22,7 @@ final class ErrorCodes
         this.tree = tree;
     }
 
-    /** Codes that two errors have, and codes in sources, pages and the launch script that no error has. */
+    /** Finds codes with two errors, and codes in sources, pages and the launch script that no error has. */
     List<String> violations()
     {
         final Map<Integer, List<String>> errors = new TreeMap<>();

@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Exceptions to sizes: a line {@code what where number} each. A number may only fall, and a line go; a new exception is
- * a new line that a reviewer sees.
+ * Exceptions to the size limits, one per line: {@code measure where number}. Numbers may only fall and lines only be
+ * removed; a new exception is a new line, which a reviewer sees.
  */
 final class Ratchet
 {
@@ -25,28 +25,28 @@ final class Ratchet
         });
     }
 
-    List<String> violations(final List<Size> sizes)
+    List<String> violations(final List<SourceSize> sizes)
     {
-        // Overloads share a name, and the largest speaks for them.
-        final Map<String, Size> largest = new TreeMap<>();
-        sizes.stream().filter(Size::isTooLarge)
-            .forEach((size) -> largest.merge(size.key(), size, (a, b) -> a.is() > b.is() ? a : b));
+        // Overloads share a name; the largest counts.
+        final Map<String, SourceSize> largest = new TreeMap<>();
+        sizes.stream().filter(SourceSize::isTooLarge)
+            .forEach((size) -> largest.merge(size.key(), size, (a, b) -> a.value() > b.value() ? a : b));
 
         final List<String> errors = new ArrayList<>();
         largest.forEach((key, size) ->
         {
-            final int most = exceptions.getOrDefault(key, size.most());
-            if (size.is() > most)
+            final int max = exceptions.getOrDefault(key, size.max());
+            if (size.value() > max)
             {
-                errors.add(key + " is " + size.is() + ", and may be " + most + "; split it");
+                errors.add(key + " is " + size.value() + ", above the limit of " + max + "; split it");
             }
-            else if (size.is() < most)
+            else if (size.value() < max)
             {
-                errors.add(key + " is down to " + size.is() + "; write that into " + name);
+                errors.add(key + " is now " + size.value() + "; update " + name);
             }
         });
         exceptions.keySet().stream().filter((key) -> !largest.containsKey(key))
-            .forEach((key) -> errors.add(key + " is small enough now; take it out of " + name));
+            .forEach((key) -> errors.add(key + " is within the limit now; remove it from " + name));
         return errors;
     }
 }

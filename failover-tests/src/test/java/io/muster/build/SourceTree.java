@@ -9,13 +9,13 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The files of a repository: a root with a pom that lists the modules, each of them laid out as Maven wants it. */
+/** The files of a repository: a root with a pom that lists the modules, each in Maven's standard layout. */
 record SourceTree(Path root)
 {
     private static final Pattern MODULE = Pattern.compile("<module>([^<]+)</module>");
 
     /** The repository that is being built. */
-    static SourceTree ours()
+    static SourceTree ofBuild()
     {
         return new SourceTree(Path.of(System.getProperty("muster.root", "..")).toAbsolutePath().normalize());
     }
@@ -51,9 +51,9 @@ record SourceTree(Path root)
     }
 
     /**
-     * The directory of a module's compiled main classes.
+     * Returns the directory of a module's compiled main classes.
      *
-     * @throws IllegalStateException when there are sources but no classes: a check that sees nothing finds nothing.
+     * @throws IllegalStateException if there are sources but no classes, since a check would then find nothing.
      */
     Path classes(final String module)
     {
@@ -72,7 +72,7 @@ record SourceTree(Path root)
         return modules().stream().map(this::classes).filter(Files::isDirectory).toList();
     }
 
-    /** Markdown pages at the root, in docs, and of the modules. */
+    /** Returns the Markdown pages in the root, in docs and in the modules. */
     List<Path> pages()
     {
         return Stream.of(
@@ -82,7 +82,18 @@ record SourceTree(Path root)
             .flatMap((pages) -> pages).toList();
     }
 
-    /** As a reader of a failure wants to see a file: from the root, with slashes. */
+    /** Returns the scripts, the files of the build, the schemas, and the sources that are not Java. */
+    List<Path> scripts()
+    {
+        final Stream<Path> ofModules = modules().stream().map(this::module).flatMap((module) -> Stream.of(
+            list(module, ".xml"), files(module.resolve("src"), ".xml"), files(module.resolve("src"), ".py"),
+            files(module.resolve("src"), ".c"), files(module.resolve("src"), ".mjs"),
+            files(module.resolve("src"), ".html")).flatMap(List::stream));
+        return Stream.concat(ofModules, Stream.of("muster", ".ci/run", "pom.xml", "checkstyle.xml").map(root::resolve))
+            .filter(Files::exists).toList();
+    }
+
+    /** Returns the path from the root, with slashes, for messages. */
     String name(final Path file)
     {
         return root.relativize(file).toString().replace('\\', '/');
@@ -100,7 +111,7 @@ record SourceTree(Path root)
         }
     }
 
-    /** The number of the line in which a match begins. */
+    /** Returns the number of the line in which a match begins. */
     static int line(final String text, final MatchResult match)
     {
         return 1 + (int)text.substring(0, match.start()).chars().filter((character) -> character == '\n').count();

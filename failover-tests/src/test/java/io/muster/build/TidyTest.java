@@ -8,15 +8,15 @@ import java.util.stream.Stream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-/** Properties of the source that no compiler checks. */
+/** Rules for the source that the compiler does not check. */
 class TidyTest
 {
     static final Path RATCHET = Path.of("src/test/resources/tidy-ratchet.txt");
 
-    private final SourceTree tree = SourceTree.ours();
+    private final SourceTree tree = SourceTree.ofBuild();
 
     @Test
-    void shouldHoldNoBannedText()
+    void shouldContainNoBannedText()
     {
         expectNone(new BannedTexts(tree).violations());
     }
@@ -24,12 +24,12 @@ class TidyTest
     @Test
     void shouldKeepFilesMethodsAndPackagesSmall()
     {
-        final Sizes sizes = new Sizes(tree);
+        final SourceSizes sizes = new SourceSizes(tree);
         expectNone(new Ratchet(RATCHET).violations(
             Stream.of(sizes.ofFiles(), sizes.ofPackages(), sizes.ofMethods()).flatMap(List::stream).toList()));
     }
 
-    /** An operator looks a code up, and finds one meaning. */
+    /** An operator who looks up a code must find one meaning. */
     @Test
     void shouldGiveEachErrorCodeOneMeaning()
     {
@@ -37,34 +37,55 @@ class TidyTest
     }
 
     @Test
-    void shouldNameTypesForWhatTheyAre()
+    void shouldGiveTypesSpecificNames()
     {
-        expectNone(new Sizes(tree).namesThatSayNothing());
+        expectNone(new SourceSizes(tree).vagueNames());
     }
 
     @Test
-    void shouldSayInEachPackageWhoOwnsIt()
+    void shouldDocumentTheOwnerThreadOfEachPackage()
     {
-        expectNone(new Pages(tree).packagesWithoutOwner());
+        expectNone(new DocumentationPages(tree).packagesWithoutOwner());
     }
 
     @Test
-    void shouldDescribeEachModuleInFiveLines()
+    void shouldDescribeEachModuleInFivePoints()
     {
-        expectNone(new Pages(tree).readmesThatRamble());
+        expectNone(new DocumentationPages(tree).malformedReadmes());
     }
 
     @Test
-    void shouldGetAlongWithFewWords()
+    void shouldHaveAShortGlossary()
     {
-        expectNone(new Pages(tree).wordsTooMany());
+        expectNone(new DocumentationPages(tree).oversizedGlossary());
     }
 
     @Test
-    void shouldLinkToWhatIsThere()
+    void shouldHaveShortPages()
     {
-        expectNone(new Pages(tree).brokenLinks());
-        expectNone(new Pages(tree).decisionsUnlisted());
+        expectNone(new DocumentationPages(tree).oversizedPages());
+    }
+
+    @Test
+    void shouldHaveNoBrokenLinks()
+    {
+        expectNone(new DocumentationPages(tree).brokenLinks());
+        expectNone(new DocumentationPages(tree).unlistedDecisions());
+    }
+
+    @Test
+    void shouldUsePlainLanguage()
+    {
+        final PlainLanguage language = new PlainLanguage(tree);
+        expectNone(language.questionsAsSummaries());
+        expectNone(language.retiredWords());
+        expectNone(language.longLinesOfProse());
+    }
+
+    @Test
+    void shouldGiveEachTypeOfAModuleItsOwnName()
+    {
+        expectNone(new PlainLanguage(tree).ambiguousTypeNames());
     }
 
     private static void expectNone(final List<String> violations)

@@ -18,7 +18,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** All commands that the modules bring. */
+/** Properties of all commands, whichever module provides them. */
 class CommandsTest
 {
     private static final int SCREEN_LINES = 50;
@@ -38,7 +38,7 @@ class CommandsTest
     }
 
     @Test
-    void shouldExplainEveryCommandOnOneScreen()
+    void shouldFitTheHelpOfEveryCommandOnOneScreen()
     {
         final List<String> names = new ArrayList<>();
         collect(Muster.commandLine(true), names);
@@ -68,21 +68,21 @@ class CommandsTest
 
     @ParameterizedTest
     @CsvSource({
-        "bench,                            'which benchmark? There are: capture, directory, elections, failover,'",
+        "bench,                            'which benchmark? There are: capture, connections, directory, elections,'",
         "bench master --seconds 0,         '--seconds is from 1 to 3600, not 0'",
         "bench replay --commands 1_000,    '--commands is from 100000 to 1000000000, not 1000'",
         "bench elections --set node.id=1,  '--set is a master''s setting and its value'",
-        "drill,                            'which fault? --fault NAME or --all; --list prints which there are'",
-        "drill --fault flood,              'there is no fault flood; there are: leader-kill, '",
+        "drill,                            'no fault is selected: use --fault NAME or --all; --list prints all faults'",
+        "drill --fault flood,              'unknown fault flood; the faults are: leader-kill, '",
         "drill --all --minutes soon,       'Invalid value for option ''--minutes'': ''soon'' is not a double'",
         "drill --all --minutes -1,         '--minutes is from 0 to 1440, not -1'",
         "drill --all --players 2,          '--players is from 4 to 2000, not 2'",
         "drill --all --hard,               'Unknown option: ''--hard'''",
         "simulate --only 1,                '--only needs --seed, and no --minutes'",
         "simulate --minutes 0,             '--minutes is from 0.01 to 10000, not 0'",
-        "log,                              'dump or stat? See --help'"
+        "log,                              'a subcommand is missing: dump or stat; see --help'"
     })
-    void shouldRefuseAWrongRequestWithItsCode(final String line, final String sentence)
+    void shouldReportAnInvalidOptionWithItsCode(final String line, final String sentence)
     {
         assertEquals(2, run(line.split(" ")));
 
@@ -94,10 +94,15 @@ class CommandsTest
     {
         assertEquals(0, run("drill", "--list"));
 
-        assertTrue(out.toString().startsWith("leader-kill "), out::toString);
+        final List<String> lines = out.toString().lines().toList();
+        final int needs = lines.get(0).indexOf("needs");
+        assertTrue(lines.get(1).startsWith("leader-kill "), out::toString);
+        assertTrue(lines.stream().allMatch((line) -> line.substring(needs - 2, needs).isBlank()), out::toString);
+        assertTrue(lines.stream().anyMatch((line) -> line.startsWith("weather ") &&
+            line.substring(needs).startsWith("root, nftables, python3 ")), out::toString);
     }
 
-    /** Numbers in Arabic digits and an i without its dot are of no use to scripts and to people who search. */
+    /** Scripts parse the output, so it must not have Arabic digits or a dotless i. */
     @ParameterizedTest
     @ValueSource(strings = {"ar-EG", "tr-TR"})
     void shouldPrintTheSameInEveryLocale(final String locale)
@@ -105,23 +110,24 @@ class CommandsTest
         final String[] parts = locale.split("-");
         final List<String> jvm = List.of("-Duser.language=" + parts[0], "-Duser.country=" + parts[1]);
 
-        final Cli refused = start(jvm, "simulate", "--steps", "1").awaitEnd(ENDS_S);
+        final MusterProcess refused = start(jvm, "simulate", "--steps", "1").awaitEnd(ENDS_S);
         assertEquals("muster: M0201 --steps is from 10 to 1000000, not 1",
             refused.err().lines().findFirst().orElse(""), refused::text);
 
-        final Cli simulated = start(jvm, "simulate", "--seed", "7", "--steps", "100").awaitEnd(ENDS_S);
+        final MusterProcess simulated = start(jvm, "simulate", "--seed", "7", "--steps", "100").awaitEnd(ENDS_S);
         assertTrue(simulated.out().matches("(?s)seeds from 7 on, 100 steps each.* 1 seeds in \\d\\.\\d\\d minutes.*"),
             simulated::text);
 
-        final Cli node = start(jvm, "node", "session", "--jvm", jvm.get(0), "--set", "node.id=0").awaitEnd(ENDS_S);
+        final MusterProcess node = start(jvm, "node", "session", "--jvm", jvm.get(0), "--set",
+            "node.id=0").awaitEnd(ENDS_S);
         assertTrue(node.err().startsWith("muster: M0104 command line: node.id: 0 is not from 1"), node::text);
         assertFalse(node.text().chars().anyMatch((character) -> character > 127), node::text);
     }
 
-    private Cli start(final List<String> jvm, final String... words)
+    private MusterProcess start(final List<String> jvm, final String... words)
     {
         final List<String> command = Muster.inOwnJvm(jvm);
         command.addAll(List.of(words));
-        return Cli.start(folder, command);
+        return MusterProcess.start(folder, command);
     }
 }

@@ -3,7 +3,7 @@ package io.muster.failover;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.muster.console.Muster;
-import io.muster.console.local.Jvm;
+import io.muster.console.local.JvmCommandLine;
 import io.muster.node.Await;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -18,25 +18,27 @@ import java.util.stream.Stream;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** The demo that the README begins with. */
+/** The demo in the README. */
 class DemoTest
 {
-    private static final int ENDS_S = 120;
+    private static final int ENDS_S = 240;
 
     @TempDir
     private Path folder;
 
     @Test
-    void shouldNotLetPlayersNoticeMuchWhenTheLeaderDies() throws Exception
+    void shouldHardlyDisturbPlayersWhenTheLeaderIsKilledAndAnotherIsPromoted() throws Exception
     {
-        final Cli demo = Cli.run(folder, ENDS_S,
-            "demo", "--players", "60", "--seconds", "15", "--kill-leader-at", "5", "--json", "demo.json");
+        final MusterProcess demo = MusterProcess.run(folder, ENDS_S,
+            "demo", "--players", "60", "--seconds", "15", "--kill-leader-at", "5", "--promote-at", "13",
+            "--json", "demo.json");
 
         assertEquals(0, demo.exitStatus(), demo::text);
         final String out = demo.out();
         assertTrue(Pattern.compile("<- leader (\\d) killed").matcher(out).find(), out);
         assertTrue(Pattern.compile("leader is \\d now").matcher(out).find(), out);
-        assertTrue(Pattern.compile("master \\d is back as standby").matcher(out).find(), out);
+        assertTrue(Pattern.compile("master \\d is back as follower").matcher(out).find(), out);
+        assertTrue(Pattern.compile("after master-\\d was promoted: \\d+ ms").matcher(out).find(), out);
         assertTrue(out.endsWith("Verdict: ok\n"), out);
 
         final JsonNode json = new ObjectMapper().readTree(folder.resolve("demo.json").toFile());
@@ -53,12 +55,12 @@ class DemoTest
         }
     }
 
-    /** Its temporary files go to the test's folder, as what is killed cannot delete them. */
-    private Cli startDemo()
+    /** Temporary files are in the test's folder, since a killed process cannot delete them. */
+    private MusterProcess startDemo()
     {
-        final List<String> command = Jvm.command(Muster.class, List.of("-Djava.io.tmpdir=" + folder));
+        final List<String> command = JvmCommandLine.command(Muster.class, List.of("-Djava.io.tmpdir=" + folder));
         command.addAll(List.of("demo", "--players", "2", "--seconds", "60", "--kill-leader-at", "0"));
-        final Cli demo = Cli.start(folder, command);
+        final MusterProcess demo = MusterProcess.start(folder, command);
         Await.until(60, demo::text, () -> demo.out().contains("Ready after"));
         return demo;
     }
@@ -66,7 +68,7 @@ class DemoTest
     @Test
     void shouldLeaveNoProcessBehindWhenItIsKilled()
     {
-        final Cli demo = startDemo();
+        final MusterProcess demo = startDemo();
         final List<ProcessHandle> nodes = demo.process().descendants().toList();
         assertEquals(7, nodes.size(), demo::text);
 
@@ -78,7 +80,7 @@ class DemoTest
     @Test
     void shouldCleanUpWhenItIsInterrupted() throws IOException
     {
-        final Cli demo = startDemo();
+        final MusterProcess demo = startDemo();
         final List<ProcessHandle> nodes = demo.process().descendants().toList();
 
         demo.process().destroy();

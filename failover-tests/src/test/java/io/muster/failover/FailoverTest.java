@@ -1,15 +1,15 @@
 package io.muster.failover;
 
 import io.muster.client.SessionNode;
-import io.muster.client.simulation.CrowdResult;
-import io.muster.client.simulation.CrowdSettings;
-import io.muster.console.CrowdThread;
-import io.muster.console.local.ClusterPlan;
-import io.muster.console.local.Kind;
+import io.muster.client.simulation.PlayerSimulationResult;
+import io.muster.client.simulation.PlayerSimulationSettings;
+import io.muster.console.PlayerSimulationThread;
+import io.muster.console.local.ProcessKind;
 import io.muster.console.local.LocalCluster;
 import io.muster.console.local.LocalNode;
 import io.muster.console.local.NodeStatus;
 import io.muster.node.Await;
+import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -18,51 +18,55 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** What dies under players, and what they notice of it. */
-class FailoverTest
+/** The effect of failures on players. */
+public abstract class FailoverTest
 {
     private static final int PLAYERS = 30;
     private static final int GAMES_BEFORE = 3;
 
-    private final LocalCluster cluster = new LocalCluster(ClusterPlan.temporary(), true);
-    private CrowdThread crowd;
+    private final LocalCluster cluster;
+    private PlayerSimulationThread players;
+
+    protected FailoverTest(final LocalCluster cluster)
+    {
+        this.cluster = cluster;
+    }
 
     @BeforeEach
     void play()
     {
-        cluster.start();
-        final CrowdSettings settings = new CrowdSettings();
+        final PlayerSimulationSettings settings = new PlayerSimulationSettings();
         settings.sessionNodes = cluster.playerEndpoints().stream().map(SessionNode::of).toList();
         settings.players = PLAYERS;
         settings.finishMaxNs = TimeUnit.SECONDS.toNanos(30);
-        crowd = new CrowdThread(settings);
-        crowd.start();
+        players = new PlayerSimulationThread(settings);
+        players.start();
         awaitMoreGames(GAMES_BEFORE);
     }
 
     @AfterEach
-    void stop()
+    void stopPlaying()
     {
-        crowd.close();
-        cluster.close();
+        CloseHelper.close(players);
     }
 
     private void awaitMoreGames(final int games)
     {
-        final long before = crowd.live().gamesFinished();
-        Await.until(60, () -> games + " more games after " + before + ": " + crowd.live(),
-            () -> crowd.isDone() || crowd.live().gamesFinished() >= before + games);
+        final long before = players.live().gamesFinished();
+        Await.until(60, () -> games + " more games after " + before + ": " + players.live(),
+            () -> players.isDone() || players.live().gamesFinished() >= before + games);
     }
 
     /** The players' verdict once they have finished their games. */
-    private CrowdResult awaitVerdict()
+    private PlayerSimulationResult awaitVerdict()
     {
-        crowd.stopPlaying();
-        Await.until(90, () -> "the players' end: " + crowd.live(), crowd::isDone);
-        return crowd.result();
+        players.stopPlaying();
+        Await.until(90, () -> "the players' end: " + players.live(), players::isDone);
+        return players.result();
     }
 
     private long position(final LocalNode master)
@@ -71,69 +75,97 @@ class FailoverTest
     }
 
     @Test
-    void shouldGoOnUnderANewLeaderWhenTheLeaderIsKilled()
+    void shouldContinueUnderANewLeaderWhenTheLeaderIsKilled()
     {
         final LocalNode old = cluster.awaitLeader();
 
-        crowd.killed();
+        players.recordKill();
         cluster.kill(old);
 
         assertNotEquals(old, cluster.awaitLeaderOtherThan(old));
         awaitMoreGames(3);
         cluster.restart(old);
         cluster.awaitHealthy(old);
-        assertEquals(CrowdResult.OK, awaitVerdict().verdict());
+        assertEquals(PlayerSimulationResult.OK, awaitVerdict().verdict());
     }
 
     @Test
-    void shouldNotBeNoticedWhenAStandbyIsKilledAndComesBack()
+    void shouldNotDisturbPlayersWhenAFollowerIsKilledAndRestarted()
     {
         final LocalNode leader = cluster.awaitLeader();
-        final LocalNode standby = cluster.nodes(Kind.MASTER).stream()
+        final LocalNode follower = cluster.nodes(ProcessKind.MASTER).stream()
             .filter((node) -> node != leader).findFirst().orElseThrow();
 
-        cluster.kill(standby);
+        cluster.kill(follower);
         awaitMoreGames(3);
         final long missed = position(leader);
-        cluster.restart(standby);
-        cluster.awaitHealthy(standby);
+        cluster.restart(follower);
+        cluster.awaitHealthy(follower);
 
-        Await.until(30, () -> standby + " at " + position(standby), () -> position(standby) >= missed);
+        Await.until(30, () -> follower + " at " + position(follower), () -> position(follower) >= missed);
         assertEquals(leader, cluster.awaitLeader());
-        assertEquals(CrowdResult.OK, awaitVerdict().verdict());
+        assertEquals(PlayerSimulationResult.OK, awaitVerdict().verdict());
     }
 
     @Test
-    void shouldCarryPlayersOnAtTheOtherSessionNodeWhenOneIsKilled()
+    void shouldMovePlayersToTheOtherSessionNodeWhenOneIsKilled()
     {
-        crowd.killed();
-        cluster.kill(cluster.node(Kind.SESSION, 1));
+        players.recordKill();
+        cluster.kill(cluster.node(ProcessKind.SESSION, 1));
 
-        Await.until(30, () -> "all are back: " + crowd.live(), () -> crowd.live().playersAttached() == PLAYERS);
+        Await.until(30, () -> "all are back: " + players.live(), () -> players.live().playersAttached() == PLAYERS);
         awaitMoreGames(3);
-        assertEquals(CrowdResult.OK, awaitVerdict().verdict());
+        assertEquals(PlayerSimulationResult.OK, awaitVerdict().verdict());
     }
 
     @Test
-    void shouldLetPlayersBeginAnewWhenTheirGameNodeIsKilled()
+    void shouldLetPlayersStartNewGamesWhenTheirGameNodeIsKilled()
     {
-        cluster.kill(cluster.node(Kind.GAME, 1));
+        cluster.kill(cluster.node(ProcessKind.GAME, 1));
 
         awaitMoreGames(3);
-        assertEquals(PLAYERS, crowd.live().playersAttached(), "nobody loses a connection to a game node's death");
-        assertEquals(CrowdResult.OK, awaitVerdict().verdict());
+        assertEquals(PLAYERS, players.live().playersAttached(), "the loss of a game node closes no connection");
+        assertEquals(PlayerSimulationResult.OK, awaitVerdict().verdict());
+    }
+
+    /** A supervisor must not restart processes, and a load balancer must not remove them, for lack of a leader. */
+    @Test
+    void shouldStayLiveAndReadyWhileNoMasterLeads()
+    {
+        final LocalNode follower = cluster.nodes(ProcessKind.MASTER).stream()
+            .filter((node) -> node != cluster.awaitLeader()).findFirst().orElseThrow();
+        Await.until(30, () -> follower + " can stop safely", () -> cluster.probe(follower, "/stopsafe"));
+
+        players.recordKill();
+        cluster.nodes(ProcessKind.MASTER).stream().filter((node) -> node != follower).forEach(cluster::kill);
+
+        Await.until(30, () -> follower + " notices it", () -> !cluster.probe(follower, "/readyz"));
+        assertFalse(cluster.probe(follower, "/stopsafe"));
+        final List<LocalNode> others = cluster.nodes().stream()
+            .filter((node) -> node.spec().kind() != ProcessKind.MASTER).toList();
+        final LocalNode game = cluster.node(ProcessKind.GAME, 1);
+        final long ticks = cluster.status(game).orElseThrow().number("ticks_total");
+        Await.until(30, () -> "games tick", () -> cluster.status(game).orElseThrow().number("ticks_total") > ticks);
+        others.forEach((node) -> assertTrue(cluster.probe(node, "/readyz"), node::name));
+        cluster.nodes().stream().filter(LocalNode::isAlive).forEach((node) ->
+            assertTrue(cluster.probe(node, "/livez") && cluster.probe(node, "/startedz"), node::name));
+
+        final List<LocalNode> killed = cluster.nodes().stream().filter((node) -> !node.isAlive()).toList();
+        killed.forEach(cluster::restart);
+        killed.forEach(cluster::awaitHealthy);
+        assertTrue(awaitVerdict().passed(), () -> players.result().verdict());
     }
 
     @Test
-    void shouldKeepEverythingWhenEveryProcessIsKilledAndComesBack()
+    void shouldLoseNothingWhenAllMastersAreKilledAndRestarted()
     {
-        final List<LocalNode> masters = cluster.nodes(Kind.MASTER);
+        final List<LocalNode> masters = cluster.nodes(ProcessKind.MASTER);
         masters.forEach(cluster::kill);
         masters.forEach(cluster::restart);
         masters.forEach(cluster::awaitHealthy);
 
         cluster.awaitLeader();
         awaitMoreGames(3);
-        assertTrue(awaitVerdict().passed(), () -> crowd.result().verdict());
+        assertTrue(awaitVerdict().passed(), () -> players.result().verdict());
     }
 }

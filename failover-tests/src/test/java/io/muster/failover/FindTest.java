@@ -1,124 +1,86 @@
 package io.muster.failover;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.muster.client.Client;
-import io.muster.client.ClientSettings;
 import io.muster.client.FoundInstance;
-import io.muster.client.SessionNode;
-import io.muster.client.Wanted;
-import io.muster.codecs.RecordKind;
+import io.muster.client.InstanceFilter;
 import io.muster.codecs.RefusalCode;
-import io.muster.console.find.Finder;
-import io.muster.console.find.Query;
-import io.muster.console.local.ClusterPlan;
-import io.muster.console.local.Kind;
-import io.muster.console.local.LocalCluster;
+import io.muster.console.find.RecordFinder;
+import io.muster.console.find.RecordQuery;
+import io.muster.console.find.Replicas;
 import io.muster.console.local.LocalNode;
-import io.muster.node.Await;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
+import io.muster.console.local.ProcessKind;
+import io.muster.failover.node.TestCluster;
+import io.muster.failover.node.TestPlayer;
 import org.junit.jupiter.api.Test;
 
-import java.util.Arrays;
 import java.util.List;
-import java.util.function.BooleanSupplier;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** What a game says of its instances is found by players and by operators, from any replica. */
-class FindTest
+/** Players and operators find instances by the attributes and tags that their game sets, on any replica. */
+public abstract class FindTest
 {
-    private final LocalCluster cluster = new LocalCluster(ClusterPlan.temporary(), true);
-    private Client client;
+    private final TestCluster cluster;
 
-    @BeforeEach
-    void start()
+    protected FindTest(final TestCluster cluster)
     {
-        cluster.start();
-        final ClientSettings settings = new ClientSettings();
-        settings.sessionNodes = cluster.playerEndpoints().stream().map(SessionNode::of).toList();
-        client = new Client(settings);
-    }
-
-    @AfterEach
-    void stop()
-    {
-        if (client != null)
-        {
-            client.close();
-        }
-        cluster.close();
+        this.cluster = cluster;
     }
 
     @Test
-    void shouldFindAnInstanceByWhatItsGameSaysOfIt()
+    void shouldFindInstancesByTheirAttributes()
     {
-        final Guest ann = guest("ann");
-        final Guest bob = guest("bob");
+        final TestPlayer ann = cluster.login("ann");
+        final TestPlayer bob = cluster.login("bob");
         ann.player().create("arena", 4);
         bob.player().create("arena", 0);
-        await(() -> ann.isSeated() && bob.isSeated(), ann, bob);
+        cluster.await(() -> ann.isSeated() && bob.isSeated(), ann, bob);
 
-        final Wanted small = Wanted.ANYTHING.word("hall", "small").number("ends-tick", 1, 100_000).tag("fresh");
+        final InstanceFilter small = InstanceFilter.ANY.word("hall", "small").number("ends-tick", 1,
+            100_000).tag("fresh");
         awaitFound(ann, small, ann.player().instanceId());
-        awaitFound(bob, Wanted.ANYTHING.word("hall", "large"), bob.player().instanceId());
-        ann.find("arena", Wanted.ANYTHING.tag("ranked"));
-        await(() -> ann.refused() != null, ann);
+        awaitFound(bob, InstanceFilter.ANY.word("hall", "large"), bob.player().instanceId());
+        ann.find("arena", InstanceFilter.ANY.tag("ranked"));
+        cluster.await(() -> ann.refused() != null, ann);
         assertEquals(RefusalCode.FIELD_UNKNOWN, ann.refused());
 
-        for (final LocalNode master : cluster.nodes(Kind.MASTER))
+        for (final LocalNode master : cluster.processes.nodes(ProcessKind.MASTER))
         {
-            // A replica that was not asked before may be a moment behind.
-            await(() -> rowsOf(master).size() == 1, ann);
-            final ObjectNode row = rowsOf(master).get(0);
+            // A replica that has not been queried before may be slightly behind.
+            cluster.await(() -> query(master).size() == 1, ann);
+            final ObjectNode row = query(master).get(0);
             assertEquals(ann.player().instanceId(), row.path("id").asLong());
             assertEquals("small", row.path("attributes").path("hall").asText());
 
-            final Finder plan = new Finder(cluster, List.of(master));
-            plan.find(new Query(RecordKind.USERS, "name=ann", null, true), 1);
+            final RecordFinder plan = new RecordFinder(new Replicas(cluster.processes, List.of(master)));
+            plan.find(new RecordQuery("users", "name=ann", null, true), 1);
             assertNotNull(plan.explanation());
-            assertTrue(plan.explanation().startsWith("users: by the unique text name"), plan.explanation());
+            assertTrue(plan.explanation().startsWith("users: unique index on name"), plan.explanation());
         }
     }
 
-    private List<ObjectNode> rowsOf(final LocalNode master)
+    private List<ObjectNode> query(final LocalNode master)
     {
-        final Finder finder = new Finder(cluster, List.of(master));
-        finder.find(new Query(RecordKind.INSTANCES, "type=arena hall=small free=3", "ends-tick", false), 10);
+        final RecordFinder finder = new RecordFinder(new Replicas(cluster.processes, List.of(master)));
+        finder.find(new RecordQuery("instances", "type=arena hall=small free=3", "ends-tick", false), 10);
         return finder.rows();
     }
 
-    /** A game's description takes a tick, and then its way to the master and back. */
-    private void awaitFound(final Guest guest, final Wanted wanted, final long instanceId)
+    /** Repeats the search until the attributes, which the game sets after the start, have reached the master. */
+    private void awaitFound(final TestPlayer player, final InstanceFilter filter, final long instanceId)
     {
-        guest.find("arena", wanted);
-        await(() ->
+        player.find("arena", filter);
+        cluster.await(() ->
         {
-            final List<FoundInstance> found = guest.found();
+            final List<FoundInstance> found = player.found();
             if (found != null && found.isEmpty())
             {
-                guest.find("arena", wanted);
+                player.find("arena", filter);
             }
             return found != null && !found.isEmpty();
-        }, guest);
-        assertEquals(List.of(instanceId), guest.found().stream().map(FoundInstance::instanceId).toList());
-    }
-
-    private void await(final BooleanSupplier condition, final Guest... guests)
-    {
-        Await.until(20, () -> Arrays.toString(guests), () ->
-        {
-            client.poll(System.nanoTime());
-            return condition.getAsBoolean();
-        });
-    }
-
-    private Guest guest(final String name)
-    {
-        final Guest guest = new Guest(client, name);
-        await(guest::isWelcome, guest);
-        return guest;
+        }, player);
+        assertEquals(List.of(instanceId), player.found().stream().map(FoundInstance::instanceId).toList());
     }
 }

@@ -3,10 +3,11 @@ package io.muster.failover;
 import io.muster.client.Client;
 import io.muster.client.ClientSettings;
 import io.muster.client.SessionNode;
-import io.muster.console.local.Kind;
+import io.muster.console.local.ProcessKind;
 import io.muster.console.local.LocalCluster;
 import io.muster.console.local.PortBlock;
-import io.muster.console.local.StandingCluster;
+import io.muster.console.local.BackgroundCluster;
+import io.muster.failover.node.TestPlayer;
 import io.muster.node.Await;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -22,7 +23,7 @@ import java.util.spi.ToolProvider;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** An author's first hour: a new game is built, played, changed while it runs, and replayed; with real processes. */
+/** The getting-started guide with real processes: a new game is built, played, changed while it runs, and replayed. */
 class FirstHourTest
 {
     private static final Path ROOT = Path.of(System.getProperty("muster.root")).toAbsolutePath();
@@ -56,37 +57,37 @@ class FirstHourTest
         succeed("new", "my-game");
         build();
         succeed("up", "--games", "my-game/target/my-game.jar", "--first-port", String.valueOf(ports.port(0)));
-        final LocalCluster cluster = StandingCluster.find(folder.resolve("data"));
+        final LocalCluster cluster = BackgroundCluster.find(folder.resolve("data"));
         final ClientSettings settings = new ClientSettings();
         settings.sessionNodes = cluster.playerEndpoints().stream().map(SessionNode::of).toList();
         client = new Client(settings);
 
-        final Guest ann = creator("ann", "ann guesses a number from 0 to 99");
+        final TestPlayer ann = creator("ann", "ann guesses a number from 0 to 99");
 
         shouldUseTheNewVersionForNewInstancesOnly(cluster, ann);
         shouldKeepTheOldVersionWhenTheJarIsBroken(cluster);
 
-        final Cli bots = succeed("bots", "--game", "my-game", "--players", "4", "--seconds", "3");
+        final MusterProcess bots = succeed("bots", "--game", "my-game", "--players", "4", "--seconds", "3");
         assertTrue(bots.out().contains("Verdict: ok"), bots::text);
     }
 
-    /** Creates an instance, and waits for what the game says to its first player. */
-    private Guest creator(final String name, final String words)
+    /** Creates an instance, and waits for its first output. */
+    private TestPlayer creator(final String name, final String output)
     {
-        final Guest guest = guest(name);
-        guest.player().create("my-game", 0);
-        await(guest + " to be shown " + words, () -> guest.shown().equals(words));
-        return guest;
+        final TestPlayer player = login(name);
+        player.player().create("my-game", 0);
+        await(player + " to receive " + output, () -> player.shown().equals(output));
+        return player;
     }
 
-    private Guest guest(final String name)
+    private TestPlayer login(final String name)
     {
-        final Guest guest = new Guest(client, name);
-        await(name + " to be welcome", guest::isWelcome);
-        return guest;
+        final TestPlayer player = new TestPlayer(client, name);
+        await(name + " to log in", player::isWelcome);
+        return player;
     }
 
-    private void shouldUseTheNewVersionForNewInstancesOnly(final LocalCluster cluster, final Guest ann)
+    private void shouldUseTheNewVersionForNewInstancesOnly(final LocalCluster cluster, final TestPlayer ann)
         throws IOException
     {
         final Path source = folder.resolve("my-game/src/main/java/games/mygame/MyGame.java");
@@ -96,24 +97,25 @@ class FirstHourTest
         build();
         awaitReport(cluster, "new instances of my-game use the new " + jar);
 
-        final Guest bob = creator("bob", "bob may guess a number from 0 to 99");
-        final Guest eve = guest("eve");
+        final TestPlayer bob = creator("bob", "bob may guess a number from 0 to 99");
+        final TestPlayer eve = login("eve");
         eve.player().join(ann.player().instanceId());
-        await("eve to sit in an old instance", () -> eve.shown().equals("eve guesses a number from 0 to 99"));
+        await("eve to take a seat in an old instance", () -> eve.shown().equals("eve guesses a number from 0 to 99"));
 
         shouldReplay(bob.player().instanceId());
     }
 
-    /** One of the two game nodes has run the instance. */
+    /** Replays the instance from both captures: one of the two game nodes has run it. */
     private void shouldReplay(final long instanceId)
     {
-        final List<Cli> replays = List.of("data/game-1", "data/game-2").stream()
+        final List<MusterProcess> replays = List.of("data/game-1", "data/game-2").stream()
             .map((capture) -> muster("replay", "instance", capture, "--instance", String.valueOf(instanceId),
                 "--games", jar.toString()))
             .toList();
 
         assertEquals(1, replays.stream().filter((replay) -> replay.exitStatus() == 0 &&
-            replay.out().endsWith("the same as live\n")).count(), () -> replays.get(0).text() + replays.get(1).text());
+            replay.out().endsWith("identical to the live run\n")).count(),
+            () -> replays.get(0).text() + replays.get(1).text());
     }
 
     private void shouldKeepTheOldVersionWhenTheJarIsBroken(final LocalCluster cluster) throws IOException
@@ -126,13 +128,13 @@ class FirstHourTest
 
     private void awaitReport(final LocalCluster cluster, final String line)
     {
-        cluster.nodes(Kind.GAME).forEach((node) ->
-            await(node + " to say " + line, () -> node.logText().contains(line)));
+        cluster.nodes(ProcessKind.GAME).forEach((node) ->
+            await(node + " to log " + line, () -> node.logText().contains(line)));
     }
 
-    private void await(final String what, final BooleanSupplier condition)
+    private void await(final String description, final BooleanSupplier condition)
     {
-        Await.until(SHOWN_S, () -> what, () -> poll() && condition.getAsBoolean());
+        Await.until(SHOWN_S, () -> description, () -> poll() && condition.getAsBoolean());
     }
 
     private boolean poll()
@@ -144,7 +146,7 @@ class FirstHourTest
         return true;
     }
 
-    /** What `./mvnw install` does, into a repository of this test, so that no other build meets it. */
+    /** Installs game-api as `./mvnw install` does, but into a repository of this test, which no other build uses. */
     private void installGameApi() throws IOException
     {
         final Path api = Files.createDirectories(repository().resolve("io/muster/muster-game-api/" + VERSION));
@@ -161,29 +163,30 @@ class FirstHourTest
         return folder.resolve("repository");
     }
 
-    /** Offline, with the libraries that the build of Muster itself has fetched. */
+    /** Builds the game offline, with the libraries that the build of Muster has downloaded. */
     private void build()
     {
-        final String fetched = System.getProperty(
+        final String downloaded = System.getProperty(
             "maven.repo.local", Path.of(System.getProperty("user.home"), ".m2", "repository").toString());
-        final Cli build = Cli.start(folder, List.of(ROOT.resolve("mvnw").toString(), "-o", "-q", "-B",
+        final MusterProcess build = MusterProcess.start(folder, List.of(ROOT.resolve("mvnw").toString(), "-o", "-q",
+            "-B",
             "-f", folder.resolve("my-game/pom.xml").toString(), "package", "-Dmaven.repo.local=" + repository(),
-            "-Dmaven.repo.local.tail=" + fetched, "-Dmaven.repo.local.tail.ignoreAvailability=true"));
-        // Players who are not moved meanwhile would lose their connections, and then their seats.
+            "-Dmaven.repo.local.tail=" + downloaded, "-Dmaven.repo.local.tail.ignoreAvailability=true"));
+        // The client is polled meanwhile, since players would otherwise lose their connections and their seats.
         Await.until(ENDS_S, build::text, () -> poll() && !build.process().isAlive());
         assertEquals(0, build.exitStatus(), build::text);
         assertTrue(Files.exists(jar), build::text);
     }
 
-    private Cli succeed(final String... words)
+    private MusterProcess succeed(final String... words)
     {
-        final Cli run = muster(words);
+        final MusterProcess run = muster(words);
         assertEquals(0, run.exitStatus(), run::text);
         return run;
     }
 
-    private Cli muster(final String... words)
+    private MusterProcess muster(final String... words)
     {
-        return Cli.run(folder, ENDS_S, words);
+        return MusterProcess.run(folder, ENDS_S, words);
     }
 }

@@ -13,7 +13,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-/** {@code ./muster} itself, in a copy of the project whose path has spaces; it was built by this very build. */
+/** The launch script {@code ./muster}, in a copy of the project whose path has spaces. */
 class LaunchScriptTest
 {
     private static final int ENDS_S = 60;
@@ -31,7 +31,7 @@ class LaunchScriptTest
         assumeTrue(Files.exists(ROOT.resolve(LIBRARIES)), "the class path of ./muster is made by `package`");
         copy = Files.createDirectory(folder.resolve("a path with spaces"));
         for (final String module : List.of("codecs", "game-api", "node", "master", "session", "game", "client",
-            "benchmarks", "console", "replay-tools", "failover-tests"))
+            "benchmarks", "console", "admin", "replay-tools", "failover-tests"))
         {
             Files.createDirectory(copy.resolve(module));
         }
@@ -43,15 +43,15 @@ class LaunchScriptTest
         Files.createFile(copy.resolve("console/target/muster.stamp"));
     }
 
-    private Cli run(final String... words)
+    private MusterProcess run(final String... words)
     {
-        return Cli.start(folder, List.of(words)).awaitEnd(ENDS_S);
+        return MusterProcess.start(folder, List.of(words)).awaitEnd(ENDS_S);
     }
 
     @Test
-    void shouldStartFromAnyFolderWithoutAWarning()
+    void shouldStartFromAnyDirectoryWithoutAWarning()
     {
-        final Cli run = run(copy.resolve("muster").toString(), "--version");
+        final MusterProcess run = run(copy.resolve("muster").toString(), "--version");
 
         assertEquals(0, run.exitStatus(), run::text);
         assertTrue(run.out().startsWith("Muster "), run::text);
@@ -59,7 +59,7 @@ class LaunchScriptTest
     }
 
     @Test
-    void shouldStartThroughALink() throws IOException
+    void shouldStartThroughASymbolicLink() throws IOException
     {
         final Path link = Files.createSymbolicLink(folder.resolve("link"), copy.resolve("muster"));
 
@@ -67,23 +67,23 @@ class LaunchScriptTest
     }
 
     @Test
-    void shouldNameAJavaHomeThatHasNoJava()
+    void shouldReportAJavaHomeWithoutJava()
     {
-        final Cli run = run("env", "JAVA_HOME=/nowhere", copy.resolve("muster").toString(), "--version");
+        final MusterProcess run = run("env", "JAVA_HOME=/nowhere", copy.resolve("muster").toString(), "--version");
 
         assertEquals(3, run.exitStatus(), run::text);
         assertEquals("muster: M0211 JAVA_HOME is /nowhere, and no bin/java is there\n", run.err());
     }
 
     @Test
-    void shouldBuildWhenASourceIsNewerAndSayWhenThatFails() throws IOException
+    void shouldBuildWhenASourceIsNewerAndReportAFailedBuild() throws IOException
     {
         Files.writeString(copy.resolve("mvnw"), "#!/bin/sh\necho no build here >&2\nexit 1\n");
         assertTrue(copy.resolve("mvnw").toFile().setExecutable(true));
         final Path stamp = copy.resolve("console/target/muster.stamp");
         Files.delete(stamp);
 
-        final Cli run = run(copy.resolve("muster").toString(), "--version");
+        final MusterProcess run = run(copy.resolve("muster").toString(), "--version");
 
         assertEquals(3, run.exitStatus(), run::text);
         assertTrue(run.err().startsWith("muster: building for the first time"), run::text);

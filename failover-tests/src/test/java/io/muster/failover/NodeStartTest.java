@@ -19,7 +19,7 @@ import java.util.List;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** A node that cannot start says why in one line, with a code and an exit status that scripts can rely on. */
+/** A node that cannot start prints the reason in one line, with an error code and an exit status for scripts. */
 class NodeStartTest
 {
     private static final int ENDS_S = 30;
@@ -27,7 +27,7 @@ class NodeStartTest
     @TempDir
     private Path folder;
 
-    private void assertRefused(final Cli run, final int exitStatus, final String code, final String... words)
+    private void assertRefused(final MusterProcess run, final int exitStatus, final String code, final String... words)
     {
         final String text = run.text();
         assertEquals(exitStatus, run.exitStatus(), text);
@@ -41,9 +41,10 @@ class NodeStartTest
 
     @ParameterizedTest
     @ValueSource(strings = {"master", "session", "game"})
-    void shouldMissAConfigFileThatIsNotThere(final String kind)
+    void shouldReportAMissingConfigFile(final String kind)
     {
-        assertRefused(Cli.run(folder, ENDS_S, "node", kind, "--config", "nowhere.conf"), 2, "M0101", "nowhere.conf");
+        assertRefused(MusterProcess.run(folder, ENDS_S, "node", kind, "--config", "nowhere.conf"), 2, "M0101",
+            "nowhere.conf");
     }
 
     @ParameterizedTest
@@ -57,19 +58,19 @@ class NodeStartTest
         "game,    M0105, 'node.idleMax = often',          'node.idleMax'",
         "game,    M0102, 'node { id = ',                  'node.conf'"
     })
-    void shouldNameTheSettingThatIsWrong(
+    void shouldNameTheInvalidSetting(
         final String kind, final String code, final String line, final String named) throws Exception
     {
         Files.writeString(folder.resolve("node.conf"), line + "\n");
 
-        assertRefused(Cli.run(folder, ENDS_S, "node", kind, "--config", "node.conf"), 2, code, named);
+        assertRefused(MusterProcess.run(folder, ENDS_S, "node", kind, "--config", "node.conf"), 2, code, named);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"master", "session", "game"})
     void shouldExplainEverySetting(final String kind)
     {
-        final Cli run = Cli.run(folder, ENDS_S, "node", kind, "--print-settings");
+        final MusterProcess run = MusterProcess.run(folder, ENDS_S, "node", kind, "--print-settings");
 
         assertEquals(0, run.exitStatus(), run::text);
         assertTrue(run.out().lines().anyMatch((line) -> line.startsWith("node.mtu = ")), run::text);
@@ -83,7 +84,7 @@ class NodeStartTest
         "session, node.statusPort",
         "game,    node.statusPort"
     })
-    void shouldNameThePortThatIsTaken(final String kind, final String setting) throws Exception
+    void shouldNameThePortThatIsInUse(final String kind, final String setting) throws Exception
     {
         try (ServerSocket socket = new ServerSocket())
         {
@@ -96,7 +97,7 @@ class NodeStartTest
                 line.addAll(List.of("--set", "session.keyFile=" + keyFile()));
             }
 
-            assertRefused(Cli.run(folder, ENDS_S, line.toArray(String[]::new)), 3, "M0110", port);
+            assertRefused(MusterProcess.run(folder, ENDS_S, line.toArray(String[]::new)), 3, "M0110", port);
         }
     }
 
@@ -111,7 +112,8 @@ class NodeStartTest
     void shouldNotStartAMasterOnAFullDisk()
     {
         assertRefused(
-            Cli.run(folder, ENDS_S, "node", "master", "--set", "node.diskMin=1024g", "--set", "master.dir=data"),
+            MusterProcess.run(folder, ENDS_S, "node", "master", "--set", "node.diskMin=1024g", "--set",
+                "master.dir=data"),
             3, "M0111", "data");
     }
 }

@@ -1,8 +1,7 @@
 /**
- * Whole systems, as their users see them: real processes on loopback, real players, and what dies under them.
+ * Tests of whole clusters: real processes on the loopback interface, simulated players, and nodes that are killed.
  * <p>
- * Each test class starts the cluster that it needs, at ports and in a folder of its own, and leaves nothing behind.
- * What the players noticed is judged by the players' ledgers. Nothing here sleeps: conditions are awaited, with a
- * deadline.
+ * Each test class starts its own cluster, with its own ports and directory, and removes both. The ledgers of the
+ * players check what the players receive. Tests do not sleep: they await conditions, with a deadline.
  */
 package io.muster.failover;

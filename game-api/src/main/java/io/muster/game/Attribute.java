@@ -3,8 +3,9 @@ package io.muster.game;
 /**
  * A value by which players and operators find and order the instances of a game.
  *
- * @param name 1 to 12 of {@code a-z 0-9 - _ .}, and not one of {@link Vocabulary#TAKEN}.
- * @param kind of its values.
+ * @param name 1 to 12 of {@code a-z 0-9 - _ .}, and none of the reserved names in {@link
+ * AttributeSchema#RESERVED_NAMES}.
+ * @param kind the type of the values.
  */
 public record Attribute(String name, AttributeKind kind)
 {

@@ -7,77 +7,79 @@ import org.agrona.MutableDirectBuffer;
  * The rules of one instance of a game, written by its author. The host calls one method at a time, always from the same
  * thread. Only {@link #init} must be implemented.
  * <pre>
- *   init (joinAttempt join | away | back | leave | input* timer* tick)* terminate
- *   init restore (...)*                                                     when it comes back from a snapshot
+ *   init (joinAttempt join | disconnect | reconnect | leave | input* timer* tick)* terminate
+ *   init restore (...)*                                                       when restored from a snapshot
  * </pre>
  * <b>Deterministic.</b> A game is a function of its seed, its parameters, its players, their inputs and the ticks. It
- * reads no clock and no file, draws no random number except from {@link Stage#dice()}, starts no thread and waits for
- * nothing. Then the same calls give the same outputs and the same snapshot on any machine, and a captured instance
- * replays. A game that must read files is a {@link LoadingGame}.
+ * reads no clock and no file, takes random numbers only from {@link Stage#random()}, starts no thread and never blocks.
+ * Then the same calls give the same outputs and the same snapshot on any machine, so a captured instance can be
+ * replayed. A game that must read files implements {@link LoadingGame}.
  * <p>
- * <b>Failures.</b> An exception out of any method ends this instance, and only this one; so does an
- * {@link AssertionError}, a missing class, or an endless recursion ({@link StackOverflowError}). Other errors of the
- * Java machine, such as {@link OutOfMemoryError}, end the game node.
+ * <b>Failures.</b> An exception thrown by any method ends this instance and no other. So does an
+ * {@link AssertionError}, a missing class, or an infinite recursion ({@link StackOverflowError}). Other JVM errors,
+ * such as {@link OutOfMemoryError}, terminate the game node.
  * <p>
- * <b>Garbage.</b> A game that sends from buffers of its own and keeps no objects per call allocates nothing while it
- * runs. The sample games do so.
+ * <b>Garbage.</b> A game that reuses its own send buffers and creates no objects in its methods allocates nothing while
+ * it runs. The sample games work this way.
  * <p>
- * {@link Rehearsal} plays a game in a unit test, without any server.
+ * {@link Rehearsal} runs a game in a unit test, without any server.
  */
 public interface Game
 {
-    /** The answer of {@link #snapshot} by a game that has none. */
+    /** Returned by {@link #snapshot} of a game that does not support snapshots. */
     int NO_SNAPSHOT = -1;
 
     /**
-     * Starts the instance, with every seat free. Called once, before anything else.
+     * Starts the instance with every seat free. Called once, before all other methods.
      *
-     * @param stage the way to everything outside the game, valid for as long as the game lives. It has the parameters
-     *              and the seed, too.
+     * @param stage the game's only access to everything outside itself, its parameters and its seed included. Valid
+     *              until the instance ends.
      */
     void init(Stage stage);
 
     /**
-     * Decides if a player may take a free seat. The game may not change here.
+     * Decides if a player may take a free seat. Must not change the state of the game.
      *
      * @param seat from 0 to {@link Stage#seatsMax()} - 1.
-     * @return false to decline; the player is told so.
+     * @return false to decline; the player receives a refusal.
      */
     default boolean joinAttempt(final int seat, final Player player)
     {
         return true;
     }
 
-    /** Seats a player, right after {@link #joinAttempt} returned true. The player can be sent outputs from here on. */
+    /**
+     * Seats a player, right after {@link #joinAttempt} returned true. From now on outputs can be sent to the player.
+     */
     default void join(final int seat, final Player player)
     {
     }
 
     /**
-     * Takes note that a player is gone; its seat is free again. Not called for a player that the game {@link
-     * Stage#release released}.
+     * Handles the departure of a player, whose seat is free again. Not called for a player that the game {@link
+     * Stage#releaseSeat released}.
      */
-    default void leave(final int seat, final Player player, final SeatReason reason)
+    default void leave(final int seat, final Player player, final LeaveReason reason)
     {
     }
 
     /**
-     * Takes note that a player's connection is lost. The player keeps its seat for the grace time, and what is sent to
-     * it is kept. {@link #back} or {@link #leave} follows.
+     * Handles a lost connection. The player keeps its seat for the grace time, and outputs to it are buffered.
+     * {@link #reconnect} or {@link #leave} follows.
      */
-    default void away(final int seat)
+    default void disconnect(final int seat)
     {
     }
 
-    /** Takes note that a player that was {@link #away} is connected again. */
-    default void back(final int seat)
+    /** Handles a reconnect after {@link #disconnect}. */
+    default void reconnect(final int seat)
     {
     }
 
     /**
-     * Applies an input of a player: each input once, and in the player's own order. All inputs that came since the last
-     * tick are given right before the next one, in the order in which they came. The payload is whatever the player
-     * sent: check it.
+     * Applies an input of a player. Each input is applied once, in the order in which the player sent them. Inputs that
+     * have arrived since the last tick are passed right before the next one, in order of arrival. The host does not
+     * check the payload, so the game must validate it.
      *
      * @param payload valid during this call only.
      * @param length  at most {@link GameType#inputBytesMax()}.
@@ -87,15 +89,15 @@ public interface Game
     }
 
     /**
-     * Acts on a timer that is due, set by {@link Stage#setTimer} or {@link Stage#repeatTimer}. Called after the inputs
-     * and before the {@link #tick}; if several are due, the earliest first, then by their numbers.
+     * Handles a timer that is due, set by {@link Stage#setTimer} or {@link Stage#repeatTimer}. Called after the inputs
+     * and before {@link #tick}. If several are due, the earliest comes first, then the lowest number.
      */
     default void timer(final int timer)
     {
     }
 
     /**
-     * Moves the game on by one fixed step. The number is 1 at first and rises by one at each step; a host that fell
+     * Advances the game by one fixed step. The first step has number 1, and each step adds one. A host that has fallen
      * behind skips numbers, so that {@code tick / ticksPerSecond} remains the age of the instance in seconds.
      */
     default void tick(final long tick)
@@ -103,20 +105,29 @@ public interface Game
     }
 
     /**
-     * Ends the instance: after {@link Stage#end()}, or because nobody needs it any more. Last outputs may be sent.
-     * Nothing is called afterwards.
+     * Handles the notice that the game node shall stop. It waits until its instances have ended, so end this one with
+     * {@link Stage#end()} when it suits the players, for example after the present round. Called once for each
+     * drain of the node.
+     */
+    default void nodeStopping()
+    {
+    }
+
+    /**
+     * Ends the instance, after {@link Stage#end()} or because it is no longer needed. The game may send last outputs.
+     * No method is called afterwards.
      */
     default void terminate()
     {
     }
 
     /**
-     * Writes everything that the game knows, so that {@link #restore} can continue from it. The host keeps the rest:
-     * the seats with their players, the tick, the timers, the dice and the description. The buffer grows as it is
-     * written to. Called at any time between two other calls, once a second while the node captures; the game may not
-     * change here.
+     * Writes the complete state of the game, from which {@link #restore} continues. The host saves the rest: the seats
+     * with their players, the tick, the timers, the random number generator and the description. The buffer grows as
+     * needed. Called between any two other calls, once a second while the node captures. Must not change the state of
+     * the game.
      *
-     * @return the number of bytes written, or {@link #NO_SNAPSHOT}: such a game replays from its first call only.
+     * @return the number of bytes written, or {@link #NO_SNAPSHOT}: then a replay must start from the first call.
      */
     default int snapshot(final MutableDirectBuffer buffer, final int offset)
     {
@@ -124,8 +135,8 @@ public interface Game
     }
 
     /**
-     * Continues from what {@link #snapshot} of the same game type wrote. Called right after {@link #init}, with the
-     * host's part restored already.
+     * Restores a state that {@link #snapshot} of the same game type wrote. Called right after {@link #init}; the host
+     * has restored its own part before.
      */
     default void restore(final DirectBuffer buffer, final int offset, final int length)
     {

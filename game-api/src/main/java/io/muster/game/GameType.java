@@ -3,50 +3,50 @@ package io.muster.game;
 import java.util.List;
 
 /**
- * A kind of game: its name, its seats, its pace, and how to make one. Every method but {@link #newGame} always returns
- * the same.
+ * A kind of game: its name, its number of seats, its tick rate, and a factory for its instances. Every method except
+ * {@link #newGame} always returns the same value.
  * <p>
- * A game node finds the types on its class path by {@link java.util.ServiceLoader}: name the class in
- * {@code META-INF/services/io.muster.game.GameType}. The setting {@code game.types} may choose among those found.
+ * A game node finds the types on its class path with {@link java.util.ServiceLoader}: list the class in
+ * {@code META-INF/services/io.muster.game.GameType}. The setting {@code game.types} can select some of them.
  */
 public interface GameType
 {
-    /** Most seats of any instance. */
+    /** Maximum number of seats of an instance. */
     int SEATS_MAX = 200;
 
-    /** Most ticks a second of any game. */
+    /** Maximum tick rate, in ticks per second. */
     int TICKS_PER_SECOND_MAX = 128;
 
-    /** Longest input of any game, in bytes. */
+    /** Upper limit of {@link #inputBytesMax}. */
     int INPUT_BYTES_MAX = 4096;
 
-    /** Longest {@link #startTimeoutMs}: ten minutes. */
+    /** Upper limit of {@link #startTimeoutMs}: ten minutes. */
     int START_TIMEOUT_MS_MAX = 600_000;
 
-    /** Returns the name by which players ask for the game: 1 to 16 of {@code a-z 0-9 -}. */
+    /** Returns the name by which players request the game: 1 to 16 of {@code a-z 0-9 -}. */
     String name();
 
-    /** Returns the most seats of an instance, which it has when nobody says otherwise; at most {@link #SEATS_MAX}. */
+    /** Returns the maximum and default number of seats of an instance, at most {@link #SEATS_MAX}. */
     int seatsMax();
 
-    /** Returns a game that has not started. Called by the thread that runs instances: see {@link LoadingGame}. */
+    /** Creates a game that has not started. Called by the thread that runs instances: see {@link LoadingGame}. */
     Game newGame();
 
-    /** Returns the fewest seats of an instance, from 1. */
+    /** Returns the minimum number of seats of an instance, at least 1. */
     default int seatsMin()
     {
         return 1;
     }
 
-    /** Returns the number of fixed steps a second, 1 to {@link #TICKS_PER_SECOND_MAX}. */
+    /** Returns the tick rate in ticks per second, 1 to {@link #TICKS_PER_SECOND_MAX}. */
     default int ticksPerSecond()
     {
         return 20;
     }
 
     /**
-     * Returns the length of the longest input in bytes, at most {@link #INPUT_BYTES_MAX}. A longer one is refused with
-     * PAYLOAD_TOO_LARGE before the game sees it.
+     * Returns the maximum length of an input in bytes, at most {@link #INPUT_BYTES_MAX}. A longer one is rejected with
+     * PAYLOAD_TOO_LARGE and never reaches the game.
      */
     default int inputBytesMax()
     {
@@ -55,7 +55,7 @@ public interface GameType
 
     /**
      * Returns the time that an instance may take to start, loading included, in milliseconds; at most
-     * {@link #START_TIMEOUT_MS_MAX}. After that it is given up, and the player who created it is told so.
+     * {@link #START_TIMEOUT_MS_MAX}. After that it is abandoned, and the player who created it receives a refusal.
      */
     default int startTimeoutMs()
     {
@@ -63,16 +63,19 @@ public interface GameType
     }
 
     /**
-     * Returns the attributes by which instances can be found and ordered, at most {@link Vocabulary#ATTRIBUTES_MAX}; a
-     * game sets them by {@link Stage#description}. Nodes that run the same game must declare the same kind for the same
-     * name; a later version of a game may add names.
+     * Returns the attributes by which instances can be found and sorted, at most
+     * {@link AttributeSchema#ATTRIBUTES_MAX}. A game sets their values with {@link Stage#description}. Nodes that run
+     * the same game must declare the same kind for the same name; a later version of a game may add names.
      */
     default List<Attribute> attributes()
     {
         return List.of();
     }
 
-    /** Returns the tags that instances can have, at most {@link Vocabulary#TAGS_MAX}; named as attributes are. */
+    /**
+     * Returns the tags of instances, at most {@link AttributeSchema#TAGS_MAX}. The rules for names are those of
+     * attributes.
+     */
     default List<String> tags()
     {
         return List.of();

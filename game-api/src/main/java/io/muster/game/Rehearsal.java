@@ -1,10 +1,10 @@
 package io.muster.game;
 
-import io.muster.game.runner.GamePort;
+import io.muster.game.runner.GameListener;
 import io.muster.game.runner.GameRunner;
 import io.muster.game.runner.GameSetup;
 import io.muster.game.runner.PreparedGame;
-import io.muster.game.runner.TypeRules;
+import io.muster.game.runner.GameTypeValidator;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -16,7 +16,7 @@ import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
 
 /**
- * Plays one game by hand, tick by tick, and keeps everything that it sends: for unit tests of games.
+ * Runs one game tick by tick and records everything that it sends: for unit tests of games.
  * <pre>
  *   final Rehearsal rehearsal = new Rehearsal(new ConnectFour.Type(), 42);
  *   rehearsal.join(0, "ann");
@@ -25,12 +25,12 @@ import java.util.stream.IntStream;
  *   rehearsal.tick();
  *   assertEquals(1, boardIn(rehearsal.lastOutputTo(1)).moves());
  * </pre>
- * It calls the game by the same rules as a game node and holds it to the same limits, but lets its exceptions through.
- * For the thread of the test only.
+ * It calls the game by the same rules as a game node and enforces the same limits, but rethrows the game's exceptions.
+ * Not thread-safe.
  */
 public final class Rehearsal
 {
-    /** An event that one seat received. Outputs are equal when their tick, their seat and their bytes are. */
+    /** An event sent to one seat. Two outputs are equal if their ticks, seats and bytes are. */
     public record Output(long tick, int seat, DirectBuffer payload)
     {
     }
@@ -45,44 +45,44 @@ public final class Rehearsal
     private final List<Output> outputs = new ArrayList<>();
     private final DirectBuffer[][] states;
 
-    /** Starts a game without parameters, with as many seats as its type has by default. */
+    /** Starts a game without parameters, with the default number of seats. */
     public Rehearsal(final GameType type, final long seed)
     {
-        this(type, seed, type.seatsMax(), Parameters.NONE);
+        this(type, seed, type.seatsMax(), GameParameters.NONE);
     }
 
     /** Starts a game without parameters, with the given number of seats. */
     public Rehearsal(final GameType type, final long seed, final int seatsMax)
     {
-        this(type, seed, seatsMax, Parameters.NONE);
+        this(type, seed, seatsMax, GameParameters.NONE);
     }
 
     /**
-     * Starts a game; one that loads has loaded when this returns.
+     * Starts a game. A {@link LoadingGame} has loaded when this returns.
      *
-     * @throws IllegalArgumentException when the type breaks its contract, or does not have that many seats.
+     * @throws IllegalArgumentException when the type violates its contract or does not allow that many seats.
      */
-    public Rehearsal(final GameType type, final long seed, final int seatsMax, final Parameters parameters)
+    public Rehearsal(final GameType type, final long seed, final int seatsMax, final GameParameters parameters)
     {
-        TypeRules.check(type);
-        check(seatsMax >= type.seatsMin() && seatsMax <= type.seatsMax(), "the game does not have that many seats");
-        setup = new GameSetup(type, new Vocabulary(type), seatsMax, seed, parameters);
+        GameTypeValidator.check(type);
+        check(seatsMax >= type.seatsMin() && seatsMax <= type.seatsMax(), "the game does not allow that many seats");
+        setup = new GameSetup(type, new AttributeSchema(type), seatsMax, seed, parameters);
         states = new DirectBuffer[seatsMax][Stage.STATE_KEYS_MAX];
         final PreparedGame prepared = new PreparedGame(setup);
         prepared.load();
         rethrow(prepared.failure());
         runner = new GameRunner(setup, prepared.game(), new Recorder());
         runner.init();
-        settle();
+        applyEffects();
     }
 
-    /** Has a player ask for a seat, and take it if the game agrees. */
+    /** Requests a seat for a player, who takes it if the game agrees. Returns the game's decision. */
     public boolean join(final int seat, final String name)
     {
         return join(seat, new Player(seat + 1, name));
     }
 
-    /** Has a player ask for a seat, and take it if the game agrees. */
+    /** Requests a seat for a player, who takes it if the game agrees. Returns the game's decision. */
     public boolean join(final int seat, final Player player)
     {
         check(!isOver() && !isTaken(seat), "the game is over, or the seat is taken");
@@ -91,75 +91,82 @@ public final class Rehearsal
         {
             runner.join(seat, player);
         }
-        settle();
+        applyEffects();
         return isGranted;
     }
 
-    /** Has a player leave. */
+    /** Removes a player that leaves. */
     public void leave(final int seat)
     {
-        leave(seat, SeatReason.LEFT);
+        leave(seat, LeaveReason.LEFT);
     }
 
-    /** Has a player leave, or lose its seat for being away too long. */
-    public void leave(final int seat, final SeatReason reason)
+    /** Removes a player that leaves or whose grace time is over. */
+    public void leave(final int seat, final LeaveReason reason)
     {
-        check(isTaken(seat), "nobody sits there");
+        check(isTaken(seat), "the seat is free");
         vacate(seat);
         runner.leave(seat, reason);
-        settle();
+        applyEffects();
     }
 
-    /** Has a player lose its connection. */
-    public void away(final int seat)
+    /** Disconnects a player, who keeps the seat. */
+    public void disconnect(final int seat)
     {
-        check(isTaken(seat), "nobody sits there");
-        runner.away(seat);
-        settle();
+        check(isTaken(seat), "the seat is free");
+        runner.disconnect(seat);
+        applyEffects();
     }
 
-    /** Has a player that was away come back. */
-    public void back(final int seat)
+    /** Reconnects a disconnected player. */
+    public void reconnect(final int seat)
     {
-        check(isTaken(seat), "nobody sits there");
-        runner.back(seat);
-        settle();
+        check(isTaken(seat), "the seat is free");
+        runner.reconnect(seat);
+        applyEffects();
     }
 
-    /** Has a player send an input; the game receives it at the next tick. */
+    /** Notifies the game that its node shall stop. */
+    public void nodeStopping()
+    {
+        runner.nodeStopping();
+        applyEffects();
+    }
+
+    /** Queues an input of a player; the game receives it at the next tick. */
     public void input(final int seat, final DirectBuffer payload, final int offset, final int length)
     {
-        check(isTaken(seat), "nobody sits there");
-        check(length <= setup.type().inputBytesMax(), "the host refuses so long an input");
-        inputs.add(new Input(seat, Copies.of(payload, offset, length)));
+        check(isTaken(seat), "the seat is free");
+        check(length <= setup.type().inputBytesMax(), "the input is too long");
+        inputs.add(new Input(seat, BufferCopies.of(payload, offset, length)));
     }
 
-    /** Has a player send an input; the game receives it at the next tick. */
+    /** Queues an input of a player; the game receives it at the next tick. */
     public void input(final int seat, final DirectBuffer payload)
     {
         input(seat, payload, 0, payload.capacity());
     }
 
-    /** Gives the game the inputs since the last tick, and moves it on by one. Nothing happens once it is over. */
+    /** Passes the queued inputs to the game and advances it by one tick. Does nothing when the game is over. */
     public void tick()
     {
         if (!isOver())
         {
-            runner.advance(now() + 1);
+            runner.advance(currentTick() + 1);
             inputs.forEach((input) -> runner.input(input.seat, input.payload, 0, input.payload.capacity()));
             inputs.clear();
             runner.runTick();
-            settle();
+            applyEffects();
         }
     }
 
-    /** Has the host fall behind by so many ticks: the next one has a number higher by that. */
-    public void skip(final int count)
+    /** Simulates a host that has fallen behind: skips a number of ticks. */
+    public void skipTicks(final int count)
     {
-        runner.advance(now() + count);
+        runner.advance(currentTick() + count);
     }
 
-    /** Runs so many ticks. */
+    /** Runs a number of ticks. */
     public void ticks(final int count)
     {
         for (int i = 0; i < count; i++)
@@ -168,27 +175,27 @@ public final class Rehearsal
         }
     }
 
-    /** Returns all events that were sent, to whichever seat, in order. */
+    /** Returns all events that were sent, to any seat, in order. */
     public List<Output> outputs()
     {
         return outputs;
     }
 
-    /** Returns the events that one seat received, in order. */
+    /** Returns the events that were sent to one seat, in order. */
     public List<DirectBuffer> outputsTo(final int seat)
     {
         return outputs.stream().filter((output) -> output.seat == seat).map(Output::payload).toList();
     }
 
-    /** Returns the event that one seat received last. */
+    /** Returns the last event that was sent to one seat. */
     public DirectBuffer lastOutputTo(final int seat)
     {
         final List<DirectBuffer> received = outputsTo(seat);
-        check(!received.isEmpty(), "nothing was sent to that seat");
+        check(!received.isEmpty(), "no event was sent to that seat");
         return received.get(received.size() - 1);
     }
 
-    /** Returns the newest state under a key that was sent to the player of a seat, or null. */
+    /** Returns the newest state that was sent to a seat under a key, or null. */
     public DirectBuffer stateOf(final int seat, final int key)
     {
         return states[seat][key];
@@ -200,7 +207,7 @@ public final class Rehearsal
         return setup.seatsMax();
     }
 
-    /** True if a player sits there. */
+    /** True if the seat has a player. */
     public boolean isTaken(final int seat)
     {
         return runner.stage().player(seat) != null;
@@ -213,30 +220,30 @@ public final class Rehearsal
     }
 
     /** Returns the number of the last tick. */
-    public long now()
+    public long currentTick()
     {
         return runner.stage().tick();
     }
 
     /** Returns the attributes and tags that the game has set. */
-    public Description description()
+    public InstanceDescription description()
     {
         return runner.stage().description();
     }
 
-    /** Returns the snapshot that the game writes now. Games that had the same calls write the same bytes. */
+    /** Returns a snapshot of the game. Games that had the same calls write the same bytes. */
     public byte[] snapshot()
     {
         final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();
         final int length = runner.snapshot(buffer, 0);
         rethrow(runner.snapshotFailure());
-        check(length >= 0, "the game has no snapshot");
+        check(length >= 0, "the game does not support snapshots");
         return Arrays.copyOf(buffer.byteArray(), length);
     }
 
     /**
-     * Returns the same game once more, restored from its snapshot as on another machine. Both play on independently.
-     * What was sent so far, and inputs that the game has not received, are not carried over.
+     * Returns a copy of the game that is restored from a snapshot, as on another machine. Both continue independently.
+     * Recorded outputs and queued inputs are not copied.
      */
     public Rehearsal restored()
     {
@@ -255,18 +262,18 @@ public final class Rehearsal
         check(!from.isOver(), "the game is over");
         final Stage stage = from.stage();
         runner.advance(stage.tick());
-        runner.stage().dice().restore(stage.dice().state());
+        runner.stage().random().restore(stage.random().state());
         for (int seat = 0; seat < setup.seatsMax(); seat++)
         {
-            runner.seat(seat, stage.player(seat), stage.isAway(seat));
+            runner.restoreSeat(seat, stage.player(seat), stage.isDisconnected(seat));
         }
         runner.timers().restore(from.timers());
         description().restore(stage.description());
     }
 
-    private void settle()
+    private void applyEffects()
     {
-        runner.settle();
+        runner.applyEffects();
         rethrow(runner.failure());
     }
 
@@ -288,62 +295,62 @@ public final class Rehearsal
         }
         if (failure != null)
         {
-            throw new IllegalStateException("the game cannot load", failure);
+            throw new IllegalStateException("the game failed to load", failure);
         }
     }
 
-    private static void check(final boolean holds, final String sentence)
+    private static void check(final boolean condition, final String message)
     {
-        if (!holds)
+        if (!condition)
         {
-            throw new IllegalArgumentException(sentence);
+            throw new IllegalArgumentException(message);
         }
     }
 
-    /** Keeps what the game sends to seats that are taken. */
-    private final class Recorder implements GamePort
+    /** Records what the game sends to seats that are taken. */
+    private final class Recorder implements GameListener
     {
         @Override
-        public void sent(final int seat, final DirectBuffer payload, final int offset, final int length)
+        public void onEventSent(final int seat, final DirectBuffer payload, final int offset, final int length)
         {
-            forEach(seat, (it) -> outputs.add(new Output(now(), it, Copies.of(payload, offset, length))));
+            forEach(seat, (it) -> outputs.add(new Output(currentTick(), it, BufferCopies.of(payload, offset, length))));
         }
 
         @Override
-        public void stateSent(
+        public void onStateSent(
             final int seat, final int key, final DirectBuffer payload, final int offset, final int length)
         {
-            forEach(seat, (it) -> states[it][key] = Copies.of(payload, offset, length));
+            forEach(seat, (it) -> states[it][key] = BufferCopies.of(payload, offset, length));
         }
 
         @Override
-        public void released(final int seat)
+        public void onSeatReleased(final int seat)
         {
-            // The seat is free when the game's method has returned.
+            // The seat becomes free when the game's method has returned.
         }
 
         @Override
-        public void ended()
+        public void onEnded()
         {
             // The game is terminated when its method has returned.
         }
 
         @Override
-        public void vacated(final int seat)
+        public void onSeatVacated(final int seat)
         {
             vacate(seat);
         }
 
         @Override
-        public void failed(final Throwable thrown)
+        public void onFailed(final Throwable thrown)
         {
-            // The test gets it when the game's method has returned.
+            // Rethrown when the game's method has returned.
         }
 
         private void forEach(final int seat, final IntConsumer action)
         {
             IntStream.range(0, setup.seatsMax())
-                .filter((it) -> (seat == EVERYONE || seat == it) && runner.hears(it)).forEach(action);
+                .filter((it) -> (seat == ALL_SEATS || seat == it) && runner.canReceive(it)).forEach(action);
         }
     }
 }

@@ -3,39 +3,39 @@ package io.muster.game;
 import org.agrona.DirectBuffer;
 
 /**
- * Everything that a {@link Game} can know and do outside itself. To be used only from within the game's own methods.
+ * The only access of a {@link Game} to everything outside itself. To be used only within the game's own methods.
  * <p>
  * <b>Two kinds of output.</b> An <i>event</i> ({@link #send}, {@link #broadcast}) reaches the player once and in order,
- * whatever connections that takes: a move, a chat message, a result. It is kept until the player has acknowledged it.
- * A <i>state</i> ({@link #sendState}, {@link #broadcastState}) replaces what was sent before under the same key:
- * positions, a score board, a clock. Only the newest one is kept, so a player that was away gets the newest value of
- * each key and nothing else. There is no order between events and states; both carry their tick.
+ * even across reconnects: a move, a chat message, a result. It is buffered until the player has acknowledged it.
+ * A <i>state</i> ({@link #sendState}, {@link #broadcastState}) replaces the previous one under the same key: positions,
+ * a scoreboard, a clock. Only the newest value of each key is buffered, so only that reaches a player that was
+ * disconnected. Events and states are not ordered with each other; both carry their tick.
  */
 public interface Stage
 {
-    /** Longest event and longest state, in bytes. */
+    /** Maximum length of an event or a state, in bytes. */
     int OUTPUT_BYTES_MAX = 4096;
 
-    /** Number of keys for states; a key is from 0 to this - 1. */
+    /** Number of state keys; keys are from 0 to this - 1. */
     int STATE_KEYS_MAX = 64;
 
-    /** Number of timers; a timer is from 0 to this - 1, so that each seat can have one. */
+    /** Number of timers, numbered from 0. There are enough for one per seat. */
     int TIMERS_MAX = 256;
 
-    /** Returns the number of the tick that runs or ran last; 0 before the first. */
+    /** Returns the number of the current or last tick; 0 before the first. */
     long tick();
 
-    /** Returns the number of seats of this instance. They are numbered from 0. */
+    /** Returns the number of seats of this instance. Seats are numbered from 0. */
     int seatsMax();
 
-    /** Returns the settings of this instance, from the request that created it. */
-    Parameters parameters();
+    /** Returns the parameters of this instance, from the request that created it. */
+    GameParameters parameters();
 
-    /** Returns the only source of randomness of the game, made from the instance's seed. */
-    Dice dice();
+    /** Returns the game's only source of random numbers, seeded with the instance's seed. */
+    GameRandom random();
 
-    /** Returns the attributes and tags by which players and operators find the instance; the game sets them. */
-    Description description();
+    /** Returns the attributes and tags by which players and operators find this instance. The game sets them. */
+    InstanceDescription description();
 
     /**
      * Returns the player in a seat, or null when the seat is free.
@@ -45,15 +45,15 @@ public interface Stage
     Player player(int seat);
 
     /**
-     * True if a player sits there whose connection is lost.
+     * True if the seat has a player whose connection is lost.
      *
      * @throws IllegalArgumentException when there is no such seat.
      */
-    boolean isAway(int seat);
+    boolean isDisconnected(int seat);
 
     /**
-     * Sends an event to one player; nothing happens when the seat is free. The bytes are copied. A player that does not
-     * acknowledge events for so long that too many bytes are kept for it loses its seat.
+     * Sends an event to one player; does nothing when the seat is free. The bytes are copied. A player that does not
+     * acknowledge events loses its seat when too many bytes are buffered for it.
      *
      * @throws IllegalArgumentException  when there is no such seat, or the payload is longer than {@link
      *                                   #OUTPUT_BYTES_MAX}.
@@ -61,12 +61,12 @@ public interface Stage
      */
     void send(int seat, DirectBuffer payload, int offset, int length);
 
-    /** Sends an event to every player who sits, as by {@link #send}. */
+    /** Sends an event to every seated player, as {@link #send} does. */
     void broadcast(DirectBuffer payload, int offset, int length);
 
     /**
-     * Sends the newest state under a key to one player; nothing happens when the seat is free. The bytes are copied.
-     * The player may never see a state that was replaced before it was sent. States never cost a player its seat.
+     * Sends the newest state under a key to one player; does nothing when the seat is free. The bytes are copied. A
+     * state that is replaced before it is sent is never sent. Unacknowledged states never cost a player its seat.
      *
      * @param key from 0 to {@link #STATE_KEYS_MAX} - 1.
      * @throws IllegalArgumentException  when there is no such seat or key, or the payload is longer than {@link
@@ -76,24 +76,24 @@ public interface Stage
     void sendState(int seat, int key, DirectBuffer payload, int offset, int length);
 
     /**
-     * Sends the newest state under a key to every player who sits, as by {@link #sendState}. Players who join later get
-     * the next one.
+     * Sends the newest state under a key to every seated player, as {@link #sendState} does. Players who join later
+     * receive only later states.
      */
     void broadcastState(int key, DirectBuffer payload, int offset, int length);
 
     /**
-     * Has {@link Game#timer} called once, at the n-th tick from now. A timer that was set already is moved. If the host
-     * skips that tick, the timer is due at the next one that runs.
+     * Schedules one call of {@link Game#timer} at the n-th tick from now. A timer that is already set is rescheduled.
+     * If the host skips that tick, the timer is due at the next one that runs.
      *
-     * @param timer from 0 to {@link #TIMERS_MAX} - 1: the game's own number for it.
+     * @param timer from 0 to {@link #TIMERS_MAX} - 1, chosen by the game.
      * @param ticks 1 for the next tick.
      * @throws IllegalArgumentException when there is no such timer, or ticks is less than 1.
      */
     void setTimer(int timer, int ticks);
 
     /**
-     * Has {@link Game#timer} called at every n-th tick from now on, until it is cancelled or set again. Calls that fall
-     * into skipped ticks are made up for by one.
+     * Schedules calls of {@link Game#timer} at every n-th tick from now, until it is cancelled or set again. Calls that
+     * fall into skipped ticks are replaced by one call.
      *
      * @param timer from 0 to {@link #TIMERS_MAX} - 1.
      * @param ticks 1 for every tick.
@@ -102,7 +102,7 @@ public interface Stage
     void repeatTimer(int timer, int ticks);
 
     /**
-     * Cancels a timer; nothing happens when it is not set.
+     * Cancels a timer; does nothing when it is not set.
      *
      * @throws IllegalArgumentException when there is no such timer.
      */
@@ -116,16 +116,16 @@ public interface Stage
     int ticksUntil(int timer);
 
     /**
-     * Removes a player from its seat when the method that called this returns. Outputs that it has not received are
-     * lost. Nothing happens when the seat is free.
+     * Removes a player from its seat as soon as the calling method returns. Outputs that the player has not received
+     * are lost. Does nothing when the seat is free.
      *
      * @throws IllegalArgumentException when there is no such seat.
      */
-    void release(int seat);
+    void releaseSeat(int seat);
 
     /**
-     * Ends the game when the method that called this returns: {@link Game#terminate()} follows and nothing after it.
-     * Players still receive what was sent to them.
+     * Ends the game as soon as the calling method returns. {@link Game#terminate()} is the last method called. Players
+     * still receive what was sent to them.
      */
     void end();
 }

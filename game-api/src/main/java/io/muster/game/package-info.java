@@ -1,8 +1,8 @@
 /**
- * The interfaces that an author of a game sees.
+ * The API for authors of games.
  * <p>
- * An author implements {@link io.muster.game.Game} and names it in a {@link io.muster.game.GameType}. The game acts
- * through {@link io.muster.game.Stage}, and {@link io.muster.game.Rehearsal} plays it in a unit test:
+ * An author implements {@link io.muster.game.Game} and registers it with a {@link io.muster.game.GameType}. The game
+ * acts through {@link io.muster.game.Stage}, and {@link io.muster.game.Rehearsal} runs it in a unit test:
  * <pre>
  *   public final class Echo implements Game
  *   {
@@ -19,7 +19,7 @@
  *       }
  *   }
  * </pre>
- * One worker thread owns each game and everything that it is given, except while {@link io.muster.game.LoadingGame}
- * loads.
+ * One worker thread owns each game and all objects passed to it. The exception is {@link io.muster.game.LoadingGame},
+ * which loads on another thread.
  */
 package io.muster.game;

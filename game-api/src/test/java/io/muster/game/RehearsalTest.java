@@ -15,11 +15,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 class RehearsalTest
 {
-    private final Scribe scribe = new Scribe();
-    private final Rehearsal rehearsal = new Rehearsal(scribe, 1);
+    private final RecordingGame game = new RecordingGame();
+    private final Rehearsal rehearsal = new Rehearsal(game, 1);
 
     @Test
-    void shouldCallTheGameAsAHostDoes()
+    void shouldCallTheGameInTheSameOrderAsAHost()
     {
         rehearsal.join(0, "ann");
         rehearsal.input(0, bytes(1));
@@ -29,68 +29,68 @@ class RehearsalTest
 
         assertEquals(
             List.of("init", "attempt 0 ann", "join 0 ann", "input 0 1", "input 0 2", "tick 1", "leave 0 LEFT"),
-            scribe.heard);
+            game.calls);
     }
 
     @Test
-    void shouldNotSeatWhomTheGameDeclines()
+    void shouldNotSeatAPlayerThatTheGameDeclines()
     {
         assertFalse(rehearsal.join(1, "nobody"));
         assertFalse(rehearsal.isTaken(1));
     }
 
     @Test
-    void shouldTerminateWhenTheGameEndsAndCallNothingAfterwards()
+    void shouldTerminateAGameThatEndsAndCallNoMethodAfterwards()
     {
         rehearsal.join(0, "ann");
-        scribe.stage.end();
+        game.stage.end();
         rehearsal.ticks(3);
 
         assertTrue(rehearsal.isOver());
-        assertEquals("terminate", scribe.heard.get(scribe.heard.size() - 1));
+        assertEquals("terminate", game.calls.get(game.calls.size() - 1));
     }
 
     @Test
-    void shouldGiveNoInputToASeatThatWasReleased()
+    void shouldDropInputsOfAReleasedSeat()
     {
         rehearsal.join(0, "ann");
         rehearsal.input(0, bytes(1));
-        scribe.stage.release(0);
+        game.stage.releaseSeat(0);
         rehearsal.tick();
 
         assertFalse(rehearsal.isTaken(0));
-        assertFalse(scribe.heard.contains("input 0 1"));
+        assertFalse(game.calls.contains("input 0 1"));
     }
 
     @Test
-    void shouldHoldTheGameToTheHostsLimits()
+    void shouldEnforceTheLimitsOfAHost()
     {
         rehearsal.join(0, "ann");
 
         assertThrows(IllegalArgumentException.class, () -> rehearsal.input(0, bytes(new byte[1025])));
-        assertThrows(IllegalArgumentException.class, () -> scribe.stage.send(0, bytes(new byte[4097]), 0, 4097));
-        assertThrows(IllegalArgumentException.class, () -> scribe.stage.send(2, bytes(1), 0, 1));
+        assertThrows(IllegalArgumentException.class, () -> game.stage.send(0, bytes(new byte[4097]), 0, 4097));
+        assertThrows(IllegalArgumentException.class, () -> game.stage.send(2, bytes(1), 0, 1));
         assertThrows(IllegalArgumentException.class, () -> rehearsal.join(0, "bob"));
-        assertThrows(IllegalArgumentException.class, () -> new Rehearsal(scribe, 1, 3));
+        assertThrows(IllegalArgumentException.class, () -> new Rehearsal(game, 1, 3));
     }
 
     @Test
-    void shouldThrowTheSameDiceForTheSameSeedAndFairly()
+    void shouldGenerateTheSameUniformNumbersForTheSameSeed()
     {
-        final int[] thrown = new int[6];
-        final Dice dice = new Dice(99);
-        final Dice same = new Dice(99);
+        final int[] counts = new int[6];
+        final GameRandom random = new GameRandom(99);
+        final GameRandom same = new GameRandom(99);
         for (int i = 0; i < 60_000; i++)
         {
-            final int face = dice.below(6);
-            assertEquals(face, same.below(6));
-            thrown[face]++;
+            final int number = random.nextInt(6);
+            assertEquals(number, same.nextInt(6));
+            counts[number]++;
         }
-        for (final int count : thrown)
+        for (final int count : counts)
         {
             assertEquals(10_000, count, 500);
         }
-        assertThrows(IllegalArgumentException.class, () -> dice.below(0));
+        assertThrows(IllegalArgumentException.class, () -> random.nextInt(0));
     }
 
     private static DirectBuffer bytes(final int value)
@@ -103,54 +103,54 @@ class RehearsalTest
         return new UnsafeBuffer(values);
     }
 
-    /** A game, and its own type, that writes down what it hears. */
-    private static final class Scribe implements Game, GameType
+    /** A game, and its own type, that records its calls. */
+    private static final class RecordingGame implements Game, GameType
     {
-        private final List<String> heard = new ArrayList<>();
+        private final List<String> calls = new ArrayList<>();
         private Stage stage;
 
         @Override
         public void init(final Stage stage)
         {
             this.stage = stage;
-            heard.add("init");
+            calls.add("init");
         }
 
         @Override
         public boolean joinAttempt(final int seat, final Player player)
         {
-            heard.add("attempt " + seat + " " + player.name());
+            calls.add("attempt " + seat + " " + player.name());
             return !player.name().equals("nobody");
         }
 
         @Override
         public void join(final int seat, final Player player)
         {
-            heard.add("join " + seat + " " + player.name());
+            calls.add("join " + seat + " " + player.name());
         }
 
         @Override
-        public void leave(final int seat, final Player player, final SeatReason reason)
+        public void leave(final int seat, final Player player, final LeaveReason reason)
         {
-            heard.add("leave " + seat + " " + reason);
+            calls.add("leave " + seat + " " + reason);
         }
 
         @Override
         public void input(final int seat, final DirectBuffer payload, final int offset, final int length)
         {
-            heard.add("input " + seat + " " + payload.getByte(offset));
+            calls.add("input " + seat + " " + payload.getByte(offset));
         }
 
         @Override
         public void tick(final long tick)
         {
-            heard.add("tick " + tick);
+            calls.add("tick " + tick);
         }
 
         @Override
         public void terminate()
         {
-            heard.add("terminate");
+            calls.add("terminate");
         }
 
         @Override
@@ -162,7 +162,7 @@ class RehearsalTest
         @Override
         public void restore(final DirectBuffer buffer, final int offset, final int length)
         {
-            heard.add("restore");
+            calls.add("restore");
         }
 
         @Override

@@ -8,15 +8,15 @@ import java.util.SortedSet;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-/** What a game node has on its class path is what this module depends on. */
+/** Tests that the class path of a game node has exactly the dependencies of this module. */
 class LibrariesTest
 {
     private static final String CLASS_PATH = "surefire.test.class.path";
 
-    /** Only in a run of Maven is the class path that of this module, with the libraries of tests. */
+    /** Runs only in Maven, where the class path is that of this module and its test libraries. */
     @Test
     @EnabledIfSystemProperty(named = CLASS_PATH, matches = ".+")
-    void shouldListWhatTheProcessNeeds()
+    void shouldListTheLibrariesOfAGameNode()
     {
         final SortedSet<String> resolved = NodeProgram.artifacts(System.getProperty(CLASS_PATH));
         resolved.removeIf((name) -> name.matches("junit-.*|opentest4j|apiguardian-api"));

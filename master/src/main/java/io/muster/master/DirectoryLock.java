@@ -13,8 +13,8 @@ import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.WRITE;
 
 /**
- * A directory's only owner. The kernel releases it with the process, however that ends, so it needs no pid and no
- * clock, and holds between containers of one machine that share a volume.
+ * An exclusive lock on a directory. The kernel releases it when the process ends for any reason. It therefore needs
+ * neither a pid nor a clock, and it works between containers that share a volume.
  */
 final class DirectoryLock implements AutoCloseable
 {
@@ -25,8 +25,8 @@ final class DirectoryLock implements AutoCloseable
         this.channel = channel;
     }
 
-    /** @throws CodedException DIRECTORY_IN_USE when somebody else has it. */
-    static DirectoryLock take(final Path directory)
+    /** @throws CodedException DIRECTORY_IN_USE if another process holds the lock. */
+    static DirectoryLock acquire(final Path directory)
     {
         final Path file = directory.resolve("lock");
         try
@@ -43,7 +43,7 @@ final class DirectoryLock implements AutoCloseable
             throw new CodedException(ErrorCode.DIRECTORY_UNWRITABLE, file + " cannot be locked: " + ex, ex);
         }
         throw new CodedException(
-            ErrorCode.DIRECTORY_IN_USE, directory.toAbsolutePath() + " is used by another living replica");
+            ErrorCode.DIRECTORY_IN_USE, directory.toAbsolutePath() + " is in use by another running replica");
     }
 
     private static boolean isLocked(final FileChannel channel) throws IOException

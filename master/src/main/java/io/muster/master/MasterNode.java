@@ -1,45 +1,51 @@
 package io.muster.master;
 
-import io.muster.master.disk.DeadThread;
-import io.muster.master.recovery.Purge;
+import io.muster.master.disk.ThreadFailureHandler;
+import io.muster.master.recovery.PurgeAgent;
 import io.muster.master.recovery.PurgeCounters;
-import io.muster.master.release.QueryDesk;
-import io.muster.master.settings.SettingsPublisher;
-import io.muster.node.Drivers;
-import io.muster.node.Members.Port;
+import io.muster.master.operator.LogClient;
+import io.muster.master.operator.OperationRequests;
+import io.muster.master.operator.OperatorCommands;
+import io.muster.master.operator.SnapshotRequests;
+import io.muster.master.outbound.OperatorQueries;
+import io.muster.master.settings.EngineSettingsParser;
+import io.muster.master.settings.SettingRequests;
+import io.muster.node.AeronLauncher;
+import io.muster.node.BuildVersion;
+import io.muster.node.MasterMembers.ReplicaPort;
 import io.muster.node.Node;
 import io.muster.node.NodeProcess;
+import io.muster.node.NodeResources;
 import io.muster.node.Preflight;
+import io.muster.node.machine.Endpoint;
+import io.muster.node.peer.PeerAuthentication;
 import io.muster.node.settings.Settings;
 import io.muster.node.status.Counters;
 import io.muster.node.status.StatusPage;
-import org.agrona.CloseHelper;
 import org.agrona.ErrorHandler;
-import org.agrona.concurrent.AgentRunner;
 import org.agrona.concurrent.SleepingMillisIdleStrategy;
 import org.agrona.concurrent.SystemEpochClock;
+import org.agrona.concurrent.status.AtomicCounter;
 
 import java.util.List;
 
-/** One replica of the master as a process. */
+/** The process of one master replica. */
 public final class MasterNode implements Node
 {
-    private static final List<Port> UDP_PORTS = List.of(
-        Port.INGRESS, Port.CONSENSUS, Port.LOG, Port.CATCH_UP, Port.ARCHIVE, Port.QUERIES, Port.WITNESS);
+    private static final List<ReplicaPort> UDP_PORTS = List.of(
+        ReplicaPort.INGRESS, ReplicaPort.CONSENSUS, ReplicaPort.LOG, ReplicaPort.CATCH_UP, ReplicaPort.ARCHIVE,
+            ReplicaPort.QUERIES, ReplicaPort.WITNESS);
 
-    /** An operator who has had no answer for so long is told to ask another replica. */
-    private static final long QUERY_PATIENCE_MS = 2_000;
+    /** After this time without a reply an operator is referred to another replica. */
+    private static final long QUERY_TIMEOUT_MS = 2_000;
 
-    /** Snapshots come every few minutes, so there is no hurry to see a new one. */
+    /** A snapshot is taken every few minutes, so the purge may notice it late. */
     private static final long PURGE_INTERVAL_MS = 1_000;
 
     private final MasterSettings settings;
     private final Counters counters = new Counters();
-    private Errors errors;
-    private DirectoryLock lock;
-    private Replica replica;
-    private StatusPage statusPage;
-    private AgentRunner purge;
+    private final NodeResources resources = new NodeResources();
+    private MasterProbes probes;
 
     public MasterNode(final Settings settings)
     {
@@ -54,69 +60,75 @@ public final class MasterNode implements Node
     @Override
     public String start(final ErrorHandler onFailure)
     {
-        Thread.setDefaultUncaughtExceptionHandler(new DeadThread(settings.dir, onFailure));
-        Preflight.directoryWritable(settings.dir);
-        Preflight.diskFree(settings.dir, settings.node.diskBytesMin);
-        Preflight.diskFree(settings.aeronDir.toAbsolutePath().getParent(), settings.node.driverMemoryBytesMin);
-        lock = DirectoryLock.take(settings.dir);
-        final MarkFiles marks = new MarkFiles(SystemEpochClock.INSTANCE);
-        marks.retireArchive(settings.archiveDir());
-        marks.retireCluster(settings.clusterDir());
-        marks.removeDriver(settings.aeronDir.toFile());
-        UDP_PORTS.forEach((port) -> Preflight.udpPortFree(settings.member.host(), settings.member.port(port)));
+        Thread.setDefaultUncaughtExceptionHandler(new ThreadFailureHandler(settings.dir, onFailure));
+        Preflight.checkContainer(settings.directBytesMax());
+        Preflight.checkWritable(settings.dir);
+        Preflight.checkDiskSpace(settings.dir, settings.node.diskBytesMin);
+        resources.add(DirectoryLock.acquire(settings.dir));
+        new MarkFiles(SystemEpochClock.INSTANCE).releaseAll(settings);
+        UDP_PORTS.forEach((port) -> Preflight.checkUdpPort(settings.member.host(), settings.member.port(port)));
 
         final MasterCounters masterCounters = new MasterCounters(counters);
-        errors = new Errors(Drivers.onlyFatal(onFailure), masterCounters.errors);
-        final QueryDesk desk = new QueryDesk(QUERY_PATIENCE_MS);
-        replica = new Replica(settings, errors, onFailure);
-        final Beginning beginning =
-            new Beginning(settings, replica, masterCounters.snapshotsRefused, MasterNode::warn);
-        masterCounters.hasLog.setRelease(beginning.hasHadLog() ? 1 : 0);
-        final PurgeCounters purgeCounters = new PurgeCounters(counters);
-        statusPage = new StatusPage(
-            settings.member.host(), settings.statusPort(), counters, replica::isInService)
-            .text("role", () -> masterCounters.isLeader.get() == 1 ? "leader" : "standby")
+        final ErrorRecorder errors = new ErrorRecorder(AeronLauncher.fatalErrorFilter(onFailure),
+            masterCounters.errors);
+        resources.add(() -> errors.printTo(System.err));
+        final OperatorQueries operatorQueries = new OperatorQueries(QUERY_TIMEOUT_MS);
+        final PeerAuthentication authentication = resources.add(
+            new PeerAuthentication(settings.node, counters, MasterNode::warn));
+        final Replica replica = resources.add(new Replica(settings, authentication, errors, onFailure));
+        final ReplicaStartup startup = new ReplicaStartup(settings, replica, masterCounters.snapshotsRefused,
+            MasterNode::warn);
+        masterCounters.hasLog.setRelease(startup.hadLog() ? 1 : 0);
+        final PurgeAgent purge = purgeOf(replica, masterCounters.snapshots.unfinished);
+        probes = new MasterProbes(settings, masterCounters, replica);
+        addCommands(resources.add(new StatusPage(settings.status, counters, replica::isInService)), masterCounters)
+            .settings(() -> EngineSettingsParser.describe(settings.node.all, masterCounters.settings.get()))
+            .command("/snapshot", new SnapshotRequests(settings.aeronDir, masterCounters.snapshots.unfinished)::begin)
+            .text("role", () -> masterCounters.isLeader.get() == 1 ? "leader" : "follower")
+            .text("build", () -> BuildVersion.NAME)
             .text("digestHex", () -> Long.toHexString(masterCounters.digest.get()))
-            .queries(desk::ask)
+            .queries(operatorQueries::execute).probes(probes)
+            .replicaCounters(MasterCounters.FOR_PEERS)
             .start();
-        replica.join(new MasterService(
-            settings, masterCounters, beginning.begin(), desk, settingsPublisher(), onFailure));
-        startPurge(purgeCounters);
-        return "master " + settings.member.memberId() + " ingress=" + settings.member.endpoint(Port.INGRESS) +
-            " status=" + settings.member.host() + ":" + settings.statusPort();
+        replica.join(new MasterService(settings, masterCounters, probes.onRecovered(startup.recover()),
+            operatorQueries, replica.elections(), MasterNode::warn, onFailure));
+        resources.run(purge, new SleepingMillisIdleStrategy(PURGE_INTERVAL_MS), errors);
+        return "master " + settings.member.memberId() + " ingress=" + settings.member.endpoint(ReplicaPort.INGRESS) +
+            " status=" + Endpoint.of(settings.status.host(), settings.status.port());
     }
 
-    private SettingsPublisher settingsPublisher()
+    private StatusPage addCommands(final StatusPage page, final MasterCounters masterCounters)
     {
-        return new SettingsPublisher(
-            settings.engine, settings.aeronDir, settings.members, settings.member, MasterNode::warn);
+        final LogClient log = new LogClient(settings.aeronDir, settings.members, settings.member);
+        final OperationRequests operations = new OperationRequests(log);
+        final SettingRequests changes = new SettingRequests(log, masterCounters.settings::get);
+        return page.command("/settings/change", changes::change)
+            .command("/settings/feature-level", changes::raiseFeatureLevel)
+            .command("/revoke-keys", new OperatorCommands(log)::revokeKeys)
+            .command("/operations", operations::begin)
+            .command("/operations/update", operations::update)
+            .command("/operations/cancel", operations::cancel);
     }
 
-    private void startPurge(final PurgeCounters purgeCounters)
+    private PurgeAgent purgeOf(final Replica replica, final AtomicCounter snapshotUnfinished)
     {
-        final Purge agent = new Purge(
-            settings.clusterDir(),
-            settings.archiveDir(),
-            settings.disk.snapshotsKept(),
-            settings.checksum(),
-            replica::connectArchive,
-            purgeCounters);
-        purge = new AgentRunner(new SleepingMillisIdleStrategy(PURGE_INTERVAL_MS), errors, null, agent);
-        AgentRunner.startOnThread(purge);
-    }
-
-    private static void warn(final String sentence)
-    {
-        System.err.println("muster: " + sentence);
+        return new PurgeAgent(settings.clusterDir(), settings.archiveDir(), settings.disk.snapshotsKept(),
+            settings.checksum(), replica::connectArchive, () -> snapshotUnfinished.get() == 1,
+            new PurgeCounters(counters));
     }
 
     @Override
     public void close()
     {
-        CloseHelper.closeAll(statusPage, purge, replica, lock);
-        if (errors != null)
+        if (probes != null)
         {
-            errors.printTo(System.err);
+            probes.onStop();
         }
+        resources.close();
+    }
+
+    private static void warn(final String sentence)
+    {
+        System.err.println("muster: " + sentence);
     }
 }

@@ -9,86 +9,110 @@ import io.aeron.cluster.service.ClusteredService;
 import io.aeron.logbuffer.Header;
 import io.muster.codecs.CommandBatchDecoder;
 import io.muster.codecs.MessageHeaderDecoder;
-import io.muster.master.disk.DiskWatch;
+import io.muster.master.clock.ClockWatch;
+import io.muster.master.disk.DiskStallDetector;
+import io.muster.master.election.ElectionHooks;
 import io.muster.master.engine.Engine;
-import io.muster.master.engine.command.Outcome;
+import io.muster.master.engine.command.ApplyResult;
 import io.muster.master.engine.log.LogClock;
-import io.muster.master.recovery.Distrust;
-import io.muster.master.recovery.Restored;
-import io.muster.master.release.EventSender;
-import io.muster.master.release.NodeChannels;
-import io.muster.master.release.QueryDesk;
-import io.muster.master.release.QueryServer;
-import io.muster.master.release.TermNews;
+import io.muster.master.engine.settings.LaterLevelException;
+import io.muster.master.handover.Handover;
+import io.muster.master.recovery.InvalidatedSnapshots;
+import io.muster.master.recovery.RestoredState;
+import io.muster.master.operator.LogClient;
+import io.muster.master.operator.OperatorReplySender;
+import io.muster.master.outbound.EventSender;
+import io.muster.master.outbound.NodeChannels;
+import io.muster.master.outbound.OperatorQueries;
+import io.muster.master.outbound.QueryServer;
+import io.muster.master.outbound.LeaderTermPublisher;
 import io.muster.master.settings.SettingsPublisher;
+import io.muster.master.snapshot.BackgroundSnapshot;
+import io.muster.master.snapshot.SnapshotScheduler;
 import io.muster.master.witness.DivergenceException;
 import io.muster.master.witness.Witness;
 import io.muster.master.witness.WitnessChannel;
+import io.muster.node.error.ErrorCode;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.agrona.ErrorHandler;
 import org.agrona.concurrent.AgentTerminationException;
+import org.agrona.concurrent.SystemEpochClock;
 
 import java.io.UncheckedIOException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
 /**
- * Puts the log into the engine, and what the engine says onto the wire. All of it on one thread, the service's.
+ * The clustered service: applies the log to the engine and sends the engine's output. Everything runs on the service's
+ * thread.
  * <p>
- * An exception that nobody foresaw ends the process (decision 0001): Aeron would go on with the next entry, and this
- * replica would be one that half applied an entry.
+ * An unexpected exception ends the process (decision 0001). Aeron would otherwise continue with the next entry, on a
+ * state that has only part of the failed one.
  */
 final class MasterService implements ClusteredService
 {
     private final MasterSettings settings;
     private final MasterCounters counters;
-    private final QueryDesk desk;
+    private final OperatorQueries operatorQueries;
     private final ErrorHandler onFailure;
     private final Engine engine;
     private final long restoredPosition;
     private final Witness witness;
-    private final LinkRefusals refusals = new LinkRefusals();
+    private final LinkRefusalSender refusals;
+    private final OperatorReplySender operatorReplies;
+    private final ElectionHooks elections;
     private final SettingsPublisher settingsPublisher;
+    private final ClockWatch clockWatch;
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final CommandBatchDecoder batch = new CommandBatchDecoder();
 
     private Cluster cluster;
-    private DiskWatch disk;
+    private DiskStallDetector disk;
     private WitnessChannel witnessChannel;
     private NodeChannels channels;
-    private TermNews termNews;
+    private LeaderTermPublisher leaderTermPublisher;
     private EventSender sender;
     private QueryServer queries;
     private StatusReport status;
-    private SnapshotSchedule snapshots;
+    private SnapshotScheduler snapshotScheduler;
+    private BackgroundSnapshot snapshot;
+    private Handover handover;
     private long appliedPosition;
-    private boolean isWaiting;
+    private boolean isIdling;
 
     /**
-     * @param restored  the engine, and the position from which on the log is applied to it.
-     * @param desk      where an operator asks.
-     * @param settingsPublisher puts the settings of the file into a new log.
-     * @param onFailure ends the process.
+     * @param restored        the restored engine and the log position at which replay begins.
+     * @param operatorQueries hands over queries from the status page.
+     * @param elections       shared with the consensus module.
+     * @param warnings        receives an error code and a sentence for the operator.
+     * @param onFailure       ends the process.
      */
     MasterService(
         final MasterSettings settings,
         final MasterCounters counters,
-        final Restored restored,
-        final QueryDesk desk,
-        final SettingsPublisher settingsPublisher,
+        final RestoredState restored,
+        final OperatorQueries operatorQueries,
+        final ElectionHooks elections,
+        final Consumer<String> warnings,
         final ErrorHandler onFailure)
     {
         this.settings = settings;
         this.counters = counters;
-        this.desk = desk;
+        this.operatorQueries = operatorQueries;
         this.onFailure = onFailure;
         engine = restored.engine();
         restoredPosition = restored.position();
+        refusals = new LinkRefusalSender(engine.nodes());
+        operatorReplies = new OperatorReplySender(engine.operationReply());
         witness = new Witness(settings.peerIds(), settings.isWitnessRequired);
-        this.settingsPublisher = settingsPublisher;
+        this.elections = elections;
+        settingsPublisher = new SettingsPublisher(
+            settings.engine, new LogClient(settings.aeronDir, settings.members, settings.member), warnings);
+        clockWatch = new ClockWatch(SystemEpochClock.INSTANCE, warnings);
     }
 
-    /** Aeron's replay of the snapshot is left alone: the engine was restored before the replica joined. */
+    /** Ignores the snapshot image: the engine was restored before the replica joined the cluster. */
     @Override
     public void onStart(final Cluster startedCluster, final Image ignored)
     {
@@ -97,25 +121,27 @@ final class MasterService implements ClusteredService
         {
             if (cluster.logPosition() != restoredPosition)
             {
-                throw new IllegalStateException("the log goes on at position " + cluster.logPosition() +
-                    ", and the engine was restored at " + restoredPosition);
+                throw new IllegalStateException("the log continues at position " + cluster.logPosition() +
+                    ", but the engine was restored at position " + restoredPosition);
             }
-            disk = new DiskWatch(cluster.aeron().countersReader(), settings.peerIds(), settings.disk.stallNs());
+            disk = new DiskStallDetector(cluster.aeron().countersReader(), settings.peerIds(), settings.disk.stallNs());
             witnessChannel = new WitnessChannel(
                 cluster.aeron(),
                 settings.members,
                 settings.member.memberId(),
-                settings.release.gatherNs(),
+                settings.outbound.gatherNs(),
                 witness,
                 disk,
                 counters.claimsMalformed);
-            channels = new NodeChannels(cluster.aeron(), engine.nodes(), counters.release);
-            termNews = new TermNews(engine.nodes(), channels);
-            sender = new EventSender(engine.nodes(), channels, settings.release, counters.release);
+            channels = new NodeChannels(cluster.aeron(), engine.nodes(), counters.outbound);
+            leaderTermPublisher = new LeaderTermPublisher(engine.nodes(), channels);
+            sender = new EventSender(engine.nodes(), channels, settings.outbound, counters.outbound);
             queries = new QueryServer(
-                cluster.aeron(), settings.release, engine, channels, desk, counters.release);
+                cluster.aeron(), settings.outbound, engine, channels, operatorQueries, counters.outbound);
             status = new StatusReport(cluster, engine, witness, counters);
-            snapshots = new SnapshotSchedule(cluster, settings.snapshotIntervalNs);
+            snapshotScheduler = new SnapshotScheduler(cluster, settings.snapshotIntervalNs);
+            snapshot = BackgroundSnapshot.of(cluster, counters.snapshots);
+            handover = new Handover(settings.member, elections.nominationDelay(), witness, cluster.aeron());
         }
         catch (final Throwable bug)
         {
@@ -135,9 +161,14 @@ final class MasterService implements ClusteredService
         final int appVersion)
     {
         status.onTerm(leadershipTermId, leaderMemberId);
-        witnessChannel.leader(leaderMemberId);
+        witnessChannel.onLeader(leaderMemberId);
         disk.onTerm(leadershipTermId, logSessionId);
-        termNews.onTerm(leadershipTermId);
+        leaderTermPublisher.onTerm(leadershipTermId);
+        handover.onTerm(leadershipTermId);
+        if (engine.onLeader(timestamp, cluster.logPosition(), leaderMemberId))
+        {
+            applied();
+        }
         scheduleTick(timestamp);
     }
 
@@ -152,8 +183,12 @@ final class MasterService implements ClusteredService
     {
         try
         {
-            final Outcome outcome = engine.apply(timestamp, cluster.logPosition(), buffer, offset, length);
+            final ApplyResult outcome = engine.apply(timestamp, cluster.logPosition(), buffer, offset, length);
             applied();
+            if (operatorReplies.reply(session, outcome, buffer, offset, length))
+            {
+                return;
+            }
             switch (outcome)
             {
                 case APPLIED -> counters.batchesApplied.increment();
@@ -180,7 +215,8 @@ final class MasterService implements ClusteredService
             engine.tick(timestamp, cluster.logPosition());
             applied();
             status.onTick(timestamp, appliedPosition);
-            // Told at every tick, and not only once a cycle, so that three replicas can be compared at equal positions.
+            clockWatch.onTick(timestamp);
+            // Published at every tick, besides once a cycle, so that replicas are compared at equal positions.
             witnessChannel.publish(appliedPosition, engine.digest());
             scheduleTick(timestamp);
         }
@@ -190,14 +226,13 @@ final class MasterService implements ClusteredService
         }
     }
 
-    /** The engine rests meanwhile, so what it has said and knows may go out while the snapshot is written. */
+    /** Only begins the snapshot, because commands wait during this call. */
     @Override
     public void onTakeSnapshot(final ExclusivePublication publication)
     {
         try
         {
-            new SnapshotWriter(publication, cluster.idleStrategy()).write(engine);
-            counters.snapshots.increment();
+            snapshot.begin(engine::beginSnapshot, publication, cluster.aeron().countersReader());
         }
         catch (final Throwable bug)
         {
@@ -205,26 +240,32 @@ final class MasterService implements ClusteredService
         }
     }
 
-    /** Hear the other replicas first: what they have witnessed decides what may be said after it in the same cycle. */
+    /** Polls the witness channel first: its messages determine how many events may be sent in the same cycle. */
     @Override
     public int doBackgroundWork(final long nowNs)
     {
-        if (isWaiting || witnessChannel == null)
+        if (isIdling || witnessChannel == null)
         {
             return 0;
         }
         try
         {
+            if (elections.watch().isStuck(appliedPosition, nowNs))
+            {
+                throw ErrorCode.JOIN_STUCK.exception("this replica has waited for a leader's log for a minute");
+            }
             final boolean isLeader = cluster.role() == Cluster.Role.LEADER;
             channels.poll(nowNs);
             return witnessChannel.publish(appliedPosition, engine.digest(), nowNs) +
                 witnessChannel.poll(nowNs) +
-                watchDisk(isLeader, nowNs) +
-                termNews.tell(isLeader) +
+                pollDisk(isLeader, nowNs) +
+                leaderTermPublisher.publish(isLeader) +
                 sender.send(isLeader, witness.witnessed(), nowNs) +
                 queries.poll(appliedPosition, witness.witnessed(), nowNs) +
-                snapshots.poll(isLeader, nowNs) +
+                (snapshot.isActive() ? snapshot.poll() : pollSchedule(isLeader, nowNs)) +
+                handover.poll(isLeader, !snapshot.isActive(), engine.leaderChange(), nowNs) +
                 settingsPublisher.poll(isLeader, appliedPosition > 0, engine.settings(), nowNs) +
+                clockWatch.poll(isLeader, nowNs) +
                 status.poll(appliedPosition, nowNs);
         }
         catch (final Throwable bug)
@@ -236,13 +277,13 @@ final class MasterService implements ClusteredService
     @Override
     public void onSessionOpen(final ClientSession session, final long timestamp)
     {
-        // A node is known by its registration, not by its cluster session.
+        // Nodes are identified by their registration, not by their cluster session.
     }
 
     @Override
     public void onSessionClose(final ClientSession session, final long timestamp, final CloseReason closeReason)
     {
-        // A node that lost its session keeps its lease, and comes back with a new session.
+        // The node's lease continues, and the node reconnects with a new session.
     }
 
     @Override
@@ -254,10 +295,16 @@ final class MasterService implements ClusteredService
     @Override
     public void onTerminate(final Cluster terminatedCluster)
     {
-        CloseHelper.quietCloseAll(queries, channels, witnessChannel);
+        CloseHelper.quietCloseAll(snapshot, queries, channels, witnessChannel, handover);
     }
 
-    private int watchDisk(final boolean isLeader, final long nowNs)
+    /** A scheduled snapshot waits while the leader changes. */
+    private int pollSchedule(final boolean isLeader, final long nowNs)
+    {
+        return handover.isActive() ? 0 : snapshotScheduler.poll(isLeader, nowNs);
+    }
+
+    private int pollDisk(final boolean isLeader, final long nowNs)
     {
         if (!disk.poll(isLeader, nowNs))
         {
@@ -282,7 +329,7 @@ final class MasterService implements ClusteredService
 
     private void onRefused(
         final ClientSession session,
-        final Outcome outcome,
+        final ApplyResult outcome,
         final DirectBuffer buffer,
         final int offset,
         final int length)
@@ -302,12 +349,12 @@ final class MasterService implements ClusteredService
         }
     }
 
-    /** Wait for Aeron, which does background work meanwhile: ours must not read an engine amid a change. */
+    /** Waits for Aeron, which calls doBackgroundWork meanwhile. That must not read a partly changed engine. */
     private void idle()
     {
-        isWaiting = true;
+        isIdling = true;
         cluster.idleStrategy().idle();
-        isWaiting = false;
+        isIdling = false;
     }
 
     private AgentTerminationException failed(final Throwable reason)
@@ -318,18 +365,19 @@ final class MasterService implements ClusteredService
         }
         if (reason instanceof final DivergenceException divergence)
         {
-            leaveNote(divergence);
+            invalidateSnapshots(divergence);
         }
-        onFailure.onError(reason);
+        onFailure.onError(reason instanceof LaterLevelException ?
+            ErrorCode.LEVEL_TOO_HIGH.exception(reason.getMessage(), reason) : reason);
         return new AgentTerminationException(reason);
     }
 
-    /** A disk that takes no note keeps nothing from ending. */
-    private void leaveNote(final DivergenceException divergence)
+    /** A disk that cannot store the position must not prevent the process from stopping. */
+    private void invalidateSnapshots(final DivergenceException divergence)
     {
         try
         {
-            new Distrust(settings.dir).note(divergence.agreedPosition());
+            new InvalidatedSnapshots(settings.dir).invalidateAfter(divergence.agreedPosition());
         }
         catch (final UncheckedIOException ex)
         {

@@ -4,31 +4,34 @@ import io.aeron.archive.checksum.Checksum;
 import io.aeron.archive.checksum.Checksums;
 import io.muster.master.disk.DiskSettings;
 import io.muster.master.engine.settings.EngineSettings;
-import io.muster.master.release.ReleaseSettings;
+import io.muster.master.outbound.OutboundSettings;
 import io.muster.master.settings.EngineSettingsParser;
-import io.muster.node.Members.Member;
-import io.muster.node.Members.Port;
-import io.muster.node.Members;
+import io.muster.node.MasterMembers.Member;
+import io.muster.node.MasterMembers.ReplicaPort;
+import io.muster.node.MasterMembers;
 import io.muster.node.NodeSettings;
+import io.muster.node.machine.Endpoint;
 import io.muster.node.settings.Settings;
+import io.muster.node.status.StatusSettings;
 import org.agrona.SystemUtil;
 
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** The settings of one replica: one line each, read once, checked together, never changed. */
+/** The settings of one replica. They are read and checked once, at startup. */
 public final class MasterSettings
 {
-    private static final int DIRECT_MB_OF_AERON = 32;
+    private static final int HEAP_MB_OF_PROCESS = 64;
+    private static final long DIRECT_BYTES_OF_AERON = 32 << 20;
 
     final NodeSettings node;
-    final Members members;
+    final MasterMembers members;
     final Member member;
     final Path dir;
     final Path aeronDir;
     final boolean isWitnessRequired;
-    private final int statusPort;
+    final StatusSettings status;
     final EngineSettings engine;
     final long leaderTimeoutNs;
     final long leaderIntervalNs;
@@ -43,83 +46,95 @@ public final class MasterSettings
     private final boolean isChecksumOn;
     final DiskSettings disk;
     final long snapshotIntervalNs;
-    final ReleaseSettings release;
+    final OutboundSettings outbound;
 
     public MasterSettings(final Settings settings)
     {
         node = new NodeSettings(settings, "master");
-        members = Members.parse(settings.text("master.members", Members.DEFAULT, Members.SENTENCE));
+        members = MasterMembers.parse(settings.text("master.members", MasterMembers.DEFAULT, MasterMembers.SENTENCE));
         member = memberOf(settings);
         dir = Path.of(settings.text("master.dir", "data/master-" + member.memberId(), "log, snapshots and votes"));
-        aeronDir = Path.of(settings.text("node.aeronDir", defaultAeronDir(), "the media driver's, emptied at start"));
-        statusPort = statusPortOf(settings);
+        aeronDir = Path.of(settings.text("node.aeronDir", defaultAeronDir(), "of the media driver, emptied at start"));
+        status = statusSettings(settings);
         isWitnessRequired = settings.flag(
-            "master.witness", true, "say nothing before a second replica has executed it alike; off is unsafe");
+            "master.witness", true, "send nothing before a second replica has the same result; off is unsafe");
         engine = EngineSettingsParser.parse(settings, EngineSettings.DEFAULT);
 
         leaderTimeoutNs = settings.durationNs(
-            "master.leaderTimeout", "500ms", "50ms", "60s", "silence after which a leader counts as dead");
+            "master.leaderTimeout", "500ms", "50ms", "60s", "silence of the leader that starts an election");
         leaderIntervalNs = settings.durationNs(
-            "master.leaderInterval", "50ms", "5ms", "10s", "how often a leader is heard");
+            "master.leaderInterval", "50ms", "5ms", "10s", "interval of the leader's heartbeats");
         electionTimeoutNs = settings.durationNs(
-            "master.electionTimeout", "150ms", "20ms", "60s", "of a ballot; waited out when one is dead");
+            "master.electionTimeout", "150ms", "20ms", "60s", "of a ballot; waited out if a replica is down");
         electionStatusNs = settings.durationNs(
-            "master.electionStatus", "20ms", "1ms", "10s", "how often a replica without a leader is heard");
+            "master.electionStatus", "20ms", "1ms", "10s", "interval of status messages during an election");
         canvassTimeoutNs = settings.durationNs(
-            "master.canvassTimeout", "2s", "100ms", "600s", "how long a starting replica waits for all the others");
+            "master.canvassTimeout", "2s", "100ms", "600s", "how long a starting replica waits for all others");
         sessionTimeoutNs = settings.durationNs(
             "master.sessionTimeout", "10s", "1s", "600s", "silence after which a node's cluster session is closed");
-        sessionsMax = settings.count("master.sessionsMax", 256, 1, 4_096, "cluster sessions; one more is refused");
+        sessionsMax = settings.count("master.sessionsMax", 256, 1, 4_096, "cluster sessions; more are refused");
 
         logTermBytes = (int)settings.bytes(
-            "master.logTerm", "8m", "64k", "64m", "of the log's buffers, a power of two; fixed once there is a log");
+            "master.logTerm", "8m", "64k", "64m", "log buffer, a power of two; fixed once there is a log");
         segmentBytes = (int)settings.bytes(
-            "master.segment", "32m", "64k", "1g", "of a file of the log or a snapshot, a power of two");
+            "master.segment", "32m", "64k", "1g", "files of the log and of snapshots, a power of two");
         fileSyncLevel = settings.count(
-            "master.fileSyncLevel", 1, 0, 2, "1: data synced before it counts, 2: and its length, 0: not; unsafe");
-        isChecksumOn = settings.flag("master.checksum", true, "CRC-32C of the log, checked whenever it is read");
+            "master.fileSyncLevel", 1, 0, 2, "1: sync data before commit; 2: metadata too; 0: never, unsafe");
+        isChecksumOn = settings.flag("master.checksum", true, "CRC-32C of the log, checked at every read");
         disk = diskSettings(settings);
         snapshotIntervalNs = settings.durationNs(
-            "master.snapshotInterval", "10m", "0s", "24h", "the leader has snapshots taken so often; 0s: never");
+            "master.snapshotInterval", "10m", "0s", "24h", "interval of snapshots on all replicas; 0s: never");
 
-        release = releaseSettings(settings);
+        outbound = outboundSettings(settings);
         check(settings);
+    }
+
+    /** Returns this replica. */
+    public Member member()
+    {
+        return member;
     }
 
     private Member memberOf(final Settings settings)
     {
         return members.member(
-            settings.count("master.memberId", 0, 0, 9_999, "which of master.members this replica is"));
+            settings.count("master.memberId", 0, 0, 9_999, "id of this replica in master.members"));
     }
 
-    private static int statusPortOf(final Settings settings)
+    private StatusSettings statusSettings(final Settings settings)
     {
-        return settings.count(
-            "node.statusPort", 0, 0, 65_535, "HTTP, where operators look; 0: the last of the member's eight ports");
+        final int port = settings.count(
+            "node.statusPort", 0, 0, 65_535, "HTTP status page; 0: the last of the member's eight ports");
+        return new StatusSettings(
+            Endpoint.withoutBrackets(settings.text(
+                "node.statusHost", member.host(), "address of the status page; other masters read it")),
+            port == 0 ? member.port(ReplicaPort.STATUS) : port,
+            node.status.tokenFile());
     }
 
     private static DiskSettings diskSettings(final Settings settings)
     {
         return new DiskSettings(
-            settings.bytes("master.diskLow", "64m", "1m", "1024g", "free disk; with less the process ends"),
+            settings.bytes("master.diskLow", "64m", "1m", "1024g", "free disk space below which the process stops"),
             settings.durationNs(
-                "master.diskStall", "1500ms", "200ms", "60s", "a leader ends whose disk is so far behind all others'"),
+                "master.diskStall", "1500ms", "200ms", "60s", "a leader steps down if its disk lags by this"),
             settings.count(
-                "master.keepSnapshots", 2, 0, 1_000, "whole ones, and the log since; older files go; 0: keep all"));
+                "master.keepSnapshots", 2, 0, 1_000, "snapshots to retain, with the log since; 0: all"));
     }
 
-    private ReleaseSettings releaseSettings(final Settings settings)
+    private OutboundSettings outboundSettings(final Settings settings)
     {
-        return new ReleaseSettings(
-            settings.durationNs("master.resend", "500ms", "10ms", "60s", "unacknowledged events are sent again"),
-            settings.durationNs("master.gather", "200us", "0us", "10ms", "how long a datagram may fill after another"),
-            channel(Port.QUERIES),
-            settings.count("master.queriesMax", 1_024, 1, 65_536, "waiting queries; one more is refused"),
-            settings.durationNs("master.queryWait", "100ms", "1ms", "10s", "how long a query may wait"));
+        return new OutboundSettings(
+            settings.durationNs("master.resend", "500ms", "10ms", "60s", "retry interval of unacknowledged events"),
+            settings.durationNs("master.gather", "200us", "0us", "10ms", "delay to fill a datagram after another"),
+            channel(ReplicaPort.QUERIES),
+            settings.count("master.queriesMax", 1_024, 1, 65_536, "pending queries; more are refused"),
+            settings.durationNs("master.queryWait", "100ms", "1ms", "10s", "timeout of a pending query"));
     }
 
     private void check(final Settings settings)
     {
+        node.requireKey(settings, member.host());
         settings.require(
             leaderTimeoutNs >= 5 * leaderIntervalNs, "master.leaderTimeout is at least five leaderInterval");
         settings.require(
@@ -135,20 +150,31 @@ public final class MasterSettings
         checkMemory(settings);
     }
 
-    /** What the archive records with, and checks; null: nothing. */
+    /** Returns the checksum of the archive's recordings, or null if it is off. */
     Checksum checksum()
     {
         return isChecksumOn ? Checksums.crc32c() : null;
     }
 
-    /** Directories that may not grow to their limits would end all replicas at the same command. */
+    /** Checks memory at startup. Otherwise all replicas would run out of it at the same command. */
     private void checkMemory(final Settings settings)
     {
-        final long neededMb = (engine.directoryBytesMax() >> 20) + DIRECT_MB_OF_AERON;
-        final long directMb = Memory.directBytesMax() >> 20;
+        final long neededMb = directBytesMax() >> 20;
+        final long directMb = DirectMemory.limitBytes() >> 20;
         settings.require(neededMb <= directMb, "master.usersMax and master.instancesMax may take " + neededMb +
             " MiB outside the heap, and the JVM gives " + directMb + "; start it with -XX:MaxDirectMemorySize=" +
             neededMb + "m, or lower them");
+        final long heapNeededMb = (engine.outboxBytesOfAllMax() >> 20) + HEAP_MB_OF_PROCESS;
+        final long heapMb = Runtime.getRuntime().maxMemory() >> 20;
+        settings.require(heapNeededMb <= heapMb, "master.nodesMax outboxes of master.outboxMax may take " +
+            heapNeededMb + " MiB of the heap, and the JVM gives " + heapMb + "; start it with -Xmx" +
+            (heapNeededMb + HEAP_MB_OF_PROCESS) + "m, or lower them");
+    }
+
+    /** Returns how much memory outside the heap the replica may allocate. */
+    long directBytesMax()
+    {
+        return engine.directoryBytesMax() + DIRECT_BYTES_OF_AERON;
     }
 
     File archiveDir()
@@ -161,25 +187,31 @@ public final class MasterSettings
         return dir.resolve("cluster").toFile();
     }
 
-    /** Where operators look: the last of the member's ports, unless there is a setting. */
-    public int statusPort()
+    /** Returns the address and port of the status page: by default the last of the member's ports. */
+    public StatusSettings status()
     {
-        return statusPort == 0 ? member.port(Port.STATUS) : statusPort;
+        return status;
     }
 
-    /** Where this replica hears something, as a channel to subscribe to. */
-    String channel(final Port port)
+    /** True if the other replicas find the status page where they look for it. */
+    boolean isStatusAtMemberPort()
+    {
+        return status.port() == member.port(ReplicaPort.STATUS) && status.host().equals(member.host());
+    }
+
+    /** Returns the channel to subscribe to for one of this replica's ports. */
+    String channel(final ReplicaPort port)
     {
         return "aeron:udp?endpoint=" + member.endpoint(port);
     }
 
-    /** Member ids of the other replicas. */
+    /** Returns the member ids of the other replicas. */
     int[] peerIds()
     {
         return members.all().stream().mapToInt(Member::memberId).filter((id) -> id != member.memberId()).toArray();
     }
 
-    /** The same at every start, so that what a killed process left there is found and removed. */
+    /** Returns the same directory at every start, so that the files of a killed process are found and removed. */
     private String defaultAeronDir()
     {
         final String base = Files.isDirectory(Path.of("/dev/shm")) ? "/dev/shm" : SystemUtil.tmpDirName();

@@ -1,74 +1,107 @@
 package io.muster.master;
 
 import io.aeron.Aeron;
+import io.aeron.AeronCounters;
+import io.aeron.RethrowingErrorHandler;
 import io.aeron.archive.Archive;
 import io.aeron.archive.ArchiveThreadingMode;
 import io.aeron.archive.checksum.Checksum;
 import io.aeron.archive.client.AeronArchive;
 import io.aeron.cluster.ClusterBackup;
 import io.aeron.cluster.ConsensusModule;
+import io.aeron.cluster.ConsensusModuleVersion;
 import io.aeron.cluster.ElectionState;
 import io.aeron.cluster.service.ClusteredService;
 import io.aeron.cluster.service.ClusteredServiceContainer;
+import io.aeron.cluster.service.ClusterCounters;
 import io.aeron.driver.MediaDriver;
-import io.muster.master.disk.DiskErrors;
-import io.muster.node.Drivers;
-import io.muster.node.Members.Member;
-import io.muster.node.Members.Port;
-import io.muster.node.SteadyEpochClock;
+import io.muster.master.disk.DiskErrorHandler;
+import io.muster.master.election.ElectionHooks;
+import io.muster.node.AeronLauncher;
+import io.muster.node.MasterMembers.Member;
+import io.muster.node.MasterMembers.ReplicaPort;
+import io.muster.node.MonotonicEpochClock;
+import io.muster.node.machine.DriverMemory;
+import io.muster.node.machine.Endpoint;
+import io.muster.node.thread.NodeThreads;
+import org.agrona.BitUtil;
+import io.muster.node.peer.PeerAuthentication;
 import org.agrona.CloseHelper;
 import org.agrona.ErrorHandler;
+import org.agrona.ExpandableArrayBuffer;
 
 import java.util.concurrent.TimeUnit;
 
 /**
- * One member of the cluster as Aeron has it: media driver, archive, consensus module and the container of our service,
- * a thread each. Launched at once, closed in order.
- * Public for the benchmark, which puts another service into the very same thing.
+ * The Aeron Cluster member of this process: media driver, archive, consensus module and service container. In a compact
+ * process the media driver and the consensus module share a thread; the archive keeps its own, because it waits for the
+ * disk (decision 0013). It is public for the benchmark, which runs another service in the same environment.
  */
 public final class Replica implements AutoCloseable
 {
     /**
-     * The archive's local and remote control stream, and the one that the consensus module asks on, must be one and the
-     * same: an election with unequal logs asks a remote archive on the local stream id, and never ends if they differ.
+     * The archive's local and remote control stream, and the one that the consensus module uses, must have the same id.
+     * An election with unequal logs sends requests to a remote archive on the local stream id. With different ids it
+     * never ends.
      */
     private static final int ARCHIVE_CONTROL_STREAM = AeronArchive.Configuration.CONTROL_STREAM_ID_DEFAULT;
     private static final String ARCHIVE_LOCAL_CHANNEL = "aeron:ipc?term-length=64k";
     /**
-     * The archive syncs once for all that it finds, 1 MiB or half a term at most: with terms of 1 MiB a snapshot takes
-     * twice as long, with more than 4 MiB as long. A record of the engine is one frame.
+     * The archive syncs once for each block that it finds, which is at most 1 MiB or half a term. Terms of 1 MiB
+     * therefore double the time of a snapshot, and terms beyond 4 MiB gain nothing. Each engine record is one frame.
      */
     private static final String SNAPSHOT_CHANNEL = "aeron:ipc?alias=snapshot|term-length=4m|mtu=65504";
 
+    private static final int SNAPSHOT_TERM_BYTES = 4 << 20;
+
+    /** Streams of a replica without a node: requests to the archive, elections and witnesses. */
+    private static final int STREAMS_OF_REPLICA = 4;
+
+    /** Commands of a node, its events, and results of its queries. */
+    private static final int STREAMS_PER_NODE = 3;
+
+    /** Each connected node has about 25 counters of 128 bytes. */
+    private static final int COUNTER_BYTES_PER_SESSION = 4 << 10;
+
     /**
-     * The archive's thread waits for the disk. A driver that counted it as dead after the usual ten seconds would end
-     * the replica, and all replicas when one disk is under them all. The clients here can only die with the driver.
+     * The archive's thread blocks while it waits for the disk. With the default liveness timeout of ten seconds the
+     * driver would then stop the replica, or all replicas if they share a disk. All clients run in the driver's
+     * process.
      */
     private static final long CLIENT_SILENCE_MAX_NS = TimeUnit.MINUTES.toNanos(5);
 
     private static final long BACKUP_RETRY_NS = TimeUnit.SECONDS.toNanos(1);
 
     private final MasterSettings settings;
+    private final PeerAuthentication authentication;
     private final ErrorHandler onError;
     private final ErrorHandler onFailure;
-    private MediaDriver driver;
+    private final ElectionHooks elections = new ElectionHooks();
+    private volatile NodeThreads threads;
     private Archive archive;
-    private ConsensusModule consensusModule;
+    private volatile ConsensusModule consensusModule;
+    private volatile AutoCloseable runningConsensusModule;
     private ClusteredServiceContainer container;
     private volatile boolean isClosing;
 
     /**
-     * @param onError   is told errors that Aeron goes on after.
-     * @param onFailure ends the process.
+     * @param authentication of the streams between this process and others.
+     * @param onError        receives errors from which Aeron recovers.
+     * @param onFailure      ends the process.
      */
-    public Replica(final MasterSettings settings, final ErrorHandler onError, final ErrorHandler onFailure)
+    public Replica(
+        final MasterSettings settings,
+        final PeerAuthentication authentication,
+        final ErrorHandler onError,
+        final ErrorHandler onFailure)
     {
         this.settings = settings;
+        this.authentication = authentication;
         this.onError = onError;
         this.onFailure = onFailure;
     }
 
-    /** Launch everything. What was launched before a failure is closed by {@link #close}. */
+    /** Launches everything. If that fails, {@link #close} closes what was launched. */
     public Replica launch(final ClusteredService service)
     {
         launchArchive();
@@ -76,23 +109,23 @@ public final class Replica implements AutoCloseable
         return this;
     }
 
-    /** Launch the media driver and the archive, which is enough to look at what is recorded. */
+    /** Launches the media driver and the archive, which is enough to read recordings. */
     void launchArchive()
     {
-        driver = MediaDriver.launch(driverContext());
+        threads = NodeThreads.launch(settings.node, authentication, driverContext(), onFailure);
         archive = Archive.launch(archiveContext());
     }
 
-    /** End them again, for files to be moved. */
+    /** Closes the archive and the media driver, so that their files can be moved. */
     void closeArchive()
     {
-        CloseHelper.closeAll(archive, driver);
+        CloseHelper.closeAll(archive, threads);
         archive = null;
-        driver = null;
+        threads = null;
     }
 
-    /** What copies the newest snapshot of another replica, and its log since, by way of our own archive. */
-    ClusterBackup.Context backupOf(final Member source)
+    /** Returns the context of a backup that copies the newest snapshot and the log since from another replica. */
+    ClusterBackup.Context backupContext(final Member source)
     {
         return new ClusterBackup.Context()
             .aeronDirectoryName(settings.aeronDir.toString())
@@ -102,37 +135,76 @@ public final class Replica implements AutoCloseable
                 .controlRequestChannel("aeron:udp?term-length=64k")
                 .controlResponseChannel(anyPort() + "|term-length=64k")
                 .controlRequestStreamId(ARCHIVE_CONTROL_STREAM))
-            .clusterConsensusEndpoints(source.endpoint(Port.CONSENSUS))
-            .consensusChannel(settings.channel(Port.CONSENSUS) + "|term-length=64k")
-            // The driver lets go of a port some time after it was used, and the member's own is needed at once.
-            .catchupEndpoint(settings.member.host() + ":0")
+            .clusterConsensusEndpoints(source.endpoint(ReplicaPort.CONSENSUS))
+            .consensusChannel(settings.channel(ReplicaPort.CONSENSUS) + "|term-length=64k")
+            // The driver releases a port some time after its last use, and the member's own port is needed at once.
+            .catchupEndpoint(Endpoint.of(settings.member.host(), 0))
             .catchupChannel("aeron:udp")
             .sourceType(ClusterBackup.SourceType.ANY)
-            .epochClock(SteadyEpochClock.INSTANCE)
+            .epochClock(MonotonicEpochClock.INSTANCE)
             .initialReplayStart(ClusterBackup.Configuration.ReplayStart.LATEST_SNAPSHOT)
             .clusterBackupCoolDownIntervalNs(BACKUP_RETRY_NS)
-            .idleStrategySupplier(() -> Drivers.idleStrategy(settings.node))
+            .idleStrategySupplier(() -> threads.idleStrategy(NodeThreads.NO_TIMER))
             .errorHandler(onError);
     }
 
-    /** A client of the archive, once that is launched. To be closed before {@link #join}. */
+    /** Returns a client of the archive. Close it before {@link #join}. */
     AeronArchive connectArchive()
     {
         final Aeron client = Aeron.connect(new Aeron.Context()
             .aeronDirectoryName(settings.aeronDir.toString())
-            .epochClock(SteadyEpochClock.INSTANCE)
+            .epochClock(MonotonicEpochClock.INSTANCE)
             .errorHandler(onError));
         return AeronArchive.connect(archiveClientContext().aeron(client).ownsAeronClient(true));
     }
 
-    /** Launch the rest: from now on this replica is one of the cluster. */
+    /** Launches the consensus module and the service. From here on this replica is a member of the cluster. */
     void join(final ClusteredService service)
     {
-        consensusModule = ConsensusModule.launch(consensusContext());
+        // The consensus module waits for the service when it starts.
         container = ClusteredServiceContainer.launch(containerContext(service));
+        threads.execute(this::launchConsensusModule);
     }
 
-    /** There is a leader, and this replica leads or follows it. Any thread may ask. */
+    private void launchConsensusModule()
+    {
+        final ConsensusModule.Context context = consensusContext();
+        consensusModule = ConsensusModule.launch(threads.driverInvoker() == null ? context : withoutThread(context));
+        runningConsensusModule = threads.run(consensusModule.conductorAgentInvoker(), consensusModule);
+    }
+
+    /** Lets the consensus module run on the media driver's thread. Its client runs the driver while it waits for it. */
+    private ConsensusModule.Context withoutThread(final ConsensusModule.Context context)
+    {
+        final Aeron client = Aeron.connect(new Aeron.Context()
+            .aeronDirectoryName(settings.aeronDir.toString())
+            .epochClock(MonotonicEpochClock.INSTANCE)
+            .errorHandler(onError)
+            .subscriberErrorHandler(RethrowingErrorHandler.INSTANCE)
+            .useConductorAgentInvoker(true)
+            .driverAgentInvoker(threads.driverInvoker())
+            .clientName("consensus-module"));
+        return context
+            .useAgentInvoker(true)
+            .aeron(client)
+            .ownsAeronClient(true)
+            .errorCounter(ClusterCounters.allocateVersioned(
+                client,
+                new ExpandableArrayBuffer(),
+                "Cluster Errors",
+                AeronCounters.CLUSTER_CONSENSUS_MODULE_ERROR_COUNT_TYPE_ID,
+                context.clusterId(),
+                ConsensusModuleVersion.VERSION,
+                ConsensusModuleVersion.GIT_SHA));
+    }
+
+    /** Returns the objects that the consensus module shares with the service. */
+    public ElectionHooks elections()
+    {
+        return elections;
+    }
+
+    /** True if there is a leader, which this replica is or follows. Any thread may call this. */
     public boolean isInService()
     {
         final ConsensusModule module = consensusModule;
@@ -140,8 +212,15 @@ public final class Replica implements AutoCloseable
             ElectionState.get(module.context().electionStateCounter()) == ElectionState.CLOSED;
     }
 
-    /** The service ends when the consensus module is closed under it, and may say so first. */
-    private void onEnd(final String sentence)
+    /** Returns a sentence about a thread that hangs, or null. Any thread may call this. */
+    String threadProblem()
+    {
+        final NodeThreads launched = threads;
+        return launched == null ? null : launched.watch().problem();
+    }
+
+    /** The service also ends when {@link #close} closes the consensus module, which is no failure. */
+    private void onTermination(final String sentence)
     {
         if (!isClosing)
         {
@@ -153,17 +232,18 @@ public final class Replica implements AutoCloseable
     public void close()
     {
         isClosing = true;
-        // The consensus module first: a leader that ends its log in order is followed without a time-out.
-        CloseHelper.closeAll(consensusModule, container, archive, driver);
+        // The consensus module first: after an orderly stop of the leader the others need not wait for a timeout.
+        CloseHelper.closeAll(runningConsensusModule, container, archive, threads);
     }
 
     private MediaDriver.Context driverContext()
     {
-        return Drivers.context(settings.node, onError)
-            .aeronDirectoryName(settings.aeronDir.toString())
-            .dirDeleteOnStart(true)
-            .dirDeleteOnShutdown(true)
-            .termBufferSparseFile(true)
+        final int counterBytes = Math.max(DriverMemory.COUNTER_VALUES_BYTES,
+            BitUtil.findNextPositivePowerOfTwo(settings.sessionsMax * COUNTER_BYTES_PER_SESSION));
+        final DriverMemory memory = DriverMemory.of(STREAMS_OF_REPLICA, STREAMS_PER_NODE, settings.node.termBytes)
+            .plus(2 * DriverMemory.streamBytes(settings.logTermBytes) + DriverMemory.streamBytes(SNAPSHOT_TERM_BYTES));
+        return AeronLauncher.driverContext(settings.node, settings.aeronDir, memory, onError)
+            .counterValuesBufferLength(counterBytes)
             .clientLivenessTimeoutNs(CLIENT_SILENCE_MAX_NS)
             .publicationUnblockTimeoutNs(2 * CLIENT_SILENCE_MAX_NS)
             .spiesSimulateConnection(true);
@@ -175,14 +255,14 @@ public final class Replica implements AutoCloseable
         return new Archive.Context()
             .aeronDirectoryName(settings.aeronDir.toString())
             .archiveDir(settings.archiveDir())
-            .controlChannel(settings.channel(Port.ARCHIVE))
+            .controlChannel(settings.channel(ReplicaPort.ARCHIVE))
             .controlStreamId(ARCHIVE_CONTROL_STREAM)
             .localControlChannel(ARCHIVE_LOCAL_CHANNEL)
             .localControlStreamId(ARCHIVE_CONTROL_STREAM)
             .replicationChannel(anyPort())
             .recordingEventsEnabled(false)
             .threadingMode(ArchiveThreadingMode.SHARED)
-            .idleStrategySupplier(() -> Drivers.idleStrategy(settings.node))
+            .idleStrategySupplier(() -> threads.watch().watch(threads.idleStrategy(NodeThreads.NO_TIMER)))
             .fileSyncLevel(settings.fileSyncLevel)
             .catalogFileSyncLevel(settings.fileSyncLevel)
             .recordChecksum(checksum)
@@ -190,8 +270,8 @@ public final class Replica implements AutoCloseable
             .segmentFileLength(settings.segmentBytes)
             .lowStorageSpaceThreshold(settings.disk.lowBytes())
             .controlTermBufferSparse(true)
-            .epochClock(SteadyEpochClock.INSTANCE)
-            .errorHandler(new DiskErrors(onError));
+            .epochClock(MonotonicEpochClock.INSTANCE)
+            .errorHandler(new DiskErrorHandler(onError));
     }
 
     private AeronArchive.Context archiveClientContext()
@@ -200,12 +280,14 @@ public final class Replica implements AutoCloseable
             .aeronDirectoryName(settings.aeronDir.toString())
             .controlRequestChannel(ARCHIVE_LOCAL_CHANNEL)
             .controlResponseChannel(ARCHIVE_LOCAL_CHANNEL)
-            .controlRequestStreamId(ARCHIVE_CONTROL_STREAM);
+            .controlRequestStreamId(ARCHIVE_CONTROL_STREAM)
+            .idleStrategy(threads.replyIdleStrategy())
+            .agentInvoker(threads.driverInvoker());
     }
 
     private ConsensusModule.Context consensusContext()
     {
-        return new ConsensusModule.Context()
+        return elections.addTo(new ConsensusModule.Context())
             .aeronDirectoryName(settings.aeronDir.toString())
             .clusterDir(settings.clusterDir())
             .clusterMemberId(settings.member.memberId())
@@ -213,6 +295,8 @@ public final class Replica implements AutoCloseable
             .archiveContext(archiveClientContext())
             .ingressChannel("aeron:udp")
             .logChannel("aeron:udp?term-length=" + settings.logTermBytes)
+            // Without an own address the leader sends its log over IPv4 only.
+            .enableControlOnLogControl(Endpoint.isIpv6(settings.member.host()))
             .replicationChannel(anyPort())
             .isIpcIngressAllowed(false)
             .leaderHeartbeatTimeoutNs(settings.leaderTimeoutNs)
@@ -222,13 +306,13 @@ public final class Replica implements AutoCloseable
             .startupCanvassTimeoutNs(settings.canvassTimeoutNs)
             .sessionTimeoutNs(settings.sessionTimeoutNs)
             .maxConcurrentSessions(settings.sessionsMax)
-            // Votes are few and must outlive a power cut; Aeron's own property for this is never read.
+            // Votes are rare and must survive a power failure. Aeron never reads its own property for this.
             .fileSyncLevel(Math.max(1, settings.fileSyncLevel))
-            .epochClock(SteadyEpochClock.INSTANCE)
-            .clusterClock(SteadyEpochClock.INSTANCE::time)
-            .idleStrategySupplier(() -> Drivers.idleStrategy(settings.node))
-            .terminationHook(() -> onEnd("the consensus module ended itself"))
-            .errorHandler(new DiskErrors(onError));
+            .epochClock(MonotonicEpochClock.INSTANCE)
+            .clusterClock(MonotonicEpochClock.INSTANCE::time)
+            .idleStrategySupplier(threads::replyIdleStrategy)
+            .terminationHook(() -> onTermination("the consensus module terminated itself"))
+            .errorHandler(new DiskErrorHandler(onError));
     }
 
     private ClusteredServiceContainer.Context containerContext(final ClusteredService service)
@@ -239,20 +323,22 @@ public final class Replica implements AutoCloseable
             .archiveContext(archiveClientContext())
             .clusteredService(service)
             .snapshotChannel(SNAPSHOT_CHANNEL)
-            .epochClock(SteadyEpochClock.INSTANCE)
-            .idleStrategySupplier(() -> Drivers.idleStrategy(settings.node))
-            .terminationHook(() -> onEnd("the service ended itself"))
+            .epochClock(MonotonicEpochClock.INSTANCE)
+            .idleStrategySupplier(() ->
+                threads.watch().watch(threads.idleStrategy(() -> settings.node.idleMaxNs)))
+            .terminationHook(() -> onTermination("the service terminated itself"))
             .errorHandler(onError);
     }
 
-    /** {@code id,ingress,consensus,log,catch-up,archive|...}, as Aeron wants it. */
+    /** Returns {@code id,ingress,consensus,log,catch-up,archive|...}, the format of Aeron's clusterMembers. */
     private String clusterMembers()
     {
         final StringBuilder text = new StringBuilder();
         for (final Member member : settings.members.all())
         {
             text.append(text.isEmpty() ? "" : "|").append(member.memberId());
-            for (final Port port : new Port[]{Port.INGRESS, Port.CONSENSUS, Port.LOG, Port.CATCH_UP, Port.ARCHIVE})
+            for (final ReplicaPort port : new ReplicaPort[]{ReplicaPort.INGRESS, ReplicaPort.CONSENSUS,
+                ReplicaPort.LOG, ReplicaPort.CATCH_UP, ReplicaPort.ARCHIVE})
             {
                 text.append(',').append(member.endpoint(port));
             }
@@ -262,6 +348,6 @@ public final class Replica implements AutoCloseable
 
     private String anyPort()
     {
-        return "aeron:udp?endpoint=" + settings.member.host() + ":0";
+        return "aeron:udp?endpoint=" + Endpoint.of(settings.member.host(), 0);
     }
 }

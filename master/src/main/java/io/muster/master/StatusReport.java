@@ -6,14 +6,16 @@ import io.aeron.cluster.service.Cluster;
 import io.aeron.cluster.service.ClusterCounters;
 import io.aeron.cluster.service.ClusteredServiceContainer;
 import io.muster.master.engine.Engine;
-import io.muster.master.engine.Nodes;
+import io.muster.master.engine.NodeView;
+import io.muster.master.engine.settings.ClusterSettings;
+import io.muster.master.settings.SettingsInForce;
 import io.muster.master.witness.Witness;
 import org.agrona.concurrent.status.CountersReader;
 
 import java.lang.management.ManagementFactory;
 import java.util.concurrent.TimeUnit;
 
-/** Shows on the status page what the service's thread knows, a few times a second. */
+/** Updates the counters of the status page from the service's thread, ten times a second. */
 final class StatusReport
 {
     private static final long INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(100);
@@ -26,6 +28,10 @@ final class StatusReport
     private int commitCounterId = Aeron.NULL_VALUE;
     private long shownSecond;
     private long reportedNs;
+    private long termNs;
+    /** The first position that no other replica had confirmed, and when it was applied. */
+    private long awaitedPosition;
+    private long awaitedNs;
 
     StatusReport(final Cluster cluster, final Engine engine, final Witness witness, final MasterCounters counters)
     {
@@ -37,6 +43,8 @@ final class StatusReport
 
     void onTerm(final long leadershipTermId, final int leaderMemberId)
     {
+        termNs = System.nanoTime();
+        counters.termMs.setRelease(0);
         counters.term.setRelease(leadershipTermId);
         counters.leaderId.setRelease(leaderMemberId);
     }
@@ -47,8 +55,8 @@ final class StatusReport
     }
 
     /**
-     * A tick of the log. The digest is shown at the first one in each second of the log's time, so that three pages can
-     * be read one after the other and be of one position.
+     * Handles a tick of the log. The first tick in each second of log time updates the digest. An operator can thus
+     * read the pages of three replicas one after the other and still compare the same position.
      */
     void onTick(final long timestampMs, final long position)
     {
@@ -70,19 +78,46 @@ final class StatusReport
         }
         reportedNs = nowNs;
 
+        counters.termMs.setRelease(TimeUnit.NANOSECONDS.toMillis(nowNs - termNs));
         counters.commitPosition.setRelease(commitPosition());
         counters.applied.setRelease(appliedPosition);
+        counters.historyId.setRelease(engine.settings().clusterId());
         counters.witnessed.setRelease(witness.witnessed());
+        counters.probes.witnessDelayMs.setRelease(witnessDelayMs(appliedPosition, nowNs));
+        counters.probes.clusterLock.setRelease(engine.leaderChange().lockHolder());
         counters.disagreements.setRelease(witness.disagreements());
+        reportSettings(engine.settings());
         counters.nodes.setRelease(nodesUp());
         counters.users.setRelease(engine.users());
         counters.usersDetached.setRelease(engine.usersDetached());
         counters.mailboxRecords.setRelease(engine.mailboxRecords());
         counters.instances.setRelease(engine.instances());
         counters.commandsApplied.setRelease(engine.commandsApplied());
-        counters.showRefusals(engine);
+        counters.updateRefusals(engine);
         counters.serviceBytesAllocated.setRelease(threads.getCurrentThreadAllocatedBytes());
+        counters.serviceProcessorNs.setRelease(threads.getCurrentThreadCpuTime());
         return 1;
+    }
+
+    private void reportSettings(final ClusterSettings settings)
+    {
+        counters.featureLevel.setRelease(settings.level().inForce());
+        counters.featureLevelSupported.setRelease(settings.level().supported());
+        final SettingsInForce reported = counters.settings.get();
+        if (settings.changes() != (reported == null ? 0 : reported.changes()))
+        {
+            counters.settings.set(new SettingsInForce(settings.inForce(), settings.changes()));
+        }
+    }
+
+    private long witnessDelayMs(final long appliedPosition, final long nowNs)
+    {
+        if (witness.witnessed() >= awaitedPosition)
+        {
+            awaitedPosition = appliedPosition;
+            awaitedNs = nowNs;
+        }
+        return TimeUnit.NANOSECONDS.toMillis(nowNs - awaitedNs);
     }
 
     private long commitPosition()
@@ -100,7 +135,7 @@ final class StatusReport
 
     private int nodesUp()
     {
-        final Nodes nodes = engine.nodes();
+        final NodeView nodes = engine.nodes();
         int up = 0;
         for (int slot = 0; slot < nodes.slotsUsed(); slot++)
         {

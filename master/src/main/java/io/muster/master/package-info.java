@@ -1,15 +1,15 @@
 /**
- * One replica of the master: the engine, and what is around it.
+ * One replica of the master: the engine and its input and output.
  * <pre>
- *   the log ──> MasterService ──> engine ──> outboxes ──> EventSender ──> nodes        (the leader's only)
+ *   the log ──> MasterService ──> engine ──> outboxes ──> EventSender ──> nodes        (on the leader)
  *                     │             └──────────────────> QueryServer ──> session nodes
  *                     └──> Witness <── WitnessChannel <──> the other replicas
  * </pre>
- * Hears command batches through the log, queries of session nodes, and the claims of the other replicas. Says event
- * batches, answers and its own claims. One thread, the clustered service's, owns everything here but what starts and
- * ends it ({@code MasterNode}, {@code Beginning}, {@code Replica}) and {@code Errors}.
+ * Receives command batches through the log, queries, and positions with digests from the other replicas. Sends event
+ * batches, query results, and its own positions with digests. The clustered service's thread owns everything here
+ * except the startup ({@code MasterNode}, {@code Replica}).
  * <p>
- * Nothing but the log's entries changes the engine, and nothing is said before a second replica has executed it alike.
- * What is refused or dropped here is never part of the replicated state.
+ * Only entries of the log change the engine, and nothing is sent before a second replica has the same result. Frames
+ * that are refused or dropped here never become replicated state.
  */
 package io.muster.master;

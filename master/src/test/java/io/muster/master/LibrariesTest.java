@@ -8,15 +8,15 @@ import java.util.SortedSet;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-/** What a master node has on its class path is what this module depends on. */
+/** The class path of a master node consists of this module's dependencies. */
 class LibrariesTest
 {
     private static final String CLASS_PATH = "surefire.test.class.path";
 
-    /** Only in a run of Maven is the class path that of this module, with the libraries of tests. */
+    /** Only Maven runs the test with the class path of this module and its test libraries. */
     @Test
     @EnabledIfSystemProperty(named = CLASS_PATH, matches = ".+")
-    void shouldListWhatTheProcessNeeds()
+    void shouldListTheLibrariesOfTheProcess()
     {
         final SortedSet<String> resolved = NodeProgram.artifacts(System.getProperty(CLASS_PATH));
         resolved.removeIf((name) -> name.matches("junit-.*|opentest4j|apiguardian-api"));

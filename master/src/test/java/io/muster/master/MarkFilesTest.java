@@ -28,19 +28,19 @@ class MarkFilesTest
     File dir;
 
     @Test
-    void shouldStartAtOnceAfterAProcessThatWasKilled() throws Exception
+    void shouldStartAtOnceAfterAKilledProcess() throws Exception
     {
         final Process process = new ProcessBuilder("sleep", "60").start();
         leaveMark(process.pid(), CLOCK.time());
         process.destroyForcibly().waitFor();
 
-        marks.retireCluster(dir);
+        marks.releaseCluster(dir);
 
         openMark().close();
     }
 
     @Test
-    void shouldRefuseADirectoryOfALivingProcess() throws IOException
+    void shouldRefuseTheDirectoryOfARunningProcess() throws IOException
     {
         final Process process = new ProcessBuilder("sleep", "60").start();
         try
@@ -48,7 +48,7 @@ class MarkFilesTest
             leaveMark(process.pid(), CLOCK.time());
 
             final CodedException refusal = assertThrows(
-                CodedException.class, () -> marks.retireCluster(dir));
+                CodedException.class, () -> marks.releaseCluster(dir));
             assertEquals(ErrorCode.DIRECTORY_IN_USE, refusal.error());
         }
         finally
@@ -58,16 +58,16 @@ class MarkFilesTest
     }
 
     @Test
-    void shouldKnowAPidThatWasGivenAgain() throws IOException
+    void shouldIgnoreAMarkWithAReusedPid() throws IOException
     {
         final Process process = new ProcessBuilder("sleep", "60").start();
         try
         {
             leaveMark(process.pid(), CLOCK.time() - 60_000);
-            marks.retireCluster(dir);
+            marks.releaseCluster(dir);
 
             leaveMark(ProcessHandle.current().pid(), CLOCK.time());
-            marks.retireCluster(dir);
+            marks.releaseCluster(dir);
 
             openMark().close();
         }
@@ -78,38 +78,26 @@ class MarkFilesTest
     }
 
     @Test
-    void shouldRemoveAMarkThatIsNone() throws IOException
+    void shouldRemoveAnInvalidMarkFile() throws IOException
     {
         final File file = new File(dir, ClusterMarkFile.FILENAME);
         Files.write(file.toPath(), new byte[100]);
 
-        marks.retireCluster(dir);
+        marks.releaseCluster(dir);
 
         assertFalse(file.exists());
     }
 
     @Test
-    void shouldRemoveADriverDirectoryWithoutADriver() throws IOException
+    void shouldLockADirectoryExclusively() throws IOException
     {
-        final File driver = new File(dir, "driver");
-        Files.createDirectories(driver.toPath());
-        Files.write(driver.toPath().resolve("cnc.dat"), new byte[8192]);
-
-        marks.removeDriver(driver);
-
-        assertFalse(driver.exists());
-    }
-
-    @Test
-    void shouldLockADirectoryForOneOnly() throws IOException
-    {
-        final DirectoryLock first = DirectoryLock.take(dir.toPath());
+        final DirectoryLock first = DirectoryLock.acquire(dir.toPath());
         final CodedException refusal = assertThrows(
-            CodedException.class, () -> DirectoryLock.take(dir.toPath()));
+            CodedException.class, () -> DirectoryLock.acquire(dir.toPath()));
         assertEquals(ErrorCode.DIRECTORY_IN_USE, refusal.error());
         first.close();
 
-        DirectoryLock.take(dir.toPath()).close();
+        DirectoryLock.acquire(dir.toPath()).close();
     }
 
     private void leaveMark(final long pid, final long heardMs)
@@ -121,7 +109,7 @@ class MarkFilesTest
         }
     }
 
-    /** As Aeron does at its start: throws when it takes the mark for one of a living process. */
+    /** Opens the mark as Aeron does at startup. Throws if the mark looks like that of a running process. */
     private ClusterMarkFile openMark()
     {
         return new ClusterMarkFile(

@@ -15,20 +15,20 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 class MasterSettingsTest
 {
     @Test
-    void shouldHaveDefaultsThatGoTogether()
+    void shouldHaveConsistentDefaults()
     {
         final Settings settings = Settings.of(null, Map.of());
         final MasterSettings master = new MasterSettings(settings);
-        settings.finish();
+        settings.validate();
 
         assertTrue(master.isWitnessRequired);
         assertEquals(1, master.fileSyncLevel);
         assertArrayEquals(new int[]{ 1, 2 }, master.peerIds());
-        assertTrue(settings.page().contains("master.leaderTimeout = 500ms"), settings.page());
+        assertTrue(settings.toText().contains("master.leaderTimeout = 500ms"), settings.toText());
     }
 
     @Test
-    void shouldRefuseTimesThatDoNotGoTogether()
+    void shouldRefuseInconsistentTimes()
     {
         assertEquals(ErrorCode.SETTINGS_CONTRADICT, refusal("master.leaderTimeout", "100ms"));
         assertEquals(ErrorCode.SETTINGS_CONTRADICT, refusal("master.canvassTimeout", "900ms"));
@@ -42,13 +42,13 @@ class MasterSettingsTest
     }
 
     @Test
-    void shouldRefuseAMemberThatThereIsNot()
+    void shouldRefuseAnUnknownMember()
     {
         assertEquals(ErrorCode.SETTING_MALFORMED, refusal("master.memberId", "3"));
     }
 
     @Test
-    void shouldRefuseLimitsThatMemoryCannotHold()
+    void shouldRefuseLimitsThatExceedTheMemory()
     {
         assertEquals(ErrorCode.SETTINGS_CONTRADICT, refusal("master.instancesMax", "67108864"));
     }

@@ -6,21 +6,23 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
- * Waits for something that another thread or process does, up to a deadline. For the console and for tests: an agent of
- * a node never waits.
+ * Waits until another thread or process has done something, up to a deadline. For the console and for tests only:
+ * agents never wait.
  */
 public final class Await
 {
-    private static final long LOOK_NS = TimeUnit.MILLISECONDS.toNanos(5);
+    private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(5);
+    /** Reading the progress of all child processes takes milliseconds, which most conditions do not need. */
+    private static final long UNMEASURED_MS = 500;
     private static final long WORK_NS = TimeUnit.SECONDS.toNanos(30);
-    private static final long WORK_LOOK_NS = TimeUnit.MICROSECONDS.toNanos(100);
+    private static final long WORK_PAUSE_NS = TimeUnit.MICROSECONDS.toNanos(100);
 
     private Await()
     {
     }
 
-    /** Returns true as soon as the condition holds, or false after a time. */
-    public static boolean holds(final long timeoutMs, final BooleanSupplier condition)
+    /** Returns true as soon as the condition holds, or false after the timeout. */
+    public static boolean within(final long timeoutMs, final BooleanSupplier condition)
     {
         final long deadlineNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMs);
         while (!condition.getAsBoolean())
@@ -29,29 +31,41 @@ public final class Await
             {
                 return false;
             }
-            LockSupport.parkNanos(LOOK_NS);
+            LockSupport.parkNanos(POLL_NS);
         }
         return true;
     }
 
     /**
-     * Returns as soon as the condition holds.
+     * Returns as soon as the condition holds. Waits longer while child processes make progress.
      *
-     * @param what is awaited, and what there is instead, for the message.
-     * @throws IllegalStateException if it does not hold within some seconds.
+     * @param what describes the condition and the present state, for the message.
+     * @throws IllegalStateException if the condition does not hold in time.
      */
     public static void until(final long seconds, final Supplier<String> what, final BooleanSupplier condition)
     {
-        if (!holds(TimeUnit.SECONDS.toMillis(seconds), condition))
+        final long startNs = System.nanoTime();
+        if (within(UNMEASURED_MS, condition))
         {
-            throw new IllegalStateException("not within " + seconds + " s: " + what.get());
+            return;
+        }
+        final ProgressDeadline deadline = new ProgressDeadline(
+            TimeUnit.SECONDS.toNanos(seconds), ProcessHandle.current()::descendants, () -> 0);
+        while (!condition.getAsBoolean())
+        {
+            if (deadline.hasPassed())
+            {
+                throw new IllegalStateException("not within " +
+                    TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startNs) + " s: " + what.get());
+            }
+            LockSupport.parkNanos(POLL_NS);
         }
     }
 
     /**
-     * Returns as soon as the condition holds, while the thread that waits does the work itself.
+     * Runs the work on the calling thread until the condition holds.
      *
-     * @throws IllegalStateException if it does not hold within half a minute.
+     * @throws IllegalStateException if the condition does not hold within half a minute.
      */
     public static void until(final String what, final BooleanSupplier condition, final Runnable work)
     {
@@ -63,12 +77,12 @@ public final class Await
                 throw new IllegalStateException("not within half a minute: " + what);
             }
             work.run();
-            LockSupport.parkNanos(WORK_LOOK_NS);
+            LockSupport.parkNanos(WORK_PAUSE_NS);
         }
     }
 
-    /** Lets a time pass. */
-    public static void pass(final long ms)
+    /** Returns after the given time. */
+    public static void delay(final long ms)
     {
         final long untilNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(ms);
         for (long leftNs = untilNs - System.nanoTime(); leftNs > 0; leftNs = untilNs - System.nanoTime())

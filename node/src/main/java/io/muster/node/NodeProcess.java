@@ -6,61 +6,71 @@ import io.muster.node.settings.Settings;
 
 import java.io.IOException;
 import java.io.OutputStream;
+import java.security.Security;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 
 /**
- * The main of every node: {@code NodeProcess.run(args, SessionNode::new)}. Knows {@code --config FILE},
- * {@code --set name=value} and {@code --print-settings}; and {@code --leashed}, for a node that is to end in order when
- * its standard input does, because whoever started it is gone.
+ * The main method of every node: {@code NodeProcess.run(args, SessionNode::new)}. Its options are {@code --config
+ * FILE}, {@code --set name=value}, {@code --print-settings}, and {@code --stop-with-parent}, which stops the node when
+ * its standard input is closed because the parent process has ended.
  * <p>
- * Says one line {@code ready <kind> <id> ...} on standard output when the node is up, or one line
- * {@code muster: M0110 ...} on standard error and an exit status: 0 after a signal, else {@link
- * ErrorCode#exitStatus}. A node that does not close within {@value #CLOSE_LIMIT_S} seconds is cut off.
+ * Prints one line {@code ready <kind> <id> ...} on standard output when the node is up, or one line {@code muster:
+ * M0110 ...} on standard error. The exit status is 0 after a signal, else {@link ErrorCode#exitStatus}. A node that
+ * does not close within {@value #CLOSE_LIMIT_S} seconds is halted, and one that was suspended for too long is halted at
+ * once.
  */
 public final class NodeProcess
 {
     private static final int CLOSE_LIMIT_S = 10;
+    /** The JVM would keep an address for half a minute. */
+    private static final String ADDRESS_CACHE_S = "2";
 
     private final CountDownLatch stop = new CountDownLatch(1);
     private final CountDownLatch closed = new CountDownLatch(1);
     private final AtomicReference<Throwable> failure = new AtomicReference<>();
+    private final SuspensionWatch suspensionWatch = new SuspensionWatch(System.nanoTime());
 
     private NodeProcess()
     {
     }
 
-    /** Runs until a signal or a failure, and ends the Java process. */
+    /** Runs the node until a signal or a failure, and then exits the JVM. */
     public static void run(final String[] args, final Function<Settings, Node> nodeOf)
     {
-        new NodeProcess().live(args, nodeOf);
+        new NodeProcess().runNode(args, nodeOf);
     }
 
-    private void live(final String[] args, final Function<Settings, Node> nodeOf)
+    private void runNode(final String[] args, final Function<Settings, Node> nodeOf)
     {
+        // Before the first host is resolved. A master may return with another address and the same name.
+        Security.setProperty("networkaddress.cache.ttl", ADDRESS_CACHE_S);
+        Security.setProperty("networkaddress.cache.negative.ttl", ADDRESS_CACHE_S);
+        // Before the settings are read, since classes may load for seconds on a busy machine.
+        suspensionWatch.start(this::onFailure);
         try
         {
-            final Arguments arguments = Arguments.parse(args);
+            final NodeArguments arguments = NodeArguments.parse(args);
             final Settings settings = Settings.of(arguments.config(), arguments.overrides());
             final Node node = nodeOf.apply(settings);
-            settings.refuseUnknown();
+            settings.rejectUnknown();
             if (arguments.printsSettings())
             {
-                System.out.print(settings.page());
+                System.out.print(settings.toText());
             }
             else
             {
-                settings.finish();
+                settings.validate();
                 Runtime.getRuntime().addShutdownHook(new Thread(this::onSignal, "shutdown"));
-                if (arguments.isLeashed())
+                if (arguments.stopsWithParent())
                 {
-                    final Thread leash = new Thread(this::awaitStarterGone, "leash");
-                    leash.setDaemon(true);
-                    leash.start();
+                    final Thread watch = new Thread(this::awaitParentExit, "parent-watch");
+                    watch.setDaemon(true);
+                    watch.start();
                 }
-                live(node);
+                runUntilStopped(node);
             }
         }
         catch (final Throwable thrown)
@@ -72,41 +82,56 @@ public final class NodeProcess
         System.exit(exitStatus());
     }
 
-    private void live(final Node node) throws InterruptedException
+    private void runUntilStopped(final Node node) throws InterruptedException
     {
         try
         {
             System.out.println("ready " + node.start(this::onFailure));
             stop.await();
         }
+        catch (final OutOfMemoryError ex)
+        {
+            onFailure(ErrorCode.MEMORY_SHORT.exception("the JVM has too little memory for these settings (" +
+                ex.getMessage() + "); raise -Xmx and -XX:MaxDirectMemorySize, or lower the sizes of buffers", ex));
+        }
         catch (final Throwable thrown)
         {
             onFailure(thrown);
         }
 
-        final Thread limit = new Thread(this::cutOff, "close-limit");
+        final Thread limit = new Thread(this::haltIfNotClosed, "close-limit");
         limit.setDaemon(true);
         limit.start();
         node.close();
     }
 
-    /** The first failure is the reason; what follows from it is not told. */
+    /**
+     * Reports the first failure only, since later ones are usually its consequences. After a suspension many threads
+     * may fail before the watch notices it, so the watch is queried first.
+     */
     private void onFailure(final Throwable thrown)
     {
-        if (failure.compareAndSet(null, thrown))
+        final CodedException suspension = suspensionWatch.failure(System.nanoTime());
+        final Throwable cause = suspension == null ? thrown : suspension;
+        if (failure.compareAndSet(null, cause))
         {
-            final CodedException reason = CodedException.of(thrown);
+            final CodedException reason = CodedException.of(cause);
             System.err.println(reason.report());
             if (reason.error() == ErrorCode.BUG)
             {
-                thrown.printStackTrace(System.err);
+                cause.printStackTrace(System.err);
+            }
+            if (suspension != null)
+            {
+                System.out.flush();
+                Runtime.getRuntime().halt(exitStatus());
             }
         }
         stop.countDown();
     }
 
-    /** The system closes the pipe when the process at its other end is gone, however that died. */
-    private void awaitStarterGone()
+    /** The operating system closes the pipe when the parent process ends, for whatever reason. */
+    private void awaitParentExit()
     {
         try
         {
@@ -114,19 +139,19 @@ public final class NodeProcess
         }
         catch (final IOException ignore)
         {
-            // A pipe that cannot be read has nobody at its other end.
+            // A pipe that cannot be read has no parent process at its other end.
         }
         stop.countDown();
     }
 
-    /** The Java runtime waits for this thread, and would then report the signal instead of a clean end. */
+    /** The JVM waits for this thread; without the halt it would exit with the status of the signal. */
     private void onSignal()
     {
         stop.countDown();
-        cutOff();
+        haltIfNotClosed();
     }
 
-    private void cutOff()
+    private void haltIfNotClosed()
     {
         try
         {

@@ -14,19 +14,19 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The program of a kind of node, as its module describes it in {@code META-INF/muster/KIND.properties}. A node is
- * started with these libraries and no others: no tool, test or benchmark.
+ * The program of a kind of node, as described by {@code META-INF/muster/KIND.properties} of its module. A node is
+ * started with these libraries only, without tools, tests or benchmarks.
  *
- * @param mainClass by name, since the console is compiled without any node.
+ * @param mainClass a name, since the console is compiled without the modules of nodes.
  * @param libraries artifacts that the process needs, such as {@code agrona}.
  */
 public record NodeProgram(String mainClass, SortedSet<String> libraries)
 {
     private static final Pattern JAR = Pattern.compile("(?:.*/)?([^/]+?)-\\d[^/]*\\.jar");
-    /** Of a module that is not packaged, such as {@code node/target/classes}. */
+    /** The classes of a module that is not packaged, such as {@code node/target/classes}. */
     private static final Pattern CLASSES = Pattern.compile(".*/([a-z-]+)/target/classes/?");
 
-    /** @param kind {@code master}, {@code session} or {@code game}; its module is on the class path. */
+    /** @param kind {@code master}, {@code session} or {@code game}; its module must be on the class path. */
     public static NodeProgram of(final String kind)
     {
         final Properties properties = new Properties();
@@ -47,7 +47,7 @@ public record NodeProgram(String mainClass, SortedSet<String> libraries)
     }
 
     /**
-     * Returns the part of a class path that the node needs.
+     * Returns the entries of a class path that the node needs.
      *
      * @throws IllegalStateException if a library is missing.
      */
@@ -71,7 +71,7 @@ public record NodeProgram(String mainClass, SortedSet<String> libraries)
         return String.join(File.pathSeparator, entriesByFile.values());
     }
 
-    /** Returns the artifacts of a class path, by name; compiled modules are named as when they are packaged. */
+    /** Returns the artifact names of a class path, with the same names for compiled and packaged modules. */
     public static SortedSet<String> artifacts(final String classPath)
     {
         final SortedSet<String> artifacts = new TreeSet<>();

@@ -12,8 +12,8 @@ import java.util.Deque;
 import java.util.List;
 
 /**
- * Everything that a node has opened. It is closed in the reverse order, so that each resource finds those that it uses
- * still open. Owned by the main thread.
+ * The resources that a node has opened. They are closed in the reverse order, so that each one can still use those that
+ * were opened before it. Owned by the main thread.
  */
 public final class NodeResources implements AutoCloseable
 {
@@ -21,7 +21,7 @@ public final class NodeResources implements AutoCloseable
 
     private final Deque<AutoCloseable> opened = new ArrayDeque<>();
 
-    /** Returns the resource, which is closed with the others. */
+    /** Adds a resource, which is closed with the others, and returns it. */
     public <T extends AutoCloseable> T add(final T resource)
     {
         opened.addFirst(resource);
@@ -29,9 +29,9 @@ public final class NodeResources implements AutoCloseable
     }
 
     /**
-     * Runs an agent on a thread of its own until the others are closed.
+     * Runs an agent on its own thread until the resources are closed.
      *
-     * @param onFailure receives what the agent throws.
+     * @param onFailure receives exceptions of the agent.
      */
     public void run(final Agent agent, final IdleStrategy idleStrategy, final ErrorHandler onFailure)
     {
@@ -39,8 +39,8 @@ public final class NodeResources implements AutoCloseable
     }
 
     /**
-     * Runs an agent as by {@link #run}, which may call code that never returns. It is left behind then when the others
-     * are closed, so it must not use them.
+     * Runs an agent that may call code which never returns. If the agent does not stop in time, its thread is
+     * abandoned, so the agent must not use the other resources.
      */
     public void runAbandonable(final Agent agent, final IdleStrategy idleStrategy, final ErrorHandler onFailure)
     {
@@ -49,7 +49,7 @@ public final class NodeResources implements AutoCloseable
         AgentRunner.startOnThread(runner);
     }
 
-    /** Closes everything, even if something cannot be closed; then the first exception is thrown. */
+    /** Closes all resources, even if some of them throw; the first exception is thrown at the end. */
     @Override
     public void close()
     {
@@ -64,12 +64,12 @@ public final class NodeResources implements AutoCloseable
         {
             runner.close(ABANDON_AFTER_MS, (thread) ->
             {
-                throw new AgentTerminationException(thread.getName() + " does not end");
+                throw new AgentTerminationException(thread.getName() + " does not stop");
             });
         }
         catch (final AgentTerminationException ex)
         {
-            System.err.println("muster: " + ex.getMessage() + " and is left behind");
+            System.err.println("muster: " + ex.getMessage() + " and is abandoned");
         }
     }
 }

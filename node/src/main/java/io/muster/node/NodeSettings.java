@@ -1,62 +1,104 @@
 package io.muster.node;
 
+import io.muster.node.machine.Endpoint;
 import io.muster.node.settings.Settings;
+import io.muster.node.status.StatusSettings;
+import io.muster.node.thread.ThreadMode;
 import org.agrona.SystemUtil;
 
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** What every process has: an identity, a host, ports, a media driver. */
+/** The settings that every process has: its identity, host, ports and media driver. */
 public final class NodeSettings
 {
+    /** The name of the setting for {@link #clusterKeyFile}. */
+    public static final String CLUSTER_KEY_FILE = "node.clusterKeyFile";
+
+    /** All settings of the process. */
+    public final Settings all;
     public final String kind;
     public final int nodeId;
     public final String host;
     public final int eventPort;
     public final int playPort;
-    public final int statusPort;
+    /** The file with the secrets that all processes of the cluster share, or null. */
+    public final Path clusterKeyFile;
+    private final boolean isAnyPeerAllowed;
+    public final StatusSettings status;
     public final int mtuBytes;
     public final int socketBufferBytes;
     public final int termBytes;
+    public final ThreadMode threads;
     public final long idleMaxNs;
     public final long driverTimerNs;
     public final long diskBytesMin;
     public final long driverMemoryBytesMin;
-    /** Where the media driver keeps its buffers; no other process may use it. */
+    /** The directory of the media driver's buffers; no other process may use it. */
     public final Path aeronDir;
 
     /** @param kind {@code session}, {@code game} or {@code master}: the first word of the ready line. */
     public NodeSettings(final Settings settings, final String kind)
     {
+        all = settings;
         this.kind = kind;
-        nodeId = settings.count("node.id", 1, 1, 1_000_000, "this node, for ever; no other node may have it");
-        host = settings.text("node.host", "127.0.0.1", "address of this machine at which the other nodes hear it");
-        eventPort = settings.count("node.eventPort", 0, 0, 65_535, "UDP, where the master is heard; 0: any free one");
-        playPort = settings.count("node.playPort", 0, 0, 65_535, "UDP, where the other kind is heard; 0: any free one");
-        statusPort = settings.count("node.statusPort", 0, 0, 65_535, "HTTP, where operators look; 0: no page");
-        mtuBytes = (int)settings.bytes("node.mtu", "1408", "1408", "65504", "a datagram; 8k where the network lets it");
+        nodeId = settings.count("node.id", 1, 1, 1_000_000, "permanent and unique id of this node");
+        host = Endpoint.withoutBrackets(
+            settings.text("node.host", "127.0.0.1", "address of this machine to which other nodes connect"));
+        eventPort = settings.count("node.eventPort", 0, 0, 65_535, "UDP port for the master's events; 0: any free one");
+        playPort = settings.count("node.playPort", 0, 0, 65_535, "UDP port for play packets; 0: any free one");
+        final String keyFile = settings.text(CLUSTER_KEY_FILE, "",
+            "file with the secret shared by all processes of the cluster, in hexadecimal, mode 0600");
+        clusterKeyFile = keyFile.isEmpty() ? null : Path.of(keyFile);
+        isAnyPeerAllowed = settings.flag(
+            "node.anyPeerAllowed", false, "accept every process that reaches a UDP port, without the cluster's key");
+        status = StatusSettings.of(settings);
+        mtuBytes = (int)settings.bytes(
+            "node.mtu", "1408", "1216", "65504", "longest UDP packet; 8k if the network allows it");
         socketBufferBytes = (int)settings.bytes(
-            "node.socketBuffer", "2m", "128k", "64m", "of each UDP socket, as far as the kernel allows");
+            "node.socketBuffer", "2m", "128k", "64m", "buffer of each UDP socket; the kernel may limit it");
         termBytes = (int)settings.bytes(
-            "node.term", "1m", "64k", "64m", "of each stream between nodes, three of them; a power of two");
-        idleMaxNs = settings.durationNs("node.idleMax", "500us", "1us", "10ms", "longest sleep of an idle thread");
-        driverTimerNs = settings.durationNs("node.driverTimer", "20ms", "1ms", "1s", "of the media driver's upkeep");
-        diskBytesMin = settings.bytes("node.diskMin", "256m", "0", "1024g", "free disk without which we do not start");
+            "node.term", "1m", "64k", "64m", "term length of each of the three streams between nodes; a power of two");
+        threads = settings.choice("node.threads", ThreadMode.forProcessors(Runtime.getRuntime().availableProcessors()),
+            "compact: few threads, which sleep without work; spread: one for each agent, which polls");
+        idleMaxNs = settings.durationNs("node.idleMax", threads == ThreadMode.COMPACT ? "50ms" : "500us",
+            "1us", "50ms", "longest sleep of an idle thread");
+        driverTimerNs = settings.durationNs("node.driverTimer", "20ms", "1ms", "1s", "media driver's timer interval");
+        diskBytesMin = settings.bytes("node.diskMin", "256m", "0", "1024g", "free disk space required to start");
         driverMemoryBytesMin = settings.bytes(
-            "node.driverMemoryMin", "32m", "0", "64g", "free room for the media driver, usually in /dev/shm");
-        aeronDir = Path.of(settings.text("node.aeronDir", defaultAeronDir(), "the media driver's, emptied at start"));
+            "node.driverMemoryMin", "0", "0", "64g", "free space required in /dev/shm; 0: as much as the buffers need");
+        aeronDir = Path.of(settings.text("node.aeronDir", defaultAeronDir(), "of the media driver, emptied at start"));
 
-        settings.require(Integer.bitCount(termBytes) == 1, "node.term is a power of two");
-        settings.require(mtuBytes % 32 == 0, "node.mtu is a multiple of 32");
-        settings.require(mtuBytes <= termBytes / 8, "node.term is at least eight times node.mtu");
-        settings.require(mtuBytes <= socketBufferBytes, "node.socketBuffer is not less than node.mtu");
+        Preflight.checkReachable("node.host", host);
+        requireKey(settings, host);
+        settings.require(Integer.bitCount(termBytes) == 1, "node.term must be a power of two");
+        settings.require(mtuBytes % 32 == 0, "node.mtu must be a multiple of 32");
+        settings.require(mtuBytes <= termBytes / 8, "node.term must be at least eight times node.mtu");
+        settings.require(mtuBytes <= socketBufferBytes, "node.socketBuffer must not be less than node.mtu");
+    }
+
+    /**
+     * Returns the beginning of the names that the default directories of this node have. After a restart the node may
+     * get another one, since they end with the process id.
+     */
+    String abandonedDirPrefix()
+    {
+        return "muster-" + System.getProperty("user.name") + "-" + kind + "-" + nodeId + "-";
+    }
+
+    /** Requires the cluster's key if other machines can reach an address of this process. */
+    public void requireKey(final Settings settings, final String address)
+    {
+        settings.require(clusterKeyFile != null || isAnyPeerAllowed || Preflight.isLoopback(address),
+            "other machines can reach " + address + ", so " + CLUSTER_KEY_FILE + " must name the cluster's key; " +
+            "create it with openssl rand -hex 32, or accept any process with node.anyPeerAllowed = true");
     }
 
     private String defaultAeronDir()
     {
         final String base = Files.isDirectory(Path.of("/dev/shm")) ? "/dev/shm" : SystemUtil.tmpDirName();
-        return base + File.separator + "muster-" + System.getProperty("user.name") + "-" + kind + "-" + nodeId +
-            "-" + (eventPort == 0 ? ProcessHandle.current().pid() : eventPort);
+        return base + File.separator + abandonedDirPrefix() +
+            (eventPort == 0 ? ProcessHandle.current().pid() : eventPort);
     }
 }

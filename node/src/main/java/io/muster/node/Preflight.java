@@ -1,40 +1,65 @@
 package io.muster.node;
 
 import io.muster.node.error.CodedException;
+import io.muster.node.machine.Endpoint;
+import io.muster.node.machine.MemoryLimit;
 
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.nio.channels.DatagramChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import static io.muster.node.error.ErrorCode.DIRECTORY_UNWRITABLE;
 import static io.muster.node.error.ErrorCode.DISK_FULL;
 import static io.muster.node.error.ErrorCode.HOST_UNKNOWN;
+import static io.muster.node.error.ErrorCode.HOST_WILDCARD;
 import static io.muster.node.error.ErrorCode.MEMORY_SHORT;
 import static io.muster.node.error.ErrorCode.PORT_FORBIDDEN;
 import static io.muster.node.error.ErrorCode.PORT_IN_USE;
 
 /**
- * Checks of the world before anything is bound: each failure is a {@link CodedException} with a code and a sentence
- * of its own. They are checks at one moment; what is bound afterwards may still fail.
+ * Checks the environment of a process before it binds anything. Each failure is a {@link CodedException} with its own
+ * code and sentence. The result is valid at that moment only, so a later bind may still fail.
  */
 public final class Preflight
 {
+    private static final Pattern ADDRESS = Pattern.compile("[0-9.]+|[0-9a-fA-F.]*:[0-9a-fA-F.:]*");
     private static final Path MEMORY = Path.of("/proc/meminfo");
+    /** Classes, compiled code and stacks. */
+    private static final long JVM_BYTES = 64 << 20;
 
     private Preflight()
     {
     }
 
-    /** Nobody has the TCP port. 0 is always free. */
-    public static void tcpPortFree(final String host, final int port)
+    /**
+     * Checks an address that others receive to connect to it. Names are not resolved, since they may exist only there.
+     *
+     * @param setting the name of the setting with the address.
+     */
+    public static void checkReachable(final String setting, final String host)
+    {
+        final String address = host.replaceAll("[\\[\\]]", "");
+        final InetAddress literal =
+            ADDRESS.matcher(address).matches() ? new InetSocketAddress(address, 0).getAddress() : null;
+        if (literal != null && literal.isAnyLocalAddress())
+        {
+            throw new CodedException(
+                HOST_WILDCARD, setting + ": " + host + " is a wildcard, to which others cannot connect");
+        }
+    }
+
+    /** Checks that no process uses a TCP port. Port 0 is always free. */
+    public static void checkTcpPort(final String host, final int port)
     {
         try (ServerSocket socket = new ServerSocket())
         {
-            // A connection that was closed lately is no owner.
+            // Connections in TIME_WAIT do not occupy the port.
             socket.setReuseAddress(true);
             socket.bind(address(host, port));
         }
@@ -44,14 +69,14 @@ public final class Preflight
         }
     }
 
-    /** Nobody has the UDP port. 0 is always free. */
-    public static void udpPortFree(final String host, final int port)
+    /** Checks that no process uses a UDP port. Port 0 is always free. */
+    public static void checkUdpPort(final String host, final int port)
     {
-        udpPort(host, port);
+        resolveUdpPort(host, port);
     }
 
-    /** The UDP port, checked; or, when it is 0, one that is free now. */
-    public static int udpPort(final String host, final int port)
+    /** Checks a UDP port and returns it, or returns a free port for 0. */
+    public static int resolveUdpPort(final String host, final int port)
     {
         try (DatagramChannel channel = DatagramChannel.open())
         {
@@ -64,8 +89,8 @@ public final class Preflight
         }
     }
 
-    /** The disk under a path, which need not be there yet, has at least so many bytes free. */
-    public static void diskFree(final Path path, final long bytesMin)
+    /** Checks the free space of the disk for a path, which need not exist yet. */
+    public static void checkDiskSpace(final Path path, final long bytesMin)
     {
         Path existing = path.toAbsolutePath();
         while (!Files.exists(existing))
@@ -80,17 +105,17 @@ public final class Preflight
         }
         catch (final IOException ex)
         {
-            throw new CodedException(DIRECTORY_UNWRITABLE, "cannot look at the disk under " + path, ex);
+            throw new CodedException(DIRECTORY_UNWRITABLE, "cannot read the free disk space for " + path, ex);
         }
         if (bytesFree < bytesMin)
         {
-            throw new CodedException(DISK_FULL, "the disk under " + path + " has " + mebibytes(bytesFree) +
-                " free, and at least " + mebibytes(bytesMin) + " are needed");
+            throw new CodedException(DISK_FULL, "the disk for " + path + " has " + mebibytes(bytesFree) +
+                " free, but " + mebibytes(bytesMin) + " are required");
         }
     }
 
-    /** The directory is there, or can be made, and can be written. */
-    public static void directoryWritable(final Path directory)
+    /** Checks that a directory exists or can be created, and is writable. */
+    public static void checkWritable(final Path directory)
     {
         try
         {
@@ -103,20 +128,47 @@ public final class Preflight
         {
             if (CodedException.isDiskFull(ex))
             {
-                throw new CodedException(DISK_FULL, "there is no room to write in " + directory, ex);
+                throw new CodedException(DISK_FULL, "no space left to write in " + directory, ex);
             }
             throw new CodedException(DIRECTORY_UNWRITABLE, "cannot write in " + directory + ": " + ex, ex);
         }
     }
 
-    /** The machine has at least so many bytes of memory to give. Only Linux is asked; elsewhere there always is. */
-    public static void memoryFree(final long bytesMin)
+    /**
+     * Checks the available memory of the machine, and of the container that this process runs in. Only implemented for
+     * Linux; succeeds on other systems.
+     */
+    public static void checkMemory(final long bytesMin)
     {
-        final long bytesFree = memoryBytesFree();
+        final long ofMachine = memoryBytesFree();
+        final long ofContainer = MemoryLimit.read().freeBytes();
+        final long bytesFree = Math.min(ofMachine, ofContainer);
         if (bytesFree < bytesMin)
         {
-            throw new CodedException(MEMORY_SHORT, "the machine has " + mebibytes(bytesFree) +
-                " of memory to give, and at least " + mebibytes(bytesMin) + " are needed");
+            throw new CodedException(MEMORY_SHORT, "the " + (ofContainer < ofMachine ? "container" : "machine") +
+                " has " + mebibytes(bytesFree) + " of memory available, but " + mebibytes(bytesMin) + " are required");
+        }
+    }
+
+    /**
+     * Checks that this JVM fits into the memory limit of its container, if there is one. Otherwise the kernel would
+     * kill the process later, without a message.
+     *
+     * @param offHeapBytes what the process allocates outside the heap, as far as it is known.
+     */
+    public static void checkContainer(final long offHeapBytes)
+    {
+        checkContainer(offHeapBytes, Runtime.getRuntime().maxMemory(), MemoryLimit.read().limitBytes());
+    }
+
+    static void checkContainer(final long offHeapBytes, final long heapBytes, final long limitBytes)
+    {
+        final long bytes = heapBytes + offHeapBytes + JVM_BYTES;
+        if (limitBytes < bytes)
+        {
+            throw new CodedException(MEMORY_SHORT, "the memory limit of the container is " + mebibytes(limitBytes) +
+                ", but the process may use " + mebibytes(bytes) + ": " + mebibytes(heapBytes) + " of heap (-Xmx), " +
+                mebibytes(offHeapBytes) + " outside of it, and " + mebibytes(JVM_BYTES) + " for the JVM itself");
         }
     }
 
@@ -138,12 +190,19 @@ public final class Preflight
         }
     }
 
+    /** True if only processes of this machine can reach an address. */
+    public static boolean isLoopback(final String host)
+    {
+        final InetSocketAddress address = new InetSocketAddress(Endpoint.withoutBrackets(host), 0);
+        return !address.isUnresolved() && address.getAddress().isLoopbackAddress();
+    }
+
     private static InetSocketAddress address(final String host, final int port)
     {
         final InetSocketAddress address = new InetSocketAddress(host, port);
         if (address.isUnresolved())
         {
-            throw new CodedException(HOST_UNKNOWN, "the host " + host + " has no address");
+            throw new CodedException(HOST_UNKNOWN, "cannot resolve the host " + host);
         }
         return address;
     }
@@ -158,7 +217,7 @@ public final class Preflight
         }
         if (message.contains("denied"))
         {
-            return new CodedException(PORT_FORBIDDEN, protocol + " port " + port + " is for the superuser only", ex);
+            return new CodedException(PORT_FORBIDDEN, protocol + " port " + port + " needs superuser rights", ex);
         }
         return new CodedException(
             PORT_IN_USE, protocol + " port " + port + " of " + host + " is in use by another process", ex);

@@ -1,9 +1,9 @@
 /**
- * What every process is made of: the start and the end of a process, its media driver, and the checks before both.
+ * The parts that every process shares: start and stop, the media driver, and checks of the environment.
  * <pre>
- *   main ──> NodeProcess ──> Settings, Node (session, game, master) ──> Drivers, agents
+ *   main ──> NodeProcess ──> Settings, Node (session, game, master) ──> AeronLauncher, agents
  * </pre>
- * Hears the command line and the signals of the operating system; says one {@code ready} line, or one error line and an
- * exit status. The main thread owns everything here; it never touches a message.
+ * Receives the command line and signals of the operating system. Prints one {@code ready} line, or one error line with
+ * an exit status. The main thread owns everything here and never handles a message.
  */
 package io.muster.node;

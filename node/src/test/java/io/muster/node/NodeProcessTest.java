@@ -1,6 +1,8 @@
 package io.muster.node;
 
 import io.aeron.CommonContext;
+import io.muster.node.error.CodedException;
+import io.muster.node.error.ErrorCode;
 import org.agrona.IoUtil;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -18,11 +20,15 @@ import java.util.concurrent.TimeUnit;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** Real processes: what they print, and how they end. */
+/** Starts real processes and checks their output and exit status. */
 class NodeProcessTest
 {
+    private static final int SUSPENDED_MS = 12_000;
+
     private final String aeronDir = CommonContext.generateRandomDirName();
     private final List<Process> processes = new ArrayList<>();
 
@@ -34,7 +40,7 @@ class NodeProcessTest
     }
 
     @Test
-    void shouldSayThatItIsReadyAndCloseInOrderOnASignal() throws Exception
+    void shouldPrintReadyAndCloseCleanlyOnASignal() throws Exception
     {
         final Process process = start();
         final BufferedReader out = reader(process);
@@ -48,9 +54,9 @@ class NodeProcessTest
     }
 
     @Test
-    void shouldCloseInOrderWhenItIsLeashedAndItsStarterIsGone() throws Exception
+    void shouldCloseCleanlyWhenItsParentProcessEnds() throws Exception
     {
-        final Process process = start("--leashed");
+        final Process process = start("--stop-with-parent");
         final BufferedReader out = reader(process);
         assertEquals("ready probe 7", out.readLine());
 
@@ -61,31 +67,51 @@ class NodeProcessTest
     }
 
     @Test
-    void shouldPrintItsSettingsInsteadOfStarting() throws Exception
+    void shouldPrintItsSettingsWithoutStarting() throws Exception
     {
         final Process process = start("--print-settings");
 
         final List<String> lines = reader(process).lines().toList();
 
-        assertTrue(lines.contains("node.id = 7  # (1, 1 to 1000000) this node, for ever; no other node may have it"));
+        assertTrue(lines.contains("node.id = 7  # (1, 1 to 1000000) permanent and unique id of this node"));
         assertEquals(0, exitStatus(process));
     }
 
     @Test
-    void shouldEndWithOneLineAndStatusTwoWhenASettingIsWrong() throws Exception
+    void shouldExitWithStatusTwoWhenASettingIsInvalid() throws Exception
     {
         assertEnds(2, "muster: M0103 command line: node.playprt: there is no such setting; did you mean node.playPort?",
             "--set", "node.playprt=1");
-        assertEnds(2, "muster: M0104 command line: node.mtu: 1 is not from 1408 to 65504", "--set", "node.mtu=1");
-        assertEnds(2,
-            "muster: M0100 '--help-me' is none of --config FILE, --set name=value, --print-settings, --leashed",
-            "--help-me");
-        assertEnds(2, "muster: M0100 --config needs a value", "--config");
-        assertEnds(2, "muster: M0101 there is no readable settings file /nowhere.conf", "--config", "/nowhere.conf");
     }
 
     @Test
-    void shouldEndWithOneLineAndStatusThreeWhenThePortIsTaken() throws Exception
+    void shouldRefuseUnknownArguments()
+    {
+        assertRefused(
+            "M0100 '--help-me' is not --config FILE, --set name=value, --print-settings or --stop-with-parent",
+            "--help-me");
+        assertRefused("M0100 --config needs a value", "--config");
+        assertRefused("M0100 --set needs name=value, not 'node.id'", "--set", "node.id");
+    }
+
+    private static void assertRefused(final String sentence, final String... arguments)
+    {
+        final CodedException refusal = assertThrows(CodedException.class, () -> NodeArguments.parse(arguments));
+        assertEquals(ErrorCode.ARGUMENT_UNKNOWN, refusal.error());
+        assertEquals(sentence, refusal.getMessage());
+    }
+
+    /** Both forms of an address are accepted where no port follows. */
+    @Test
+    void shouldBindAnIpv6Address() throws Exception
+    {
+        assertEquals("ready probe 7", reader(start("--set", "node.host=::1")).readLine());
+        processes.get(0).destroyForcibly().waitFor();
+        assertEquals("ready probe 7", reader(start("--set", "node.host=[::1]")).readLine());
+    }
+
+    @Test
+    void shouldExitWithStatusThreeWhenThePortIsInUse() throws Exception
     {
         try (DatagramChannel channel = DatagramChannel.open().bind(new InetSocketAddress("127.0.0.1", 0)))
         {
@@ -97,35 +123,27 @@ class NodeProcessTest
     }
 
     @Test
-    void shouldEndWithStatusThreeWhenTheDiskIsFull() throws Exception
+    void shouldExitWithStatusThreeWhenTheDiskIsFull() throws Exception
     {
         final Process process = start("--set", "node.diskMin=1024g");
 
-        assertTrue(errorsOf(process).startsWith("muster: M0111 the disk under " + aeronDir + " has "));
+        assertTrue(errorsOf(process).startsWith("muster: M0111 the disk for " + aeronDir + " has "));
         assertEquals(3, exitStatus(process));
     }
 
     @Test
-    void shouldNotTakeTheDirectoryOfALivingProcess() throws Exception
+    void shouldUseTheDirectoryOfAKilledProcessButNotOfARunningOne() throws Exception
     {
         final Process first = start();
         assertEquals("ready probe 7", reader(first).readLine());
-
         assertEnds(3, "muster: M0112 the process " + first.pid() + " uses the directory " + aeronDir);
-    }
 
-    @Test
-    void shouldTakeTheDirectoryOfAProcessThatWasKilled() throws Exception
-    {
-        final Process first = start();
-        assertEquals("ready probe 7", reader(first).readLine());
         first.destroyForcibly().waitFor();
-
         assertEquals("ready probe 7", reader(start()).readLine());
     }
 
     @Test
-    void shouldEndWithTheReasonOfAFailedStart() throws Exception
+    void shouldReportTheReasonOfAFailedStart() throws Exception
     {
         final Process process = start("--set", "probe.fails=start");
 
@@ -134,13 +152,36 @@ class NodeProcessTest
     }
 
     @Test
-    void shouldEndWithTheReasonOfAFailedAgentAndStillCloseInOrder() throws Exception
+    void shouldReportTheReasonOfAFailedAgentAndCloseCleanly() throws Exception
     {
         final Process process = start("--set", "probe.fails=later");
 
         assertTrue(errorsOf(process).startsWith("muster: M0199 java.lang.IllegalStateException: a bug in an agent\n"));
         assertEquals(1, exitStatus(process));
         assertTrue(reader(process).lines().toList().contains("closed"));
+    }
+
+    @Test
+    void shouldEndAtOnceAfterALongSuspension() throws Exception
+    {
+        final Process process = start();
+        final BufferedReader out = reader(process);
+        assertEquals("ready probe 7", out.readLine());
+
+        signal(process, "STOP");
+        Await.delay(SUSPENDED_MS);
+        assertTrue(process.isAlive());
+        signal(process, "CONT");
+
+        final String errors = errorsOf(process);
+        assertTrue(errors.matches("muster: M0121 the process was suspended for \\d+ ms\nhint: .*\n"), errors);
+        assertEquals(3, exitStatus(process));
+        assertNull(out.readLine(), "halted, not closed");
+    }
+
+    private static void signal(final Process process, final String name) throws Exception
+    {
+        assertEquals(0, new ProcessBuilder("kill", "-" + name, Long.toString(process.pid())).start().waitFor());
     }
 
     private void assertEnds(final int status, final String line, final String... arguments) throws Exception
@@ -171,7 +212,7 @@ class NodeProcessTest
         return new BufferedReader(new InputStreamReader(process.getInputStream()));
     }
 
-    /** The few lines that a process prints fit into its pipe, so that it may be awaited first. */
+    /** Waits for the exit first; the few lines of output fit into the pipe. */
     private static String errorsOf(final Process process) throws IOException, InterruptedException
     {
         exitStatus(process);

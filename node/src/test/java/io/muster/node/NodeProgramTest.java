@@ -15,7 +15,7 @@ class NodeProgramTest
         new NodeProgram("Main", new TreeSet<>(List.of("muster-game", "muster-node", "agrona", "jffi")));
 
     @Test
-    void shouldTakeWhatANodeNeedsFromPackagedAndFromCompiledModules()
+    void shouldSelectPackagedAndCompiledModules()
     {
         final String needed =
             "/lib/muster-game-0.1.0-SNAPSHOT.jar:/m/node/target/classes:/m2/agrona-2.4.1.jar:/m2/jffi-1.3.jar:" +
@@ -26,7 +26,7 @@ class NodeProgramTest
     }
 
     @Test
-    void shouldNameTheLibraryThatIsMissing()
+    void shouldNameAMissingLibrary()
     {
         final Exception ex = assertThrows(
             IllegalStateException.class, () -> program.select("/m/node/target/classes:/m/game/target/classes"));

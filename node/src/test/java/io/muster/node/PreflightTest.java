@@ -24,7 +24,7 @@ class PreflightTest
     private Path directory;
 
     @Test
-    void shouldTellATakenTcpPort() throws IOException
+    void shouldReportATcpPortInUse() throws IOException
     {
         try (ServerSocket socket = new ServerSocket())
         {
@@ -32,65 +32,79 @@ class PreflightTest
             final int port = socket.getLocalPort();
 
             assertRefused(ErrorCode.PORT_IN_USE, "TCP port " + port + " of 127.0.0.1 is in use",
-                () -> Preflight.tcpPortFree(HOST, port));
+                () -> Preflight.checkTcpPort(HOST, port));
         }
     }
 
     @Test
-    void shouldTellATakenUdpPort() throws IOException
+    void shouldReportAUdpPortInUse() throws IOException
     {
         try (DatagramChannel channel = DatagramChannel.open().bind(new InetSocketAddress(HOST, 0)))
         {
             final int port = ((InetSocketAddress)channel.getLocalAddress()).getPort();
 
             assertRefused(ErrorCode.PORT_IN_USE, "UDP port " + port + " of 127.0.0.1 is in use",
-                () -> Preflight.udpPortFree(HOST, port));
+                () -> Preflight.checkUdpPort(HOST, port));
         }
     }
 
     @Test
-    void shouldLetAFreePortPassAndFindOne()
+    void shouldAcceptAndFindAFreePort()
     {
-        final int port = Preflight.udpPort(HOST, 0);
+        final int port = Preflight.resolveUdpPort(HOST, 0);
 
-        Preflight.udpPortFree(HOST, port);
-        Preflight.tcpPortFree(HOST, 0);
+        Preflight.checkUdpPort(HOST, port);
+        Preflight.checkTcpPort(HOST, 0);
         assertTrue(port > 0);
     }
 
     @Test
-    void shouldTellAHostThatIsNotThisMachine()
+    void shouldReportAHostOfAnotherMachine()
     {
-        assertRefused(ErrorCode.HOST_UNKNOWN, "203.0.113.1", () -> Preflight.udpPortFree("203.0.113.1", 0));
-        assertRefused(ErrorCode.HOST_UNKNOWN, "203.0.113.1", () -> Preflight.tcpPortFree("203.0.113.1", 0));
-        assertRefused(ErrorCode.HOST_UNKNOWN, "no such host.", () -> Preflight.udpPortFree("no such host.", 0));
+        assertRefused(ErrorCode.HOST_UNKNOWN, "203.0.113.1", () -> Preflight.checkUdpPort("203.0.113.1", 0));
+        assertRefused(ErrorCode.HOST_UNKNOWN, "203.0.113.1", () -> Preflight.checkTcpPort("203.0.113.1", 0));
+        assertRefused(ErrorCode.HOST_UNKNOWN, "no such host.", () -> Preflight.checkUdpPort("no such host.", 0));
     }
 
     @Test
-    void shouldTellADiskThatIsTooFull()
+    void shouldReportAWildcardToWhichOthersWouldConnect()
     {
-        Preflight.diskFree(directory.resolve("not/yet/there"), 1);
-
-        assertRefused(ErrorCode.DISK_FULL, "the disk under " + directory,
-            () -> Preflight.diskFree(directory, Long.MAX_VALUE));
+        for (final String host : new String[]{ "0.0.0.0", "::", "[::]", "0:0:0:0:0:0:0:0" })
+        {
+            assertRefused(ErrorCode.HOST_WILDCARD, "node.host: " + host + " is a wildcard",
+                () -> Preflight.checkReachable("node.host", host));
+        }
+        for (final String host : new String[]{ "10.0.0.1", "::1", "no-such-host.example", "0.example" })
+        {
+            Preflight.checkReachable("node.host", host);
+        }
     }
 
     @Test
-    void shouldTellADirectoryThatCannotBeWritten() throws IOException
+    void shouldReportAFullDisk()
     {
-        Preflight.directoryWritable(directory.resolve("not/yet/there"));
+        Preflight.checkDiskSpace(directory.resolve("not/yet/there"), 1);
+
+        assertRefused(ErrorCode.DISK_FULL, "the disk for " + directory,
+            () -> Preflight.checkDiskSpace(directory, Long.MAX_VALUE));
+    }
+
+    @Test
+    void shouldReportAnUnwritableDirectory() throws IOException
+    {
+        Preflight.checkWritable(directory.resolve("not/yet/there"));
         final Path file = Files.writeString(directory.resolve("file"), "in the way");
 
         assertRefused(ErrorCode.DIRECTORY_UNWRITABLE, "cannot write in",
-            () -> Preflight.directoryWritable(file.resolve("below")));
+            () -> Preflight.checkWritable(file.resolve("below")));
     }
 
     @Test
-    void shouldTellThatMemoryIsShort()
+    void shouldReportTooLittleMemory()
     {
-        Preflight.memoryFree(1);
+        Preflight.checkMemory(1);
 
-        assertRefused(ErrorCode.MEMORY_SHORT, "of memory to give", () -> Preflight.memoryFree(Long.MAX_VALUE - 1));
+        assertRefused(ErrorCode.MEMORY_SHORT, "of memory available", () -> Preflight.checkMemory(Long.MAX_VALUE - 1));
     }
 
     private static void assertRefused(final ErrorCode error, final String part, final Runnable work)

@@ -1,11 +1,12 @@
 package io.muster.node;
 
 import io.aeron.driver.MediaDriver;
+import io.muster.node.peer.PeerAuthentication;
 import io.muster.node.settings.Settings;
 import org.agrona.CloseHelper;
 import org.agrona.ErrorHandler;
 
-/** A node that is nothing but a media driver, for tests of its process. */
+/** A node that consists of a media driver only, for tests of its process. */
 public final class ProbeNode implements Node
 {
     private final NodeSettings node;
@@ -26,9 +27,9 @@ public final class ProbeNode implements Node
     @Override
     public String start(final ErrorHandler onFailure)
     {
-        Preflight.udpPortFree(node.host, node.playPort);
-        Preflight.diskFree(node.aeronDir, node.diskBytesMin);
-        driver = Drivers.launch(node, onFailure);
+        Preflight.checkUdpPort(node.host, node.playPort);
+        Preflight.checkDiskSpace(node.aeronDir, node.diskBytesMin);
+        driver = AeronLauncher.launchDriver(node, PeerAuthentication.DISABLED, onFailure);
         if ("start".equals(fails))
         {
             throw new IllegalStateException("a bug at the start");

@@ -2,7 +2,7 @@ package io.muster.node;
 
 import io.muster.node.error.CodedException;
 
-/** Ports for tests that run at the same time as others on one machine. */
+/** Finds free ports for tests that run in parallel on one machine. */
 public final class TestPorts
 {
     private static final String HOST = "127.0.0.1";
@@ -12,18 +12,18 @@ public final class TestPorts
     {
     }
 
-    /** The first of ten UDP ports in a row that are all free now. */
+    /** Returns the first of ten consecutive UDP ports that are free now. */
     public static int freeBlock()
     {
         for (int attempt = 0; attempt < 100; attempt++)
         {
-            final int first = Math.min(65_000, Preflight.udpPort(HOST, 0));
+            final int first = Math.min(65_000, Preflight.resolveUdpPort(HOST, 0));
             if (isFree(first))
             {
                 return first;
             }
         }
-        throw new IllegalStateException("there are no ten free ports in a row");
+        throw new IllegalStateException("no ten consecutive free ports found");
     }
 
     private static boolean isFree(final int first)
@@ -32,7 +32,7 @@ public final class TestPorts
         {
             for (int port = first; port < first + BLOCK; port++)
             {
-                Preflight.udpPortFree(HOST, port);
+                Preflight.checkUdpPort(HOST, port);
             }
             return true;
         }

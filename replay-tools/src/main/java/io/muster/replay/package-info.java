@@ -1,5 +1,5 @@
 /**
- * The past: {@code muster log} and {@code muster replay}. Each run is one thread, which owns everything; nothing writes
- * to what it reads.
+ * The commands {@code muster log} and {@code muster replay}. Each run has one thread, which owns everything, and never
+ * writes to the directories that it reads.
  */
 package io.muster.replay;

@@ -15,17 +15,17 @@ import java.util.function.Consumer;
 import static io.muster.codecs.RefusalCode.LOGGED_OUT;
 import static io.muster.codecs.RefusalCode.NONE;
 import static io.muster.codecs.RefusalCode.USER_MOVED;
-import static io.muster.session.player.PlayerState.ENTERED;
-import static io.muster.session.player.PlayerState.ENTERING;
-import static io.muster.session.player.PlayerState.LEAVING;
-import static io.muster.session.player.PlayerState.REENTERING;
+import static io.muster.session.player.PlayerState.LOGGED_IN;
+import static io.muster.session.player.PlayerState.LOGGING_IN;
+import static io.muster.session.player.PlayerState.LOGGING_OUT;
+import static io.muster.session.player.PlayerState.REATTACHING;
 
 /**
  * The users that the master has attached to connections of this node. Owned by the session agent's thread.
  * <p>
- * When the link to the master is lost, connections stay open and players play on, since play does not pass through the
- * master. Each user is attached again by its proven id once the node has registered. A player is closed only if the
- * master has forgotten its user meanwhile.
+ * When the link to the master is lost, connections stay open and games continue, since inputs and outputs do not pass
+ * through the master. Each user is attached again by its proven id once the node is registered. A connection is closed
+ * only if the master has deleted its user in the meantime.
  */
 final class AttachedUsers
 {
@@ -57,11 +57,11 @@ final class AttachedUsers
         this.counters = counters;
     }
 
-    /** Returns the player whose user is attached now, or null if there is none or it is logging out. */
+    /** Returns the player whose user is now attached, or null if its connection is gone or it is logging out. */
     Player on(final UserEnteredDecoder event)
     {
         final Player player = players.byConnection(event.connectionId());
-        if (player == null || player.closing != NONE)
+        if (player == null || player.closeCode != NONE)
         {
             commands.userDetach(event.userId(), event.connectionId());
             return null;
@@ -71,19 +71,22 @@ final class AttachedUsers
         {
             closer.closeDetached(previous, USER_MOVED);
         }
-        if (player.state() == LEAVING)
+        player.clusterId = event.clusterId();
+        player.keyGeneration = event.keyGeneration();
+        if (player.state() == LOGGING_OUT)
         {
+            player.seat.attachment = event.attachment();
             commands.userLeave(player);
             return null;
         }
-        if (player.state() == ENTERING)
+        if (player.state() == LOGGING_IN)
         {
             welcome(player, event);
         }
-        else if (player.state() == REENTERING)
+        else if (player.state() == REATTACHING)
         {
             counters.usersReentered.increment();
-            player.become(ENTERED);
+            player.become(LOGGED_IN);
         }
         return player;
     }
@@ -95,11 +98,18 @@ final class AttachedUsers
 
     void on(final UserLeftDecoder event)
     {
+        commands.leaves().remove(event.userId());
         closeDetached(event.connectionId(), event.userId(), LOGGED_OUT);
     }
 
-    /** The master has detached all users of this node and dropped the commands that it had not applied. */
-    void linkDown()
+    /** Handles the registration of this node. */
+    void linkUp()
+    {
+        commands.leaves().resend();
+    }
+
+    /** Handles the loss of the link: the master has detached all users of this node and dropped unapplied commands. */
+    void onLinkLost()
     {
         counters.linkDowns.increment();
         commands.clear();
@@ -108,11 +118,13 @@ final class AttachedUsers
 
     private void welcome(final Player player, final UserEnteredDecoder event)
     {
-        players.identify(player, event.userId());
-        player.provenUserId = event.userId();
-        player.become(ENTERED);
+        players.assignUser(player, event.userId());
+        player.authenticatedUserId = event.userId();
+        player.name = null; // Its id proves the user from here on.
+        player.become(LOGGED_IN);
         final long keyExpiresMs = keys.expiresMs(clock.time());
-        publisher.welcome(player, event, keys.sign(event.userId(), keyExpiresMs), keyExpiresMs);
+        final byte[] key = keys.sign(event.userId(), event.clusterId(), event.keyGeneration(), keyExpiresMs);
+        publisher.welcome(player, event, key, keyExpiresMs);
     }
 
     private void closeDetached(final long connectionId, final long userId, final RefusalCode code)
@@ -127,9 +139,10 @@ final class AttachedUsers
     private void onLinkDown(final Player player)
     {
         player.isEnterSent = false;
-        if (player.state() == ENTERED)
+        player.isLeaveSent = false;
+        if (player.state() == LOGGED_IN)
         {
-            player.become(REENTERING);
+            player.become(REATTACHING);
         }
     }
 }

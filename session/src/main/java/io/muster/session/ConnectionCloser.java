@@ -15,10 +15,13 @@ final class ConnectionCloser
     private final Players players;
     private final PlayerPublisher publisher;
     private final CommandPublisher commands;
-    private final Seats seats;
+    private final SeatHandler seats;
 
     ConnectionCloser(
-        final Players players, final PlayerPublisher publisher, final CommandPublisher commands, final Seats seats)
+        final Players players,
+        final PlayerPublisher publisher,
+        final CommandPublisher commands,
+        final SeatHandler seats)
     {
         this.players = players;
         this.publisher = publisher;
@@ -27,7 +30,7 @@ final class ConnectionCloser
     }
 
     /** Handles the loss of a connection. The master keeps its user for the grace time. */
-    void lost(final Player player)
+    void onConnectionLost(final Player player)
     {
         detach(player);
         players.close(player);
@@ -43,21 +46,21 @@ final class ConnectionCloser
     /** Closes a connection whose user the master has detached or forgotten. */
     void closeDetached(final Player player, final RefusalCode code)
     {
-        players.forget(player);
-        if (player.closing == RefusalCode.NONE)
+        players.removeUser(player);
+        if (player.closeCode == RefusalCode.NONE)
         {
-            player.closing = code;
+            player.closeCode = code;
         }
         retry(player);
     }
 
-    /** Retries to close a connection whose event loop had no room for the order. */
+    /** Retries to close a connection if the ring to its event loop was full. */
     void sweep(final Player player)
     {
-        if (player.closing != RefusalCode.NONE)
+        if (player.closeCode != RefusalCode.NONE)
         {
             detach(player);
-            players.forget(player);
+            players.removeUser(player);
             retry(player);
         }
     }
@@ -74,18 +77,23 @@ final class ConnectionCloser
     {
         if (player.userId() == 0)
         {
-            return; // Not attached yet. If the master attaches it later, that event is answered with UserDetach.
+            return; // Not attached yet. If the master attaches the user later, the reply to that event is UserDetach.
         }
-        if (player.state() == PlayerState.LEAVING)
+        if (player.state() == PlayerState.LOGGING_OUT)
         {
-            return; // The master frees the seat, and tells the game node.
+            if (!player.isLeaveSent)
+            {
+                seats.onConnectionLost(player); // The master notifies the game node later.
+            }
+            commands.leaves().add(player);
+            return;
         }
-        seats.left(player);
-        if (player.state() != PlayerState.REENTERING || player.isEnterSent)
+        seats.onConnectionLost(player);
+        if (player.state() != PlayerState.REATTACHING || player.isEnterSent)
         {
             if (player.ack.isUnsent())
             {
-                commands.userAck(player); // Else the player would receive these messages again when it logs in anew.
+                commands.userAck(player); // Otherwise the master would send these messages again after the next login.
             }
             commands.userDetach(player.userId(), player.connectionId());
         }

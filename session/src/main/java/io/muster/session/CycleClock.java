@@ -4,7 +4,7 @@ import org.agrona.concurrent.EpochClock;
 import org.agrona.concurrent.NanoClock;
 
 /**
- * The time of the current duty cycle. The agent reads both clocks once a cycle; everything that it calls gets the same
+ * The time of the current duty cycle. The agent reads both clocks once a cycle, so everything in a cycle sees the same
  * time. Owned by the session agent's thread.
  */
 public final class CycleClock implements NanoClock, EpochClock
@@ -34,7 +34,7 @@ public final class CycleClock implements NanoClock, EpochClock
         return nowMs;
     }
 
-    /** Begins a cycle. */
+    /** Starts a cycle. */
     void update()
     {
         nowNs = nanoClock.nanoTime();

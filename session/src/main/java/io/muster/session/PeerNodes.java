@@ -1,23 +1,26 @@
 package io.muster.session;
 
+import io.muster.codecs.BooleanType;
 import io.muster.codecs.CheckInDecoder;
+import io.muster.codecs.NodeDrainingDecoder;
 import io.muster.codecs.NodeGoneDecoder;
 import io.muster.codecs.NodeUpDecoder;
+import io.muster.node.link.NodeRegistration.SessionPart;
 import io.muster.session.backend.Backend;
 import io.muster.session.player.Player;
 import io.muster.session.player.PlayerPublisher;
-import io.muster.session.player.SessionNodes;
+import io.muster.session.player.SessionNodeList;
 import org.agrona.collections.IntHashSet;
 import org.agrona.concurrent.NanoClock;
 
 import java.util.concurrent.TimeUnit;
 
 /**
- * The other nodes that the master reports, and the list of session nodes for players. Owned by the session agent's
+ * The other nodes that the master has reported, and the list of session nodes for players. Owned by the session agent's
  * thread.
  * <p>
- * After the link was down the master reports all nodes again. Known nodes are kept meanwhile, so that players play on.
- * A node that is not reported again within ten seconds is removed.
+ * After a loss of the link the master reports all nodes again. Known nodes are kept in the meantime, so that games
+ * continue. A node that is not reported again within ten seconds is removed.
  */
 final class PeerNodes
 {
@@ -27,7 +30,7 @@ final class PeerNodes
     private final IntHashSet unconfirmed = new IntHashSet();
     private final NanoClock clock;
     private final Backend backend;
-    private final SessionNodes sessionNodes;
+    private final SessionNodeList sessionNodes;
     private final PlayerPublisher publisher;
     private final SessionCounters counters;
     private long confirmNs;
@@ -35,7 +38,7 @@ final class PeerNodes
     PeerNodes(
         final NanoClock clock,
         final Backend backend,
-        final SessionNodes sessionNodes,
+        final SessionNodeList sessionNodes,
         final PlayerPublisher publisher,
         final SessionCounters counters)
     {
@@ -58,28 +61,37 @@ final class PeerNodes
         final int nodeId = event.nodeId();
         final String playEndpoint = event.playEndpoint();
         final String playerHost = event.playerHost();
+        final String webSocketUrl = event.webSocketUrl();
         known.add(nodeId);
         unconfirmed.remove(nodeId);
         switch (event.kind())
         {
-            case SESSION -> sessionNodes.up(nodeId, event.tcpPort(), event.webSocketPort(), playerHost);
+            case SESSION -> sessionNodes.put(
+                nodeId, new SessionPart(event.tcpPort(), event.webSocketPort(), playerHost, webSocketUrl));
             case GAME -> backend.onGameNodeUp(nodeId, playEndpoint);
             default ->
             {
-                // A kind of a later version, which this node does not need.
+                // A node kind of a later version, which is irrelevant here.
             }
         }
     }
 
-    void on(final NodeGoneDecoder event)
+    /** Hides a draining node from players. */
+    void on(final NodeDrainingDecoder event)
     {
-        gone(event.nodeId());
+        sessionNodes.setDraining(event.nodeId(), event.isDraining() == BooleanType.TRUE);
     }
 
-    /** This incarnation is registered. The master reports every node that is up next. */
-    void registered()
+    void on(final NodeGoneDecoder event)
+    {
+        remove(event.nodeId());
+    }
+
+    /** This incarnation is registered, and the master will report all nodes that are up. */
+    void onRegistered()
     {
         unconfirmed.addAll(known);
+        sessionNodes.setDraining(sessionNodes.ownNodeId(), false);
         confirmNs = clock.nanoTime() + CONFIRM_NS;
     }
 
@@ -90,15 +102,15 @@ final class PeerNodes
         {
             final IntHashSet lost = new IntHashSet();
             lost.addAll(unconfirmed);
-            lost.forEachInt(this::gone);
+            lost.forEachInt(this::remove);
         }
     }
 
-    private void gone(final int nodeId)
+    private void remove(final int nodeId)
     {
         known.remove(nodeId);
         unconfirmed.remove(nodeId);
-        sessionNodes.gone(nodeId);
-        backend.onGameNodeGone(nodeId);
+        sessionNodes.remove(nodeId);
+        backend.onGameNodeDown(nodeId);
     }
 }

@@ -4,15 +4,17 @@ import io.muster.codecs.RefusalCode;
 import io.muster.session.backend.Backend;
 import io.muster.session.backend.BackendListener;
 import io.muster.session.backend.CommandPublisher;
-import io.muster.session.backend.PendingQueries;
-import io.muster.session.backend.PlayPublisher;
+import io.muster.session.backend.PendingPlayerQueries;
+import io.muster.session.backend.GameNodePublisher;
 import io.muster.session.backend.QueryPublisher;
+import io.muster.session.drain.NodeDrain;
+import io.muster.session.drain.PlayerMover;
 import io.muster.session.frame.RefusalPublisher;
 import io.muster.session.key.UserKeys;
 import io.muster.session.player.Player;
 import io.muster.session.player.PlayerPublisher;
 import io.muster.session.player.Players;
-import io.muster.session.player.SessionNodes;
+import io.muster.session.player.SessionNodeList;
 import io.muster.session.ring.FrameRings;
 import io.muster.session.ring.InboundListener;
 import org.agrona.concurrent.Agent;
@@ -21,16 +23,18 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * The duty cycle of a session node: receives messages of the master, the game nodes and the players, and forwards each
- * to its receiver. The agent's thread alone owns all state of players.
+ * The duty cycle of a session node: receives messages of the master, the game nodes and the players, and forwards them.
+ * The agent's thread owns all state of players.
  * <p>
- * The agent starts no thread, reads no other clock than the given ones and draws no random numbers, so a simulation can
- * run it step by step.
+ * The agent starts no thread, reads only the given clocks and draws no random numbers, so a simulation can run it step
+ * by step.
  */
 public final class SessionAgent implements Agent
 {
     private static final int FRAMES_MAX = 512;
     private static final long SWEEP_NS = TimeUnit.MILLISECONDS.toNanos(10);
+    /** Number of steps in which all players are checked, if there are thousands. */
+    private static final int SWEEP_STEPS = 20;
 
     private final Consumer<Player> sweepPlayer = this::sweep;
     private final Consumer<Player> stopPlayer = this::stop;
@@ -42,24 +46,25 @@ public final class SessionAgent implements Agent
     private final CommandPublisher commands;
     private final Players players;
     private final PeerNodes peerNodes;
-    private final Seats seats;
+    private final SeatHandler seats;
     private final ConnectionCloser closer;
-    private final Logins logins;
-    private final EventAcks acks;
+    private final LoginHandler logins;
+    private final EventAckCollector acks;
     private final InboundListener playerFrames;
     private final BackendListener backendMessages;
+    private final NodeDrain drain;
     private long nextSweepNs;
 
     /**
-     * @param rings        messages of and to players.
-     * @param sessionNodes with this node in it.
+     * @param rings        messages from and to players.
+     * @param sessionNodes contains this node.
      */
     public SessionAgent(
         final SessionSettings settings,
         final CycleClock clock,
         final FrameRings rings,
         final Backend backend,
-        final SessionNodes sessionNodes,
+        final SessionNodeList sessionNodes,
         final UserKeys keys,
         final SessionCounters counters)
     {
@@ -70,38 +75,42 @@ public final class SessionAgent implements Agent
         final int nodeId = sessionNodes.ownNodeId();
         final PlayerPublisher publisher = new PlayerPublisher(rings.outbound(),
             new RefusalPublisher(counters.refusals), settings.gateway.heartbeatMs, counters.outputsDropped);
-        final PendingQueries pending = new PendingQueries(backend.queriesMax());
+        final PendingPlayerQueries pending = new PendingPlayerQueries(backend.queriesMax());
 
         commands = new CommandPublisher(backend, settings.gateway.connectionsMax);
         players = new Players(settings.gateway.eventLoops, settings.gateway.slotsPerLoop());
         peerNodes = new PeerNodes(clock, backend, sessionNodes, publisher, counters);
-        seats = new Seats(
-            clock, players, publisher, new PlayPublisher(backend, nodeId), counters, settings.attachRetryNs);
+        final GameNodePublisher play = new GameNodePublisher(backend, nodeId, settings.gateway.connectionsMax);
+        seats = new SeatHandler(clock, players, publisher, play, counters, settings.attachRetryNs);
         closer = new ConnectionCloser(players, publisher, commands, seats);
-        logins = new Logins(settings, clock, players, publisher, keys, commands, closer);
-        final Requests requests = new Requests(players, publisher, commands);
-        acks = new EventAcks(clock, publisher, commands);
-        final PlayerQueries queries = new PlayerQueries(clock, players, publisher,
+        logins = new LoginHandler(settings, clock, players, publisher, keys, commands, closer);
+        final RequestForwarder requests = new RequestForwarder(players, publisher, commands);
+        acks = new EventAckCollector(clock, publisher, commands);
+        final PlayerQueryHandler queries = new PlayerQueryHandler(clock, players, publisher,
             new QueryPublisher(backend, pending, nodeId), pending, settings.playerQueriesMax);
-        playerFrames = new PlayerFrames(players, peerNodes, logins, requests, acks, queries, seats);
-        backendMessages = new BackendMessages(peerNodes, logins,
+        playerFrames = new PlayerMessageDispatcher(players, peerNodes, logins, requests, acks, queries, seats);
+        drain = new NodeDrain(clock, players, new PlayerMover(publisher, sessionNodes,
+            (player) -> closer.close(player, RefusalCode.NODE_STOPPING)), commands, settings.drainSettleNs);
+        backendMessages = new BackendMessageDispatcher(peerNodes, logins,
             new AttachedUsers(clock, players, publisher, keys, commands, closer, counters),
-            requests, queries, seats, counters.messagesUnknown);
+            requests, queries, seats, drain, counters.messagesUnknown);
         nextSweepNs = clock.nanoTime();
     }
 
     /**
-     * Commands that could not be sent go first, so that they keep their order. Messages of the master and the game
-     * nodes follow, since they decide what players may do. Event loops are woken last, once for all messages.
+     * Retries commands and packets first, so that they keep their order. Messages of the master and the game nodes come
+     * before those of players, since they decide what players may do. Event loops are woken last, once for all
+     * messages.
      */
     @Override
     public int doWork()
     {
         clock.update();
-        return commands.retry() + backend.poll(clock.nanoTime(), backendMessages) + pollPlayers() + sweep() + wake();
+        return commands.retry() + seats.retry() + backend.poll(clock.nanoTime(), backendMessages) +
+            pollPlayers() + sweep() + wake();
     }
 
-    /** Tells players to use another node. The master detaches their users when this node deregisters. */
+    /** Closes all connections with a notice. The master detaches the users when this node deregisters. */
     @Override
     public void onClose()
     {
@@ -116,10 +125,16 @@ public final class SessionAgent implements Agent
         return "session";
     }
 
-    /** True if the master knows this node. Called by the status page's thread. */
+    /** True if this node is registered. Called by the status page's threads. */
     public boolean isHealthy()
     {
         return counters.registered.get() == 1;
+    }
+
+    /** True while this node takes no new players, so that it can stop. Called by the status page's threads. */
+    public boolean isDraining()
+    {
+        return counters.draining.get() == 1;
     }
 
     private int pollPlayers()
@@ -137,7 +152,10 @@ public final class SessionAgent implements Agent
         }
         nextSweepNs = nowNs + SWEEP_NS;
         peerNodes.sweep(nowNs);
-        players.visitAll(sweepPlayer);
+        commands.leaves().sweep(nowNs);
+        players.sweep(SWEEP_STEPS, sweepPlayer);
+        drain.sweep(nowNs);
+        counters.draining.setOrdered(drain.isDraining() ? 1 : 0);
         counters.users.setOrdered(players.users());
         counters.registered.setOrdered(backend.isRegistered() ? 1 : 0);
         return 0;
@@ -145,7 +163,7 @@ public final class SessionAgent implements Agent
 
     private void sweep(final Player player)
     {
-        if (player.closing != RefusalCode.NONE)
+        if (player.closeCode != RefusalCode.NONE)
         {
             closer.sweep(player);
         }
@@ -154,6 +172,7 @@ public final class SessionAgent implements Agent
             seats.sweep(player, clock.nanoTime());
             logins.sweep(player);
             acks.sweep(player);
+            drain.sweep(player);
         }
     }
 

@@ -7,7 +7,7 @@ import org.agrona.concurrent.status.AtomicCounter;
 /** The counters of the session agent. Its thread alone increments them, except for the refusals. */
 public final class SessionCounters
 {
-    /** Refusals by code, which the gateway counts too. */
+    /** Refusals by code; the gateway increments them too. */
     final RefusalCounters refusals;
     final AtomicCounter registered;
     final AtomicCounter users;
@@ -22,24 +22,26 @@ public final class SessionCounters
     final AtomicCounter linkDowns;
     final AtomicCounter usersReentered;
     final AtomicCounter messagesUnknown;
+    final AtomicCounter draining;
 
-    /** @param refusals the gateway's, or those of a test without a gateway. */
+    /** @param refusals those of the gateway, or of a test without a gateway. */
     public SessionCounters(final Counters counters, final RefusalCounters refusals)
     {
         this.refusals = refusals;
-        registered = counters.counter("registered", "1 while the master knows this node");
-        users = counters.counter("users", "users that are connected here now");
-        checkIns = counters.counter("check_ins_total", "times that a player asked for the session nodes");
-        sdkVersionMax = counters.counter("sdk_version_max", "the latest version of a client that checked in");
-        inputs = counters.counter("inputs_total", "inputs that went to game nodes");
-        outputs = counters.counter("outputs_total", "outputs that came from game nodes for players here");
-        states = counters.counter("states_total", "states that came from game nodes for players here");
-        outputsDropped = counters.counter("outputs_dropped_total", "outputs and states without room to an event loop");
-        packetsStray = counters.counter("packets_stray_total", "packets of game nodes for players not seated there");
-        attachesRetried = counters.counter("attaches_retried_total", "attaches that had no answer in time");
-        linkDowns = counters.counter("link_downs_total", "times that this node was declared down");
-        usersReentered = counters.counter("users_reentered_total", "users entered again after this node was down");
+        registered = counters.counter("registered", "1 while this node is registered with the master");
+        users = counters.counter("users", "users that are connected to this node");
+        checkIns = counters.counter("check_ins_total", "requests for the list of session nodes");
+        sdkVersionMax = counters.counter("sdk_version_max", "latest client version that has checked in");
+        inputs = counters.counter("inputs_total", "inputs forwarded to game nodes");
+        outputs = counters.counter("outputs_total", "outputs received from game nodes");
+        states = counters.counter("states_total", "states received from game nodes");
+        outputsDropped = counters.counter("outputs_dropped_total", "outputs and states dropped: ring full");
+        packetsStray = counters.counter("packets_stray_total", "packets of game nodes for players without that seat");
+        attachesRetried = counters.counter("attaches_retried_total", "AttachSeat packets sent again without a reply");
+        linkDowns = counters.counter("link_downs_total", "times that the master declared this node down");
+        usersReentered = counters.counter("users_reentered_total", "users attached again after a loss of the link");
         messagesUnknown = counters.counter("messages_unknown_total",
-            "malformed messages from nodes, and messages that a session node does not handle");
+            "malformed messages of nodes, and messages that session nodes do not handle");
+        draining = counters.counter("draining", "1 while this node takes no new players, so that it can stop");
     }
 }

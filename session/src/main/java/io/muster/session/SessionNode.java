@@ -1,57 +1,52 @@
 package io.muster.session;
 
 import io.aeron.Aeron;
-import io.aeron.driver.MediaDriver;
 import io.muster.codecs.NodeKind;
-import io.muster.node.Drivers;
 import io.muster.node.Node;
 import io.muster.node.NodeProcess;
+import io.muster.node.NodeResources;
 import io.muster.node.NodeSettings;
 import io.muster.node.Preflight;
 import io.muster.node.capture.Capture;
 import io.muster.node.capture.CaptureSettings;
 import io.muster.node.capture.CaptureThread;
+import io.muster.node.key.KeyFileWatcher;
 import io.muster.node.link.LinkSettings;
-import io.muster.node.link.Registration;
+import io.muster.node.link.NodeRegistration;
+import io.muster.node.link.NodeRegistration.SessionPart;
+import io.muster.node.machine.Endpoint;
+import io.muster.node.peer.PeerAuthentication;
+import io.muster.node.status.NodeProbes;
+import io.muster.node.status.NodeProbes.Load;
 import io.muster.node.settings.Settings;
 import io.muster.node.status.Counters;
 import io.muster.node.status.StatusPage;
+import io.muster.node.thread.NodeThreads;
 import io.muster.session.backend.AeronBackend;
 import io.muster.session.gateway.Gateway;
-import io.muster.session.key.KeyFile;
 import io.muster.session.key.UserKeys;
-import io.muster.session.player.SessionNodes;
-import org.agrona.CloseHelper;
+import io.muster.session.player.SessionNodeList;
 import org.agrona.ErrorHandler;
-import org.agrona.concurrent.AgentRunner;
 import org.agrona.concurrent.SystemEpochClock;
 import org.agrona.concurrent.SystemNanoClock;
 
-import java.util.List;
-
-/** A session node: carries players to the master and to their games. */
+/** A session node: connects players to the master and to their games. */
 public final class SessionNode implements Node
 {
-    private static final int BUGS_TOLD_MAX = 64;
-
-    private final NodeSettings nodeSettings;
-    private final LinkSettings linkSettings;
-    private final CaptureSettings captureSettings;
-    private final SessionSettings settings;
+    private final NodeSettings node;
+    private final LinkSettings link;
+    private final CaptureSettings captured;
+    private final SessionSettings session;
     private final Counters counters = new Counters();
-    private CaptureThread capture;
-    private MediaDriver driver;
-    private Aeron aeron;
-    private Gateway gateway;
-    private AgentRunner agent;
-    private StatusPage statusPage;
+    private final NodeResources resources = new NodeResources();
+    private Capture capture;
 
-    public SessionNode(final Settings all)
+    public SessionNode(final Settings settings)
     {
-        nodeSettings = new NodeSettings(all, "session");
-        linkSettings = new LinkSettings(all, nodeSettings);
-        captureSettings = new CaptureSettings(all);
-        settings = new SessionSettings(all);
+        node = new NodeSettings(settings, "session");
+        link = new LinkSettings(settings, node);
+        captured = new CaptureSettings(settings);
+        session = new SessionSettings(settings);
     }
 
     public static void main(final String[] args)
@@ -62,77 +57,72 @@ public final class SessionNode implements Node
     @Override
     public String start(final ErrorHandler onFailure)
     {
-        final UserKeys keys = new UserKeys(KeyFile.read(settings.keyFile), settings.keyLifetimeMs);
-        final String eventEndpoint = endpoint(Preflight.udpPort(nodeSettings.host, nodeSettings.eventPort));
-        final String playEndpoint = endpoint(Preflight.udpPort(nodeSettings.host, nodeSettings.playPort));
-        capture = new CaptureThread(
-            captureSettings, NodeKind.SESSION, nodeSettings.nodeId, counters, onFailure);
-        driver = Drivers.launch(nodeSettings, onFailure);
-        aeron = Drivers.connect(nodeSettings, onFailure);
-        gateway = new Gateway(settings.gateway, counters, capture.capture(), onFailure, this::survive);
+        final KeyFileWatcher keyFile = resources.add(new KeyFileWatcher(
+            "session.keyFile", session.keyFile, SessionNode::warn)).start();
+        final UserKeys keys = new UserKeys(keyFile::secrets, session.keyLifetimeMs);
+        final String eventEndpoint = Endpoint.of(node.host, Preflight.resolveUdpPort(node.host, node.eventPort));
+        final String playEndpoint = Endpoint.of(node.host, Preflight.resolveUdpPort(node.host, node.playPort));
+        capture = resources.add(
+            new CaptureThread(captured, NodeKind.SESSION, node.nodeId, counters, onFailure)).capture();
+        final PeerAuthentication authentication =
+            resources.add(new PeerAuthentication(node, counters, SessionNode::warn));
+        final NodeThreads threads = resources.add(NodeThreads.launch(node, authentication, onFailure));
+        final Aeron aeron = Aeron.connect(threads.clientContext());
+        resources.add(threads.run(aeron.conductorAgentInvoker(), aeron));
+        final Gateway gateway = resources.add(new Gateway(session.gateway,
+            session.gateway.certificate(SessionNode::warn), counters, capture, onFailure,
+            (bug) -> warn("closed one connection because of a bug: " + bug)));
+        gateway.rings().inbound().onWritten(threads::wake);
         gateway.start();
 
-        final Registration registration = new Registration(
-            NodeKind.SESSION,
-            settings.gateway.connectionsMax,
-            gateway.tcpPort(),
-            gateway.webSocketPort(),
-            settings.gateway.playerHost,
-            eventEndpoint,
-            playEndpoint,
-            List.of());
-        final SessionNodes sessionNodes = new SessionNodes(
-            nodeSettings.nodeId, gateway.tcpPort(), gateway.webSocketPort(), settings.gateway.playerHost);
-        final SessionAgent session = new SessionAgent(
-            settings,
+        final int tcpPort = gateway.tcpPort();
+        final int webSocketPort = gateway.webSocketPort();
+        final SessionPart address = session.gateway.advertised.of(tcpPort, webSocketPort);
+        final NodeRegistration registration = new NodeRegistration(
+            session.gateway.connectionsMax, eventEndpoint, playEndpoint, address);
+        final SessionAgent agent = new SessionAgent(
+            session,
             new CycleClock(SystemNanoClock.INSTANCE, SystemEpochClock.INSTANCE),
             gateway.rings(),
-            new AeronBackend(
-                nodeSettings, linkSettings, aeron, registration, counters, capture.capture().ring()),
-            sessionNodes,
+            new AeronBackend(node, link, aeron, registration, counters, capture.createRing()),
+            new SessionNodeList(node.nodeId, address),
             keys,
             new SessionCounters(counters, gateway.refusals()));
-        agent = new AgentRunner(Drivers.idleStrategy(nodeSettings), onFailure, null, session);
-        statusPage = new StatusPage(nodeSettings.host, nodeSettings.statusPort, counters, session::isHealthy).start();
-        AgentRunner.startOnThread(agent);
-        return "session " + nodeSettings.nodeId +
-            " tcpPort=" + gateway.tcpPort() + " webSocketPort=" + gateway.webSocketPort();
+        resources.add(statusPage(agent, threads)).start();
+        resources.add(threads.run(agent));
+        // Closed first, so that no player connects while the agent notifies the connected ones that the node stops.
+        resources.add(gateway::closePorts);
+        return "session " + node.nodeId + " tcpPort=" + tcpPort + " webSocketPort=" + webSocketPort;
     }
 
-    /** What this node captures, for who runs it in a process of its own making; null before the start. */
+    private StatusPage statusPage(final SessionAgent agent, final NodeThreads threads)
+    {
+        return new StatusPage(node.status, counters, agent::isHealthy)
+            .settings(node.all::describe)
+            .probes(new NodeProbes(
+                threads.watch(), counters, new Load("users", session.gateway.connectionsMax), () -> null));
+    }
+
+    private static void warn(final String sentence)
+    {
+        System.err.println("muster: " + sentence);
+    }
+
+    /** Returns the capture of this node, for a process that embeds it; null before the start. */
     public Capture capture()
     {
-        return capture == null ? null : capture.capture();
+        return capture;
     }
 
-    /** What this node counts, for the same. */
+    /** Returns the counters of this node, for the same. */
     public Counters counters()
     {
         return counters;
     }
 
-    /** Nobody new, then everyone is told, then the sockets go, then what carried it all. */
     @Override
     public void close()
     {
-        if (gateway != null)
-        {
-            gateway.closePorts();
-        }
-        CloseHelper.closeAll(agent, gateway, statusPage, aeron, driver, capture);
-    }
-
-    /** Counted always; told as often as somebody may read it. */
-    private void survive(final Throwable bug)
-    {
-        if (counters.value("gateway_bugs_total") <= BUGS_TOLD_MAX)
-        {
-            System.err.println("muster: closed one connection for a fault of our own: " + bug);
-        }
-    }
-
-    private String endpoint(final int port)
-    {
-        return nodeSettings.host + ":" + port;
+        resources.close();
     }
 }

@@ -4,9 +4,11 @@ import io.muster.node.settings.Settings;
 import io.muster.session.gateway.GatewaySettings;
 
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
-/** The settings of a session node: the gateway's, the time limits of logins, and the file of the secrets. */
+/** The settings of a session node: the gateway, timeouts of logins, and the file with the secrets. */
 public final class SessionSettings
 {
     public final GatewaySettings gateway;
@@ -15,22 +17,31 @@ public final class SessionSettings
     final long loginMaxNs;
     final long enterMaxNs;
     final long attachRetryNs;
+    final long drainSettleNs;
     final int playerQueriesMax;
+    final List<String> reservedNames;
 
     public SessionSettings(final Settings settings)
     {
         gateway = new GatewaySettings(settings);
         keyFile = Path.of(settings.text(
-            "session.keyFile", null, "secrets that sign users' keys: hexadecimal, a line each, mode 0600"));
+            "session.keyFile", null, "file with the secrets for users' keys: one a line in hexadecimal, mode 0600"));
         keyLifetimeMs = TimeUnit.NANOSECONDS.toMillis(settings.durationNs(
-            "session.keyLifetime", "24h", "1s", "8760h", "after which a key no longer proves a user"));
+            "session.keyLifetime", "720h", "1s", "8760h",
+            "time after which a user's key expires; each login gives a new one"));
         loginMaxNs = settings.durationNs(
-            "session.loginMax", "10s", "100ms", "600s", "until a connection must have logged in");
+            "session.loginMax", "10s", "100ms", "600s", "time within which a new connection must log in");
         enterMaxNs = settings.durationNs(
-            "session.enterMax", "15s", "100ms", "600s", "until the master must have let a user in; then ask elsewhere");
+            "session.enterMax", "15s", "100ms", "600s", "timeout of the master's reply to a login");
         attachRetryNs = settings.durationNs(
-            "session.attachRetry", "200ms", "10ms", "10s", "then a game node is told again that a player is here");
+            "session.attachRetry", "200ms", "10ms", "10s", "interval at which AttachSeat is repeated without a reply");
+        drainSettleNs = settings.durationNs("session.drainSettle", "5s", "0s", "600s",
+            "time between the start of a drain and the first moved player, in which load balancers notice it");
         playerQueriesMax = settings.count(
-            "session.playerQueriesMax", 8, 1, 100, "queries of one player that wait for an answer");
+            "session.playerQueriesMax", 8, 1, 100, "limit of pending queries for each player");
+        reservedNames = Stream.of(settings.text("session.reservedNames",
+            "admin,administrator,moderator,muster,server,staff,support,system",
+            "names that no player may have, and that no name may look like; separated by commas").split(","))
+            .map(String::trim).filter((name) -> !name.isEmpty()).toList();
     }
 }

@@ -1,15 +1,16 @@
 /**
- * A session node: the gateway between players on the one side, and the master and the game nodes on the other.
+ * A session node: the gateway between players and the other processes.
  * <pre>
- *   players ──> gateway ──> ring ──> PlayerFrames ──────┐
- *                                                       ├──> Logins, AttachedUsers, Requests, PlayerQueries, Seats
- *   master, replicas, game nodes ──> BackendMessages ───┘                          └──> publishers
+ *   players ──> gateway ──> ring ──> PlayerMessageDispatcher ──┐
+ *   master, replicas, game nodes ──> BackendMessageDispatcher ─┴──> handlers ──> publishers
  * </pre>
- * {@link io.muster.session.SessionAgent}'s thread owns everything here but {@link io.muster.session.SessionNode}, which
- * the main thread owns. The package receives the messages that the schema sends to {@code session}, and sends those of
- * {@code session}; a test of the build checks that. It never blocks, never loses a command, stores nothing about a user
- * that the master does not know, and gives every refusal a code and a sentence.
+ * The handlers are LoginHandler, AttachedUsers, RequestForwarder, PlayerQueryHandler, EventAckCollector and
+ * SeatHandler. The thread of {@link io.muster.session.SessionAgent} owns everything here except {@link
+ * io.muster.session.SessionNode}, which the main thread owns. The package receives the messages with the receiver
+ * {@code session} in the schema, and sends those with the sender {@code session}; a test of the build checks this. It
+ * never blocks, never loses a command, stores nothing about a user that the master does not know, and gives every
+ * refusal a code and a sentence.
  * <p>
- * {@code io.muster.session.frame} lists the malformed frames that close a connection, and those that are only refused.
+ * {@code io.muster.session.frame} describes which malformed frames close a connection, and which are only refused.
  */
 package io.muster.session;

@@ -1,5 +1,6 @@
 package io.muster.session;
 
+import io.muster.node.link.NodeRegistration.SessionPart;
 import com.sun.management.ThreadMXBean;
 import io.muster.codecs.BooleanType;
 import io.muster.codecs.MessageHeaderDecoder;
@@ -17,10 +18,10 @@ import io.muster.session.backend.Backend;
 import io.muster.session.backend.BackendListener;
 import io.muster.session.frame.RefusalCounters;
 import io.muster.session.key.UserKeys;
-import io.muster.session.player.SessionNodes;
+import io.muster.session.player.SessionNodeList;
 import io.muster.session.ring.ConnectionIds;
 import io.muster.session.ring.FrameRings;
-import io.muster.session.ring.Inbound;
+import io.muster.session.ring.InboundRing;
 import io.muster.session.ring.OutboundListener;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.SystemEpochClock;
@@ -35,7 +36,7 @@ import java.util.Map;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** The agent's whole way, from ring to play packet and back, without sockets: it allocates nothing per packet. */
+/** Runs the agent from ring to play packet and back, without sockets, and measures its allocation per packet. */
 class AgentAllocationTest implements OutboundListener
 {
     private static final int WARM_UP_CYCLES = 200_000;
@@ -45,25 +46,25 @@ class AgentAllocationTest implements OutboundListener
     private static final long CONNECTION_ID = ConnectionIds.of(1, 0, 0);
 
     private final UnsafeBuffer scratch = new UnsafeBuffer(new byte[4_096]);
-    private final byte[] input = Frames.input(INSTANCE_ID, 1, 0, 40);
-    private final byte[] outputAck = Frames.outputAck(INSTANCE_ID, 1);
+    private final byte[] input = PlayerFrameEncoder.input(INSTANCE_ID, 1, 0, 40);
+    private final byte[] outputAck = PlayerFrameEncoder.outputAck(INSTANCE_ID, 1);
     private final FrameRings rings = FrameRings.ofOneThread(this);
     private final EchoingBackend backend = new EchoingBackend();
-    private final byte[] join = Frames.join(1, INSTANCE_ID);
-    private final byte[] eventAck = Frames.eventAck(1);
+    private final byte[] join = PlayerFrameEncoder.join(1, INSTANCE_ID);
+    private final byte[] eventAck = PlayerFrameEncoder.eventAck(1);
     private final UnsafeBuffer joinBuffer = new UnsafeBuffer(join);
     private final UnsafeBuffer eventAckBuffer = new UnsafeBuffer(eventAck);
-    private long heardByPlayer;
+    private long playerMessages;
     private long requestSeq;
 
     @Test
-    void shouldAllocateNothingPerInputAndOutput()
+    void shouldNotAllocatePerInputAndOutput()
     {
         final SessionAgent agent = agent();
-        comeIn(agent);
-        cycle(agent, WARM_UP_CYCLES); // So that the JIT and the class loader have had their share.
+        logIn(agent);
+        cycle(agent, WARM_UP_CYCLES); // Warms up the JIT compiler and the class loader.
         final long packets = backend.packets;
-        final long heard = heardByPlayer;
+        final long received = playerMessages;
 
         final ThreadMXBean threads = (ThreadMXBean)ManagementFactory.getThreadMXBean();
         final long before = threads.getCurrentThreadAllocatedBytes();
@@ -71,39 +72,39 @@ class AgentAllocationTest implements OutboundListener
         final long allocated = threads.getCurrentThreadAllocatedBytes() - before;
 
         assertEquals(2L * CYCLES, backend.packets - packets);
-        assertEquals(CYCLES, heardByPlayer - heard);
+        assertEquals(CYCLES, playerMessages - received);
         assertTrue(allocated < 1_000, () -> allocated + " bytes for " + CYCLES + " inputs and outputs");
     }
 
     @Test
-    void shouldAllocateNothingPerRequestAndAnswer()
+    void shouldNotAllocatePerRequestAndReply()
     {
         final SessionAgent agent = agent();
-        comeIn(agent);
-        ask(agent, WARM_UP_CYCLES);
-        final long answers = heardByPlayer;
+        logIn(agent);
+        sendRequests(agent, WARM_UP_CYCLES);
+        final long replies = playerMessages;
 
         final ThreadMXBean threads = (ThreadMXBean)ManagementFactory.getThreadMXBean();
         final long before = threads.getCurrentThreadAllocatedBytes();
-        ask(agent, CYCLES);
+        sendRequests(agent, CYCLES);
         final long allocated = threads.getCurrentThreadAllocatedBytes() - before;
 
-        assertEquals(CYCLES, heardByPlayer - answers);
+        assertEquals(CYCLES, playerMessages - replies);
         assertTrue(allocated < 1_000, () -> allocated + " bytes for " + CYCLES + " requests");
     }
 
-    /** Each request is answered in the next cycle, and the answer is acknowledged. */
-    private void ask(final SessionAgent agent, final int cycles)
+    /** Each request has its reply in the next cycle, and the player acknowledges it. */
+    private void sendRequests(final SessionAgent agent, final int cycles)
     {
         for (int i = 0; i < cycles; i++)
         {
             requestSeq++;
             joinBuffer.putLong(MessageHeaderEncoder.ENCODED_LENGTH, requestSeq);
-            say(join);
+            sendMessage(join);
             agent.doWork();
             agent.doWork();
             eventAckBuffer.putLong(MessageHeaderEncoder.ENCODED_LENGTH, requestSeq);
-            say(eventAck);
+            sendMessage(eventAck);
         }
     }
 
@@ -116,15 +117,15 @@ class AgentAllocationTest implements OutboundListener
             new CycleClock(SystemNanoClock.INSTANCE, SystemEpochClock.INSTANCE),
             rings,
             backend,
-            new SessionNodes(3, 1, 1, "localhost"),
-            new UserKeys(List.of(SessionRig.SECRET), 1_000),
+            new SessionNodeList(3, new SessionPart(1, 1, "localhost", "")),
+            new UserKeys(List.of(SessionFixture.SECRET), 1_000),
             new SessionCounters(counters, new RefusalCounters(counters)));
     }
 
     @Override
     public void onFrame(final long connectionId, final DirectBuffer buffer, final int offset, final int length)
     {
-        heardByPlayer++;
+        playerMessages++;
     }
 
     @Override
@@ -133,34 +134,34 @@ class AgentAllocationTest implements OutboundListener
         throw new AssertionError("closed for " + code);
     }
 
-    private void comeIn(final SessionAgent agent)
+    private void logIn(final SessionAgent agent)
     {
         rings.inbound().opened(CONNECTION_ID, scratch);
-        say(Frames.login(1, "ada"));
+        sendMessage(PlayerFrameEncoder.login(1, "ada"));
         agent.doWork();
         backend.isEntering = true;
         agent.doWork();
-        assertEquals(2, heardByPlayer, "Welcome and Attached");
+        assertEquals(2, playerMessages, "Welcome and Attached");
     }
 
     private void cycle(final SessionAgent agent, final int cycles)
     {
         for (int i = 0; i < cycles; i++)
         {
-            say(input);
-            say(outputAck);
-            agent.doWork(); // The game node is told,
-            agent.doWork(); // and its output comes back.
+            sendMessage(input);
+            sendMessage(outputAck);
+            agent.doWork(); // The game node receives the input,
+            agent.doWork(); // and its output returns.
         }
     }
 
-    private void say(final byte[] message)
+    private void sendMessage(final byte[] message)
     {
-        scratch.putBytes(Inbound.FRAME_OFFSET, message);
+        scratch.putBytes(InboundRing.FRAME_OFFSET, message);
         assertTrue(rings.inbound().frame(CONNECTION_ID, scratch, message.length));
     }
 
-    /** Answers every input with an output; allocates nothing either. */
+    /** Replies to every input with an output, without allocation. */
     private static final class EchoingBackend implements Backend
     {
         private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[512]);
@@ -184,7 +185,7 @@ class AgentAllocationTest implements OutboundListener
                     .wrapAndApplyHeader(buffer, 0, header).userId(USER_ID).requestSeq(0).eventSeq(1)
                     .instanceId(INSTANCE_ID).gameNodeId(9).encodedLength());
             final int length = new SeatAttachedEncoder().wrapAndApplyHeader(buffer, 0, header)
-                .instanceId(INSTANCE_ID).userId(USER_ID).ackedInputSeq(0).encodedLength();
+                .instanceId(INSTANCE_ID).userId(USER_ID).eventSeq(1).ackedInputSeq(0).encodedLength();
             listener.onPacket(buffer, 0, MessageHeaderEncoder.ENCODED_LENGTH + length);
         }
 
@@ -211,14 +212,14 @@ class AgentAllocationTest implements OutboundListener
             }
             outputs--;
             output.wrapAndApplyHeader(buffer, 0, header)
-                .instanceId(INSTANCE_ID).userId(USER_ID).outputSeq(1).ackedInputSeq(1).tick(1)
+                .instanceId(INSTANCE_ID).userId(USER_ID).eventSeq(1).outputSeq(1).ackedInputSeq(1).tick(1)
                 .putPayload(buffer, 256, 200);
             listener.onPacket(buffer, 0, MessageHeaderEncoder.ENCODED_LENGTH + output.encodedLength());
             return 1;
         }
 
         @Override
-        public boolean offer(final int nodeId, final DirectBuffer packet, final int offset, final int length)
+        public boolean sendPacket(final int nodeId, final DirectBuffer packet, final int offset, final int length)
         {
             packets++;
             outputs += length > 60 ? 1 : 0;
@@ -238,7 +239,7 @@ class AgentAllocationTest implements OutboundListener
         }
 
         @Override
-        public boolean send(final DirectBuffer command, final int offset, final int length)
+        public boolean sendCommand(final DirectBuffer command, final int offset, final int length)
         {
             if (commandHeader.wrap(command, offset).templateId() == UserRequestDecoder.TEMPLATE_ID)
             {
@@ -254,7 +255,7 @@ class AgentAllocationTest implements OutboundListener
         }
 
         @Override
-        public boolean ask(
+        public boolean sendQuery(
             final DirectBuffer query, final int offset, final int length, final long queryId, final long nowNs)
         {
             return true;
@@ -266,7 +267,7 @@ class AgentAllocationTest implements OutboundListener
         }
 
         @Override
-        public void onGameNodeGone(final int nodeId)
+        public void onGameNodeDown(final int nodeId)
         {
         }
 

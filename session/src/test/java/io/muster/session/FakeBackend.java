@@ -15,24 +15,26 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.function.Consumer;
 
-/** A master, replicas and game nodes in a test's hands: it keeps what it is told, and says what the test wants. */
+/** A fake master, with replicas and game nodes: it records what it receives, and sends what the test enqueues. */
 public final class FakeBackend implements Backend
 {
-    /** What was told to the master, to replicas and to game nodes and not taken yet, in order. */
-    public final Queue<Told> commands = new ArrayDeque<>();
-    public final Queue<Told> queries = new ArrayDeque<>();
-    public final Queue<Told> packets = new ArrayDeque<>();
+    /** Messages to the master, to replicas and to game nodes, in order. The test removes them. */
+    public final Queue<SentMessage> commands = new ArrayDeque<>();
+    public final Queue<SentMessage> queries = new ArrayDeque<>();
+    public final Queue<SentMessage> packets = new ArrayDeque<>();
     public final Map<Integer, String> gameNodes = new HashMap<>();
     public boolean isRegistered = true;
     public boolean isWindowFull;
     public boolean isQueriesFull;
+    /** The game node to which nothing can be sent now, or 0. */
+    public int pressedNodeId;
     public boolean isClosed;
     public long position;
 
-    private final List<Consumer<BackendListener>> said = new ArrayList<>();
+    private final List<Consumer<BackendListener>> pending = new ArrayList<>();
 
-    /** A message that was told: to which node (of packets), and its bytes. */
-    public record Told(int nodeId, byte[] bytes)
+    /** A message that was sent, and the node id for packets. */
+    public record SentMessage(int nodeId, byte[] bytes)
     {
         public int templateId()
         {
@@ -45,33 +47,33 @@ public final class FakeBackend implements Backend
         }
     }
 
-    /** Calls the agent's listener in the next poll. */
-    public void say(final Consumer<BackendListener> something)
+    /** Enqueues a call of the agent's listener for the next poll. */
+    public void enqueue(final Consumer<BackendListener> something)
     {
-        said.add(something);
+        pending.add(something);
     }
 
-    public void event(final ExpandableArrayBuffer message, final int bodyLength)
+    public void enqueueEvent(final ExpandableArrayBuffer message, final int bodyLength)
     {
         position += 64;
-        say((listener) -> listener.onEvent(templateOf(message), message, 0, length(bodyLength)));
+        enqueue((listener) -> listener.onEvent(templateOf(message), message, 0, length(bodyLength)));
     }
 
-    public void answer(final ExpandableArrayBuffer message, final int bodyLength)
+    public void enqueueResult(final ExpandableArrayBuffer message, final int bodyLength)
     {
-        say((listener) -> listener.onAnswer(templateOf(message), message, 0, length(bodyLength)));
+        enqueue((listener) -> listener.onQueryResult(templateOf(message), message, 0, length(bodyLength)));
     }
 
-    public void packet(final ExpandableArrayBuffer message, final int bodyLength)
+    public void enqueuePacket(final ExpandableArrayBuffer message, final int bodyLength)
     {
-        say((listener) -> listener.onPacket(message, 0, length(bodyLength)));
+        enqueue((listener) -> listener.onPacket(message, 0, length(bodyLength)));
     }
 
     @Override
     public int poll(final long nowNs, final BackendListener listener)
     {
-        final List<Consumer<BackendListener>> now = List.copyOf(said);
-        said.clear();
+        final List<Consumer<BackendListener>> now = List.copyOf(pending);
+        pending.clear();
         now.forEach((something) -> something.accept(listener));
         return now.size();
     }
@@ -95,22 +97,22 @@ public final class FakeBackend implements Backend
     }
 
     @Override
-    public boolean send(final DirectBuffer buffer, final int offset, final int length)
+    public boolean sendCommand(final DirectBuffer buffer, final int offset, final int length)
     {
-        return isRegistered && !isWindowFull && commands.add(new Told(0, bytes(buffer, offset, length)));
+        return isRegistered && !isWindowFull && commands.add(new SentMessage(0, bytes(buffer, offset, length)));
     }
 
     @Override
-    public boolean ask(
+    public boolean sendQuery(
         final DirectBuffer buffer, final int offset, final int length, final long queryId, final long nowNs)
     {
-        return !isQueriesFull && queries.add(new Told(0, bytes(buffer, offset, length)));
+        return !isQueriesFull && queries.add(new SentMessage(0, bytes(buffer, offset, length)));
     }
 
     @Override
-    public boolean offer(final int nodeId, final DirectBuffer buffer, final int offset, final int length)
+    public boolean sendPacket(final int nodeId, final DirectBuffer buffer, final int offset, final int length)
     {
-        return packets.add(new Told(nodeId, bytes(buffer, offset, length)));
+        return nodeId != pressedNodeId && packets.add(new SentMessage(nodeId, bytes(buffer, offset, length)));
     }
 
     @Override
@@ -120,7 +122,7 @@ public final class FakeBackend implements Backend
     }
 
     @Override
-    public void onGameNodeGone(final int nodeId)
+    public void onGameNodeDown(final int nodeId)
     {
         gameNodes.remove(nodeId);
     }

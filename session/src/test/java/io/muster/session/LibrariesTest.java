@@ -8,15 +8,15 @@ import java.util.SortedSet;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-/** What a session node has on its class path is what this module depends on. */
+/** Compares the libraries of session nodes with the dependencies of this module. */
 class LibrariesTest
 {
     private static final String CLASS_PATH = "surefire.test.class.path";
 
-    /** Only in a run of Maven is the class path that of this module, with the libraries of tests. */
+    /** Only Maven sets the class path of this module, with the libraries for tests. */
     @Test
     @EnabledIfSystemProperty(named = CLASS_PATH, matches = ".+")
-    void shouldListWhatTheProcessNeeds()
+    void shouldListAllRequiredLibraries()
     {
         final SortedSet<String> resolved = NodeProgram.artifacts(System.getProperty(CLASS_PATH));
         resolved.removeIf((name) -> name.matches("junit-.*|opentest4j|apiguardian-api"));

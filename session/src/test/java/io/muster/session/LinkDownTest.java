@@ -1,5 +1,6 @@
 package io.muster.session;
 
+import io.muster.codecs.DetachSeatDecoder;
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.SeatGrantedDecoder;
@@ -16,129 +17,183 @@ import java.util.List;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** What players notice of our link going down: nothing, unless the master has forgotten them. */
+/** The loss of the link. Players do not notice it, unless the master has deleted their users. */
 class LinkDownTest
 {
-    private final SessionRig rig = new SessionRig();
+    private final SessionFixture fixture = new SessionFixture();
 
     @AfterEach
     void close()
     {
-        rig.close();
+        fixture.close();
     }
 
     @Test
-    void shouldEnterEveryoneAgainUnnoticedAfterTheLinkWasDown()
+    void shouldAttachAllUsersAgainWithoutNotifyingThem()
     {
-        final RawPlayer player = rig.seated(500, 70);
+        final RawPlayer player = fixture.seated(500, 70);
         linkDown();
-        player.say(Frames.input(70, 1, 0, 10)).say(Frames.create(3, "arena", 0));
-        rig.packet();
-        rig.await(() -> rig.count("frames_received_total") == 3);
-        assertTrue(rig.backend.commands.isEmpty());
+        player.sendMessage(PlayerFrameEncoder.input(70, 1, 0, 10)).sendMessage(PlayerFrameEncoder.create(3, "arena",
+            0));
+        fixture.packet();
+        fixture.await(() -> fixture.count("frames_received_total") == 3);
+        assertTrue(fixture.backend.commands.isEmpty());
 
-        rig.backend.isRegistered = true;
-        final UserEnterDecoder command = rig.awaitUserEnter();
+        fixture.backend.isRegistered = true;
+        final UserEnterDecoder command = fixture.awaitUserEnter();
         assertEquals(500, command.userId());
         assertEquals(0, command.eventSeq(), "the player has acknowledged nothing");
-        rig.master.entered(command.connectionId(), 500, 0, 1, 70, 2);
+        fixture.master.entered(command.connectionId(), 500, 0, 1, 70, 2);
 
-        // The request of the meantime is made, and the seat attached anew; the player hears of neither.
-        assertEquals(UserRequestDecoder.TEMPLATE_ID, rig.command().templateId());
-        rig.packet();
-        rig.master.seated(500, 3, 2, 71);
-        rig.hear(player, SeatGrantedDecoder.TEMPLATE_ID);
+        // The delayed request is sent and the seat attached again; the player receives no message about either.
+        assertEquals(UserRequestDecoder.TEMPLATE_ID, fixture.command().templateId());
+        fixture.packet();
+        fixture.master.seated(500, 3, 2, 71);
+        fixture.expectMessage(player, SeatGrantedDecoder.TEMPLATE_ID);
     }
 
     @Test
-    void shouldNotAskAgainWhatTheMasterHadAppliedBeforeTheLinkWentDown()
+    void shouldNotRepeatRequestsThatTheMasterHadApplied()
     {
-        final RawPlayer player = rig.loggedIn(500);
-        player.say(Frames.create(3, "arena", 0));
-        rig.command();
+        final RawPlayer player = fixture.loggedIn(500);
+        player.sendMessage(PlayerFrameEncoder.create(3, "arena", 0));
+        fixture.command();
         linkDown();
-        rig.backend.isRegistered = true;
-        rig.master.entered(rig.awaitUserEnter().connectionId(), 500, 3, 2);
-        rig.master.seated(500, 3, 2, 70);
+        fixture.backend.isRegistered = true;
+        fixture.master.entered(fixture.awaitUserEnter().connectionId(), 500, 3, 2);
+        fixture.master.seated(500, 3, 2, 70);
 
-        rig.hear(player, SeatGrantedDecoder.TEMPLATE_ID);
-        assertTrue(rig.backend.commands.isEmpty());
-        player.say(Frames.create(4, "arena", 0));
-        assertEquals(UserRequestDecoder.TEMPLATE_ID, rig.command().templateId());
+        fixture.expectMessage(player, SeatGrantedDecoder.TEMPLATE_ID);
+        assertTrue(fixture.backend.commands.isEmpty());
+        player.sendMessage(PlayerFrameEncoder.create(4, "arena", 0));
+        assertEquals(UserRequestDecoder.TEMPLATE_ID, fixture.command().templateId());
     }
 
     @Test
-    void shouldSendRequestsAgainInOrderThatTheMasterHadNotApplied()
+    void shouldRepeatRequestsInOrderThatTheMasterHadNotApplied()
     {
-        final RawPlayer player = rig.loggedIn(500);
+        final RawPlayer player = fixture.loggedIn(500);
         for (int requestSeq = 1; requestSeq <= 4; requestSeq++)
         {
-            player.say(Frames.join(requestSeq, 70));
+            player.sendMessage(PlayerFrameEncoder.join(requestSeq, 70));
         }
-        rig.await(() -> rig.backend.commands.size() == 4);
-        rig.backend.commands.clear();
+        fixture.await(() -> fixture.backend.commands.size() == 4);
+        fixture.backend.commands.clear();
         linkDown();
-        rig.backend.isRegistered = true;
-        rig.master.entered(rig.awaitUserEnter().connectionId(), 500, 2, 0);
+        fixture.backend.isRegistered = true;
+        fixture.master.entered(fixture.awaitUserEnter().connectionId(), 500, 2, 0);
 
-        assertEquals(3, requestSeqOf(rig.command()));
-        assertEquals(4, requestSeqOf(rig.command()));
-        rig.step();
-        assertTrue(rig.backend.commands.isEmpty());
+        assertEquals(3, requestSeqOf(fixture.command()));
+        assertEquals(4, requestSeqOf(fixture.command()));
+        fixture.step();
+        assertTrue(fixture.backend.commands.isEmpty());
     }
 
-    private static long requestSeqOf(final FakeBackend.Told command)
+    private static long requestSeqOf(final FakeBackend.SentMessage command)
     {
         return new UserRequestDecoder()
             .wrapAndApplyHeader(command.buffer(), 0, new MessageHeaderDecoder()).requestSeq();
     }
 
     @Test
-    void shouldLetTheLaterConnectionWinOfAUserWhoComesBackWhileTheLinkIsDown()
+    void shouldKeepTheLaterConnectionOfAUserThatResumesWithoutALink()
     {
-        final RawPlayer first = rig.loggedIn(500);
+        final RawPlayer first = fixture.loggedIn(500);
         linkDown();
-        final byte[] key = new UserKeys(List.of(SessionRig.SECRET), 1_000).sign(500, Long.MAX_VALUE);
-        final RawPlayer second = rig.connect().say(Frames.resume(0, key));
-        rig.hearClosing(first, RefusalCode.USER_MOVED);
-        rig.backend.isRegistered = true;
-        rig.master.entered(rig.awaitUserEnter().connectionId(), 500, 0, 0);
+        final byte[] key = new UserKeys(List.of(SessionFixture.SECRET), 1_000).sign(500, 1, 2,
+            Long.MAX_VALUE);
+        final RawPlayer second = fixture.connect().sendMessage(PlayerFrameEncoder.resume(0, key));
+        fixture.expectClosing(first, RefusalCode.USER_MOVED);
+        fixture.backend.isRegistered = true;
+        fixture.master.entered(fixture.awaitUserEnter().connectionId(), 500, 0, 0);
 
-        rig.hear(second, WelcomeDecoder.TEMPLATE_ID);
-        assertTrue(rig.backend.commands.isEmpty());
+        fixture.expectMessage(second, WelcomeDecoder.TEMPLATE_ID);
+        assertTrue(fixture.backend.commands.isEmpty());
     }
 
     @Test
-    void shouldCloseWhomTheMasterForgotWhileTheLinkWasDown()
+    void shouldDisconnectUsersThatTheMasterHasDeleted()
     {
-        final RawPlayer player = rig.loggedIn(500);
+        final RawPlayer player = fixture.loggedIn(500);
         linkDown();
-        rig.backend.isRegistered = true;
-        rig.master.refusedUser(rig.awaitUserEnter().connectionId(), RefusalCode.USER_UNKNOWN);
+        fixture.backend.isRegistered = true;
+        fixture.master.refusedUser(fixture.awaitUserEnter().connectionId(), RefusalCode.USER_UNKNOWN);
 
-        rig.hearClosing(player, RefusalCode.USER_UNKNOWN);
+        fixture.expectClosing(player, RefusalCode.USER_UNKNOWN);
     }
 
     @Test
-    void shouldLogOutWhoAskedForItWhileTheLinkWasDown()
+    void shouldLogOutAPlayerThatRequestedItWithoutALink()
     {
-        final RawPlayer player = rig.connect();
-        final long connectionId = rig.logIn(player, 500);
+        final RawPlayer player = fixture.connect();
+        final long connectionId = fixture.logIn(player, 500);
         linkDown();
-        player.say(Frames.logout());
-        rig.await(() -> rig.count("frames_received_total") == 2);
-        rig.backend.isRegistered = true;
-        rig.master.entered(rig.awaitUserEnter().connectionId(), 500, 0, 0);
+        player.sendMessage(PlayerFrameEncoder.logout());
+        fixture.await(() -> fixture.count("frames_received_total") == 2);
+        fixture.backend.isRegistered = true;
+        fixture.master.entered(fixture.awaitUserEnter().connectionId(), 500, 0, 0);
 
-        assertEquals(UserLeaveDecoder.TEMPLATE_ID, rig.command().templateId());
-        rig.master.left(connectionId, 500);
-        rig.hearClosing(player, RefusalCode.LOGGED_OUT);
+        assertEquals(UserLeaveDecoder.TEMPLATE_ID, fixture.command().templateId());
+        fixture.master.left(connectionId, 500);
+        fixture.expectClosing(player, RefusalCode.LOGGED_OUT);
+    }
+
+    @Test
+    void shouldLogOutAPlayerThatDisconnectedWhileTheLinkWasDown()
+    {
+        final RawPlayer player = fixture.seated(500, 70);
+        linkDown();
+        player.sendMessage(PlayerFrameEncoder.logout()).endOutput();
+        assertEquals(DetachSeatDecoder.TEMPLATE_ID, fixture.packet().templateId());
+        fixture.await(() -> fixture.count("connections") == 0);
+        linkUp();
+        assertLeave(500, 1);
+
+        // The master has not applied the command when the link is lost again.
+        linkDown();
+        linkUp();
+        assertLeave(500, 1);
+        fixture.master.left(0, 500);
+        fixture.step();
+        linkDown();
+        linkUp();
+        assertTrue(fixture.backend.commands.isEmpty());
+    }
+
+    @Test
+    void shouldSendALogoutAgainThatWasLostWithTheLink()
+    {
+        fixture.loggedIn(500).sendMessage(PlayerFrameEncoder.logout()).endOutput();
+        assertLeave(500, 1);
+        fixture.await(() -> fixture.count("connections") == 0);
+        fixture.step();
+        linkDown();
+        linkUp();
+
+        assertLeave(500, 1);
+    }
+
+    private void assertLeave(final long userId, final int attachment)
+    {
+        final FakeBackend.SentMessage command = fixture.command();
+        assertEquals(UserLeaveDecoder.TEMPLATE_ID, command.templateId());
+        final UserLeaveDecoder leave =
+            new UserLeaveDecoder().wrapAndApplyHeader(command.buffer(), 0, new MessageHeaderDecoder());
+        assertEquals(userId, leave.userId());
+        assertEquals(attachment, leave.attachment());
+    }
+
+    private void linkUp()
+    {
+        fixture.backend.isRegistered = true;
+        fixture.backend.enqueue((listener) -> listener.onRegistered(3_000));
+        fixture.step();
     }
 
     private void linkDown()
     {
-        rig.backend.isRegistered = false;
-        rig.backend.say((listener) -> listener.onDown(RefusalCode.LEASE_EXPIRED));
-        rig.step();
+        fixture.backend.isRegistered = false;
+        fixture.backend.enqueue((listener) -> listener.onDown(RefusalCode.LEASE_EXPIRED));
+        fixture.step();
     }
 }

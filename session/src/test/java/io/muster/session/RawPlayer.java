@@ -7,7 +7,7 @@ import java.net.StandardSocketOptions;
 import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
 
-/** A player on a plain socket, who knows the schema and the framing, and may break both. Never blocks. */
+/** A player on a plain socket that can send valid and malformed frames. Never blocks. */
 public final class RawPlayer implements AutoCloseable
 {
     private final SocketChannel channel;
@@ -19,8 +19,14 @@ public final class RawPlayer implements AutoCloseable
         this(port, 0);
     }
 
-    /** @param receiveBytes of the socket's buffer; 0: as the system has it. */
+    /** @param receiveBytes size of the socket's receive buffer; 0 for the system's default. */
     public RawPlayer(final int port, final int receiveBytes)
+    {
+        this(port, receiveBytes, "127.0.0.1");
+    }
+
+    /** @param host address from which the player connects, such as 127.0.0.2. */
+    public RawPlayer(final int port, final int receiveBytes, final String host)
     {
         try
         {
@@ -30,6 +36,7 @@ public final class RawPlayer implements AutoCloseable
             {
                 channel.setOption(StandardSocketOptions.SO_RCVBUF, receiveBytes);
             }
+            channel.bind(new InetSocketAddress(host, 0));
             channel.connect(new InetSocketAddress("127.0.0.1", port));
             channel.configureBlocking(false);
         }
@@ -39,13 +46,13 @@ public final class RawPlayer implements AutoCloseable
         }
     }
 
-    /** Say one message, framed. */
-    public RawPlayer say(final byte[] message)
+    /** Sends one message with its framing. */
+    public RawPlayer sendMessage(final byte[] message)
     {
-        return send(Frames.framed(message));
+        return send(PlayerFrameEncoder.framed(message));
     }
 
-    /** Send bytes as they are, as far as the socket takes them. */
+    /** Sends bytes without framing, as far as the socket accepts them. */
     public RawPlayer send(final byte[] bytes)
     {
         final ByteBuffer out = ByteBuffer.wrap(bytes);
@@ -58,12 +65,12 @@ public final class RawPlayer implements AutoCloseable
         }
         catch (final IOException ex)
         {
-            isEnded = true; // The other side has closed; what it said before can still be read.
+            isEnded = true; // The peer has closed the connection; messages that it sent before can still be read.
         }
         return this;
     }
 
-    /** Send what the socket takes now; how many bytes that was. */
+    /** Sends as much as the socket accepts now, and returns the number of bytes. */
     public int trySend(final ByteBuffer out)
     {
         try
@@ -76,19 +83,19 @@ public final class RawPlayer implements AutoCloseable
         }
     }
 
-    /** The next message that was heard, heartbeats of the session node left out; null when there is none yet. */
-    public Heard hear()
+    /** Returns the next message except heartbeats, or null if there is none yet. */
+    public ReceivedMessage receive()
     {
-        Heard heard = hearAny();
-        while (heard != null && heard.isHeartbeat())
+        ReceivedMessage received = receiveAny();
+        while (received != null && received.isHeartbeat())
         {
-            heard = hearAny();
+            received = receiveAny();
         }
-        return heard;
+        return received;
     }
 
-    /** The next message that was heard; null when there is none yet. */
-    public Heard hearAny()
+    /** Returns the next message, or null if there is none yet. */
+    public ReceivedMessage receiveAny()
     {
         read();
         if (in.position() < 6 || in.position() < in.getInt(0))
@@ -100,17 +107,17 @@ public final class RawPlayer implements AutoCloseable
         in.position(6);
         in.get(message);
         in.compact();
-        return new Heard(message);
+        return new ReceivedMessage(message);
     }
 
-    /** The session node has closed the stream, and everything before was heard. */
+    /** True if the session node has closed the stream and all messages were read. */
     public boolean isEnded()
     {
         read();
         return isEnded && in.position() == 0;
     }
 
-    /** Sends nothing more, and goes on receiving. */
+    /** Closes the output; messages can still be received. */
     public void endOutput()
     {
         try

@@ -29,10 +29,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** A whole session node in this process, with a media driver and a link, and no master to be found. */
+/** A complete session node in this process, with a media driver and a link, but without a master. */
 class SessionNodeTest
 {
     private static final Pattern TCP_PORT = Pattern.compile("tcpPort=(\\d+)");
@@ -40,6 +41,7 @@ class SessionNodeTest
     @TempDir
     private Path directory;
     private final Queue<Throwable> failures = new ConcurrentLinkedQueue<>();
+    private final Path aeronDir = Path.of(SystemUtil.tmpDirName(), "muster-session-test-" + System.nanoTime());
     private SessionNode node;
 
     @AfterEach
@@ -52,30 +54,30 @@ class SessionNodeTest
     }
 
     @Test
-    void shouldServePlayersBeforeThereIsAMaster() throws IOException
+    void shouldReplyToPlayersWithoutAMaster() throws IOException
     {
         node = new SessionNode(settings(Map.of("session.enterMax", "500ms")));
         final Matcher port = TCP_PORT.matcher(node.start(failures::add));
         assertTrue(port.find());
         try (RawPlayer player = new RawPlayer(Integer.parseInt(port.group(1))))
         {
-            player.say(Frames.checkIn(1));
+            player.sendMessage(PlayerFrameEncoder.checkIn(1));
             assertEquals(SessionNodesDecoder.TEMPLATE_ID, await(player).templateId());
-            player.say(Frames.login(1, "ada"));
+            player.sendMessage(PlayerFrameEncoder.login(1, "ada"));
             assertEquals(RefusalCode.MASTER_UNAVAILABLE, await(player).closing().code());
         }
         assertEquals(List.of(), List.copyOf(failures));
     }
 
     @Test
-    void shouldTellPlayersThatItStops() throws IOException
+    void shouldNotifyPlayersWhenItStops() throws IOException
     {
         node = new SessionNode(settings(Map.of()));
         final Matcher port = TCP_PORT.matcher(node.start(failures::add));
         assertTrue(port.find());
         try (RawPlayer player = new RawPlayer(Integer.parseInt(port.group(1))))
         {
-            player.say(Frames.checkIn(1));
+            player.sendMessage(PlayerFrameEncoder.checkIn(1));
             await(player);
             final Thread stopper = new Thread(node::close);
             stopper.start();
@@ -91,14 +93,14 @@ class SessionNodeTest
         final Settings without = Settings.of(null, Map.of());
         new SessionNode(without);
         assertEquals(
-            ErrorCode.SETTING_MISSING, assertThrows(CodedException.class, without::finish).error());
+            ErrorCode.SETTING_MISSING, assertThrows(CodedException.class, without::validate).error());
 
         node = new SessionNode(Settings.of(null, Map.of("session.keyFile", directory.resolve("none").toString())));
         assertThrows(CodedException.class, () -> node.start(failures::add));
     }
 
     @Test
-    void shouldNotStartWhenAPortIsTaken() throws IOException
+    void shouldNotStartWhenAPortIsInUse() throws IOException
     {
         try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1")))
         {
@@ -108,6 +110,9 @@ class SessionNodeTest
 
             assertEquals(ErrorCode.PORT_IN_USE, refusal.error());
             assertTrue(refusal.getMessage().contains(String.valueOf(taken.getLocalPort())), refusal.getMessage());
+            assertTrue(Files.exists(aeronDir), "the media driver was started before the port was needed");
+            node.close();
+            assertFalse(Files.exists(aeronDir), "the media driver outlives the node");
         }
     }
 
@@ -119,21 +124,21 @@ class SessionNodeTest
         Files.writeString(keyFile, "5a".repeat(32));
         final Map<String, String> values = new HashMap<>(more);
         values.put("session.keyFile", keyFile.toString());
-        values.put("node.aeronDir", SystemUtil.tmpDirName() + "/muster-session-test-" + System.nanoTime());
+        values.put("node.aeronDir", aeronDir.toString());
         values.put("link.closeTimeout", "100ms");
         values.put("master.members", "0=127.0.0.1:1024,1=127.0.0.1:1034,2=127.0.0.1:1044");
         return Settings.of(null, values);
     }
 
-    private static Heard await(final RawPlayer player)
+    private static ReceivedMessage await(final RawPlayer player)
     {
-        final AtomicReference<Heard> heard = new AtomicReference<>();
+        final AtomicReference<ReceivedMessage> received = new AtomicReference<>();
         await(() ->
         {
-            heard.set(player.hear());
-            return heard.get() != null;
+            received.set(player.receive());
+            return received.get() != null;
         });
-        return heard.get();
+        return received.get();
     }
 
     private static void await(final BooleanSupplier condition)
@@ -141,7 +146,7 @@ class SessionNodeTest
         final long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(20);
         while (!condition.getAsBoolean())
         {
-            assertTrue(System.nanoTime() - deadlineNs < 0, "waited in vain");
+            assertTrue(System.nanoTime() - deadlineNs < 0, "timed out");
             LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(1));
         }
     }

@@ -1,16 +1,17 @@
 package io.muster.benchmarks.capture;
 
+import io.muster.benchmarks.OpenResources;
 import io.muster.console.command.ProgressLine;
+import io.muster.console.command.WarmUp;
 
 import java.util.concurrent.TimeUnit;
 
-/** Measures a session node and a game node with capture off and on, and says whether capture holds its bars. */
+/** Measures a session node and a game node with capture disabled and enabled. */
 final class CaptureBenchmark
 {
-    /** What the compiler takes on two processors that have no time for it, and code that runs 100 times a second. */
-    private static final long WARM_UP_NS = TimeUnit.SECONDS.toNanos(60);
-    /** Everything is warm by then; what is still on its way from the flood is to be gone. */
-    private static final long DRAIN_NS = TimeUnit.SECONDS.toNanos(2);
+    /** The writers' code runs only 100 times a second, so it is compiled late: two means of 20 seconds are compared. */
+    private static final int SAMPLES_COMPARED = 20;
+    private static final int WARM_UP_SECONDS_MAX = 120;
 
     private final ProgressLine progress = new ProgressLine();
     private final CaptureOptions options;
@@ -20,28 +21,33 @@ final class CaptureBenchmark
         this.options = options;
     }
 
-    /** Measures, and closes what it has opened. */
-    CaptureReport run(final Opened opened)
+    /** Runs the measurement, and closes all resources. */
+    CaptureReport run(final OpenResources resources)
     {
         progress.begin("starting three masters, a session node and a game node ...");
-        final Nodes nodes = new Nodes(opened);
+        final BenchmarkNodes nodes = new BenchmarkNodes(resources);
         final CaptureReport report;
         try (EchoPlayers players = new EchoPlayers(options.players(), options.window(), nodes.tcpPort()))
         {
-            final Rounds rounds = new Rounds(nodes, players, progress);
-            report = new CaptureReport(options, rounds.threads().names());
-            rounds.awaitSeated();
+            final RoundRunner runner = new RoundRunner(nodes, players, progress);
+            report = new CaptureReport(options, runner.threads().names());
+            runner.awaitSeated();
             players.flood();
             final long floodNs = TimeUnit.SECONDS.toNanos(options.seconds());
-            rounds.measure("as fast as it goes", WARM_UP_NS, floodNs, report.floodOff, report.floodOn);
+            final WarmUp warmUp =
+                new WarmUp(SAMPLES_COMPARED, Math.min(WARM_UP_SECONDS_MAX, 2 * options.seconds()));
+            warmUp.run(() -> runner.warmUp("full speed"));
+            report.isSteady = warmUp.isSteady();
+            runner.measure("full speed", floodNs, report.floodOff, report.floodOn);
             players.pace(options.rate());
-            rounds.measure("at a steady pace", DRAIN_NS, floodNs / 4, report.pacedOff, report.pacedOn);
+            runner.warmUp("steady rate"); // Drains the packets of the previous load.
+            runner.measure("steady rate", floodNs / 4, report.pacedOff, report.pacedOn);
             report.dropped = nodes.ofBoth("capture_dropped_total");
             report.disturbance = players.disturbance();
         }
         progress.begin("closing the nodes");
-        opened.close();
-        progress.end();
+        resources.close();
+        progress.clear();
         return report;
     }
 }

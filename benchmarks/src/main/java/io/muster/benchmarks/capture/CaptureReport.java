@@ -2,6 +2,7 @@ package io.muster.benchmarks.capture;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.muster.benchmarks.game.EchoGame;
 import io.muster.node.error.CodedException;
 
 import java.io.PrintStream;
@@ -9,38 +10,39 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.ToLongBiFunction;
 
-/** What was measured, as a table with its bars and as JSON. */
+/** The result of {@code muster bench capture}, as a table with its targets and as JSON. */
 final class CaptureReport
 {
     private static final double RATIO_MIN = 0.95;
     private static final double BYTES_PER_MB = 1e6;
 
-    final Side floodOff = new Side();
-    final Side floodOn = new Side();
-    final Side pacedOff = new Side();
-    final Side pacedOn = new Side();
+    final RoundSeries floodOff = new RoundSeries();
+    final RoundSeries floodOn = new RoundSeries();
+    final RoundSeries pacedOff = new RoundSeries();
+    final RoundSeries pacedOn = new RoundSeries();
     long dropped;
-    /** What a player met that makes the load another one, or null. */
+    boolean isSteady;
+    /** The first event that distorted the load, or null. */
     String disturbance;
 
     private final CaptureOptions options;
     private final List<String> threads;
 
-    /** @param threads of which bytes and processor time were read. */
+    /** @param threads whose allocations and processor time were measured. */
     CaptureReport(final CaptureOptions options, final List<String> threads)
     {
         this.options = options;
         this.threads = threads;
     }
 
-    /** Why the numbers mean nothing; null: they do. */
+    /** Returns the reason why the result is not valid, or null. */
     private String invalid()
     {
         if (dropped > 0)
         {
             return String.format(Locale.ROOT, "%,d messages were not captured", dropped);
         }
-        return floodOff.hasStood() || floodOn.hasStood() ? "for half a second nothing went at all" : disturbance;
+        return floodOff.hasStalled() || floodOn.hasStalled() ? "all traffic stalled for half a second" : disturbance;
     }
 
     boolean isValid()
@@ -48,31 +50,31 @@ final class CaptureReport
         return invalid() == null;
     }
 
-    private Ratio ratio()
+    private GeometricMean ratio()
     {
-        return floodOn.ratioTo(floodOff, Round::packetsPerSecond);
+        return floodOn.ratioTo(floodOff, MeasuredRound::packetsPerSecond);
     }
 
-    /** Of the threads that capturing is not to hold up: all but the writers'. */
-    private double agentBytes(final Side side)
+    /** Returns the allocations of all threads but the capture writers: capture must not slow these threads down. */
+    private double agentBytes(final RoundSeries series)
     {
-        return perPacket(side, Round::allocatedBytes, false);
+        return perPacket(series, MeasuredRound::allocatedBytes, false);
     }
 
-    private double captureBytes(final Side side)
+    private double captureBytes(final RoundSeries series)
     {
-        return perPacket(side, Round::allocatedBytes, true);
+        return perPacket(series, MeasuredRound::allocatedBytes, true);
     }
 
     private double perPacket(
-        final Side side, final ToLongBiFunction<Round, Integer> value, final boolean isOfWriters)
+        final RoundSeries series, final ToLongBiFunction<MeasuredRound, Integer> value, final boolean isOfWriters)
     {
         double sum = 0;
         for (int i = 0; i < threads.size(); i++)
         {
             final int thread = i;
             sum += threads.get(i).equals(ThreadMeter.CAPTURE) == isOfWriters ?
-                side.perPacket((round) -> value.applyAsLong(round, thread)) : 0;
+                series.perPacket((round) -> value.applyAsLong(round, thread)) : 0;
         }
         return sum;
     }
@@ -82,13 +84,13 @@ final class CaptureReport
         return agentBytes(floodOn) - agentBytes(floodOff);
     }
 
-    private boolean holdsThroughput()
+    private boolean meetsThroughputTarget()
     {
         return ratio().mean() >= RATIO_MIN;
     }
 
-    /** Netty allocates for each read, and reads hold now more, now fewer packets; the smallest object has 16 bytes. */
-    private boolean holdsBytes()
+    /** The limit is 1: Netty allocates per read, and reads have varying numbers of packets. An object has 16 bytes. */
+    private boolean meetsAllocationTarget()
     {
         return ownBytes() < 1;
     }
@@ -96,21 +98,23 @@ final class CaptureReport
     void print(final PrintStream out)
     {
         out.printf(Locale.ROOT, "%n%n%-44s %13s %13s%n", "", "capture off", "capture on");
-        line(out, "packets per second", floodOff.mean(Round::packetsPerSecond),
-            floodOn.mean(Round::packetsPerSecond));
-        line(out, paced("p50"), pacedOff.median(Round::p50Us), pacedOn.median(Round::p50Us));
-        line(out, paced("p99"), pacedOff.median(Round::p99Us), pacedOn.median(Round::p99Us));
-        line(out, "captured messages per second", floodOff.perSecond(Round::messages),
-            floodOn.perSecond(Round::messages));
-        line(out, "batches written per second", floodOff.perSecond(Round::batches), floodOn.perSecond(Round::batches));
-        line(out, "captured MB per second", floodOff.perSecond(Round::capturedBytes) / BYTES_PER_MB,
-            floodOn.perSecond(Round::capturedBytes) / BYTES_PER_MB);
+        line(out, "packets per second", floodOff.mean(MeasuredRound::packetsPerSecond),
+            floodOn.mean(MeasuredRound::packetsPerSecond));
+        line(out, paced("p50"), pacedOff.median(MeasuredRound::p50Us), pacedOn.median(MeasuredRound::p50Us));
+        line(out, paced("p99"), pacedOff.median(MeasuredRound::p99Us), pacedOn.median(MeasuredRound::p99Us));
+        line(out, "captured messages per second", floodOff.perSecond(MeasuredRound::messages),
+            floodOn.perSecond(MeasuredRound::messages));
+        line(out, "batches written per second", floodOff.perSecond(MeasuredRound::batches),
+            floodOn.perSecond(MeasuredRound::batches));
+        line(out, "captured MB per second", floodOff.perSecond(MeasuredRound::capturedBytes) / BYTES_PER_MB,
+            floodOn.perSecond(MeasuredRound::capturedBytes) / BYTES_PER_MB);
         printThreads(out);
         out.printf(Locale.ROOT, "%n%-62s %9.3f  %s  (standard error %.3f)%n",
-            "packets per second with capture / without, >= 0.95", ratio().mean(), holdsThroughput() ? "yes" : "NO",
+            "packets per second with capture / without, >= 0.95", ratio().mean(), meetsThroughputTarget() ? "yes" :
+                "NO",
             ratio().standardError());
-        out.printf(Locale.ROOT, "%-62s %9.3f  %s%n", "bytes per packet that our threads allocate for capture, 0",
-            ownBytes(), holdsBytes() ? "yes" : "NO");
+        out.printf(Locale.ROOT, "%-62s %9.3f  %s%n", "bytes per packet that nodes' threads allocate for capture, 0",
+            ownBytes(), meetsAllocationTarget() ? "yes" : "NO");
         printNotes(out);
     }
 
@@ -134,17 +138,21 @@ final class CaptureReport
     {
         out.printf(Locale.ROOT, """
 
-            Session node and game node in one process, three masters and %,d players on the same %d processors, which
-            they fill: what the writers work, others do not. Inputs of %d bytes, at most %d of a player on their way,
-            TCP on loopback, an echo of %d ticks a second. Packets are inputs that the session node heard and outputs
-            that it told. Off and on in turns, rounds of half a second, %d of each: geometric means, and the standard
-            error of the ratio from those of neighbouring rounds. At the steady pace %d of each: medians, from input to
-            echo; waiting for the tick, 10 ms at most, is part of it.
-            The thread %s is both nodes' writers: what it allocates is Chronicle Queue's. What the gateway allocates
-            is Netty's, for each read, off and on; reads hold now more, now fewer packets, so less than a byte of
-            difference is none.
+            Session node and game node in one process, with three masters and %,d players on the same %d processors.
+            The load saturates them, so the writers' work reduces the throughput of all others. Inputs have %d bytes,
+            each player has at most %d in flight, over TCP on loopback; an echo of %d ticks a second. Packets are inputs
+            received and outputs sent by the session node. Capture is off and on in turns, in %d rounds of half a second
+            each: geometric means, and the standard error of the ratio from adjacent rounds. At the steady rate, %d
+            rounds each: medians from input to echo, which include the wait for the tick, up to 10 ms.
+            The thread %s runs the writers of both nodes; its allocations are Chronicle Queue's. The gateway's
+            allocations are Netty's, per read. Reads have varying numbers of packets, so a difference of less than one
+            byte is not significant.
             """, options.players(), Runtime.getRuntime().availableProcessors(), EchoPlayers.INPUT_BYTES,
-            options.window(), Echo.TICKS_PER_SECOND, floodOn.count(), pacedOn.count(), ThreadMeter.CAPTURE);
+            options.window(), EchoGame.TICKS_PER_SECOND, floodOn.count(), pacedOn.count(), ThreadMeter.CAPTURE);
+        if (!isSteady)
+        {
+            out.printf(Locale.ROOT, "%nNOT STEADY: the rate still changed by more than 5 %% after the warm-up.%n");
+        }
         if (!isValid())
         {
             out.printf(Locale.ROOT, "%nNOT VALID: %s.%n", invalid());
@@ -167,22 +175,23 @@ final class CaptureReport
         final ObjectNode root = new ObjectMapper().createObjectNode();
         root.put("valid", isValid());
         root.put("invalidBecause", invalid());
-        putSide(root.putObject("captureOff"), floodOff, pacedOff);
-        putSide(root.putObject("captureOn"), floodOn, pacedOn);
+        root.put("steady", isSteady);
+        putSeries(root.putObject("captureOff"), floodOff, pacedOff);
+        putSeries(root.putObject("captureOn"), floodOn, pacedOn);
         root.put("throughputRatio", rounded(ratio().mean()));
         root.put("throughputRatioStandardError", rounded(ratio().standardError()));
         root.put("ownBytesPerPacket", rounded(ownBytes()));
         root.put("captureThreadBytesPerPacket", rounded(captureBytes(floodOn)));
         root.put("captureThreadBytesPerPacketAtSteadyPace", rounded(captureBytes(pacedOn)));
-        root.put("capturedMessagesPerSecond", Math.round(floodOn.perSecond(Round::messages)));
-        root.put("capturedBatchesPerSecond", Math.round(floodOn.perSecond(Round::batches)));
-        root.put("capturedBytesPerSecond", Math.round(floodOn.perSecond(Round::capturedBytes)));
+        root.put("capturedMessagesPerSecond", Math.round(floodOn.perSecond(MeasuredRound::messages)));
+        root.put("capturedBatchesPerSecond", Math.round(floodOn.perSecond(MeasuredRound::batches)));
+        root.put("capturedBytesPerSecond", Math.round(floodOn.perSecond(MeasuredRound::capturedBytes)));
         root.put("droppedMessages", dropped);
-        root.putObject("holds").put("throughput", holdsThroughput()).put("bytes", holdsBytes());
+        root.putObject("holds").put("throughput", meetsThroughputTarget()).put("bytes", meetsAllocationTarget());
         root.put("players", options.players());
         root.put("window", options.window());
         root.put("inputBytes", EchoPlayers.INPUT_BYTES);
-        root.put("ticksPerSecond", Echo.TICKS_PER_SECOND);
+        root.put("ticksPerSecond", EchoGame.TICKS_PER_SECOND);
         root.put("ratePerSecond", options.rate());
         root.put("rounds", floodOn.count());
         root.put("roundsAtSteadyPace", pacedOn.count());
@@ -191,14 +200,14 @@ final class CaptureReport
         return root;
     }
 
-    private void putSide(final ObjectNode json, final Side flood, final Side paced)
+    private void putSeries(final ObjectNode json, final RoundSeries flood, final RoundSeries paced)
     {
-        json.put("packetsPerSecond", Math.round(flood.mean(Round::packetsPerSecond)));
-        json.put("p50Us", Math.round(paced.median(Round::p50Us)));
-        json.put("p99Us", Math.round(paced.median(Round::p99Us)));
+        json.put("packetsPerSecond", Math.round(flood.mean(MeasuredRound::packetsPerSecond)));
+        json.put("p50Us", Math.round(paced.median(MeasuredRound::p50Us)));
+        json.put("p99Us", Math.round(paced.median(MeasuredRound::p99Us)));
         json.put("bytesPerPacket", rounded(agentBytes(flood)));
-        json.put("nsPerPacket", Math.round(perPacket(flood, Round::cpuNs, false)));
-        json.put("captureThreadNsPerPacket", Math.round(perPacket(flood, Round::cpuNs, true)));
+        json.put("nsPerPacket", Math.round(perPacket(flood, MeasuredRound::cpuNs, false)));
+        json.put("captureThreadNsPerPacket", Math.round(perPacket(flood, MeasuredRound::cpuNs, true)));
         final ObjectNode bytes = json.putObject("bytesPerPacketOfThread");
         for (int i = 0; i < threads.size(); i++)
         {

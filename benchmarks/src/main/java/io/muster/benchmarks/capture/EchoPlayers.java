@@ -1,5 +1,6 @@
 package io.muster.benchmarks.capture;
 
+import io.muster.benchmarks.game.EchoGame;
 import io.muster.client.Client;
 import io.muster.client.ClientSettings;
 import io.muster.client.Output;
@@ -15,13 +16,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** Players, in instances that are full, and what they send: nothing, as much as they may, or at a steady pace. */
+/** Players in full instances. They send nothing, as many inputs as possible, or inputs at a steady rate. */
 final class EchoPlayers implements AutoCloseable
 {
     static final int INPUT_BYTES = 64;
 
     private static final int SEND_BYTES_MAX = 64 * 1024;
-    private static final long AGAIN_NS = TimeUnit.MILLISECONDS.toNanos(100);
+    private static final long RETRY_NS = TimeUnit.MILLISECONDS.toNanos(100);
     private static final long LATENCY_MAX_NS = TimeUnit.MINUTES.toNanos(1);
 
     private final Client client;
@@ -35,7 +36,7 @@ final class EchoPlayers implements AutoCloseable
     private long echoes;
     private String disturbance;
 
-    /** @param window inputs of a player that are on their way at once. */
+    /** @param window maximum number of a player's inputs in flight. */
     EchoPlayers(final int count, final int window, final int tcpPort)
     {
         final ClientSettings settings = new ClientSettings();
@@ -46,18 +47,19 @@ final class EchoPlayers implements AutoCloseable
         client = new Client(settings);
         for (int i = 0; i < count; i++)
         {
-            players.add(new EchoPlayer("echo-" + i, i % Echo.SEATS == 0 ? null : players.get(i - i % Echo.SEATS)));
+            players.add(new EchoPlayer("echo-" + i, i % EchoGame.SEATS == 0 ? null :
+                players.get(i - i % EchoGame.SEATS)));
         }
     }
 
-    /** Send as much as the windows let through. */
+    /** Sends as many inputs as the windows allow. */
     void flood()
     {
         isFlooding = true;
         intervalNs = 0;
     }
 
-    /** Send one input after the other, each from the next player. */
+    /** Sends inputs at a steady rate, each from the next player. */
     void pace(final int inputsPerSecond)
     {
         isFlooding = false;
@@ -78,7 +80,7 @@ final class EchoPlayers implements AutoCloseable
         }
         else
         {
-            players.forEach((player) -> player.sitDown(nowNs));
+            players.forEach((player) -> player.requestSeat(nowNs));
         }
         return work;
     }
@@ -88,32 +90,32 @@ final class EchoPlayers implements AutoCloseable
         return players.stream().allMatch((player) -> player.isSeated);
     }
 
-    /** Inputs whose echo has come back. */
+    /** Returns the number of inputs that were returned. */
     long echoes()
     {
         return echoes;
     }
 
-    /** What a player met first that a benchmark should not have, such as an input refused; or null. */
+    /** Returns the first event that distorts the measurement, such as a rejected input; or null. */
     String disturbance()
     {
         return disturbance;
     }
 
-    /** Since the last reset, from the time at which an input was due. */
+    /** Returns the latencies since the last reset, measured from the due time of each input. */
     Histogram latencyNs()
     {
         return latencyNs;
     }
 
-    /** Without a logout: nobody is left to wait for one. */
+    /** Closes the connections without a logout. */
     @Override
     public void close()
     {
         client.close();
     }
 
-    /** What is late stays due since when it was, so that a stall is seen by all that it held up. */
+    /** Sends due inputs. A late input keeps its due time, so that latencies include the delay of a stall. */
     private void keepPace(final long nowNs)
     {
         while (nowNs - dueNs >= 0 && players.get(next).send(dueNs))
@@ -123,38 +125,38 @@ final class EchoPlayers implements AutoCloseable
         }
     }
 
-    private void disturbed(final String sentence)
+    private void disturbed(final String description)
     {
-        disturbance = disturbance == null ? sentence : disturbance;
+        disturbance = disturbance == null ? description : disturbance;
     }
 
     private final class EchoPlayer implements PlayerListener
     {
         private final Player player = client.player(this);
-        /** Who makes the instance for the others; null: this one. */
+        /** The player that creates the instance for the others; null: this one. */
         private final EchoPlayer host;
-        private boolean isIn;
+        private boolean isLoggedIn;
         private boolean isSeated;
-        private long againNs;
+        private long retryNs;
 
         private EchoPlayer(final String name, final EchoPlayer host)
         {
             this.host = host;
             player.login(name);
-            againNs = System.nanoTime();
+            retryNs = System.nanoTime();
         }
 
-        /** The master refuses as long as it does not know the game node. */
-        private void sitDown(final long nowNs)
+        /** Requests a seat, and retries: the master rejects requests until the game node is registered. */
+        private void requestSeat(final long nowNs)
         {
-            if (!isIn || player.instanceId() != 0 || nowNs - againNs < 0)
+            if (!isLoggedIn || player.instanceId() != 0 || nowNs - retryNs < 0)
             {
                 return;
             }
-            againNs = nowNs + AGAIN_NS;
+            retryNs = nowNs + RETRY_NS;
             if (host == null)
             {
-                player.create(Echo.NAME, Echo.SEATS);
+                player.create(EchoGame.NAME, EchoGame.SEATS);
             }
             else if (host.player.instanceId() != 0)
             {
@@ -166,7 +168,7 @@ final class EchoPlayers implements AutoCloseable
         {
             while (send(0))
             {
-                // Until the window is full.
+                // Sends until the window is full.
             }
         }
 
@@ -179,7 +181,7 @@ final class EchoPlayers implements AutoCloseable
         @Override
         public void onWelcome(final Player ignored, final boolean resumed)
         {
-            isIn = true;
+            isLoggedIn = true;
         }
 
         @Override

@@ -10,24 +10,27 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.LongStream;
 
-/** What the threads of our own code in this process have allocated and worked; threads of one name are one. */
+/**
+ * Measures allocations and processor time of Muster's threads in this process. Threads with the same name are added.
+ */
 final class ThreadMeter
 {
-    /** The writers of both nodes: where Chronicle Queue runs. */
+    /** The capture writers of both nodes, which run Chronicle Queue. */
     static final String CAPTURE = "capture";
 
-    private static final Pattern OURS = Pattern.compile("session|game-agent|game-worker-\\d+|gateway-.*|" + CAPTURE);
+    private static final Pattern MEASURED =
+        Pattern.compile("session|game-agent|game-worker-\\d+|gateway-.*|" + CAPTURE);
 
     private final ThreadMXBean bean = (ThreadMXBean)ManagementFactory.getThreadMXBean();
     private final List<String> names = new ArrayList<>();
     private final List<long[]> ids = new ArrayList<>();
 
-    /** Of the threads that run now. */
+    /** Selects among the threads that run now. */
     ThreadMeter()
     {
         final ThreadInfo[] all = bean.getThreadInfo(bean.getAllThreadIds());
         Arrays.stream(all)
-            .filter((thread) -> thread != null && OURS.matcher(thread.getThreadName()).matches())
+            .filter((thread) -> thread != null && MEASURED.matcher(thread.getThreadName()).matches())
             .map(ThreadInfo::getThreadName)
             .distinct()
             .sorted()
@@ -46,15 +49,15 @@ final class ThreadMeter
         return names;
     }
 
-    /** In the order of the names. */
+    /** Returns the allocated bytes in the order of the names. */
     long[] allocatedBytes()
     {
-        return ids.stream().mapToLong((some) -> LongStream.of(bean.getThreadAllocatedBytes(some)).sum()).toArray();
+        return ids.stream().mapToLong((group) -> LongStream.of(bean.getThreadAllocatedBytes(group)).sum()).toArray();
     }
 
-    /** In the order of the names. */
+    /** Returns the processor time in the order of the names. */
     long[] cpuNs()
     {
-        return ids.stream().mapToLong((some) -> LongStream.of(bean.getThreadCpuTime(some)).sum()).toArray();
+        return ids.stream().mapToLong((group) -> LongStream.of(bean.getThreadCpuTime(group)).sum()).toArray();
     }
 }

@@ -1,11 +1,11 @@
 /**
- * {@code muster bench capture}: what it costs that a session node and a game node capture, off and on in turns.
+ * {@code muster bench capture}: the cost of capture on a session node and a game node, off and on in turns.
  * <pre>
  *   EchoPlayers ══TCP══> session node ══UDP══> game node: Echo        one process, this one
  *                              │                   │
  *                        three masters, processes of their own
  * </pre>
- * One thread, the main one, owns the players, switches the captures, reads the nodes' counters and what each thread has
- * allocated, and says the table. The nodes own what they always own; their captures write into a temporary folder.
+ * The main thread owns the players, toggles capture, reads counters and allocations, and prints the result. The nodes
+ * own their objects as usual; capture writes to a temporary directory.
  */
 package io.muster.benchmarks.capture;

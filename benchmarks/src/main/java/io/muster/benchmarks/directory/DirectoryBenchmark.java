@@ -1,10 +1,10 @@
 package io.muster.benchmarks.directory;
 
 import io.muster.benchmarks.directory.engine.EngineKind;
-import io.muster.benchmarks.directory.report.Bar;
+import io.muster.benchmarks.directory.report.PerformanceTarget;
 import io.muster.benchmarks.directory.report.DirectoryReport;
 import io.muster.benchmarks.directory.report.GrowthPlot;
-import io.muster.benchmarks.directory.report.Numbers;
+import io.muster.benchmarks.directory.report.EngineMeasurements;
 import io.muster.node.error.ErrorCode;
 
 import java.io.IOException;
@@ -12,63 +12,65 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Measures the master's directory engine and its peers, one after the other, and sets them side by side. */
+/** Measures the master's directory engine and its competitors in sequence, and combines the results. */
 final class DirectoryBenchmark
 {
     private static final int TEN_MILLION = 10_000_000;
 
     private final DirectorySettings settings;
-    private final Map<String, Numbers> engines = new LinkedHashMap<>();
+    private final Map<String, EngineMeasurements> engines = new LinkedHashMap<>();
 
     DirectoryBenchmark(final DirectorySettings settings)
     {
         this.settings = settings;
     }
 
-    /** Measures one engine after the other. */
+    /** Runs all measurements. */
     DirectoryReport run() throws IOException
     {
-        MemoryNeeded.check(settings);
+        MemoryRequirement.check(settings);
         for (final EngineKind kind : settings.engines())
         {
             engines.put(kind.key(), measure(kind));
         }
         if (engines.containsKey(EngineKind.MUSTER.key()))
         {
-            measureOurs(engines.get(EngineKind.MUSTER.key()));
+            measureMuster(engines.get(EngineKind.MUSTER.key()));
         }
-        requireEqualAnswers(engines);
+        requireEqualResults(engines);
         return new DirectoryReport(settings.users(), engines);
     }
 
-    private Numbers measure(final EngineKind kind)
+    private EngineMeasurements measure(final EngineKind kind)
     {
-        if (!kind.isHere())
+        if (!kind.isInstalled())
         {
-            return Numbers.missing("there is no redis-server on the PATH; Debian has it as the package redis-server");
+            return EngineMeasurements.missing(
+                "there is no redis-server on the PATH; Debian has it as the package redis-server");
         }
-        return MeasuringProcess.run(EngineRun.class, MemoryNeeded.heapBytes(kind, settings.users()),
-            MemoryNeeded.directBytes(kind, settings.users()), kind.key(), Integer.toString(settings.users()));
+        return BenchmarkProcess.run(EngineRun.class, MemoryRequirement.heapBytes(kind, settings.users()),
+            MemoryRequirement.directBytes(kind, settings.users()), kind.key(), Integer.toString(settings.users()));
     }
 
-    /** What there is to tell of ours alone. */
-    private void measureOurs(final Numbers ours) throws IOException
+    /** Runs the additional measurements of the master's engine. */
+    private void measureMuster(final EngineMeasurements muster) throws IOException
     {
-        final Numbers snapshot = ownRun(SnapshotRun.class, settings.users());
+        final EngineMeasurements snapshot = run(SnapshotRun.class, settings.users());
         for (final String key : List.of("snapshotMBPerSecond", "snapshotPauseMs", "restoreMBPerSecond",
             "restoreSeconds", "bytesPerMasterUser"))
         {
-            ours.put(key, snapshot.get(key));
+            muster.put(key, snapshot.get(key));
         }
-        final Numbers growth = ownRun(GrowthRun.class, settings.isTenMillion() ? TEN_MILLION : settings.users());
-        ours.putAll(growth);
+        final EngineMeasurements growth = run(GrowthRun.class, settings.isTenMillion() ? TEN_MILLION :
+            settings.users());
+        muster.putAll(growth);
         if (settings.isTenMillion())
         {
-            ours.put("gibibytesFor10M", Bar.gibibytes(growth.get("bytesAtTheEnd")));
-            final Numbers large = ownRun(SnapshotRun.class, TEN_MILLION);
-            ours.put("restoreSecondsFor10M", large.get("restoreSeconds"));
-            ours.put("snapshotPauseMsFor10M", large.get("snapshotPauseMs"));
-            ours.put("bytesPerMasterUserFor10M", large.get("bytesPerMasterUser"));
+            muster.put("gibibytesFor10M", PerformanceTarget.gibibytes(growth.get("bytesAtTheEnd")));
+            final EngineMeasurements large = run(SnapshotRun.class, TEN_MILLION);
+            muster.put("restoreSecondsFor10M", large.get("restoreSeconds"));
+            muster.put("snapshotPauseMsFor10M", large.get("snapshotPauseMs"));
+            muster.put("bytesPerMasterUserFor10M", large.get("bytesPerMasterUser"));
         }
         if (settings.plot() != null)
         {
@@ -76,22 +78,22 @@ final class DirectoryBenchmark
         }
     }
 
-    private static Numbers ownRun(final Class<?> mainClass, final int users)
+    private static EngineMeasurements run(final Class<?> mainClass, final int users)
     {
-        return MeasuringProcess.run(mainClass, MemoryNeeded.heapBytes(EngineKind.MUSTER, users),
-            MemoryNeeded.directBytes(EngineKind.MUSTER, users), Integer.toString(users));
+        return BenchmarkProcess.run(mainClass, MemoryRequirement.heapBytes(EngineKind.MUSTER, users),
+            MemoryRequirement.directBytes(EngineKind.MUSTER, users), Integer.toString(users));
     }
 
-    /** Engines that disagree did not do the same work. */
-    static void requireEqualAnswers(final Map<String, Numbers> engines)
+    /** Requires equal results; otherwise the engines did not do the same work. */
+    static void requireEqualResults(final Map<String, EngineMeasurements> engines)
     {
-        engines.forEach((name, numbers) -> engines.forEach((otherName, other) ->
+        engines.forEach((name, measurements) -> engines.forEach((otherName, other) ->
         {
-            final List<String> questions = numbers.differences(other);
-            if (!questions.isEmpty())
+            final List<String> queries = measurements.differences(other);
+            if (!queries.isEmpty())
             {
-                throw ErrorCode.ANSWERS_DIFFER.because(
-                    name + " and " + otherName + " gave different answers to: " + String.join(", ", questions));
+                throw ErrorCode.QUERY_RESULTS_DIFFER.exception(
+                    name + " and " + otherName + " gave different results for: " + String.join(", ", queries));
             }
         }));
     }

@@ -2,9 +2,9 @@ package io.muster.benchmarks.directory;
 
 import io.muster.benchmarks.directory.engine.EngineKind;
 import io.muster.benchmarks.directory.report.DirectoryReport;
-import io.muster.console.command.JsonFile;
+import io.muster.console.command.JsonFileOption;
 import io.muster.console.command.MusterCommand;
-import io.muster.console.command.Range;
+import io.muster.console.command.OptionRange;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -20,13 +20,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** {@code muster bench directory}. */
+/** {@code muster bench directory}: compares the directory engine with other in-memory engines. */
 @Command(
     name = "directory",
     header = "Measure the directory engine against CQEngine, H2, hash maps and Redis.",
     description = {
-        "One engine after the other, each in a process of its own, with the same users, the same questions and the" +
-            " same answers."
+        "The engines run in sequence, each in its own process, with the same users and the same queries. Their" +
+            " results must be equal."
     },
     footer = {
         "  ./muster bench directory --users 1,000,000 --json directory.json",
@@ -39,8 +39,8 @@ public final class DirectoryCommand implements MusterCommand
     @Spec
     private CommandSpec spec;
 
-    @Option(names = "--users", paramLabel = "N", defaultValue = "1000000", description = "users in each engine")
-    @Range(min = 1_000, max = 10_000_000)
+    @Option(names = "--users", paramLabel = "N", defaultValue = "1000000", description = "number of users")
+    @OptionRange(min = 1_000, max = 10_000_000)
     private int users;
 
     @Option(
@@ -52,18 +52,18 @@ public final class DirectoryCommand implements MusterCommand
 
     @Option(
         names = "--no-10m",
-        description = "leave out what is measured of ours at ten million users; so do fewer than a million users")
+        description = "omit the measurements of muster with ten million users, as with less than a million users")
     private boolean isSmall;
 
     @Option(
         names = "--plot",
         paramLabel = "FILE",
-        description = "draw the cost per operation of ours at each size there, as SVG" +
+        description = "write a plot of muster's cost per operation by number of users, as SVG" +
             " (default, with ten million users: benchmarks/results/directory.svg)")
     private Path plot;
 
     @Mixin
-    private JsonFile json;
+    private JsonFileOption json;
 
     @Override
     public String parent()
@@ -83,12 +83,12 @@ public final class DirectoryCommand implements MusterCommand
         final Set<EngineKind> kinds = kinds();
         final boolean isTenMillion =
             !isSmall && users >= TEN_MILLION_FROM_USERS && kinds.contains(EngineKind.MUSTER);
-        final Path drawn = plot == null && isTenMillion ? usualPlot() : plot;
-        JsonFile.requireWritable(drawn);
+        final Path plotFile = plot == null && isTenMillion ? defaultPlot() : plot;
+        JsonFileOption.requireWritable(plotFile);
         try
         {
             final DirectoryReport report =
-                new DirectoryBenchmark(new DirectorySettings(users, kinds, isTenMillion, drawn)).run();
+                new DirectoryBenchmark(new DirectorySettings(users, kinds, isTenMillion, plotFile)).run();
             report.print(System.out);
             json.write(report.json());
         }
@@ -114,8 +114,8 @@ public final class DirectoryCommand implements MusterCommand
         return kinds;
     }
 
-    /** In the project, if the benchmark is started from there. */
-    private static Path usualPlot()
+    /** Returns the file in the project, or null if the project directory is unknown. */
+    private static Path defaultPlot()
     {
         final String root = System.getProperty("muster.root");
         return root == null ? null : Path.of(root, "benchmarks", "results", "directory.svg");

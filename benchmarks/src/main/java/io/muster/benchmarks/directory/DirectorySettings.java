@@ -8,10 +8,10 @@ import java.util.Set;
 /**
  * The settings of {@code muster bench directory}.
  *
- * @param users        in every engine.
+ * @param users        in each engine.
  * @param engines      to be measured.
- * @param isTenMillion true if ours is measured up to ten million users, too.
- * @param plot         a file for the plot, or null.
+ * @param isTenMillion true if muster is also measured with ten million users.
+ * @param plot         the file of the plot, or null.
  */
 record DirectorySettings(int users, Set<EngineKind> engines, boolean isTenMillion, Path plot)
 {

@@ -2,12 +2,12 @@ package io.muster.benchmarks.directory;
 
 import io.muster.benchmarks.directory.engine.MusterEngine;
 import io.muster.benchmarks.directory.engine.UserRow;
-import io.muster.benchmarks.directory.report.Growth;
-import io.muster.benchmarks.directory.report.Numbers;
-import io.muster.benchmarks.directory.workload.Changes;
-import io.muster.benchmarks.directory.workload.Effort;
+import io.muster.benchmarks.directory.report.GrowthKeys;
+import io.muster.benchmarks.directory.report.EngineMeasurements;
+import io.muster.benchmarks.directory.workload.UpdateStream;
+import io.muster.benchmarks.directory.workload.WorkloadSize;
 import io.muster.benchmarks.directory.workload.Population;
-import io.muster.benchmarks.directory.workload.Questions;
+import io.muster.benchmarks.directory.workload.QueryWorkload;
 import io.muster.console.command.ProgressLine;
 
 import java.nio.file.Path;
@@ -15,8 +15,8 @@ import java.util.Locale;
 import java.util.function.ToLongFunction;
 
 /**
- * The master's table at each power of ten, in a process of its own: {@code GrowthRun USERS FILE}. What an operation
- * costs at each size, and the longest that any single change took on the way there.
+ * The main class of a process that measures the master's table at each power of ten: {@code GrowthRun USERS FILE}. It
+ * reports the cost of each operation at each size, and the maximum latency of a single update.
  */
 final class GrowthRun
 {
@@ -28,8 +28,8 @@ final class GrowthRun
     private static final int REMOVED_SHARE = 10;
 
     private final ProgressLine steps = new ProgressLine("muster");
-    private final Numbers numbers = new Numbers();
-    private final Worst worst = new Worst();
+    private final EngineMeasurements measurements = new EngineMeasurements();
+    private final WorstLatency worst = new WorstLatency();
     private final UserRow[] block = new UserRow[BLOCK];
     private MusterEngine engine;
     private Population population;
@@ -41,77 +41,79 @@ final class GrowthRun
 
     public static void main(final String[] args)
     {
-        Leash.hold();
-        new Course(new MusterEngine(), WARM_UP_USERS, new Numbers(), new ProgressLine("muster")).run();
+        ParentWatchdog.start();
+        new EngineBenchmark(new MusterEngine(), WARM_UP_USERS, new EngineMeasurements(),
+            new ProgressLine("muster")).run();
         final GrowthRun run = new GrowthRun();
         run.run(Integer.parseInt(args[0]));
-        run.numbers.write(Path.of(args[1]));
+        run.measurements.write(Path.of(args[1]));
     }
 
-    /** The last and largest table is the one whose memory is told. */
+    /** Runs all sizes. The memory is measured with the last and largest table. */
     private void run(final int users)
     {
-        long before = 0;
+        long initialBytes = 0;
         for (int size = FIRST_SIZE; size <= users; size *= 10)
         {
             engine = new MusterEngine();
-            before = engine.bytesUsed();
+            initialBytes = engine.bytesUsed();
             measure(size);
         }
         remove();
-        numbers.put("bytesAtTheEnd", Math.max(engine.bytesUsed() - before, engine.table().bytes()));
+        measurements.put("bytesAtTheEnd", Math.max(engine.bytesUsed() - initialBytes, engine.table().bytes()));
         for (int time = 2; time <= TIMES; time++)
         {
-            worst.again();
-            changeAgain(users);
+            worst.repeat();
+            repeatUpdates(users);
         }
-        numbers.put("worstCommandMs", worst.shortestMs());
-        numbers.put("worstCommandAtWorstMs", worst.longestMs());
-        numbers.put("worstOfNothingMs", worstOfNothing());
+        measurements.put("worstCommandMs", worst.shortestMs());
+        measurements.put("worstCommandAtWorstMs", worst.longestMs());
+        measurements.put("worstOfNothingMs", measureIdle());
     }
 
-    /** The same changes as the first time, and no questions. */
-    private void changeAgain(final int users)
+    /** Repeats the updates of the first run, without queries. */
+    private void repeatUpdates(final int users)
     {
         for (int size = FIRST_SIZE; size <= users; size *= 10)
         {
-            // The memory of the table before is free once the collector has seen that nobody holds it.
+            // Releases the previous table, so that the collector can free its memory.
             engine = null;
             System.gc();
             engine = new MusterEngine();
             begin(size);
             insert(size / 2);
             insert(size);
-            final Effort effort = effort(size);
-            update(new Changes(population, effort.changes()), effort.changes());
+            final WorkloadSize workload = workloadFor(size);
+            update(new UpdateStream(population, workload.updates()), workload.updates());
         }
         remove();
     }
 
-    /** What the machine adds to any command: the longest that nothing at all took, in as much time, at its worst. */
-    private double worstOfNothing()
+    /** Measures the maximum pause of the machine: the latency of empty operations over the same total time. */
+    private double measureIdle()
     {
-        steps.begin("doing nothing for as long");
-        final Worst nothing = new Worst();
-        while (nothing.totalNs() < worst.totalNs())
+        steps.begin("measuring pauses of the machine");
+        final WorstLatency idle = new WorstLatency();
+        while (idle.totalNs() < worst.totalNs())
         {
-            nothing.time(BLOCK, (i) -> {});
+            idle.time(BLOCK, (i) -> {});
         }
-        return nothing.longestMs();
+        return idle.longestMs();
     }
 
     private void measure(final int size)
     {
         begin(size);
         insert(size / 2);
-        numbers.put(Growth.key("insert", size), insert(size));
-        steps.begin(String.format(Locale.ROOT, "asking %,d users", size));
-        final Effort effort = effort(size);
-        final Questions questions = new Questions(population, effort);
-        numbers.put(Growth.key("update", size), update(new Changes(population, effort.changes()), effort.changes()));
-        numbers.put(Growth.key("lookup", size), best(questions, questions::lookUp));
-        numbers.put(Growth.key("range", size), best(questions, questions::range));
-        numbers.put(Growth.key("conjunction", size), best(questions, questions::conjunction));
+        measurements.put(GrowthKeys.key("insert", size), insert(size));
+        steps.begin(String.format(Locale.ROOT, "querying %,d users", size));
+        final WorkloadSize workload = workloadFor(size);
+        final QueryWorkload queries = new QueryWorkload(population, workload);
+        measurements.put(GrowthKeys.key("update", size), update(new UpdateStream(population, workload.updates()),
+            workload.updates()));
+        measurements.put(GrowthKeys.key("lookup", size), best(queries, queries::lookUp));
+        measurements.put(GrowthKeys.key("range", size), best(queries, queries::range));
+        measurements.put(GrowthKeys.key("conjunction", size), best(queries, queries::conjunction));
     }
 
     private void begin(final int size)
@@ -120,9 +122,9 @@ final class GrowthRun
         inserted = 0;
     }
 
-    private static Effort effort(final int size)
+    private static WorkloadSize workloadFor(final int size)
     {
-        return Effort.of(Math.max(size, WARM_UP_USERS));
+        return WorkloadSize.of(Math.max(size, WARM_UP_USERS));
     }
 
     private double insert(final int upTo)
@@ -138,22 +140,22 @@ final class GrowthRun
             }
             totalNs += worst.time(length, (i) -> engine.insert(block[i]));
             inserted += length;
-            steps.update("growing", inserted, population.users());
+            steps.update("inserting", inserted, population.users());
         }
         return (double)totalNs / count;
     }
 
-    private double update(final Changes changes, final int count)
+    private double update(final UpdateStream updates, final int count)
     {
         long totalNs = 0;
         for (int done = 0; done < count; done += BLOCK)
         {
-            totalNs += worst.time(Math.min(BLOCK, count - done), (i) -> changes.next(engine));
+            totalNs += worst.time(Math.min(BLOCK, count - done), (i) -> updates.next(engine));
         }
         return (double)totalNs / count;
     }
 
-    /** Every tenth user goes. */
+    /** Removes every tenth user. */
     private void remove()
     {
         for (int first = 0; first < inserted; first += BLOCK)
@@ -164,15 +166,15 @@ final class GrowthRun
         }
     }
 
-    private double best(final Questions questions, final ToLongFunction<MusterEngine> list)
+    private double best(final QueryWorkload queries, final ToLongFunction<MusterEngine> list)
     {
         long bestNs = Long.MAX_VALUE;
         for (int round = 0; round < ROUNDS; round++)
         {
-            final long beganNs = System.nanoTime();
+            final long startNs = System.nanoTime();
             list.applyAsLong(engine);
-            bestNs = Math.min(bestNs, System.nanoTime() - beganNs);
+            bestNs = Math.min(bestNs, System.nanoTime() - startNs);
         }
-        return (double)bestNs / questions.found();
+        return (double)bestNs / queries.found();
     }
 }

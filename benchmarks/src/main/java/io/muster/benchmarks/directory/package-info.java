@@ -1,7 +1,7 @@
 /**
- * The master's directory engine against its peers: same machine, same users, same questions, and the same answers.
+ * Compares the master's directory engine with others, on the same machine with the same users, queries and results.
  * <p>
- * This process starts one process for each engine, one after the other, so that neither heaps nor compiled code of one
- * disturb another; each is a single thread that does one thing at a time.
+ * The main thread starts a process with one thread for each engine, in sequence. So neither the heap nor the compiled
+ * code of one engine affects another.
  */
 package io.muster.benchmarks.directory;

@@ -1,2 +1,2 @@
-/** Tests of the arithmetic; failover-tests run all of it. */
+/** Tests of the arithmetic; failover-tests runs the whole benchmark. */
 package io.muster.benchmarks.capture;

@@ -1,2 +1,2 @@
-/** Tests of the comparison itself; failover-tests run all of it. */
+/** Tests of the comparison of engines; failover-tests runs the whole benchmark. */
 package io.muster.benchmarks.directory;

@@ -9,13 +9,13 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The parameters of a new instance, which its game receives when it starts. Immutable: each method returns a new one.
+ * The parameters of a new instance. Its game receives them when it starts. Immutable; each method returns new options.
  *
  * @see io.muster.client.Player#create(String, InstanceOptions)
  */
 public final class InstanceOptions
 {
-    /** As many seats as the game has by default, and no parameters. */
+    /** The default number of seats of the game, and no parameters. */
     public static final InstanceOptions DEFAULT = new InstanceOptions(0, List.of(), new byte[0], new byte[0]);
 
     private static final int SEATS_MAX = 255;
@@ -38,33 +38,33 @@ public final class InstanceOptions
         this.joinData = joinData;
     }
 
-    /** Sets the number of seats; 0 for as many as the game has by default. */
+    /** Sets the number of seats; 0 for the default of the game. */
     public InstanceOptions seats(final int count)
     {
         require(count >= 0 && count <= SEATS_MAX, "seats are 0 to 255");
         return new InstanceOptions(count, attributes, parameters, joinData);
     }
 
-    /** Adds an attribute that is a word, such as the name of a map. */
+    /** Adds an attribute with a word as its value, such as the name of a map. */
     public InstanceOptions word(final String attribute, final String word)
     {
         return with(new Attribute(Keyword.of(attribute), Keyword.of(word), AttributeKind.KEYWORD));
     }
 
-    /** Adds an attribute that is a number. */
+    /** Adds an attribute with a number as its value. */
     public InstanceOptions number(final String attribute, final long value)
     {
         return with(new Attribute(Keyword.of(attribute), value, AttributeKind.INTEGER));
     }
 
-    /** Sets up to 512 bytes that only the game understands. */
+    /** Sets up to 512 opaque bytes for the game. */
     public InstanceOptions parameters(final byte[] bytes)
     {
         require(bytes.length <= RequestWriter.PARAMETER_BYTES_MAX, "parameters have at most 512 bytes");
         return new InstanceOptions(seatsMax, attributes, bytes.clone(), joinData);
     }
 
-    /** Sets up to 256 bytes about this player, which the game receives when the player joins. */
+    /** Sets up to 256 opaque bytes about this player, which the game receives when the player joins. */
     public InstanceOptions joinData(final byte[] bytes)
     {
         require(bytes.length <= RequestWriter.JOIN_BYTES_MAX, "data of a player who joins has at most 256 bytes");

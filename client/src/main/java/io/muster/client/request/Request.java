@@ -3,7 +3,7 @@ package io.muster.client.request;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.MutableDirectBuffer;
 
-/** A request that the master has not answered: the whole message, as it is sent. Belongs to a {@link RequestWindow}. */
+/** A request without a reply, with its whole message. Belongs to a {@link RequestWindow}. */
 public final class Request
 {
     static final long NEVER = Long.MAX_VALUE;
@@ -12,7 +12,7 @@ public final class Request
     private final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer(BYTES);
     long seq;
     boolean isSent;
-    long againNs;
+    long resendNs;
     private int templateId;
     private int length;
 
@@ -20,7 +20,7 @@ public final class Request
     {
     }
 
-    /** Returns its number, which the message begins with. */
+    /** Returns the number of the request, which is also the first field of the message. */
     public long seq()
     {
         return seq;
@@ -42,8 +42,8 @@ public final class Request
         return length;
     }
 
-    /** The message is written. */
-    public void written(final int newTemplateId, final int newLength)
+    /** The message was written to {@link #buffer}. */
+    public void onWritten(final int newTemplateId, final int newLength)
     {
         templateId = newTemplateId;
         length = newLength;

@@ -1,19 +1,19 @@
 package io.muster.client.request;
 
 /**
- * The requests of a player that have no answer, at most eight. They are sent in order, and again under the same number
- * until they are answered, so that each is applied once. Allocates only for the first requests.
+ * The requests of a player without a reply, at most eight. They are sent in order, and again with the same number until
+ * there is a reply, so that each is applied once. Allocates only for the first requests.
  */
 public final class RequestWindow
 {
-    /** Requests that may have no answer. */
+    /** Maximum number of requests without a reply. */
     public static final int REQUESTS_MAX = 8;
 
     private final Request[] requests = new Request[REQUESTS_MAX];
     private int count;
     private long lastSeq;
 
-    /** Adds a request with the next number; its message is still to be written. Returns null if there are too many. */
+    /** Adds a request with the next number; the caller writes its message. Returns null if there are too many. */
     public Request add()
     {
         if (count == REQUESTS_MAX)
@@ -27,19 +27,19 @@ public final class RequestWindow
         final Request request = requests[count++];
         request.seq = ++lastSeq;
         request.isSent = false;
-        request.againNs = Request.NEVER;
+        request.resendNs = Request.NEVER;
         return request;
     }
 
-    /** Returns the request to be sent next, or null. A later one waits for an earlier one that is to be sent again. */
-    public Request toBeSent(final long nowNs)
+    /** Returns the next request to be sent, or null. A request that must be sent again delays later ones. */
+    public Request nextToSend(final long nowNs)
     {
         for (int i = 0; i < count; i++)
         {
             final Request request = requests[i];
-            if (!request.isSent || request.againNs != Request.NEVER)
+            if (!request.isSent || request.resendNs != Request.NEVER)
             {
-                return !request.isSent || nowNs - request.againNs >= 0 ? request : null;
+                return !request.isSent || nowNs - request.resendNs >= 0 ? request : null;
             }
         }
         return null;
@@ -49,54 +49,54 @@ public final class RequestWindow
     public void onSent(final Request request)
     {
         request.isSent = true;
-        request.againNs = Request.NEVER;
+        request.resendNs = Request.NEVER;
     }
 
-    /** Sends the requests again that come after the last one that the master has applied. */
-    public void sendAgainAfter(final long appliedSeq)
+    /** Sends all requests again that the master has not applied. */
+    public void resendAfter(final long appliedSeq)
     {
         for (int i = 0; i < count; i++)
         {
             requests[i].isSent = requests[i].seq <= appliedSeq;
-            requests[i].againNs = Request.NEVER;
+            requests[i].resendNs = Request.NEVER;
         }
     }
 
-    /** Sends a request again at this time, unless it is answered before. Returns false if it has an answer. */
-    public boolean sendAgainAt(final long seq, final long againNs)
+    /** Sends a request again at this time, unless there is a reply before. Returns false if it already has a reply. */
+    public boolean resendAt(final long seq, final long timeNs)
     {
         final int index = indexOf(seq);
         if (index < count)
         {
-            requests[index].againNs = againNs;
+            requests[index].resendNs = timeNs;
         }
         return index < count;
     }
 
-    /** An answer came. Returns false if the request was answered before. */
-    public boolean onAnswer(final long seq)
+    /** Removes a request after its reply. Returns false if it already had one. */
+    public boolean onReply(final long seq)
     {
         final int index = indexOf(seq);
         if (index == count)
         {
             return false;
         }
-        final Request answered = requests[index];
+        final Request completed = requests[index];
         System.arraycopy(requests, index + 1, requests, index, count - index - 1);
-        requests[--count] = answered;
+        requests[--count] = completed;
         return true;
     }
 
-    /** Drops requests whose answers are lost: the master has applied them. */
+    /** Drops applied requests whose replies are lost. */
     public void dropUpTo(final long appliedSeq)
     {
         while (count > 0 && requests[0].seq <= appliedSeq)
         {
-            onAnswer(requests[0].seq);
+            onReply(requests[0].seq);
         }
     }
 
-    /** Drops all requests; the next one has the number after this. */
+    /** Drops all requests. The next one has the following number. */
     public void startAfter(final long seq)
     {
         count = 0;

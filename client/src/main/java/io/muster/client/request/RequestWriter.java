@@ -7,13 +7,13 @@ import io.muster.codecs.LeaveEncoder;
 import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.codecs.ParameterBytesEncoder;
 
-/** Writes requests, which session nodes forward to the master. */
+/** Encodes requests, which session nodes forward to the master. */
 public final class RequestWriter
 {
-    /** Bytes of the parameters of an instance. */
+    /** Maximum length of an instance's parameters. */
     static final int PARAMETER_BYTES_MAX = ParameterBytesEncoder.lengthMaxValue();
 
-    /** Bytes of the data of a player who joins. */
+    /** Maximum length of a joining player's data. */
     public static final int JOIN_BYTES_MAX = JoinBytesEncoder.lengthMaxValue();
 
     private static final int HEADER = MessageHeaderEncoder.ENCODED_LENGTH;
@@ -27,7 +27,7 @@ public final class RequestWriter
     {
         create.wrapAndApplyHeader(request.buffer(), 0, header).requestSeq(request.seq()).putGameType(gameType, 0);
         options.encode(create);
-        request.written(CreateEncoder.TEMPLATE_ID, HEADER + create.encodedLength());
+        request.onWritten(CreateEncoder.TEMPLATE_ID, HEADER + create.encodedLength());
     }
 
     public void join(final Request request, final long instanceId, final byte[] joinData)
@@ -36,12 +36,12 @@ public final class RequestWriter
             .requestSeq(request.seq())
             .instanceId(instanceId)
             .putJoinData(joinData, 0, joinData.length);
-        request.written(JoinEncoder.TEMPLATE_ID, HEADER + join.encodedLength());
+        request.onWritten(JoinEncoder.TEMPLATE_ID, HEADER + join.encodedLength());
     }
 
     public void leave(final Request request, final long instanceId)
     {
         leave.wrapAndApplyHeader(request.buffer(), 0, header).requestSeq(request.seq()).instanceId(instanceId);
-        request.written(LeaveEncoder.TEMPLATE_ID, HEADER + leave.encodedLength());
+        request.onWritten(LeaveEncoder.TEMPLATE_ID, HEADER + leave.encodedLength());
     }
 }

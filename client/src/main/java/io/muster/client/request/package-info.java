@@ -1,7 +1,7 @@
 /**
- * The requests of a player to the master: how they are written, and kept until they are answered.
+ * Encodes the requests of a player to the master, and stores them until there is a reply.
  * <p>
- * Sends nothing itself: a {@link io.muster.client.request.Request} is the message that the player sends. The thread
- * that polls the client owns everything here.
+ * Sends nothing itself: the player sends the message of a {@link io.muster.client.request.Request}. Owned by the thread
+ * that polls the client.
  */
 package io.muster.client.request;

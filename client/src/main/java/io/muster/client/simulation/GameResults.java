@@ -4,30 +4,30 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * What the players of each instance say came out of it. They must agree, for none of them saw another's screen. The
- * oldest instances are forgotten beyond a limit: their players have said by then what they had to say.
+ * The results of instances as reported by their players. All players of an instance must report the same result. Only
+ * the latest instances are stored; the players of earlier ones have reported by then.
  */
 final class GameResults
 {
     private static final int INSTANCES_MAX = 65_536;
 
-    private static final class Said
+    private static final class ReportedResult
     {
         private final String result;
         private boolean isDisputed;
 
-        private Said(final String result)
+        private ReportedResult(final String result)
         {
             this.result = result;
         }
     }
 
-    private final Map<Long, Said> byInstance = new LinkedHashMap<>()
+    private final Map<Long, ReportedResult> byInstance = new LinkedHashMap<>()
     {
         private static final long serialVersionUID = 1;
 
         @Override
-        protected boolean removeEldestEntry(final Map.Entry<Long, Said> eldest)
+        protected boolean removeEldestEntry(final Map.Entry<Long, ReportedResult> eldest)
         {
             return size() > INSTANCES_MAX;
         }
@@ -36,22 +36,22 @@ final class GameResults
     private long disputed;
     private long confirmed;
 
-    /** A player was shown how a game ended. */
+    /** Handles the result that a player reports. */
     void onResult(final long instanceId, final String result)
     {
-        final Said said = byInstance.get(instanceId);
-        if (said == null)
+        final ReportedResult reported = byInstance.get(instanceId);
+        if (reported == null)
         {
-            byInstance.put(instanceId, new Said(result));
+            byInstance.put(instanceId, new ReportedResult(result));
             finished++;
         }
-        else if (said.result.equals(result))
+        else if (reported.result.equals(result))
         {
             confirmed++;
         }
-        else if (!said.isDisputed)
+        else if (!reported.isDisputed)
         {
-            said.isDisputed = true;
+            reported.isDisputed = true;
             disputed++;
         }
     }
@@ -66,7 +66,7 @@ final class GameResults
         return disputed;
     }
 
-    /** Results that another player's result confirmed: without any, agreement means nothing. */
+    /** Returns the number of results that a second player has confirmed. Without any, agreement proves nothing. */
     long confirmed()
     {
         return confirmed;

@@ -1,6 +1,6 @@
 package io.muster.client.simulation;
 
-import io.muster.client.wire.FrameTap;
+import io.muster.client.wire.FrameListener;
 import io.muster.codecs.ClosingDecoder;
 import io.muster.codecs.CreateEncoder;
 import io.muster.codecs.DescribeUserEncoder;
@@ -23,18 +23,19 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What one player sent and was told, from the raw frames of its connections. What it was told once is held against
- * everything that it is told later: an acknowledged request that the master does not know any more is lost, an event
- * that comes twice is duplicated, an event that is skipped is missed. A sentence is kept of the first contradictions.
+ * Records what one player has sent and received, from the frames of its connections, and checks later messages against
+ * it. An acknowledged request that the master no longer knows is lost, an event that arrives twice is duplicated, and
+ * an event that is skipped is missed. The first contradictions are stored as sentences.
  */
-final class Ledger implements FrameTap
+final class Ledger implements FrameListener
 {
     private static final int SENTENCES_MAX = 3;
-    private static final int INPUTS_KEPT = 1_024;
+    private static final int INPUTS_STORED = 1_024;
 
     private final String name;
-    private final Measures measures;
+    private final PlayerMetrics metrics;
     private final long graceNs;
+    private final boolean isTimed;
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final WelcomeDecoder welcome = new WelcomeDecoder();
     private final RefusedDecoder refused = new RefusedDecoder();
@@ -44,54 +45,56 @@ final class Ledger implements FrameTap
     private final UserDescribedDecoder userDescribed = new UserDescribedDecoder();
     private final OutputDecoder output = new OutputDecoder();
     private final List<String> sentences = new ArrayList<>();
-    private final Tally tally = new Tally();
+    private final LedgerCounts counts = new LedgerCounts();
 
     private long userId;
-    private long heardNs;
-    private long askedSeq;
-    private long asks;
-    private long answers;
+    private long receivedNs;
+    private long sentSeq;
+    private long attempts;
+    private long replies;
     private long ackedSeq;
     private long eventSeq;
     private long caughtUpSeq;
     private long repeatableSeq;
     private boolean isLoggingIn;
-    private boolean isIn;
+    private boolean isLoggedIn;
     private long describeId;
     private long instanceId;
     private int seat;
-    private long ackedSeqAtAsk;
-    private long eventSeqAtAsk;
-    private final long[] inputSentNs = new long[INPUTS_KEPT];
+    private long ackedSeqAtQuery;
+    private long eventSeqAtQuery;
+    private final long[] inputSentNs = new long[INPUTS_STORED];
     private long lastInputSeq;
     private long ackedInputSeq;
 
     /**
-     * @param name     of the player, for sentences.
-     * @param measures shared by the crowd.
-     * @param graceNs  how long the user may be away and must still be known.
+     * @param name     of the player, for messages.
+     * @param metrics  shared by all players.
+     * @param graceNs  grace time, within which a disconnected user must not be deleted.
+     * @param isTimed  true if the round trips of the player's inputs are measured.
      */
-    Ledger(final String name, final Measures measures, final long graceNs)
+    Ledger(final String name, final PlayerMetrics metrics, final long graceNs, final boolean isTimed)
     {
         this.name = name;
-        this.measures = measures;
+        this.metrics = metrics;
         this.graceNs = graceNs;
+        this.isTimed = isTimed;
     }
 
     @Override
     public void onSent(final int templateId, final long seq, final long nowNs)
     {
-        measures.onFrame();
+        metrics.onFrame();
         switch (templateId)
         {
             case LoginEncoder.TEMPLATE_ID -> onEntering(true);
             case ResumeEncoder.TEMPLATE_ID -> onEntering(false);
-            case CreateEncoder.TEMPLATE_ID, JoinEncoder.TEMPLATE_ID, LeaveEncoder.TEMPLATE_ID -> onAsked(seq);
-            case DescribeUserEncoder.TEMPLATE_ID -> onDescribeAsked(seq);
+            case CreateEncoder.TEMPLATE_ID, JoinEncoder.TEMPLATE_ID, LeaveEncoder.TEMPLATE_ID -> onRequestSent(seq);
+            case DescribeUserEncoder.TEMPLATE_ID -> onQuerySent(seq);
             case InputEncoder.TEMPLATE_ID -> onInputSent(seq, nowNs);
             default ->
             {
-                // Nothing is acknowledged by number.
+                // No numbered acknowledgement follows.
             }
         }
     }
@@ -99,7 +102,7 @@ final class Ledger implements FrameTap
     @Override
     public void onReceived(final int templateId, final DirectBuffer frame, final long nowNs)
     {
-        measures.onFrame();
+        metrics.onFrame();
         switch (templateId)
         {
             case WelcomeDecoder.TEMPLATE_ID -> on(welcome.wrapAndApplyHeader(frame, 0, header), nowNs);
@@ -111,39 +114,48 @@ final class Ledger implements FrameTap
             case OutputDecoder.TEMPLATE_ID -> on(output.wrapAndApplyHeader(frame, 0, header), nowNs);
             default ->
             {
-                // Says nothing that could be contradicted.
+                // Contains no state to compare.
             }
         }
-        if (isIn)
+        if (isLoggedIn)
         {
-            heardNs = nowNs;
+            receivedNs = nowNs;
         }
     }
 
-    /** What a game shows of the inputs of one seat, against what was sent. */
-    void onEvidence(final long instanceId, final long lost, final long duplicated)
+    /** Compares the inputs that the game applied for a seat with those that were sent. */
+    void onInputCheck(final long instanceId, final long lost, final long duplicated)
     {
-        tally.inputsLost += lost;
-        tally.inputsDuplicated += duplicated;
+        counts.inputsLost += lost;
+        counts.inputsDuplicated += duplicated;
         if (lost + duplicated > 0)
         {
-            say("instance " + instanceId + " shows " + lost + " inputs too few and " + duplicated + " too many");
+            report("instance " + instanceId + " applied " + lost + " inputs too few and " + duplicated + " too many");
         }
     }
 
-    /** The player met something that no player should meet. */
-    void complain(final String sentence)
+    /** Records an error that no correct server causes. */
+    void addProblem(final String sentence)
     {
-        tally.complaints++;
-        say(sentence);
+        counts.problems++;
+        report(sentence);
     }
 
-    Tally tally()
+    /** Records an unexpected refusal. Without a grace time a user may end at any moment, as it does in a restore. */
+    void addRefusal(final String event, final RefusalCode code, final String sentence)
     {
-        return tally;
+        if (graceNs > 0 || code != RefusalCode.USER_UNKNOWN && code != RefusalCode.KEY_FORGED)
+        {
+            addProblem(event + " with " + code + ", " + sentence);
+        }
     }
 
-    /** The last input of the present seat that was acknowledged. */
+    LedgerCounts tally()
+    {
+        return counts;
+    }
+
+    /** Returns the last acknowledged input of the present seat. */
     long ackedInputSeq()
     {
         return ackedInputSeq;
@@ -154,32 +166,32 @@ final class Ledger implements FrameTap
         return sentences;
     }
 
-    private void onAsked(final long seq)
+    private void onRequestSent(final long seq)
     {
-        if (seq != askedSeq)
+        if (seq != sentSeq)
         {
-            askedSeq = seq;
-            asks = 0;
-            answers = 0;
+            sentSeq = seq;
+            attempts = 0;
+            replies = 0;
         }
-        asks++;
+        attempts++;
     }
 
-    /** From here on, what is heard is not said to the user, until it is welcome again. */
+    /** Messages from now on do not belong to the user until it is logged in again. */
     private void onEntering(final boolean isLogin)
     {
         isLoggingIn = isLogin;
-        isIn = false;
+        isLoggedIn = false;
     }
 
-    /** When it is asked again, the first answer may still come: it is held against what was known at first. */
-    private void onDescribeAsked(final long queryId)
+    /** A repeated query may still receive its first result, so the state at the first attempt counts. */
+    private void onQuerySent(final long queryId)
     {
         if (queryId != describeId)
         {
             describeId = queryId;
-            ackedSeqAtAsk = ackedSeq;
-            eventSeqAtAsk = eventSeq;
+            ackedSeqAtQuery = ackedSeq;
+            eventSeqAtQuery = eventSeq;
         }
     }
 
@@ -188,8 +200,8 @@ final class Ledger implements FrameTap
         if (seq == lastInputSeq + 1)
         {
             lastInputSeq = seq;
-            inputSentNs[(int)(seq % INPUTS_KEPT)] = nowNs;
-            tally.inputsSent++;
+            inputSentNs[(int)(seq % INPUTS_STORED)] = nowNs;
+            counts.inputsSent++;
         }
     }
 
@@ -197,25 +209,25 @@ final class Ledger implements FrameTap
     {
         if (userId == message.userId())
         {
-            tally.checks++;
-            holdAgainst("welcome", message.requestSeq(), message.eventSeq(), ackedSeq, eventSeq);
+            counts.checks++;
+            compare("welcome", message.requestSeq(), message.eventSeq(), ackedSeq, eventSeq);
             if (message.eventSeq() == eventSeq)
             {
-                holdSeatAgainst("welcome", message.instanceId(), message.seat());
+                compareSeat("welcome", message.instanceId(), message.seat());
             }
         }
         else
         {
-            if (userId != 0 && nowNs - heardNs < graceNs)
+            if (userId != 0 && nowNs - receivedNs < graceNs)
             {
-                lose(1, "user " + userId + " was forgotten within the grace time");
+                addLost(1, "user " + userId + " was deleted within the grace time");
             }
-            forget(message.userId());
-            tally.commandsAcknowledged++;
+            resetUser(message.userId());
+            counts.commandsAcknowledged++;
         }
         caughtUpSeq = message.eventSeq();
         repeatableSeq = isLoggingIn ? message.eventSeq() : 0;
-        isIn = true;
+        isLoggedIn = true;
     }
 
     private void on(final RefusedDecoder message)
@@ -230,8 +242,8 @@ final class Ledger implements FrameTap
     {
         if (message.codeRaw() == RefusalCode.LOGGED_OUT.value())
         {
-            tally.commandsAcknowledged++;
-            forget(0);
+            counts.commandsAcknowledged++;
+            resetUser(0);
         }
     }
 
@@ -254,19 +266,21 @@ final class Ledger implements FrameTap
         }
     }
 
-    /** The master's knowledge may be newer than ours, never older. It is compared in full when it is just as new. */
+    /**
+     * The state of the master may be newer than ours, but never older. It is compared completely if it is equally new.
+     */
     private void on(final UserDescribedDecoder message)
     {
-        tally.checks++;
+        counts.checks++;
         if (message.userId() != userId)
         {
-            lose(1, "user " + userId + " is described as user " + message.userId());
+            addLost(1, "the description of user " + userId + " is that of user " + message.userId());
             return;
         }
-        holdAgainst("master", message.requestSeq(), message.eventSeq(), ackedSeqAtAsk, eventSeqAtAsk);
-        if (message.eventSeq() == eventSeq && message.requestSeq() == ackedSeq && askedSeq <= ackedSeq)
+        compare("master", message.requestSeq(), message.eventSeq(), ackedSeqAtQuery, eventSeqAtQuery);
+        if (message.eventSeq() == eventSeq && message.requestSeq() == ackedSeq && sentSeq <= ackedSeq)
         {
-            holdSeatAgainst("master", message.instanceId(), message.seat());
+            compareSeat("master", message.instanceId(), message.seat());
         }
     }
 
@@ -278,89 +292,93 @@ final class Ledger implements FrameTap
         }
         if (message.ackedInputSeq() > lastInputSeq)
         {
-            complain("sent " + lastInputSeq + " inputs, and input " + message.ackedInputSeq() + " was acknowledged");
+            addProblem("input " + message.ackedInputSeq() + " was acknowledged, but only " + lastInputSeq +
+                " were sent");
         }
         final long acked = Math.min(message.ackedInputSeq(), lastInputSeq);
         while (ackedInputSeq < acked)
         {
             ackedInputSeq++;
-            measures.onRoundTrip(nowNs - inputSentNs[(int)(ackedInputSeq % INPUTS_KEPT)]);
+            if (isTimed)
+            {
+                metrics.onRoundTrip(inputSentNs[(int)(ackedInputSeq % INPUTS_STORED)], nowNs);
+            }
         }
     }
 
     /**
-     * An answer may come as often as it was asked for, and an event that was not asked for once. After a resume, events
-     * up to where the user was may be skipped, for later ones replaced them; after a login they may come again, for a
-     * login does not say which were seen.
+     * Checks an event. A reply may arrive as often as its request was sent, and any other event once. After a resume,
+     * events up to those in the Welcome may be skipped, since later ones replace them. After a login they may be
+     * repeated, since a login does not contain the last received event.
      *
-     * @return whether it is news.
+     * @return true if the event is new.
      */
     private boolean onEvent(final long seq, final long requestSeq)
     {
-        final boolean isNews = seq > eventSeq;
-        final boolean isAskedAgain = requestSeq != 0 && requestSeq == askedSeq && answers < asks;
-        if (requestSeq != 0 && requestSeq == askedSeq)
+        final boolean isNew = seq > eventSeq;
+        final boolean isRepeated = requestSeq != 0 && requestSeq == sentSeq && replies < attempts;
+        if (requestSeq != 0 && requestSeq == sentSeq)
         {
-            answers++;
+            replies++;
         }
-        if (!isNews && !isAskedAgain && seq > repeatableSeq)
+        if (!isNew && !isRepeated && seq > repeatableSeq)
         {
-            tally.eventsDuplicated++;
-            say("event " + seq + " came after event " + eventSeq);
+            counts.eventsDuplicated++;
+            report("event " + seq + " arrived after event " + eventSeq);
         }
-        if (isNews)
+        if (isNew)
         {
             final long expectedSeq = Math.max(eventSeq, caughtUpSeq) + 1;
             if (seq > expectedSeq)
             {
-                tally.eventsMissed += seq - expectedSeq;
-                say("event " + seq + " came instead of event " + expectedSeq);
+                counts.eventsMissed += seq - expectedSeq;
+                report("event " + seq + " arrived instead of event " + expectedSeq);
             }
             eventSeq = seq;
         }
-        if (isNews && requestSeq != 0)
+        if (isNew && requestSeq != 0)
         {
-            tally.commandsAcknowledged++;
+            counts.commandsAcknowledged++;
             ackedSeq = Math.max(ackedSeq, requestSeq);
         }
-        return isNews;
+        return isNew;
     }
 
-    /** What is found lost once is counted once: from there on the other side's knowledge counts. */
-    private void holdAgainst(
+    /** Counts each loss once: afterwards the state of the server is the reference. */
+    private void compare(
         final String who, final long requestSeq, final long eventSeq, final long ackedSeq, final long seenSeq)
     {
         if (requestSeq < ackedSeq)
         {
-            lose(ackedSeq - requestSeq,
-                "request " + ackedSeq + " was acknowledged, but the " + who + " knows only " + requestSeq);
+            addLost(ackedSeq - requestSeq,
+                "request " + ackedSeq + " was acknowledged, but the " + who + " has only " + requestSeq);
             this.ackedSeq = this.ackedSeq == ackedSeq ? requestSeq : this.ackedSeq;
-            ackedSeqAtAsk = Math.min(ackedSeqAtAsk, requestSeq);
+            ackedSeqAtQuery = Math.min(ackedSeqAtQuery, requestSeq);
         }
         else if (eventSeq < seenSeq)
         {
-            lose(1, "event " + seenSeq + " was told, but the " + who + " knows only " + eventSeq);
+            addLost(1, "event " + seenSeq + " was received, but the " + who + " has only " + eventSeq);
         }
     }
 
-    private void holdSeatAgainst(final String who, final long instanceId, final int seat)
+    private void compareSeat(final String who, final long instanceId, final int seat)
     {
         if (this.instanceId != instanceId || (instanceId != 0 && this.seat != seat))
         {
-            lose(1, "seat " + this.seat + " of instance " + this.instanceId + " was told, but the " + who +
-                " knows seat " + seat + " of instance " + instanceId);
+            addLost(1, "the player has seat " + this.seat + " of instance " + this.instanceId + ", but in the " + who +
+                " it has seat " + seat + " of instance " + instanceId);
             this.instanceId = instanceId;
             this.seat = seat;
         }
     }
 
-    private void lose(final long count, final String sentence)
+    private void addLost(final long count, final String sentence)
     {
-        tally.commandsAcknowledgedLost += count;
-        say(sentence);
+        counts.commandsAcknowledgedLost += count;
+        report(sentence);
     }
 
-    private void say(final String sentence)
+    private void report(final String sentence)
     {
         if (sentences.size() < SENTENCES_MAX)
         {
@@ -368,14 +386,14 @@ final class Ledger implements FrameTap
         }
     }
 
-    private void forget(final long newUserId)
+    private void resetUser(final long newUserId)
     {
         userId = newUserId;
-        askedSeq = 0;
+        sentSeq = 0;
         ackedSeq = 0;
         eventSeq = 0;
         instanceId = 0;
-        ackedSeqAtAsk = 0;
-        eventSeqAtAsk = 0;
+        ackedSeqAtQuery = 0;
+        eventSeqAtQuery = 0;
     }
 }

@@ -8,7 +8,7 @@ import io.muster.client.PlayerListener;
 import io.muster.client.PlayerState;
 import io.muster.client.UserDescription;
 import io.muster.client.request.InstanceOptions;
-import io.muster.client.simulation.games.Play;
+import io.muster.client.simulation.games.GameStrategy;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.SeatReason;
 
@@ -18,104 +18,108 @@ import java.util.Random;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A player that finds or creates an instance of its game, plays it to the end, and begins again, until it is told to
- * stop; then it ends its game, has itself described a last time and logs out. It asks for its description after every
- * acknowledgement and every welcome, so that its {@link Ledger} can hold the one against the other.
+ * A player that finds or creates an instance of its game, plays it to the end, and repeats this until it is stopped.
+ * Then it finishes its game, checks its state a last time and logs out. It checks its state after every acknowledgement
+ * and every login, so that its {@link Ledger} can compare it.
  */
 final class SimulatedPlayer implements PlayerListener
 {
-    /** The sample games do not read these; they show that requests of any length arrive. */
+    /** The sample games ignore these; they test that requests of any length arrive. */
     private static final byte[] JOIN_DATA = "simulated".getBytes(StandardCharsets.US_ASCII);
     private static final InstanceOptions OPTIONS =
         InstanceOptions.DEFAULT.word("made-by", "simulation").parameters(new byte[200]).joinData(JOIN_DATA);
 
     private static final int FIND_MAX = 20;
-    private static final int LEAVES_ONE_IN = 4;
+    private static final int LEAVES_EARLY_ONE_IN = 4;
     private static final long REST_NS = TimeUnit.MILLISECONDS.toNanos(100);
     private static final long REST_LONG_NS = TimeUnit.SECONDS.toNanos(1);
-    private static final long LONELY_NS = TimeUnit.SECONDS.toNanos(3);
-    private static final long END_TOLD_NS = TimeUnit.SECONDS.toNanos(15);
-    private static final long STUCK_NS = TimeUnit.SECONDS.toNanos(60);
-    private static final long STUCK_AT_END_NS = TimeUnit.SECONDS.toNanos(20);
+    private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(3);
+    private static final long END_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(15);
+    private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(60);
+    private static final long STOP_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(20);
 
-    private enum Step
+    private enum PlayerStep
     {
-        IDLE, ENTERING, RESTING, FINDING, SITTING_DOWN, PLAYING, LEAVING, TAKING_STOCK, LOGGING_OUT, DONE
+        IDLE, LOGGING_IN, PAUSING, FINDING, JOINING, PLAYING, LEAVING, CHECKING_STATE, LOGGING_OUT, DONE
     }
 
     private final String name;
-    private final Crowd crowd;
-    private final Play play;
+    private final PlayerSimulation simulation;
+    private final GameStrategy strategy;
     private final Ledger ledger;
     private final Random random;
-    private final Waits waits;
+    private final WaitTimers timers;
     private final Player player;
-    private final Inquiry inquiry;
-    private Step step = Step.IDLE;
+    private final UserStateCheck stateCheck;
+    private PlayerStep step = PlayerStep.IDLE;
     private long stepNs;
     private long restNs;
-    private long shownNs;
+    private long outputNs;
     private long patienceNs;
     private long leaveAtNs;
-    private long eventSeqTold;
+    private long lastEventSeq;
     private boolean isStopping;
-    private boolean isResultTold;
+    private boolean isResultReported;
     private boolean isPatient;
 
     SimulatedPlayer(
-        final String name, final Client client, final Crowd crowd, final Play play, final Ledger ledger)
+        final String name,
+        final Client client,
+        final PlayerSimulation simulation,
+        final GameStrategy strategy,
+        final Ledger ledger)
     {
         this.name = name;
-        this.crowd = crowd;
-        this.play = play;
+        this.simulation = simulation;
+        this.strategy = strategy;
         this.ledger = ledger;
-        random = crowd.random();
-        waits = new Waits(crowd.measures());
+        random = simulation.random();
+        timers = new WaitTimers(simulation.measures());
         player = client.player(this);
-        player.tap(ledger);
-        inquiry = new Inquiry(player, waits);
+        player.frameListener(ledger);
+        stateCheck = new UserStateCheck(player, timers);
     }
 
     void start()
     {
         player.login(name);
-        waits.onEntryAsked(crowd.nowNs());
-        become(Step.ENTERING);
+        timers.onLoginStarted(simulation.nowNs());
+        become(PlayerStep.LOGGING_IN);
     }
 
-    /** Finish the game, but leave it at this time, and log out. */
+    /** Finishes the game, leaves it at the given time at the latest, and logs out. */
     void stop(final long leaveAtNs)
     {
         isStopping = true;
         this.leaveAtNs = leaveAtNs;
-        become(step == Step.IDLE ? Step.DONE : step);
+        become(step == PlayerStep.IDLE ? PlayerStep.DONE : step);
     }
 
     void poll(final long nowNs)
     {
         switch (step)
         {
-            case RESTING -> rest(nowNs);
+            case PAUSING -> findInstance(nowNs);
             case PLAYING -> play(nowNs);
-            case TAKING_STOCK -> takeStock(nowNs);
+            case CHECKING_STATE -> logOutWhenChecked(nowNs);
             default ->
             {
-                // An answer is awaited.
+                // Waiting for a reply.
             }
         }
-        if (step != Step.IDLE && step != Step.DONE)
+        if (step != PlayerStep.IDLE && step != PlayerStep.DONE)
         {
-            if (step != Step.LOGGING_OUT) // From then on the session node owes no answer but the goodbye.
+            if (step != PlayerStep.LOGGING_OUT) // The only reply after a logout is Closing.
             {
-                inquiry.poll(nowNs);
+                stateCheck.poll(nowNs);
             }
-            giveUpWhenStuck(nowNs);
+            giveUpAfterTimeout(nowNs);
         }
     }
 
     boolean isDone()
     {
-        return step == Step.DONE;
+        return step == PlayerStep.DONE;
     }
 
     boolean isAttached()
@@ -130,61 +134,61 @@ final class SimulatedPlayer implements PlayerListener
 
     void closeWaits()
     {
-        waits.close(crowd.nowNs());
+        timers.close(simulation.nowNs());
     }
 
     @Override
     public void onWelcome(final Player player, final boolean resumed)
     {
-        waits.onEntryAnswered(crowd.nowNs());
-        inquiry.need();
-        if (step == Step.ENTERING)
+        timers.onLoginFinished(simulation.nowNs());
+        stateCheck.request();
+        if (step == PlayerStep.LOGGING_IN)
         {
-            restFor(0);
+            pause(0);
         }
     }
 
     @Override
     public void onDisconnected(final Player player, final RefusalCode code, final String sentence)
     {
-        waits.onEntryAsked(crowd.nowNs());
-        waits.onSilenceEnded(crowd.nowNs(), false);
-        if (!Expected.atDisconnect(code))
+        timers.onLoginStarted(simulation.nowNs());
+        timers.onOutputsEnded(simulation.nowNs(), false);
+        if (!ExpectedRefusals.atDisconnect(code))
         {
-            ledger.complain("was cut off with " + code + ", " + sentence);
+            ledger.addRefusal("was disconnected", code, sentence);
         }
     }
 
     @Override
-    public void onStartedAnew(final Player player, final RefusalCode code, final String sentence)
+    public void onUserReplaced(final Player player, final RefusalCode code, final String sentence)
     {
-        eventSeqTold = 0;
-        inquiry.onAnswered();
-        waits.forgetQuestions();
-        restFor(REST_NS);
+        lastEventSeq = 0;
+        stateCheck.onResult();
+        timers.cancelPending();
+        pause(REST_NS);
     }
 
     @Override
     public void onClosed(final Player player, final RefusalCode code, final String sentence)
     {
-        if (step != Step.LOGGING_OUT || code != RefusalCode.LOGGED_OUT)
+        if (step != PlayerStep.LOGGING_OUT || code != RefusalCode.LOGGED_OUT)
         {
-            ledger.complain("was put out with " + code + ", " + sentence);
+            ledger.addProblem("was closed with " + code + ", " + sentence);
         }
-        waits.close(crowd.nowNs());
-        become(Step.DONE);
+        timers.close(simulation.nowNs());
+        become(PlayerStep.DONE);
     }
 
     @Override
     public void onSeatGranted(final Player player, final long requestSeq)
     {
         onEvent(requestSeq);
-        play.begin(player, crowd.nowNs());
-        isResultTold = false;
-        isPatient = random.nextInt(LEAVES_ONE_IN) != 0;
-        patienceNs = LONELY_NS + (long)(random.nextDouble() * LONELY_NS);
-        shownNs = crowd.nowNs();
-        become(Step.PLAYING);
+        strategy.begin(player, simulation.nowNs());
+        isResultReported = false;
+        isPatient = random.nextInt(LEAVES_EARLY_ONE_IN) != 0;
+        patienceNs = PATIENCE_NS + (long)(random.nextDouble() * PATIENCE_NS);
+        outputNs = simulation.nowNs();
+        become(PlayerStep.PLAYING);
     }
 
     @Override
@@ -192,21 +196,21 @@ final class SimulatedPlayer implements PlayerListener
         final Player player, final long requestSeq, final long instanceId, final SeatReason reason)
     {
         onEvent(requestSeq);
-        waits.onSilenceEnded(crowd.nowNs(), reason != SeatReason.GAME_NODE_LOST);
-        play.conclude(ledger.ackedInputSeq());
-        ledger.onEvidence(instanceId, play.inputsLost(), play.inputsDuplicated());
-        if (reason == SeatReason.INSTANCE_ENDED && play.isKnown() && !play.isOver())
+        timers.onOutputsEnded(simulation.nowNs(), reason != SeatReason.GAME_NODE_LOST);
+        strategy.finish(ledger.ackedInputSeq());
+        ledger.onInputCheck(instanceId, strategy.inputsLost(), strategy.inputsDuplicated());
+        if (reason == SeatReason.INSTANCE_ENDED && strategy.isKnown() && !strategy.isOver())
         {
-            ledger.complain("was never shown the end of instance " + instanceId);
+            ledger.addProblem("did not receive the final output of instance " + instanceId);
         }
-        if (reason == SeatReason.REMOVED_BY_GAME && play.isKnown() || reason == SeatReason.USER_GONE)
+        if (reason == SeatReason.REMOVED_BY_GAME && strategy.isKnown() || reason == SeatReason.USER_GONE)
         {
-            ledger.complain("lost its seat in instance " + instanceId + " for " + reason);
+            ledger.addProblem("lost its seat in instance " + instanceId + " because of " + reason);
         }
-        // A leave that is still under way has an answer of its own.
-        if (step != Step.LEAVING || requestSeq != 0)
+        // A pending leave has a reply of its own.
+        if (step != PlayerStep.LEAVING || requestSeq != 0)
         {
-            restFor(REST_NS);
+            pause(REST_NS);
         }
     }
 
@@ -214,138 +218,138 @@ final class SimulatedPlayer implements PlayerListener
     public void onRequestRefused(
         final Player player, final long requestSeq, final RefusalCode code, final String sentence)
     {
-        final boolean isLeaving = step == Step.LEAVING;
+        final boolean isLeaving = step == PlayerStep.LEAVING;
         onEvent(requestSeq);
-        if (!(isLeaving ? Expected.atLeave(code) : Expected.atSeat(code)))
+        if (!(isLeaving ? ExpectedRefusals.atLeave(code) : ExpectedRefusals.atSeat(code)))
         {
-            ledger.complain("was refused a request with " + code + ", " + sentence);
+            ledger.addRefusal("a request was refused", code, sentence);
         }
-        restFor(isLeaving || Expected.isAboutOneInstance(code) ? REST_NS : REST_LONG_NS);
+        pause(isLeaving || ExpectedRefusals.isAboutOneInstance(code) ? REST_NS : REST_LONG_NS);
     }
 
     @Override
     public void onQueryRefused(
         final Player player, final long queryId, final RefusalCode code, final String sentence)
     {
-        if (!Expected.atQuery(code))
+        if (!ExpectedRefusals.atQuery(code))
         {
-            ledger.complain("was refused a query with " + code + ", " + sentence);
+            ledger.addRefusal("a query was refused", code, sentence);
         }
-        if (!inquiry.onRefused(crowd.nowNs() + REST_NS) && step == Step.FINDING)
+        if (!stateCheck.onRefused(simulation.nowNs() + REST_NS) && step == PlayerStep.FINDING)
         {
-            restFor(REST_NS);
+            pause(REST_NS);
         }
     }
 
     @Override
     public void onFrameRefused(final Player player, final RefusalCode code, final String sentence)
     {
-        if (!Expected.atInput(code))
+        if (!ExpectedRefusals.atInput(code))
         {
-            ledger.complain("was refused an input with " + code + ", " + sentence);
+            ledger.addRefusal("an input was refused", code, sentence);
         }
     }
 
     @Override
     public void onFound(final Player player, final long queryId, final List<FoundInstance> instances)
     {
-        waits.onQueryAnswered(crowd.nowNs());
-        if (step == Step.FINDING && (isStopping || !sitDown(instances)))
+        timers.onQueryResult(simulation.nowNs());
+        if (step == PlayerStep.FINDING && (isStopping || !join(instances)))
         {
-            restFor(REST_NS + (long)(random.nextDouble() * REST_NS));
+            pause(REST_NS + (long)(random.nextDouble() * REST_NS));
         }
     }
 
     @Override
     public void onDescribed(final Player player, final long queryId, final UserDescription user)
     {
-        waits.onQueryAnswered(crowd.nowNs());
-        inquiry.onAnswered();
+        timers.onQueryResult(simulation.nowNs());
+        stateCheck.onResult();
     }
 
     @Override
     public void onAttached(final Player player)
     {
-        if (play.isTicking() && !play.isOver())
+        if (strategy.isTicking() && !strategy.isOver())
         {
-            waits.onSilenceBegun(crowd.nowNs());
+            timers.onOutputExpected(simulation.nowNs());
         }
     }
 
     @Override
     public void onOutput(final Player player, final Output output)
     {
-        shownNs = crowd.nowNs();
-        play.onOutput(player, output, shownNs);
-        if (play.isTicking())
+        outputNs = simulation.nowNs();
+        strategy.onOutput(player, output, outputNs);
+        if (strategy.isTicking())
         {
-            waits.onSilenceBroken(shownNs, play.isOver());
+            timers.onOutput(outputNs, strategy.isOver());
         }
-        if (play.result() != null && !isResultTold)
+        if (strategy.result() != null && !isResultReported)
         {
-            isResultTold = true;
-            crowd.results().onResult(output.instanceId(), play.result());
+            isResultReported = true;
+            simulation.results().onResult(output.instanceId(), strategy.result());
         }
     }
 
-    /** The SDK tells each event once, in order; that is held against it as well. */
+    /** Checks that the SDK reports each event once and in order. */
     private void onEvent(final long requestSeq)
     {
-        if (player.eventSeq() < eventSeqTold)
+        if (player.eventSeq() < lastEventSeq)
         {
-            ledger.complain("was told event " + player.eventSeq() + " after event " + eventSeqTold);
+            ledger.addProblem("received event " + player.eventSeq() + " after event " + lastEventSeq);
         }
-        eventSeqTold = player.eventSeq();
+        lastEventSeq = player.eventSeq();
         if (requestSeq != 0)
         {
-            waits.onRequestAnswered(crowd.nowNs());
+            timers.onReply(simulation.nowNs());
         }
-        inquiry.need();
+        stateCheck.request();
     }
 
-    private boolean sitDown(final List<FoundInstance> instances)
+    private boolean join(final List<FoundInstance> instances)
     {
-        final boolean isCreator = instances.isEmpty() && random.nextInt(play.createsOneIn()) == 0;
+        final boolean isCreator = instances.isEmpty() && random.nextInt(strategy.createsOneIn()) == 0;
         if (instances.isEmpty() && !isCreator)
         {
             return false;
         }
-        final long requestSeq = isCreator ? player.create(play.gameType(), OPTIONS) :
+        final long requestSeq = isCreator ? player.create(strategy.gameType(), OPTIONS) :
             player.join(instances.get(random.nextInt(instances.size())).instanceId(), JOIN_DATA);
         if (requestSeq != 0)
         {
-            waits.onRequestAsked(crowd.nowNs());
-            become(Step.SITTING_DOWN);
+            timers.onRequestSent(simulation.nowNs());
+            become(PlayerStep.JOINING);
         }
         return requestSeq != 0;
     }
 
-    private void rest(final long nowNs)
+    private void findInstance(final long nowNs)
     {
         if (isStopping)
         {
-            inquiry.need();
-            become(Step.TAKING_STOCK);
+            stateCheck.request();
+            become(PlayerStep.CHECKING_STATE);
         }
-        else if (nowNs - stepNs >= restNs && player.find(play.gameType(), FIND_MAX) != 0)
+        else if (nowNs - stepNs >= restNs && player.find(strategy.gameType(), FIND_MAX) != 0)
         {
-            waits.onQueryAsked(nowNs);
-            become(Step.FINDING);
+            timers.onQuerySent(nowNs);
+            become(PlayerStep.FINDING);
         }
     }
 
     private void play(final long nowNs)
     {
-        final boolean isTired = isStopping && (play.isLonely() || nowNs - leaveAtNs >= 0);
-        final boolean isLonely = play.isLonely() && nowNs - stepNs >= patienceNs;
-        final boolean isForgotten = play.isOver() && nowNs - shownNs >= END_TOLD_NS;
-        if (isTired || isLonely || isForgotten || (play.isOver() && !isPatient))
+        final boolean mustStop = isStopping && (strategy.isWaitingForPlayers() || nowNs - leaveAtNs >= 0);
+        final boolean isAlone = strategy.isWaitingForPlayers() && nowNs - stepNs >= patienceNs;
+        final boolean isEndOverdue = strategy.isOver() && nowNs - outputNs >= END_TIMEOUT_NS;
+        if (mustStop || isAlone || isEndOverdue || (strategy.isOver() && !isPatient))
         {
             leave(nowNs);
         }
         else
         {
-            play.poll(player, nowNs);
+            strategy.poll(player, nowNs);
         }
     }
 
@@ -353,43 +357,43 @@ final class SimulatedPlayer implements PlayerListener
     {
         if (player.leave(player.instanceId()) != 0)
         {
-            waits.onRequestAsked(nowNs);
-            become(Step.LEAVING);
+            timers.onRequestSent(nowNs);
+            become(PlayerStep.LEAVING);
         }
     }
 
-    private void takeStock(final long nowNs)
+    private void logOutWhenChecked(final long nowNs)
     {
-        if (inquiry.isSettled())
+        if (stateCheck.isSettled())
         {
-            waits.onRequestAsked(nowNs);
-            become(Step.LOGGING_OUT);
+            timers.onRequestSent(nowNs);
+            become(PlayerStep.LOGGING_OUT);
             player.logout();
         }
     }
 
-    private void giveUpWhenStuck(final long nowNs)
+    private void giveUpAfterTimeout(final long nowNs)
     {
-        final long sinceNs = step == Step.PLAYING ? Math.max(shownNs, stepNs) : stepNs;
+        final long sinceNs = step == PlayerStep.PLAYING ? Math.max(outputNs, stepNs) : stepNs;
         final boolean isAtEnd = isStopping && nowNs - leaveAtNs >= 0;
-        if (nowNs - sinceNs >= (isAtEnd ? STUCK_AT_END_NS : STUCK_NS))
+        if (nowNs - sinceNs >= (isAtEnd ? STOP_TIMEOUT_NS : TIMEOUT_NS))
         {
-            ledger.complain("is stuck " + step + " while its connection is " + player.state());
-            waits.close(nowNs);
+            ledger.addProblem("timed out in step " + step + "; its connection is " + player.state());
+            timers.close(nowNs);
             player.close();
-            become(Step.DONE);
+            become(PlayerStep.DONE);
         }
     }
 
-    private void restFor(final long ns)
+    private void pause(final long ns)
     {
         restNs = ns;
-        become(Step.RESTING);
+        become(PlayerStep.PAUSING);
     }
 
-    private void become(final Step next)
+    private void become(final PlayerStep next)
     {
         step = next;
-        stepNs = crowd.nowNs();
+        stepNs = simulation.nowNs();
     }
 }

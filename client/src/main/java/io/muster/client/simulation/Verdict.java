@@ -4,87 +4,87 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** Judges a run by all its ledgers. A run that shows too little is void, and void is not ok. */
+/** Evaluates the ledgers of a run. A run with too little activity is void, which is not ok. */
 final class Verdict
 {
     private static final int EXAMPLES_MAX = 3;
 
-    private final CrowdSettings settings;
+    private final PlayerSimulationSettings settings;
     private final List<Ledger> ledgers;
     private final GameResults results;
-    private final Tally tally = new Tally();
-    private final List<String> wrong = new ArrayList<>();
+    private final LedgerCounts counts = new LedgerCounts();
+    private final List<String> errors = new ArrayList<>();
 
-    Verdict(final CrowdSettings settings, final List<Ledger> ledgers, final GameResults results)
+    Verdict(final PlayerSimulationSettings settings, final List<Ledger> ledgers, final GameResults results)
     {
         this.settings = settings;
         this.ledgers = ledgers;
         this.results = results;
-        ledgers.forEach((ledger) -> tally.add(ledger.tally()));
+        ledgers.forEach((ledger) -> counts.add(ledger.tally()));
     }
 
-    CrowdResult judge(final Measures measures)
+    PlayerSimulationResult result(final PlayerMetrics metrics)
     {
-        judgeWorth();
-        judgeDeeds();
-        ledgers.stream().flatMap((ledger) -> ledger.sentences().stream()).limit(EXAMPLES_MAX).forEach(wrong::add);
-        return new CrowdResult(
+        checkActivity();
+        checkErrors();
+        ledgers.stream().flatMap((ledger) -> ledger.sentences().stream()).limit(EXAMPLES_MAX).forEach(errors::add);
+        return new PlayerSimulationResult(
             settings.players,
             results.finished(),
             results.disputed(),
-            tally.commandsAcknowledged,
-            tally.commandsAcknowledgedLost,
-            tally.eventsDuplicated,
-            tally.inputsSent,
-            tally.inputsLost,
-            tally.inputsDuplicated,
-            measures.controlGapMs(),
-            measures.playGapMs(),
-            measures.inputUs(50),
-            measures.inputUs(99),
-            wrong.isEmpty() ? CrowdResult.OK : String.join("; ", wrong));
+            counts.commandsAcknowledged,
+            counts.commandsAcknowledgedLost,
+            counts.eventsDuplicated,
+            counts.inputsSent,
+            counts.inputsLost,
+            counts.inputsDuplicated,
+            metrics.controlGapMs(),
+            metrics.playGapMs(),
+            metrics.inputUs(50),
+            metrics.inputUs(99),
+            errors.isEmpty() ? PlayerSimulationResult.OK : String.join("; ", errors));
     }
 
-    /** Nothing is lost where nothing is done: what a green verdict stands on must have happened. */
-    private void judgeWorth()
+    /** An absence of errors proves something only if there was enough activity. */
+    private void checkActivity()
     {
         final long acknowledgedMin = 2L * settings.players;
         require(results.finished() >= settings.gamesMin,
-            "void: only " + results.finished() + " games were finished, at least " + settings.gamesMin + " are needed");
+            "void: only " + results.finished() + " games finished, at least " + settings.gamesMin + " are required");
         require(settings.players < 2 || settings.gamesMin == 0 || results.confirmed() > 0,
-            "void: no result was seen by two players");
-        require(tally.commandsAcknowledged >= acknowledgedMin,
-            "void: only " + tally.commandsAcknowledged + " commands were acknowledged, at least " + acknowledgedMin +
-            " are needed");
-        require(tally.checks >= settings.players,
-            "void: what was acknowledged was checked only " + tally.checks + " times");
-        require(tally.inputsSent > 0, "void: no input was sent");
+            "void: no result was confirmed by a second player");
+        require(counts.commandsAcknowledged >= acknowledgedMin,
+            "void: only " + counts.commandsAcknowledged + " commands were acknowledged, at least " + acknowledgedMin +
+            " are required");
+        require(counts.checks >= settings.players,
+            "void: the state was checked only " + counts.checks + " times");
+        require(counts.inputsSent > 0, "void: no input was sent");
     }
 
-    private void judgeDeeds()
+    private void checkErrors()
     {
-        blame(tally.commandsAcknowledgedLost, "%d acknowledged commands were lost");
-        blame(tally.eventsDuplicated, "%d events came twice or out of order");
-        blame(tally.eventsMissed, "%d events never came");
-        blame(tally.inputsLost, "%d acknowledged inputs were lost");
-        blame(tally.inputsDuplicated, "%d inputs were applied twice");
-        blame(results.disputed(), "the players of %d games were shown different results");
-        blame(tally.complaints, "players met %d things that none should meet");
+        report(counts.commandsAcknowledgedLost, "%d acknowledged commands were lost");
+        report(counts.eventsDuplicated, "%d events were duplicated or out of order");
+        report(counts.eventsMissed, "%d events never arrived");
+        report(counts.inputsLost, "%d acknowledged inputs were lost");
+        report(counts.inputsDuplicated, "%d inputs were applied twice");
+        report(results.disputed(), "the players of %d games received different results");
+        report(counts.problems, "there were %d unexpected refusals or timeouts");
     }
 
     private void require(final boolean holds, final String otherwise)
     {
         if (!holds)
         {
-            wrong.add(otherwise);
+            errors.add(otherwise);
         }
     }
 
-    private void blame(final long count, final String format)
+    private void report(final long count, final String format)
     {
         if (count > 0)
         {
-            wrong.add(String.format(Locale.ROOT, format, count));
+            errors.add(String.format(Locale.ROOT, format, count));
         }
     }
 }

@@ -1,12 +1,13 @@
 /**
- * Simulated players, and the verdict on what the servers did to them.
+ * Simulated players, and the verdict on the servers with which they played.
  * <pre>
- *   Crowd ──► SimulatedPlayer ──► Play (Connect Four, arena) ──► Player (the SDK)
- *                  │                                               │ frames
- *                  └──────────► Ledger ◄───────────────────────────┘
- *                                 └──► Verdict ──► CrowdResult
+ *   PlayerSimulation ──► SimulatedPlayer ──► GameStrategy ──► Player (the SDK)
+ *                              │                                 │ frames
+ *                              └──────────► Ledger ◄─────────────┘
+ *                                             └──► Verdict ──► PlayerSimulationResult
  * </pre>
- * The thread that polls a {@link io.muster.client.simulation.Crowd} owns everything here. A ledger holds what its
- * player sent and was told, from the frames themselves; it never asks a server about the servers.
+ * Owned by the thread that polls a {@link io.muster.client.simulation.PlayerSimulation}. A ledger records what its
+ * player has sent
+ * and received, from the frames themselves. It never relies on a server to judge the servers.
  */
 package io.muster.client.simulation;

@@ -16,18 +16,18 @@ import java.nio.channels.Selector;
 import java.nio.channels.SocketChannel;
 
 /**
- * Frames over one non-blocking TCP socket: a FIX Simple Open Framing Header (length, then encoding type 0xEB50, both
- * big endian) and a message. A connection can be opened again after it was closed or lost.
+ * A non-blocking TCP connection with frames: a FIX Simple Open Framing Header (length, then encoding type 0xEB50, both
+ * big endian) and a message. It can be opened again after it was closed or lost.
  * <p>
- * Frames to be sent gather in a buffer of this connection until {@link #flush}; frames that come in are read into a
- * buffer that all connections of a client share, and only an unfinished frame is kept here until the rest of it comes.
+ * Outgoing frames are collected in a buffer of this connection until {@link #flush}. Incoming frames are read into a
+ * buffer that all connections of a client share; only an incomplete frame is copied until the rest arrives.
  */
 public final class Connection implements AutoCloseable
 {
-    /** Length and encoding type. */
+    /** Length of the framing header. */
     public static final int FRAME_HEADER_BYTES = 6;
 
-    /** Longest frame that is taken from a session node, header included; a longer one ends the connection. */
+    /** Maximum length of a received frame, header included; a longer one closes the connection. */
     public static final int FRAME_BYTES_MAX = 32 * 1024;
 
     private static final short ENCODING_TYPE = (short)0xEB50;
@@ -39,17 +39,17 @@ public final class Connection implements AutoCloseable
     private final UnsafeBuffer frame = new UnsafeBuffer(0, 0);
     private final ByteBuffer sendBytes;
     private final UnsafeBuffer sendBuffer;
-    private byte[] unfinished = new byte[0];
-    private int unfinishedLength;
+    private byte[] incomplete = new byte[0];
+    private int incompleteLength;
     private int sendHead;
     private int sendTail;
     private SocketChannel channel;
     private SelectionKey key;
 
     /**
-     * @param listener     told what happens.
+     * @param listener     receives events and frames.
      * @param receiveBytes shared by all connections of one thread; at least {@link #FRAME_BYTES_MAX} long.
-     * @param sendBytesMax what may wait to be sent; {@link #claim} refuses more.
+     * @param sendBytesMax size of the send buffer.
      */
     public Connection(final ConnectionListener listener, final ByteBuffer receiveBytes, final int sendBytesMax)
     {
@@ -60,8 +60,18 @@ public final class Connection implements AutoCloseable
         sendBuffer = new UnsafeBuffer(sendBytes);
     }
 
-    /** Start to connect; the listener is told how it went. Closes what was open before. */
+    /** Starts to connect; the listener is notified of the result. Closes an earlier connection first. */
     public void open(final InetSocketAddress address, final Selector selector)
+    {
+        open(address, null, selector);
+    }
+
+    /**
+     * Starts to connect from a local address.
+     *
+     * @param local the address of this end; null: the operating system chooses it.
+     */
+    public void open(final InetSocketAddress address, final InetSocketAddress local, final Selector selector)
     {
         close();
         try
@@ -69,10 +79,14 @@ public final class Connection implements AutoCloseable
             channel = SocketChannel.open();
             channel.configureBlocking(false);
             channel.setOption(StandardSocketOptions.TCP_NODELAY, true);
+            if (local != null)
+            {
+                channel.bind(local);
+            }
             key = channel.register(selector, SelectionKey.OP_CONNECT, this);
             if (address.isUnresolved())
             {
-                lose(RefusalCode.NONE, "host " + address.getHostString() + " has no address");
+                lose(RefusalCode.NONE, "cannot resolve the host " + address.getHostString());
             }
             else if (channel.connect((SocketAddress)address))
             {
@@ -85,17 +99,17 @@ public final class Connection implements AutoCloseable
         }
     }
 
-    /** Is there a socket, connected or about to be? */
+    /** True if the connection is open or being opened. */
     public boolean isOpen()
     {
         return channel != null;
     }
 
     /**
-     * Room for one message in {@link #buffer}.
+     * Claims space for one message in {@link #buffer}.
      *
-     * @param length of the message, its message header included.
-     * @return where to encode it; -1 when the send buffer is full, and nothing was claimed.
+     * @param length of the message, message header included.
+     * @return the offset for the message, or -1 if the send buffer is full.
      */
     public int claim(final int length)
     {
@@ -117,13 +131,13 @@ public final class Connection implements AutoCloseable
         return offset;
     }
 
-    /** Where claimed messages are encoded. */
+    /** Returns the buffer for claimed messages. */
     public MutableDirectBuffer buffer()
     {
         return sendBuffer;
     }
 
-    /** Hand to the socket what was claimed; what it does not take now goes when it can take more. */
+    /** Writes claimed messages to the socket. Data that it does not accept now is written later. */
     public void flush()
     {
         if (sendHead == sendTail || channel == null || !channel.isConnected())
@@ -140,7 +154,7 @@ public final class Connection implements AutoCloseable
                 sendHead = 0;
                 sendTail = 0;
             }
-            wantToWrite(!isEmpty);
+            setWriteInterest(!isEmpty);
         }
         catch (final IOException ex)
         {
@@ -148,12 +162,12 @@ public final class Connection implements AutoCloseable
         }
     }
 
-    /** The selector found this connection ready. */
+    /** Handles the events of the selector for this connection. */
     public void onReady()
     {
         if (key == null)
         {
-            return; // Another player's callback closed it in the same cycle.
+            return; // The listener of another player has closed it in the same cycle.
         }
         try
         {
@@ -178,14 +192,14 @@ public final class Connection implements AutoCloseable
         }
     }
 
-    /** Close the socket; the listener is not told. Does nothing when it is closed. */
+    /** Closes the connection without notifying the listener. Does nothing if it is already closed. */
     @Override
     public void close()
     {
         CloseHelper.quietClose(channel);
         channel = null;
         key = null;
-        unfinishedLength = 0;
+        incompleteLength = 0;
         sendHead = 0;
         sendTail = 0;
     }
@@ -196,20 +210,20 @@ public final class Connection implements AutoCloseable
         listener.onConnected();
     }
 
-    private void wantToWrite(final boolean wanted)
+    private void setWriteInterest(final boolean isInterested)
     {
-        final int ops = wanted ? SelectionKey.OP_READ | SelectionKey.OP_WRITE : SelectionKey.OP_READ;
+        final int ops = isInterested ? SelectionKey.OP_READ | SelectionKey.OP_WRITE : SelectionKey.OP_READ;
         if (key.interestOps() != ops)
         {
             key.interestOps(ops);
         }
     }
 
-    /** One read a cycle, so that one loud connection does not keep the others waiting. */
+    /** Reads once a cycle, so that one busy connection does not delay the others. */
     private void read() throws IOException
     {
         receiveBytes.clear();
-        receiveBytes.put(unfinished, 0, unfinishedLength);
+        receiveBytes.put(incomplete, 0, incompleteLength);
         if (channel.read(receiveBytes) < 0)
         {
             lose(RefusalCode.NONE, "the session node closed the connection");
@@ -217,16 +231,16 @@ public final class Connection implements AutoCloseable
         }
         final SocketChannel current = channel;
         final int limit = receiveBytes.position();
-        unfinishedLength = 0;
-        final int taken = takeFrames(limit);
+        incompleteLength = 0;
+        final int taken = readFrames(limit);
         if (channel == current && taken < limit)
         {
-            keepUnfinished(taken, limit - taken);
+            storeIncomplete(taken, limit - taken);
         }
     }
 
-    /** The listener may close or reopen this connection while it hears a frame; the rest is then of no interest. */
-    private int takeFrames(final int limit)
+    /** Stops if the listener closes or reopens the connection during a frame. */
+    private int readFrames(final int limit)
     {
         final SocketChannel current = channel;
         int offset = 0;
@@ -249,30 +263,30 @@ public final class Connection implements AutoCloseable
     {
         if (encodingType != ENCODING_TYPE)
         {
-            lose(RefusalCode.FRAME_MALFORMED, "a frame came with encoding type " + (encodingType & 0xFFFF));
+            lose(RefusalCode.FRAME_MALFORMED, "received a frame with encoding type " + (encodingType & 0xFFFF));
             return false;
         }
         if (length < FRAME_HEADER_BYTES + MESSAGE_HEADER_BYTES)
         {
-            lose(RefusalCode.FRAME_MALFORMED, "a frame came that says it is " + length + " bytes long");
+            lose(RefusalCode.FRAME_MALFORMED, "received a frame with the length " + length);
             return false;
         }
         if (length > FRAME_BYTES_MAX)
         {
-            lose(RefusalCode.FRAME_TOO_LARGE, "a frame came of " + length + " bytes, over " + FRAME_BYTES_MAX);
+            lose(RefusalCode.FRAME_TOO_LARGE, "received a frame of " + length + " bytes, above " + FRAME_BYTES_MAX);
             return false;
         }
         return true;
     }
 
-    private void keepUnfinished(final int offset, final int length)
+    private void storeIncomplete(final int offset, final int length)
     {
-        if (unfinished.length < length)
+        if (incomplete.length < length)
         {
-            unfinished = new byte[Math.min(FRAME_BYTES_MAX, Integer.highestOneBit(length) << 1)];
+            incomplete = new byte[Math.min(FRAME_BYTES_MAX, Integer.highestOneBit(length) << 1)];
         }
-        receiveBuffer.getBytes(offset, unfinished, 0, length);
-        unfinishedLength = length;
+        receiveBuffer.getBytes(offset, incomplete, 0, length);
+        incompleteLength = length;
     }
 
     private void lose(final RefusalCode code, final String sentence)

@@ -3,24 +3,24 @@ package io.muster.client.wire;
 import io.muster.codecs.RefusalCode;
 import org.agrona.DirectBuffer;
 
-/** Hears what happens to a {@link Connection}. It may close and open the connection from within each call. */
+/** Receives the events of a {@link Connection}. Each method may close and reopen the connection. */
 public interface ConnectionListener
 {
-    /** The session node accepted the connection; frames may be sent. */
+    /** The connection is open, and frames may be sent. */
     void onConnected();
 
     /**
-     * One frame came in.
+     * A frame was received.
      *
-     * @param frame the message without the framing header; valid during the call.
+     * @param frame the message without its framing header; valid during the call only.
      */
     void onFrame(DirectBuffer frame);
 
     /**
-     * The connection is gone, and was not closed by this side's application.
+     * The connection is lost; not called after {@link Connection#close}.
      *
-     * @param code     what was wrong with the last frame; {@code NONE} when the network ended it.
-     * @param sentence the same in words.
+     * @param code     the error in the last frame, or {@code NONE} for a failure of the network.
+     * @param sentence the reason in words.
      */
     void onLost(RefusalCode code, String sentence);
 }

@@ -6,63 +6,66 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 
-/** Session nodes in the order in which they are tried: those of the last check-in, then the well-known ones. */
+/** The known session nodes: those of the last check-in, then the initial ones. */
 public final class KnownNodes
 {
     private final List<SessionNode> wellKnown;
-    private final long believedNs;
+    private final long validNs;
     private List<SessionNode> all;
-    private long toldNs;
-    private boolean isTold;
+    private long updatedNs;
+    private boolean isUpdated;
 
-    public KnownNodes(final List<SessionNode> wellKnown, final long believedNs)
+    public KnownNodes(final List<SessionNode> wellKnown, final long validNs)
     {
         this.wellKnown = List.copyOf(wellKnown);
-        this.believedNs = believedNs;
+        this.validNs = validNs;
         all = this.wellKnown;
     }
 
-    /** A session node's list. An empty one is not believed: somebody sent it. */
-    public void onTold(final List<SessionNode> told, final long nowNs)
+    /** Replaces the list. An empty one is ignored, since the node that sent it must be up. */
+    public void update(final List<SessionNode> received, final long nowNs)
     {
-        if (told.isEmpty())
+        if (received.isEmpty())
         {
             return;
         }
-        final List<SessionNode> merged = new ArrayList<>(told);
+        final List<SessionNode> merged = new ArrayList<>(received);
         for (final SessionNode node : wellKnown)
         {
-            if (told.stream().noneMatch((it) -> isSame(it, node)))
+            if (received.stream().noneMatch((it) -> isSame(it, node)))
             {
                 merged.add(node);
             }
         }
         all = List.copyOf(merged);
-        toldNs = nowNs;
-        isTold = true;
+        updatedNs = nowNs;
+        isUpdated = true;
     }
 
     public boolean isStale(final long nowNs)
     {
-        return !isTold || nowNs - toldNs >= believedNs;
+        return !isUpdated || nowNs - updatedNs >= validNs;
     }
 
-    public SessionNode any(final Random random)
+    public SessionNode random(final Random random)
     {
         return all.get(random.nextInt(all.size()));
     }
 
-    /** The one to be tried after this one has failed; the list may have changed meanwhile. */
-    public SessionNode after(final SessionNode failed)
+    /**
+     * Returns the node to be tried after a failed one: a random other one, so that the players of a node that has
+     * stopped spread over all others. If there is no other one, returns the first of the list.
+     */
+    public SessionNode other(final SessionNode failed, final Random random)
     {
-        for (int i = 0; i < all.size(); i++)
-        {
-            if (isSame(all.get(i), failed))
-            {
-                return all.get((i + 1) % all.size());
-            }
-        }
-        return all.get(0);
+        final List<SessionNode> others = all.stream().filter((it) -> !isSame(it, failed)).toList();
+        return others.isEmpty() ? all.get(0) : others.get(random.nextInt(others.size()));
+    }
+
+    /** Returns the node with an id, or null. The initial nodes have none. */
+    public SessionNode byId(final int nodeId)
+    {
+        return all.stream().filter((it) -> it.nodeId() == nodeId && nodeId != 0).findFirst().orElse(null);
     }
 
     public List<SessionNode> all()

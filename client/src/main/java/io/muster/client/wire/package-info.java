@@ -1,9 +1,9 @@
 /**
- * One TCP connection to a session node, as frames: no message is understood here.
+ * TCP connections to session nodes, which carry frames without decoding their messages.
  * <pre>
  *   SessionPublisher ──► Connection ══► socket ══► Connection ──► ConnectionListener
  * </pre>
- * Owned by the thread that polls the client. Not for applications, but for
- * {@link io.muster.client.wire.FrameTap}, by which a recorder listens.
+ * Owned by the thread that polls the client. Applications need only {@link io.muster.client.wire.FrameListener}, which
+ * receives the frames of a player.
  */
 package io.muster.client.wire;

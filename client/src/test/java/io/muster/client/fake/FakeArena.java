@@ -7,14 +7,11 @@ import io.muster.codecs.samples.MessageHeaderEncoder;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 
-import java.util.concurrent.TimeUnit;
-
-/** An arena of four seats, twenty ticks of 50 ms. */
+/** An arena with four seats and twenty ticks. */
 final class FakeArena extends FakeInstance
 {
     private static final int SEATS = 4;
     private static final int TICKS = 20;
-    private static final long TICK_NS = TimeUnit.MILLISECONDS.toNanos(50);
 
     private final long[] moves = new long[SEATS];
     private final int[] x = new int[SEATS];
@@ -59,7 +56,7 @@ final class FakeArena extends FakeInstance
     @Override
     void tick(final long nowNs, final FakeServers servers)
     {
-        if (nowNs - tickNs >= TICK_NS && ticksLeft > 0)
+        if (nowNs - tickNs >= servers.arenaTickNs && ticksLeft > 0)
         {
             tickNs = nowNs;
             ticksLeft--;
@@ -84,7 +81,7 @@ final class FakeArena extends FakeInstance
         {
             if (users[i] != null)
             {
-                final int lie = servers.showSeatOneAnotherResult && seat == 1 && isOver() ? 1 : 0;
+                final int lie = servers.showDifferentResults && seat == 1 && isOver() ? 1 : 0;
                 avatars.next().moves(moves[i]).x(x[i]).y(y[i] + (seat == i ? 0 : lie)).seat((short)i);
             }
         }

@@ -8,7 +8,7 @@ import io.muster.codecs.samples.MessageHeaderEncoder;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 
-/** Connect Four that ends after eight discs, in favour of seat 0: what matters is that both agree. */
+/** A game of Connect Four that always ends after eight discs with a win of seat 0. */
 final class FakeConnectFour extends FakeInstance
 {
     private static final int MOVES = 8;
@@ -81,7 +81,7 @@ final class FakeConnectFour extends FakeInstance
     @Override
     int show(final int seat, final FakeServers servers, final MutableDirectBuffer buffer)
     {
-        final boolean isLie = servers.showSeatOneAnotherResult && seat == 1 && isOver();
+        final boolean isLie = servers.showDifferentResults && seat == 1 && isOver();
         final ConnectFourBoardEncoder board = new ConnectFourBoardEncoder()
             .wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder())
             .discsOfSeat0(discs[0])

@@ -10,7 +10,7 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.channels.SocketChannel;
 
-/** One player's connection, as a fake session node has it. */
+/** The connection of a player to a fake session node. */
 public final class FakeConnection
 {
     private static final int HEADER = 6;
@@ -43,7 +43,7 @@ public final class FakeConnection
         CloseHelper.quietClose(channel);
     }
 
-    /** Send a message with its framing header; quietly nothing when the connection is closed. */
+    /** Sends a message with its framing header; does nothing if the connection is closed. */
     public void send(final DirectBuffer message, final int length)
     {
         out.clear();
@@ -52,7 +52,7 @@ public final class FakeConnection
         sendRaw(out.flip());
     }
 
-    /** Send any bytes at all. */
+    /** Sends bytes as they are. */
     public void sendRaw(final ByteBuffer bytes)
     {
         try

@@ -3,7 +3,7 @@ package io.muster.client.fake;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 
-/** An instance on the fake game node: seats, and one of the sample games. */
+/** An instance of a sample game on the fake game node. */
 public abstract class FakeInstance
 {
     final long instanceId;
@@ -17,7 +17,7 @@ public abstract class FakeInstance
         users = new FakeUser[seatsMax];
     }
 
-    /** Number of the instance. */
+    /** Returns the id of the instance. */
     public long instanceId()
     {
         return instanceId;
@@ -57,6 +57,6 @@ public abstract class FakeInstance
 
     abstract boolean isOver();
 
-    /** Write what a seat is shown. */
+    /** Writes the output for a seat, and returns its length. */
     abstract int show(int seat, FakeServers servers, MutableDirectBuffer buffer);
 }

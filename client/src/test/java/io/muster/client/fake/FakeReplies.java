@@ -20,7 +20,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 import java.util.List;
 
-/** Says what the fake servers say. Events and outputs are kept, and said again to a player that comes back. */
+/** Sends the messages of the fake servers. Events and outputs are stored, and sent again after a resume. */
 final class FakeReplies
 {
     private static final int HEARTBEAT_MS = 500;
@@ -41,7 +41,8 @@ final class FakeReplies
         final SessionNodesEncoder.NodesEncoder nodes = message.nodesCount(servers.nodes.size());
         servers.nodes.forEach((node) -> nodes.next()
             .nodeId(node.nodeId).tcpPort(node.address().tcpPort()).webSocketPort(1).host(node.address().host()));
-        say(connection, message.encodedLength());
+        message.webSocketUrlsCount(0);
+        sendMessage(connection, message.encodedLength());
     }
 
     void welcome(final FakeConnection connection, final FakeUser user, final boolean resumed, final long eventSeq)
@@ -62,37 +63,37 @@ final class FakeReplies
             .seatsMax((short)0)
             .resumed(resumed ? BooleanType.TRUE : BooleanType.FALSE)
             .putKey(key, 0, Long.BYTES);
-        say(connection, message.encodedLength());
+        sendMessage(connection, message.encodedLength());
         for (int i = 0; i < user.events.size(); i++)
         {
             if (user.eventSeqs.get(i) > eventSeq)
             {
-                sayAgain(user, user.events.get(i));
+                resend(user, user.events.get(i));
             }
         }
         if (user.instance != null)
         {
             attached(user);
-            user.outputs.forEach((output) -> sayAgain(user, output));
+            user.outputs.forEach((output) -> resend(user, output));
         }
     }
 
     void closing(final FakeConnection connection, final RefusalCode code)
     {
-        say(connection, new ClosingEncoder().wrapAndApplyHeader(buffer, 0, header)
+        sendMessage(connection, new ClosingEncoder().wrapAndApplyHeader(buffer, 0, header)
             .code(code).sentence("closing: " + code).encodedLength());
     }
 
     void heartbeat(final FakeConnection connection, final long clientNs)
     {
-        say(connection, new SessionHeartbeatEncoder().wrapAndApplyHeader(buffer, 0, header)
+        sendMessage(connection, new SessionHeartbeatEncoder().wrapAndApplyHeader(buffer, 0, header)
             .clientNs(clientNs).encodedLength());
     }
 
     void refused(
         final FakeConnection connection, final long requestSeq, final long queryId, final RefusalCode code)
     {
-        say(connection, new RefusedEncoder().wrapAndApplyHeader(buffer, 0, header)
+        sendMessage(connection, new RefusedEncoder().wrapAndApplyHeader(buffer, 0, header)
             .requestSeq(requestSeq).queryId(queryId).eventSeq(0).code(code).sentence("no: " + code).encodedLength());
     }
 
@@ -128,13 +129,13 @@ final class FakeReplies
         final FoundEncoder.InstancesEncoder group = message.instancesCount(instances.size());
         instances.forEach((it) -> group.next()
             .instanceId(it.instanceId).seatsTaken((short)it.taken()).seatsMax((short)it.users.length));
-        say(connection, message.encodedLength());
+        sendMessage(connection, message.encodedLength());
     }
 
     void described(final FakeConnection connection, final long queryId)
     {
         final FakeUser user = connection.user;
-        say(connection, new UserDescribedEncoder().wrapAndApplyHeader(buffer, 0, header)
+        sendMessage(connection, new UserDescribedEncoder().wrapAndApplyHeader(buffer, 0, header)
             .queryId(queryId)
             .position(1)
             .userId(user.userId)
@@ -147,7 +148,7 @@ final class FakeReplies
 
     void attached(final FakeUser user)
     {
-        say(user.connection, new AttachedEncoder().wrapAndApplyHeader(buffer, 0, header)
+        sendMessage(user.connection, new AttachedEncoder().wrapAndApplyHeader(buffer, 0, header)
             .instanceId(user.instance.instanceId).ackedInputSeq(user.inputSeq).encodedLength());
     }
 
@@ -161,17 +162,17 @@ final class FakeReplies
             .putPayload(payload, 0, length)
             .encodedLength();
         user.outputs.add(copy(encodedLength));
-        say(user.connection, encodedLength);
+        sendMessage(user.connection, encodedLength);
     }
 
     private void event(final FakeUser user, final int encodedLength)
     {
         user.events.add(copy(encodedLength));
         user.eventSeqs.add(user.eventSeq);
-        say(user.connection, encodedLength);
-        if (servers.doubleEvents)
+        sendMessage(user.connection, encodedLength);
+        if (servers.duplicateEvents)
         {
-            say(user.connection, encodedLength);
+            sendMessage(user.connection, encodedLength);
         }
     }
 
@@ -182,12 +183,12 @@ final class FakeReplies
         return bytes;
     }
 
-    private void sayAgain(final FakeUser user, final byte[] message)
+    private void resend(final FakeUser user, final byte[] message)
     {
         user.connection.send(new UnsafeBuffer(message), message.length);
     }
 
-    private void say(final FakeConnection connection, final int encodedLength)
+    private void sendMessage(final FakeConnection connection, final int encodedLength)
     {
         if (!servers.isSilent && connection.isOpen() && !connection.node.isHanging)
         {

@@ -26,33 +26,37 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 
-/** The fake master and game node behind the fake session nodes, with the faults that a test may switch on. */
+/** The fake master and game node behind the fake session nodes, with errors that a test can enable. */
 public final class FakeServers implements AutoCloseable
 {
-    /** Send every event twice. */
-    public boolean doubleEvents;
+    /** Sends every event twice. */
+    public boolean duplicateEvents;
 
-    /** Acknowledge the next input without giving it to the game. */
+    /** Acknowledges the next input without passing it to the game. */
     public boolean loseInput;
 
-    /** Give the next input to the game twice. */
-    public boolean doubleInput;
+    /** Passes the next input to the game twice. */
+    public boolean duplicateInput;
 
-    /** At the end of a game, show seat 1 a result that others are not shown. */
-    public boolean showSeatOneAnotherResult;
+    /** Sends seat 1 a different result at the end of a game. */
+    public boolean showDifferentResults;
 
-    /** Say of the next key that it has expired. */
+    /** Refuses the next key as expired. */
     public boolean expireKey;
 
-    /** Users by clientId, in the order in which they came. */
+    /** Duration of each tick of an arena. */
+    public long arenaTickNs = TimeUnit.MILLISECONDS.toNanos(50);
+
+    /** Users by clientId, in the order of their logins. */
     public final Map<Long, FakeUser> users = new LinkedHashMap<>();
 
     /** Session nodes. */
     public final List<FakeSessionNode> nodes = new ArrayList<>();
 
-    /** Conditions of searches, in the order in which they were heard. */
-    public final List<String> wanted = new ArrayList<>();
+    /** Conditions of searches, in the order in which they arrived. */
+    public final List<String> conditions = new ArrayList<>();
 
     boolean isSilent;
     private final FakeReplies replies = new FakeReplies(this);
@@ -61,7 +65,7 @@ public final class FakeServers implements AutoCloseable
     private final UnsafeBuffer payload = new UnsafeBuffer(new byte[4096]);
     private long lastId = 100;
 
-    /** So many session nodes, listening. */
+    /** Starts the given number of session nodes. */
     public FakeServers(final int nodeCount)
     {
         for (int nodeId = 1; nodeId <= nodeCount; nodeId++)
@@ -70,13 +74,13 @@ public final class FakeServers implements AutoCloseable
         }
     }
 
-    /** The only user, or the first one. */
+    /** Returns the first user. */
     public FakeUser user()
     {
         return users.values().iterator().next();
     }
 
-    /** Hear the players, and move the games on. */
+    /** Handles the messages of players, and runs the games. */
     public void poll(final long nowNs)
     {
         try
@@ -100,7 +104,7 @@ public final class FakeServers implements AutoCloseable
         }
     }
 
-    /** Close every seat of an instance. */
+    /** Ends an instance, and closes all of its seats. */
     public void end(final FakeInstance instance, final SeatReason reason)
     {
         instances.remove(instance.instanceId);
@@ -114,14 +118,14 @@ public final class FakeServers implements AutoCloseable
         }
     }
 
-    /** Close a user's connection, and say why. */
+    /** Closes a user's connection with a reason. */
     public void close(final FakeUser user, final RefusalCode code)
     {
         replies.closing(user.connection, code);
         user.connection.close();
     }
 
-    /** Forget that a user sits somewhere, and tell nobody. */
+    /** Removes a user's seat without notifying the player. */
     public void takeSeat(final FakeUser user)
     {
         user.instance.users[user.seat] = null;
@@ -162,7 +166,7 @@ public final class FakeServers implements AutoCloseable
                 acked(connection.user, new OutputAckDecoder().wrapAndApplyHeader(frame, 0, header).outputSeq());
             case EventAckDecoder.TEMPLATE_ID ->
                 connection.user.onAck(new EventAckDecoder().wrapAndApplyHeader(frame, 0, header).eventSeq());
-            default -> throw new IllegalStateException("a player said " + templateId);
+            default -> throw new IllegalStateException("unexpected template " + templateId);
         }
     }
 
@@ -237,20 +241,20 @@ public final class FakeServers implements AutoCloseable
 
     private void create(final FakeUser user, final CreateDecoder message)
     {
-        if (isNews(user, message.requestSeq()))
+        if (isNew(user, message.requestSeq()))
         {
             final long id = ++lastId;
             final boolean isArena = "arena".equals(message.gameType());
             final FakeInstance instance = isArena ? new FakeArena(id) : new FakeConnectFour(id);
             instances.put(id, instance);
-            sit(user, message.requestSeq(), instance);
+            takeSeatIn(user, message.requestSeq(), instance);
         }
     }
 
     private void join(final FakeUser user, final JoinDecoder message)
     {
         final FakeInstance instance = instances.get(message.instanceId());
-        if (isNews(user, message.requestSeq()))
+        if (isNew(user, message.requestSeq()))
         {
             if (instance == null || instance.freeSeat() < 0 || !instance.mayJoin())
             {
@@ -258,14 +262,14 @@ public final class FakeServers implements AutoCloseable
             }
             else
             {
-                sit(user, message.requestSeq(), instance);
+                takeSeatIn(user, message.requestSeq(), instance);
             }
         }
     }
 
     private void leave(final FakeUser user, final LeaveDecoder message)
     {
-        if (isNews(user, message.requestSeq()))
+        if (isNew(user, message.requestSeq()))
         {
             if (user.instance == null || user.instance.instanceId != message.instanceId())
             {
@@ -282,7 +286,7 @@ public final class FakeServers implements AutoCloseable
     private void find(final FakeConnection connection, final FindDecoder message)
     {
         final String gameType = message.gameType();
-        message.conditions().forEach((it) -> wanted.add(
+        message.conditions().forEach((it) -> conditions.add(
             Keyword.text(it.field()) + " " + it.test() + " " + it.low() + " " + it.high()));
         final List<FakeInstance> found = instances.values().stream()
             .filter((it) -> it.gameType.equals(gameType) && it.freeSeat() >= 0 && it.mayJoin())
@@ -312,7 +316,7 @@ public final class FakeServers implements AutoCloseable
     {
         final UnsafeBuffer bytes = new UnsafeBuffer(new byte[message.payloadLength()]);
         message.getPayload(bytes, 0, bytes.capacity());
-        for (int i = loseInput ? 1 : doubleInput ? -1 : 0; i < 1; i++)
+        for (int i = loseInput ? 1 : duplicateInput ? -1 : 0; i < 1; i++)
         {
             user.inputsGiven.add(user.inputSeq);
             user.instance.input(user.seat, bytes, bytes.capacity(), this);
@@ -322,7 +326,7 @@ public final class FakeServers implements AutoCloseable
             showAll(user.instance);
         }
         loseInput = false;
-        doubleInput = false;
+        duplicateInput = false;
     }
 
     private void acked(final FakeUser user, final long outputSeq)
@@ -334,7 +338,7 @@ public final class FakeServers implements AutoCloseable
         }
     }
 
-    private boolean isNews(final FakeUser user, final long requestSeq)
+    private boolean isNew(final FakeUser user, final long requestSeq)
     {
         if (requestSeq <= user.requestSeq)
         {
@@ -345,11 +349,11 @@ public final class FakeServers implements AutoCloseable
         return true;
     }
 
-    private void sit(final FakeUser user, final long requestSeq, final FakeInstance instance)
+    private void takeSeatIn(final FakeUser user, final long requestSeq, final FakeInstance instance)
     {
         final int seat = instance.freeSeat();
         instance.users[seat] = user;
-        user.sit(instance, seat);
+        user.takeSeatIn(instance, seat);
         replies.seatGranted(user, requestSeq);
         replies.attached(user);
         instance.joined(seat, this);

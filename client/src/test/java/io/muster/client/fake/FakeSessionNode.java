@@ -16,22 +16,22 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** A listening socket and its connections; what is said on them is the {@link FakeServers}' business. */
+/** A listening socket and its connections. {@link FakeServers} handles their messages. */
 public final class FakeSessionNode implements AutoCloseable
 {
-    /** Frames that came, by template. */
-    public final Map<Integer, Integer> heard = new HashMap<>();
+    /** Number of received frames by template id. */
+    public final Map<Integer, Integer> received = new HashMap<>();
 
-    /** Its connections, closed ones too. */
+    /** All connections, including closed ones. */
     public final List<FakeConnection> connections = new ArrayList<>();
 
-    /** While set, nothing is read and nothing is said: the machine hangs. */
+    /** While true, nothing is read or sent, as if the machine hangs. */
     public boolean isHanging;
 
     final int nodeId;
     private final FakeServers servers;
     private final ServerSocketChannel listener;
-    private final Map<Fault, Integer> faults = new EnumMap<>(Fault.class);
+    private final Map<FrameFault, Integer> faults = new EnumMap<>(FrameFault.class);
 
     FakeSessionNode(final int nodeId, final FakeServers servers)
     {
@@ -49,28 +49,28 @@ public final class FakeSessionNode implements AutoCloseable
         }
     }
 
-    /** Where it listens. */
+    /** Returns the address at which it listens. */
     public SessionNode address()
     {
         return new SessionNode(nodeId, "127.0.0.1", listener.socket().getLocalPort());
     }
 
-    /** The next frame of this template meets this fault. */
-    public void next(final int templateId, final Fault fault)
+    /** Applies a fault to the next frame with this template. */
+    public void next(final int templateId, final FrameFault fault)
     {
         faults.put(fault, templateId);
     }
 
-    /** Cut every connection. */
+    /** Closes all connections. */
     public void cutAll()
     {
         connections.forEach(FakeConnection::close);
     }
 
-    /** Frames of this template that came. */
-    public int heard(final int templateId)
+    /** Returns the number of received frames with this template. */
+    public int received(final int templateId)
     {
-        return heard.getOrDefault(templateId, 0);
+        return received.getOrDefault(templateId, 0);
     }
 
     void poll() throws IOException
@@ -91,17 +91,17 @@ public final class FakeSessionNode implements AutoCloseable
 
     void onFrame(final FakeConnection connection, final int templateId, final DirectBuffer frame)
     {
-        heard.merge(templateId, 1, Integer::sum);
-        final boolean isCutAfter = faults.remove(Fault.CUT_AFTER, templateId);
-        if (faults.remove(Fault.CUT_BEFORE, templateId))
+        received.merge(templateId, 1, Integer::sum);
+        final boolean isCutAfter = faults.remove(FrameFault.CUT_AFTER, templateId);
+        if (faults.remove(FrameFault.CUT_BEFORE, templateId))
         {
             connection.close();
         }
-        else if (faults.remove(Fault.UNAVAILABLE, templateId))
+        else if (faults.remove(FrameFault.UNAVAILABLE, templateId))
         {
             servers.refuseUnavailable(connection, templateId, frame);
         }
-        else if (!faults.remove(Fault.IGNORE, templateId))
+        else if (!faults.remove(FrameFault.IGNORE, templateId))
         {
             servers.isSilent = isCutAfter;
             servers.onFrame(connection, templateId, frame);

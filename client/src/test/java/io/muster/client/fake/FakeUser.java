@@ -3,28 +3,28 @@ package io.muster.client.fake;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What the fake master knows of a user, and the fake game node of its seat. */
+/** The state of a user in the fake master, and of its seat in the fake game node. */
 public final class FakeUser
 {
-    /** As told by Welcome. */
+    /** As in Welcome. */
     public final long userId;
 
-    /** Requests applied, how often each: index is requestSeq. */
+    /** Numbers of the applied requests. */
     public final List<Long> applied = new ArrayList<>();
 
-    /** Inputs given to the game, in order. */
+    /** Numbers of the inputs that the game received, in order. */
     public final List<Long> inputsGiven = new ArrayList<>();
 
-    /** The last request applied; a test may take it back. */
+    /** The last applied request. A test may decrease it. */
     public long requestSeq;
 
-    /** The last event told. */
+    /** The last event of the user. */
     public long eventSeq;
 
     /** The last event that the player has acknowledged. */
     public long ackedEventSeq;
 
-    /** Where it sits. */
+    /** The instance in which the user has a seat. */
     public FakeInstance instance;
 
     final long clientId;
@@ -48,7 +48,7 @@ public final class FakeUser
         ackedEventSeq = newEventSeq;
     }
 
-    void sit(final FakeInstance instance, final int seat)
+    void takeSeatIn(final FakeInstance instance, final int seat)
     {
         this.instance = instance;
         this.seat = seat;

@@ -1,5 +1,5 @@
 /**
- * Session nodes, master and games by hand, on real loopback sockets, in the thread of the test: they say what the
- * schema says, and can be told to go wrong in the ways that the SDK must survive and the ledgers must see.
+ * Fake session nodes, master and games on real loopback sockets. They run in the thread of the test, follow the schema,
+ * and can produce the errors that the SDK must survive and the ledgers must detect.
  */
 package io.muster.client.fake;

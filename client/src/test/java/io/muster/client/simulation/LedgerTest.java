@@ -19,15 +19,15 @@ import java.util.concurrent.TimeUnit;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-/** What a ledger makes of frames: what is a contradiction, and what only looks like one. */
+/** Contradictions that a ledger must detect, and sequences of frames that are correct. */
 class LedgerTest
 {
     private static final long GRACE_NS = TimeUnit.SECONDS.toNanos(15);
     private static final long USER = 7;
     private static final long INSTANCE = 9;
 
-    private final Ledger ledger = new Ledger("ada", new Measures(), GRACE_NS);
-    private final Tally tally = ledger.tally();
+    private final Ledger ledger = new Ledger("ada", new PlayerMetrics(), GRACE_NS, true);
+    private final LedgerCounts counts = ledger.tally();
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
     private final UnsafeBuffer frame = new UnsafeBuffer(new byte[512]);
     private long nowNs = 1;
@@ -41,7 +41,7 @@ class LedgerTest
     }
 
     @Test
-    void shouldBeContentWithWhatAgrees()
+    void shouldAcceptConsistentMessages()
     {
         sent(DescribeUserEncoder.TEMPLATE_ID, 1);
         described(1, 1, INSTANCE);
@@ -50,12 +50,12 @@ class LedgerTest
         welcome(USER, 1, 2, 0);
 
         expect(0, 0, 0);
-        assertEquals(2, tally.commandsAcknowledged);
-        assertEquals(2, tally.checks);
+        assertEquals(2, counts.commandsAcknowledged);
+        assertEquals(2, counts.checks);
     }
 
     @Test
-    void shouldCountAnEventThatComesTwice()
+    void shouldCountADuplicateEvent()
     {
         granted(1, 1);
         closed(2);
@@ -65,7 +65,7 @@ class LedgerTest
     }
 
     @Test
-    void shouldAllowAsManyAnswersAsThereWereQuestions()
+    void shouldAllowOneReplyForEachRepetitionOfARequest()
     {
         sent(CreateEncoder.TEMPLATE_ID, 1);
         granted(1, 1);
@@ -77,7 +77,7 @@ class LedgerTest
     }
 
     @Test
-    void shouldAllowEventsToBeToldAgainAfterALoginOnly()
+    void shouldAllowRepeatedEventsAfterALoginOnly()
     {
         sent(LoginEncoder.TEMPLATE_ID, 0);
         welcome(USER, 1, 1, INSTANCE);
@@ -92,7 +92,7 @@ class LedgerTest
     }
 
     @Test
-    void shouldAllowEventsToBeSkippedUpToAWelcomeOnly()
+    void shouldAllowSkippedEventsUpToAWelcomeOnly()
     {
         sent(ResumeEncoder.TEMPLATE_ID, 0);
         welcome(USER, 1, 4, 0);
@@ -118,7 +118,7 @@ class LedgerTest
     }
 
     @Test
-    void shouldMissASeatThatItWasTold()
+    void shouldDetectALostSeat()
     {
         sent(DescribeUserEncoder.TEMPLATE_ID, 1);
         described(1, 1, 0);
@@ -127,7 +127,7 @@ class LedgerTest
     }
 
     @Test
-    void shouldNotExpectOfAMasterToForgetWhatIsNewerThanTheQuestion()
+    void shouldCompareARepeatedQueryWithTheStateAtItsFirstAttempt()
     {
         sent(CreateEncoder.TEMPLATE_ID, 2);
         sent(DescribeUserEncoder.TEMPLATE_ID, 1);
@@ -139,27 +139,27 @@ class LedgerTest
     }
 
     @Test
-    void shouldMissAUserThatIsForgottenWithinTheGraceTime()
+    void shouldDetectAUserDeletedWithinTheGraceTime()
     {
         nowNs += GRACE_NS - 1;
-        startAnew();
+        replaceUser();
 
         expect(1, 0, 0);
     }
 
     @Test
-    void shouldNotMissAUserThatIsForgottenAfterTheGraceTime()
+    void shouldAcceptAUserDeletedAfterTheGraceTime()
     {
         nowNs += GRACE_NS;
-        startAnew();
+        replaceUser();
 
         expect(0, 0, 0);
     }
 
-    private void startAnew()
+    private void replaceUser()
     {
         sent(ResumeEncoder.TEMPLATE_ID, 0);
-        heard(RefusedEncoder.TEMPLATE_ID, new RefusedEncoder().wrapAndApplyHeader(frame, 0, header)
+        received(RefusedEncoder.TEMPLATE_ID, new RefusedEncoder().wrapAndApplyHeader(frame, 0, header)
             .requestSeq(0).queryId(0).eventSeq(0).code(RefusalCode.USER_UNKNOWN).sentence("").encodedLength());
         sent(LoginEncoder.TEMPLATE_ID, 0);
         welcome(USER + 1, 0, 0, 0);
@@ -167,9 +167,9 @@ class LedgerTest
 
     private void expect(final long lost, final long duplicated, final long missed)
     {
-        assertEquals(lost, tally.commandsAcknowledgedLost, () -> ledger.sentences().toString());
-        assertEquals(duplicated, tally.eventsDuplicated, () -> ledger.sentences().toString());
-        assertEquals(missed, tally.eventsMissed, () -> ledger.sentences().toString());
+        assertEquals(lost, counts.commandsAcknowledgedLost, () -> ledger.sentences().toString());
+        assertEquals(duplicated, counts.eventsDuplicated, () -> ledger.sentences().toString());
+        assertEquals(missed, counts.eventsMissed, () -> ledger.sentences().toString());
     }
 
     private void sent(final int templateId, final long seq)
@@ -179,32 +179,32 @@ class LedgerTest
 
     private void welcome(final long userId, final long requestSeq, final long eventSeq, final long instanceId)
     {
-        heard(WelcomeEncoder.TEMPLATE_ID, new WelcomeEncoder().wrapAndApplyHeader(frame, 0, header)
+        received(WelcomeEncoder.TEMPLATE_ID, new WelcomeEncoder().wrapAndApplyHeader(frame, 0, header)
             .userId(userId).requestSeq(requestSeq).eventSeq(eventSeq).instanceId(instanceId).heartbeatMs(1_000)
             .seat((short)0).putKey(new byte[1], 0, 1).encodedLength());
     }
 
     private void granted(final long requestSeq, final long eventSeq)
     {
-        heard(SeatGrantedEncoder.TEMPLATE_ID, new SeatGrantedEncoder().wrapAndApplyHeader(frame, 0, header)
+        received(SeatGrantedEncoder.TEMPLATE_ID, new SeatGrantedEncoder().wrapAndApplyHeader(frame, 0, header)
             .requestSeq(requestSeq).eventSeq(eventSeq).instanceId(INSTANCE).seat((short)0).seatsMax((short)2)
             .encodedLength());
     }
 
     private void closed(final long eventSeq)
     {
-        heard(SeatClosedEncoder.TEMPLATE_ID, new SeatClosedEncoder().wrapAndApplyHeader(frame, 0, header)
+        received(SeatClosedEncoder.TEMPLATE_ID, new SeatClosedEncoder().wrapAndApplyHeader(frame, 0, header)
             .requestSeq(0).eventSeq(eventSeq).instanceId(INSTANCE).reason(SeatReason.INSTANCE_ENDED).encodedLength());
     }
 
     private void described(final long requestSeq, final long eventSeq, final long instanceId)
     {
-        heard(UserDescribedEncoder.TEMPLATE_ID, new UserDescribedEncoder().wrapAndApplyHeader(frame, 0, header)
+        received(UserDescribedEncoder.TEMPLATE_ID, new UserDescribedEncoder().wrapAndApplyHeader(frame, 0, header)
             .queryId(1).position(1).userId(USER).requestSeq(requestSeq).eventSeq(eventSeq).instanceId(instanceId)
             .seat((short)0).encodedLength());
     }
 
-    private void heard(final int templateId, final int encodedLength)
+    private void received(final int templateId, final int encodedLength)
     {
         ledger.onReceived(
             templateId, new UnsafeBuffer(frame, 0, MessageHeaderEncoder.ENCODED_LENGTH + encodedLength), nowNs);

@@ -10,10 +10,10 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Writes the methods that find the end of each message. */
+/** Generates the methods that find the end of each message. */
 final class ChecksSource
 {
-    /** Refusals of what exceeds a limit whose type names no other. */
+    /** Refusal codes for limits whose type names no code. */
     private static final String DATA_EXCESS = "PAYLOAD_TOO_LARGE";
     private static final String GROUP_EXCESS = "ENTRIES_TOO_MANY";
 
@@ -48,7 +48,7 @@ final class ChecksSource
             (it) ->
             {
                 it.line("final int version = versionOf(buffer, offset);");
-                it.line("int at = behindBlock(buffer, offset, end, %s);", lengthKnown(message.block()));
+                it.line("int at = skipBlock(buffer, offset, end, %s);", lengthKnown(message.block()));
                 rest(message.block());
                 it.line("return at;");
             });
@@ -76,7 +76,7 @@ final class ChecksSource
 
     private String skip(final Data data)
     {
-        final String method = data.lengthType() == PrimitiveType.UINT32 ? "behindLongData" : "behindData";
+        final String method = data.lengthType() == PrimitiveType.UINT32 ? "skipLongData" : "skipData";
         return "at = " + method + "(buffer, at, end, " + data.bytesMax() + ", " +
             excess(data.excess(), DATA_EXCESS) + ");";
     }
@@ -93,7 +93,7 @@ final class ChecksSource
                     (then) -> then.line("return start < 0 ? start : TRUNCATED;"));
                 it.line("final int length = uint16(buffer, start);");
                 it.line("final int count = uint16(buffer, start + COUNT_OFFSET);");
-                it.braces("if (isForeign(length, " + lengthKnown(block) + ", version))",
+                it.braces("if (isWrongLength(length, " + lengthKnown(block) + ", version))",
                     (then) -> then.line("return MALFORMED;"));
                 entries(block);
                 it.line("return at >= 0 && count > %d ? %s : at;",
@@ -102,23 +102,24 @@ final class ChecksSource
         block.groups().forEach(this::group);
     }
 
-    /** Each entry with data or groups of its own has bytes for their lengths, so the loop ends with the frame. */
+    /** Each entry with data or groups has bytes for their lengths, so the loop ends at the end of the frame. */
     private void entries(final Block block)
     {
         if (block.isFixed())
         {
-            out.line("final int at = behind(start + GROUP_BYTES, end, (long)length * count);");
+            out.line("final int at = skip(start + GROUP_BYTES, end, (long)length * count);");
             return;
         }
         out.line("int at = start + GROUP_BYTES;");
         out.braces("for (int i = 0; i < count && at >= 0; i++)", (it) ->
         {
-            it.line("at = behind(at, end, length);");
+            it.line("at = skip(at, end, length);");
             rest(block);
         });
     }
 
-    private static String lengthKnown(final Block block)
+    /** Returns an expression for the length of a block in a {@code version} of the schema. */
+    static String lengthKnown(final Block block)
     {
         final StringBuilder text = new StringBuilder();
         for (final int version : block.versions())

@@ -12,14 +12,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Generates the classes of {@code io.muster.codecs.frame} that the schemas define. Called by the build. */
+/** Generates the classes of {@code io.muster.codecs.frame} from the schemas. Called by the build. */
 public final class FrameGenerator
 {
     private FrameGenerator()
     {
     }
 
-    /** @param args the directory of generated sources, then each schema file. */
+    /** @param args the directory for generated sources, followed by the schema files. */
     public static void main(final String[] args) throws Exception
     {
         for (int i = 1; i < args.length; i++)
@@ -31,7 +31,7 @@ public final class FrameGenerator
     /**
      * Generates the classes for one schema.
      *
-     * @return the name of the frame class, without its package: of {@code muster.xml} it is {@code MusterFrames}.
+     * @return the simple name of the generated class, such as {@code MusterFrames} for {@code muster.xml}.
      */
     static String generate(final Path schemaFile, final Path sources) throws Exception
     {

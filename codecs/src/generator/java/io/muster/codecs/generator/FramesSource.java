@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Writes the class that checks, names and visits the messages of one schema. */
+/** Generates the class that checks, names and visits the messages of one schema. */
 final class FramesSource
 {
     /** The package of the generated classes. */
@@ -41,7 +41,7 @@ final class FramesSource
                 final Map<String, String> flows = flows();
                 flows.forEach((flow, constant) -> it.line(
                     "private static final Flow %s = Flow.of(\"%s\");", constant, flow));
-                it.line("").line("/** For every thread. */");
+                it.line("").line("/** The only instance; any thread may use it. */");
                 it.line("public static final %s FRAMES = new %s();", className, className);
                 it.line("").braces("private " + className + "()",
                     (then) -> then.line("super(%d, %d);", schema.schemaId(), schema.version()));
@@ -49,6 +49,7 @@ final class FramesSource
                 flows(flows);
                 new ChecksSource(it).write(schema.messages());
                 new VisitsSource(it).write(schema.messages());
+                new TrimsSource(it).write(schema.messages());
             });
     }
 

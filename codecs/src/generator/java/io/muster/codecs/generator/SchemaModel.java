@@ -11,19 +11,19 @@ import java.util.List;
 import java.util.TreeSet;
 
 /**
- * A schema as the generator needs it, read from SBE's intermediate representation.
+ * The parts of a schema that the generator needs, read from SBE's intermediate representation.
  *
- * @param schemaId as each message header carries it.
+ * @param schemaId as in the header of each message.
  * @param version  of the schema.
  * @param messages by template id.
  */
 record SchemaModel(int schemaId, int version, List<Message> messages)
 {
-    /** The last word of types whose bytes are a whole message, its header first. */
+    /** Suffix of types whose bytes are a complete message, header first. */
     private static final String MESSAGE_TYPE = "Message";
 
-    /** The last word of types whose bytes are shown to nobody. */
-    private static final String SECRET_TYPE = "Secret";
+    /** Suffix of types whose bytes are never printed. */
+    static final String SECRET_TYPE = "Secret";
 
     static SchemaModel of(final Ir ir)
     {
@@ -37,10 +37,11 @@ record SchemaModel(int schemaId, int version, List<Message> messages)
     {
         final Token token = tokens.get(0);
         return new Message(
-            token.name(), token.id(), token.encoding().semanticType(), new Reader(tokens, 1).block(token.name()));
+            token.name(), token.id(), token.version(), token.encoding().semanticType(),
+            new Reader(tokens, 1).block(token.name()));
     }
 
-    /** What a data field holds. */
+    /** The content of a data field. */
     enum Content
     {
         TEXT, BYTES, MESSAGE, SECRET
@@ -49,23 +50,23 @@ record SchemaModel(int schemaId, int version, List<Message> messages)
     /**
      * A message.
      *
-     * @param flow who sends it to whom: {@code sender>receiver}.
+     * @param flow senders and receivers: {@code sender>receiver}.
      */
-    record Message(String name, int templateId, String flow, Block block)
+    record Message(String name, int templateId, int sinceVersion, String flow, Block block)
     {
     }
 
-    /** Fixed fields, and the groups and data that follow them. */
+    /** Fixed fields, followed by groups and data. */
     record Block(List<Field> fields, List<Group> groups, List<Data> data)
     {
-        /** Length of the fixed fields as a version of the schema has them. */
+        /** Returns the length of the fixed fields in a version of the schema. */
         int lengthIn(final int version)
         {
             return fields.stream().filter((field) -> field.sinceVersion() <= version)
                 .mapToInt((field) -> field.offset() + field.type().encodedLength()).max().orElse(0);
         }
 
-        /** Versions in which fields were appended, the latest first. */
+        /** Returns the versions that appended fields, latest first. */
         List<Integer> versions()
         {
             final TreeSet<Integer> versions = new TreeSet<>(Comparator.reverseOrder());
@@ -73,7 +74,7 @@ record SchemaModel(int schemaId, int version, List<Message> messages)
             return List.copyOf(versions);
         }
 
-        /** True if entries of this form have one length, and can be skipped with a multiplication. */
+        /** True if all entries of this form have the same length, so that they can be skipped at once. */
         boolean isFixed()
         {
             return groups.isEmpty() && data.isEmpty();
@@ -83,7 +84,7 @@ record SchemaModel(int schemaId, int version, List<Message> messages)
     /**
      * A field of fixed length.
      *
-     * @param values of an enum, or empty.
+     * @param values of an enum, or an empty list.
      */
     record Field(String name, int offset, int sinceVersion, Token type, List<Token> values)
     {
@@ -96,8 +97,8 @@ record SchemaModel(int schemaId, int version, List<Message> messages)
     /**
      * A repeating group.
      *
-     * @param id     unique in the schema: the names of the groups that it is in, and its own.
-     * @param excess the refusal of more entries than {@code entriesMax}; null for the usual one.
+     * @param id     unique in the schema: the names of the enclosing groups and its own.
+     * @param excess the refusal code for more entries than {@code entriesMax}; null for the default.
      */
     record Group(String name, String id, int sinceVersion, long entriesMax, String excess, Block block)
     {
@@ -106,15 +107,15 @@ record SchemaModel(int schemaId, int version, List<Message> messages)
     /**
      * A field of variable length.
      *
-     * @param lengthType of the length before the bytes.
-     * @param excess     the refusal of more bytes than {@code bytesMax}; null for the usual one.
+     * @param lengthType type of the length that precedes the bytes.
+     * @param excess     the refusal code for more bytes than {@code bytesMax}; null for the default.
      */
     record Data(
         String name, int sinceVersion, PrimitiveType lengthType, long bytesMax, String excess, Content content)
     {
     }
 
-    /** Reads a block and what follows it from a message's tokens. */
+    /** Reads a block and its groups and data from the tokens of a message. */
     private static final class Reader
     {
         private final List<Token> tokens;
@@ -152,7 +153,7 @@ record SchemaModel(int schemaId, int version, List<Message> messages)
             {
                 case ENCODING -> List.of();
                 case BEGIN_ENUM -> tokens.subList(at + 2, at + type.componentTokenCount());
-                default -> throw new IllegalArgumentException(token.name() + " is of a type that has no printer yet");
+                default -> throw new IllegalArgumentException(token.name() + " has a type without a printer");
             };
             at += token.componentTokenCount();
             return new Field(token.name(), token.offset(), token.version(), type, values);
@@ -164,13 +165,13 @@ record SchemaModel(int schemaId, int version, List<Message> messages)
             final Encoding count = tokens.get(at + 3).encoding();
             require(tokens.get(at + 2).encoding().primitiveType() == PrimitiveType.UINT16 &&
                 count.primitiveType() == PrimitiveType.UINT16, dimensions.name() +
-                " has dimensions that are no uint16");
+                " has dimensions that are not uint16");
             at += 1 + dimensions.componentTokenCount();
             final String id = outer + capitalised(token.name());
             final Group group = new Group(token.name(), id, token.version(),
                 count.applicableMaxValue().longValue(), dimensions.encoding().semanticType(), block(id));
             require(!group.block().isFixed() || group.block().lengthIn(token.version()) > 0,
-                id + " may have entries without any byte, and so without end");
+                id + " may have entries without any bytes, and so an unlimited number of them");
             at++;
             return group;
         }

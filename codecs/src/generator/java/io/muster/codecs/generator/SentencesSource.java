@@ -4,10 +4,10 @@ import uk.co.real_logic.sbe.ir.Token;
 
 import java.util.List;
 
-/** Writes the class that has the sentence of each refusal code, as its description in the schema. */
+/** Generates the class with the sentence of each refusal code, taken from the descriptions in the schema. */
 final class SentencesSource
 {
-    /** The enum whose descriptions players read. */
+    /** The enum whose descriptions are shown to players. */
     static final String ENUM = "RefusalCode";
     static final String CLASS = "RefusalSentences";
 
@@ -21,7 +21,7 @@ final class SentencesSource
         return new SourceWriter()
             .line("package %s;", FramesSource.PACKAGE).line("")
             .line("import io.muster.codecs.%s;", ENUM).line("")
-            .line("/** The sentence that a player reads with each code; generated from the schema. */")
+            .line("/** The sentences that players receive with refusal codes. Generated from the schema. */")
             .braces("public final class " + CLASS, (it) ->
             {
                 it.braces("private " + CLASS + "()", (body) -> { });

@@ -2,7 +2,7 @@ package io.muster.codecs.generator;
 
 import java.util.function.Consumer;
 
-/** Writes lines of Java, indented by their depth. */
+/** Writes indented lines of Java. */
 final class SourceWriter
 {
     private static final String INDENT = "    ";
@@ -10,20 +10,20 @@ final class SourceWriter
     private final StringBuilder text = new StringBuilder();
     private int depth;
 
-    /** Adds a line; an empty one has no indent. */
+    /** Appends a line; an empty line has no indentation. */
     SourceWriter line(final String format, final Object... values)
     {
         text.append(format.isEmpty() ? "" : INDENT.repeat(depth)).append(String.format(format, values)).append('\n');
         return this;
     }
 
-    /** Adds a head, and in braces below it what the body adds. */
+    /** Appends a head, followed by a block in braces with the lines of the body. */
     SourceWriter braces(final String head, final Consumer<SourceWriter> body)
     {
         return enclose(head, body, "}");
     }
 
-    /** Adds a switch that is an expression. */
+    /** Appends a switch expression. */
     SourceWriter choice(final String head, final Consumer<SourceWriter> body)
     {
         return enclose(head, body, "};");

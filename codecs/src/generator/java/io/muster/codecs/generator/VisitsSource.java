@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Writes the methods that give the fields of each message to a visitor. The message is whole by then. */
+/** Generates the methods that pass the fields of each message to a visitor. The message has been checked before. */
 final class VisitsSource
 {
     private static final String KEYWORD_TYPE = "Keyword";
@@ -116,6 +116,10 @@ final class VisitsSource
             return "visitChars(\"" + field.name() + "\", buffer, " + index + ", " + field.type().encodedLength() +
                 ", visitor);";
         }
+        if (field.type().name().endsWith(SchemaModel.SECRET_TYPE))
+        {
+            return "visitor.onSecret(\"" + field.name() + "\", " + field.primitiveType().size() + ");";
+        }
         final String value = number(field.primitiveType(), index);
         if (!field.values().isEmpty())
         {
@@ -139,7 +143,7 @@ final class VisitsSource
             case INT32 -> "buffer.getInt(" + index + ", LITTLE_ENDIAN)";
             case UINT32 -> "buffer.getInt(" + index + ", LITTLE_ENDIAN) & 0xFFFF_FFFFL";
             case INT64, UINT64 -> "buffer.getLong(" + index + ", LITTLE_ENDIAN)";
-            default -> throw new IllegalArgumentException("no field of Muster is a " + type);
+            default -> throw new IllegalArgumentException("unsupported field type " + type);
         };
     }
 

@@ -1,11 +1,12 @@
 package io.muster.codecs.frame;
 
 /**
- * The processes that may send a message, and those that may receive it. The schema names them in each message's
- * {@code semanticType}, such as {@code game>master}; an entry point of a process names what it accepts in the same way.
+ * The processes that may send a message, and those that may receive it. The schema names them in the {@code
+ * semanticType} of each message, such as {@code game>master}. An entry point of a process names the messages that it
+ * accepts likewise.
  *
- * @param senders   a bit for each process.
- * @param receivers a bit for each process.
+ * @param senders   one bit for each process.
+ * @param receivers one bit for each process.
  */
 public record Flow(int senders, int receivers)
 {
@@ -17,9 +18,9 @@ public record Flow(int senders, int receivers)
     private static final int CONSOLE = 32;
 
     /**
-     * Reads a flow.
+     * Parses a flow.
      *
-     * @param text one or more senders, {@code >}, one or more receivers; several are separated by commas.
+     * @param text senders, {@code >}, receivers; several processes are separated by commas.
      */
     public static Flow of(final String text)
     {
@@ -31,7 +32,7 @@ public record Flow(int senders, int receivers)
         return new Flow(bitsOf(ends[0]), bitsOf(ends[1]));
     }
 
-    /** True if a message with another flow may pass here: one of its senders and one of its receivers are ours. */
+    /** True if a message with another flow is accepted here: at least one sender and one receiver match. */
     public boolean admits(final Flow message)
     {
         return (senders & message.senders) != 0 && (receivers & message.receivers) != 0;
@@ -59,8 +60,8 @@ public record Flow(int senders, int receivers)
             case "console" -> CONSOLE;
             case "capture" -> 64;
             case "node" -> SESSION | GAME;
-            case "asker" -> SESSION | CONSOLE;
-            default -> throw new IllegalArgumentException("no process is called '" + name + "'");
+            case "client" -> SESSION | CONSOLE;
+            default -> throw new IllegalArgumentException("unknown process '" + name + "'");
         };
     }
 }

@@ -10,16 +10,16 @@ import static java.nio.ByteOrder.LITTLE_ENDIAN;
 /**
  * The messages of one schema. Its subclasses are generated from the schemas; see {@link MusterFrames}.
  * <p>
- * Has no state, so every thread may use it. {@link #check} allocates nothing, reads no byte outside the frame, and
+ * Has no state, so any thread may use it. {@link #check} allocates nothing, reads no byte outside of the frame, and
  * takes at most as many steps as the frame has bytes.
  */
 public abstract class FrameSchema
 {
-    /** A frame ends before its message does. */
+    /** The frame ends before the end of its message. */
     protected static final int TRUNCATED = -1;
-    /** A block has a length that its version does not have. */
+    /** A block does not have the length that its version defines. */
     protected static final int MALFORMED = -2;
-    /** The first of the results that stand for a refusal: the code's value is subtracted from it. */
+    /** The first result that stands for a refusal code: the value of the code is subtracted from it. */
     protected static final int EXCESS = -3;
 
     protected static final int HEADER_BYTES = MessageHeaderDecoder.ENCODED_LENGTH;
@@ -38,13 +38,13 @@ public abstract class FrameSchema
     }
 
     /**
-     * Checks that bytes are one whole message, header first, which may pass here. After {@link RefusalCode#NONE} every
-     * field, group and data of its decoder can be read.
+     * Checks that a frame is exactly one message, header first, that is accepted here. If the result is {@link
+     * RefusalCode#NONE}, every field, group and data of its decoder can be read.
      * <p>
-     * A message of an older version may end earlier, and one of a later version may be longer. Fields may still have
-     * any value; of lengths and counts those above the schema's limits are refused.
+     * A message of an earlier version may be shorter, and one of a later version may be longer. Fields may have any
+     * value; lengths and counts above the limits of the schema are refused.
      *
-     * @param flow what may pass here.
+     * @param flow the messages that are accepted here.
      * @return {@code NONE}, or the reason for the refusal.
      */
     public final RefusalCode check(final Flow flow, final DirectBuffer buffer, final int offset, final int length)
@@ -69,16 +69,16 @@ public abstract class FrameSchema
             RefusalCode.NONE : refusalOf(at);
     }
 
-    /** True if bytes are one whole message of this schema, whoever sent it. */
+    /** True if the frame is exactly one message of this schema, from any sender. */
     public final boolean isWhole(final DirectBuffer buffer, final int offset, final int length)
     {
         return check(Flow.ANY, buffer, offset, length) == RefusalCode.NONE;
     }
 
     /**
-     * Gives the fields of a message to a visitor.
+     * Passes the fields of a message to a visitor.
      *
-     * @return false, and no call of the visitor, when the bytes are not one whole message of this schema.
+     * @return false, without calling the visitor, if the frame is not exactly one message of this schema.
      */
     public final boolean visit(
         final DirectBuffer buffer, final int offset, final int length, final MessageVisitor visitor)
@@ -91,27 +91,42 @@ public abstract class FrameSchema
         return true;
     }
 
-    /** Template id of the message at an offset, which must have a header. */
+    /** Returns the template id of the message at an offset, which must have a complete header. */
     public static int templateId(final DirectBuffer buffer, final int offset)
     {
         return uint16(buffer, offset + MessageHeaderDecoder.templateIdEncodingOffset());
     }
 
-    /** The processes that exchange a message, or null when the schema has no message with this template id. */
+    /** Returns the flow of a message, or null if the schema has no message with this template id. */
     public abstract Flow flowOf(int templateId);
 
-    /** The name of a message, or null when the schema has no message with this template id. */
+    /** Returns the name of a message, or null if the schema has no message with this template id. */
     public abstract String nameOf(int templateId);
+
+    /** Returns the version of the schema that added a message, or {@link Integer#MAX_VALUE} if there is none. */
+    public abstract int sinceVersion(int templateId);
+
+    /** Returns the length of the fixed fields of a message in a version of the schema. */
+    public abstract int blockLength(int templateId, int version);
+
+    /** Passes the parts of a message to a trimmer. */
+    protected abstract void trim(int templateId, MessageTrimmer trimmer);
+
+    /** True for the id of this schema. */
+    final boolean isOwn(final int id)
+    {
+        return id == schemaId;
+    }
 
     /**
      * Finds the end of a message.
      *
      * @param end of the frame.
-     * @return the index behind the last byte that the schema knows, or one of the negative results of this class.
+     * @return the index after the last byte that the schema knows, or one of the negative results of this class.
      */
     protected abstract int endOf(int templateId, DirectBuffer buffer, int offset, int end);
 
-    /** Gives the fields of a whole message to a visitor. */
+    /** Passes the fields of a complete message to a visitor. */
     protected abstract void visit(int templateId, DirectBuffer buffer, int offset, MessageVisitor visitor);
 
     private static RefusalCode refusalOf(final int result)
@@ -123,29 +138,29 @@ public abstract class FrameSchema
         };
     }
 
-    /** Skips a block whose length is known from its header, and must be what its version of the schema has. */
-    protected final int behindBlock(final DirectBuffer buffer, final int offset, final int end, final int lengthKnown)
+    /** Skips a block, whose length must match its version of the schema. */
+    protected final int skipBlock(final DirectBuffer buffer, final int offset, final int end, final int lengthKnown)
     {
         final int length = uint16(buffer, offset);
         final int block = offset + HEADER_BYTES;
-        return isForeign(length, lengthKnown, versionOf(buffer, offset)) ? MALFORMED :
+        return isWrongLength(length, lengthKnown, versionOf(buffer, offset)) ? MALFORMED :
             length > end - block ? TRUNCATED : block + length;
     }
 
-    /** Skips so many bytes. */
-    protected static int behind(final int at, final int end, final long length)
+    /** Skips a number of bytes. */
+    protected static int skip(final int at, final int end, final long length)
     {
         return at < 0 ? at : length > end - at ? TRUNCATED : (int)(at + length);
     }
 
-    /** True if a block is not as long as its version has it; one of a later version may be longer. */
-    protected final boolean isForeign(final int length, final int lengthKnown, final int actingVersion)
+    /** True if a block does not have the length of its version. Blocks of later versions may be longer. */
+    protected final boolean isWrongLength(final int length, final int lengthKnown, final int actingVersion)
     {
         return actingVersion > version ? length < lengthKnown : length != lengthKnown;
     }
 
     /** Skips data with a length of 16 bits. */
-    protected static int behindData(
+    protected static int skipData(
         final DirectBuffer buffer, final int at, final int end, final int bytesMax, final int excess)
     {
         if (at < 0 || end - at < Short.BYTES)
@@ -158,7 +173,7 @@ public abstract class FrameSchema
     }
 
     /** Skips data with a length of 32 bits. */
-    protected static int behindLongData(
+    protected static int skipLongData(
         final DirectBuffer buffer, final int at, final int end, final long bytesMax, final int excess)
     {
         if (at < 0 || end - at < Integer.BYTES)
@@ -170,7 +185,7 @@ public abstract class FrameSchema
         return length > end - bytes ? TRUNCATED : length > bytesMax ? excess : (int)(bytes + length);
     }
 
-    /** The version of the schema that a message was encoded with. */
+    /** Returns the schema version with which a message was encoded. */
     protected static int versionOf(final DirectBuffer buffer, final int offset)
     {
         return uint16(buffer, offset + VERSION_OFFSET);
@@ -181,9 +196,12 @@ public abstract class FrameSchema
         return buffer.getShort(index, LITTLE_ENDIAN) & 0xFFFF;
     }
 
-    /** Gives text of a fixed length to a visitor, without the zeros at its end. */
+    /** Passes text of a fixed length to a visitor, without the zeros at its end. */
     protected static void visitChars(
-        final String field, final DirectBuffer buffer, final int index, final int lengthMax,
+        final String field,
+        final DirectBuffer buffer,
+        final int index,
+        final int lengthMax,
         final MessageVisitor visitor)
     {
         int length = 0;
@@ -194,9 +212,12 @@ public abstract class FrameSchema
         visitor.onText(field, buffer, index, length);
     }
 
-    /** Gives text to a visitor, and returns the index behind it. */
+    /** Passes text to a visitor, and returns the index after it. */
     protected static int visitText(
-        final String field, final DirectBuffer buffer, final int at, final int lengthBytes,
+        final String field,
+        final DirectBuffer buffer,
+        final int at,
+        final int lengthBytes,
         final MessageVisitor visitor)
     {
         final int length = lengthAt(buffer, at, lengthBytes);
@@ -204,9 +225,12 @@ public abstract class FrameSchema
         return at + lengthBytes + length;
     }
 
-    /** Gives opaque bytes to a visitor, and returns the index behind them. */
+    /** Passes opaque bytes to a visitor, and returns the index after them. */
     protected static int visitBytes(
-        final String field, final DirectBuffer buffer, final int at, final int lengthBytes,
+        final String field,
+        final DirectBuffer buffer,
+        final int at,
+        final int lengthBytes,
         final MessageVisitor visitor)
     {
         final int length = lengthAt(buffer, at, lengthBytes);
@@ -214,9 +238,12 @@ public abstract class FrameSchema
         return at + lengthBytes + length;
     }
 
-    /** Gives a message within this one to a visitor, and returns the index behind it. */
+    /** Passes a nested message to a visitor, and returns the index after it. */
     protected static int visitNested(
-        final String field, final DirectBuffer buffer, final int at, final int lengthBytes,
+        final String field,
+        final DirectBuffer buffer,
+        final int at,
+        final int lengthBytes,
         final MessageVisitor visitor)
     {
         final int length = lengthAt(buffer, at, lengthBytes);
@@ -224,9 +251,12 @@ public abstract class FrameSchema
         return at + lengthBytes + length;
     }
 
-    /** Gives the length of a secret to a visitor, and returns the index behind it. */
+    /** Passes the length of a secret to a visitor, and returns the index after the secret. */
     protected static int visitSecret(
-        final String field, final DirectBuffer buffer, final int at, final int lengthBytes,
+        final String field,
+        final DirectBuffer buffer,
+        final int at,
+        final int lengthBytes,
         final MessageVisitor visitor)
     {
         final int length = lengthAt(buffer, at, lengthBytes);

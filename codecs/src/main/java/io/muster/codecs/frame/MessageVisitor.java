@@ -3,8 +3,8 @@ package io.muster.codecs.frame;
 import org.agrona.DirectBuffer;
 
 /**
- * Receives the fields of a message in the order of the schema. Fields that the message's version does not have are left
- * out. {@link FrameSchema#visit} calls it only for whole messages.
+ * Receives the fields of a message in the order of the schema, without those that the message's version does not have.
+ * {@link FrameSchema#visit} calls it only for complete messages.
  */
 public interface MessageVisitor
 {
@@ -14,32 +14,32 @@ public interface MessageVisitor
     /** Ends the message. */
     void onMessageEnd();
 
-    /** A signed number, or an unsigned one of less than 64 bits. */
+    /** A signed number, or an unsigned one with less than 64 bits. */
     void onNumber(String field, long value);
 
-    /** An unsigned number of 64 bits, such as a set of bits. */
+    /** An unsigned number with 64 bits, such as a bit set. */
     void onUnsigned(String field, long value);
 
-    /** A {@link io.muster.codecs.Keyword}; any number, since nobody has checked it. */
+    /** The number of a {@link io.muster.codecs.Keyword}, which may be invalid. */
     void onKeyword(String field, long value);
 
     /**
      * A value of an enum.
      *
-     * @param name of the value, or null when this version of the schema has none for it.
+     * @param name of the value, or null if this version of the schema does not know it.
      */
     void onChoice(String field, String name, long value);
 
-    /** UTF-8 text; text of a fixed length is without the zeros that pad it. */
+    /** UTF-8 text; text of a fixed length comes without its padding. */
     void onText(String field, DirectBuffer buffer, int index, int length);
 
     /** Opaque bytes. */
     void onBytes(String field, DirectBuffer buffer, int index, int length);
 
-    /** Bytes that are a whole message, header first, unless somebody sent something else. */
+    /** Bytes that should be a complete message, header first; they may be anything. */
     void onNested(String field, DirectBuffer buffer, int index, int length);
 
-    /** Bytes that must not be shown, such as a key. */
+    /** The length of bytes or of a number that must not be printed, such as a key. */
     void onSecret(String field, int length);
 
     /** Begins a repeating group. */

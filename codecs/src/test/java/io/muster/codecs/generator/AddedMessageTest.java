@@ -24,7 +24,7 @@ import static java.nio.ByteOrder.LITTLE_ENDIAN;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** A message that is added to the schema, and nowhere else, is checked, routed and printed. */
+/** A message that is added to the schema is checked, routed and printed without any other change. */
 class AddedMessageTest
 {
     private static final int TEMPLATE_ID = 9_999;
@@ -40,7 +40,7 @@ class AddedMessageTest
     private Path directory;
 
     @Test
-    void shouldCheckRouteAndPrintIt() throws Exception
+    void shouldCheckRouteAndPrintANewMessage() throws Exception
     {
         final Path root = Path.of(System.getProperty("muster.root", ".."));
         final String schema = Files.readString(root.resolve("codecs/src/main/sbe/muster.xml"));
@@ -86,7 +86,7 @@ class AddedMessageTest
         return buffer;
     }
 
-    /** The visitor's calls with the arguments that are no buffer and no place in it. */
+    /** Returns the calls of the visitor with their text and number arguments. */
     private static List<String> visited(final FrameSchema frames, final UnsafeBuffer frame)
     {
         final List<String> calls = new ArrayList<>();

@@ -6,12 +6,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * The progress of a command that takes long: on a terminal one line that rewrites itself, elsewhere a line every few
- * seconds. Owned by the thread that prints.
+ * Shows the progress of a long command: on a terminal as one line that is overwritten, elsewhere as a new line every
+ * few seconds. Owned by the thread that prints.
  */
 public final class ProgressLine
 {
-    /** Set by the launch script if the output is a terminal, and passed on to the processes that the console starts. */
+    /** Set by the launch script if the output is a terminal, and passed to child processes. */
     public static final String TERMINAL = "muster.terminal";
 
     private static final long REWRITE_NS = TimeUnit.MILLISECONDS.toNanos(500);
@@ -20,7 +20,7 @@ public final class ProgressLine
     private final PrintWriter out;
     private final String subject;
     private final boolean isTerminal;
-    private final long beginNs = System.nanoTime();
+    private final long startNs = System.nanoTime();
     private long shownNs;
     private String shown = "";
 
@@ -30,7 +30,7 @@ public final class ProgressLine
         this("");
     }
 
-    /** Prints to the output of the process. @param subject that each line begins with. */
+    /** Prints to the output of the process. @param subject a prefix of each line. */
     public ProgressLine(final String subject)
     {
         this(new PrintWriter(System.out, true), subject, Boolean.getBoolean(TERMINAL));
@@ -46,10 +46,10 @@ public final class ProgressLine
         this.out = out;
         this.subject = subject.isEmpty() ? "" : subject + ": ";
         this.isTerminal = isTerminal;
-        shownNs = beginNs - NEW_LINE_NS;
+        shownNs = startNs - NEW_LINE_NS;
     }
 
-    /** Shows that another step begins: on a terminal at once, elsewhere if no line was printed shortly before. */
+    /** Shows that another step starts: on a terminal at once, elsewhere unless a line was printed recently. */
     public void begin(final String step)
     {
         if (isTerminal)
@@ -62,7 +62,7 @@ public final class ProgressLine
         }
     }
 
-    /** Shows how much of a step is done, unless a line was shown shortly before. */
+    /** Shows how many items of a step are done, unless a line was printed recently. */
     public void update(final String step, final long done, final long all)
     {
         if (isDue(System.nanoTime()))
@@ -71,7 +71,7 @@ public final class ProgressLine
         }
     }
 
-    /** Shows how far the step is, unless a line was shown shortly before. The text is only made when it is shown. */
+    /** Shows a text, unless a line was printed recently. The text is only computed when it is shown. */
     public void update(final Supplier<String> text)
     {
         final long nowNs = System.nanoTime();
@@ -105,21 +105,21 @@ public final class ProgressLine
 
     private String timed(final String text, final long nowNs)
     {
-        final String seconds = Long.toString(TimeUnit.NANOSECONDS.toSeconds(nowNs - beginNs));
+        final String seconds = Long.toString(TimeUnit.NANOSECONDS.toSeconds(nowNs - startNs));
         return " ".repeat(Math.max(0, 4 - seconds.length())) + seconds + " s  " + subject + text;
     }
 
-    /** Prints a line that stays; what is rewritten continues below it. */
-    public void keep(final String text)
+    /** Prints a line that is not overwritten. */
+    public void printLine(final String text)
     {
-        end();
+        clear();
         shownNs = System.nanoTime();
         out.println(timed(text, shownNs));
         out.flush();
     }
 
-    /** Removes the line that is rewritten, so that other output can follow. */
-    public void end()
+    /** Clears the line that is overwritten, so that other output can follow. */
+    public void clear()
     {
         if (!shown.isEmpty())
         {

@@ -9,7 +9,7 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The files of a new game, made from templates; the build has filled in the versions of Muster's own libraries. */
+/** The files of a new game project, from templates. The build has inserted the versions of Muster's libraries. */
 final class GameProject
 {
     private static final String WRAPPER = ".mvn/wrapper/maven-wrapper.properties";

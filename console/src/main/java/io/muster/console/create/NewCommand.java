@@ -13,13 +13,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 
-/** {@code muster new}: the project of a new game. */
+/** {@code muster new}: creates the project of a new game. */
 @Command(
     name = "new",
     header = "Create the project of a new game.",
     description = {
-        "A Maven project with a small game, a test and a README. It depends on muster-game-api alone, which" +
-            " `./mvnw install` puts into the local repository."
+        "A Maven project with a small game, a test and a README. It depends on muster-game-api only.",
+        "Run `./mvnw install` first: it adds that library to the local Maven repository."
     },
     footer = {
         "  ./muster new my-game",
@@ -34,8 +34,8 @@ public final class NewCommand implements MusterCommand
     private CommandSpec spec;
 
     @Parameters(
-        paramLabel = "FOLDER",
-        description = "where it is created; the last part is the game's name: 1 to 16 of a-z, 0-9 and -")
+        paramLabel = "DIRECTORY",
+        description = "directory to create; its last part is the game's name: 1 to 16 of a-z, 0-9 and -")
     private Path folder;
 
     @Override
@@ -50,7 +50,7 @@ public final class NewCommand implements MusterCommand
         }
         if (isTaken(root))
         {
-            throw ErrorCode.PROJECT_EXISTS.because(folder + " exists and is not empty");
+            throw ErrorCode.PROJECT_EXISTS.exception(folder + " exists and is not empty");
         }
         try
         {
@@ -58,9 +58,9 @@ public final class NewCommand implements MusterCommand
         }
         catch (final IOException ex)
         {
-            throw ErrorCode.FILE_UNWRITABLE.because("cannot write in " + folder + ": " + ex, ex);
+            throw ErrorCode.FILE_UNWRITABLE.exception("cannot write in " + folder + ": " + ex, ex);
         }
-        spec.commandLine().getOut().println(folder + " is created; its README.md says how to build and run it.");
+        spec.commandLine().getOut().println(folder + " is created; its README.md describes how to build and run it.");
         return 0;
     }
 
@@ -76,7 +76,7 @@ public final class NewCommand implements MusterCommand
         }
         catch (final IOException ex)
         {
-            throw ErrorCode.FILE_UNWRITABLE.because("cannot read " + root + ": " + ex, ex);
+            throw ErrorCode.FILE_UNWRITABLE.exception("cannot read " + root + ": " + ex, ex);
         }
     }
 }

@@ -1,6 +1,6 @@
 /**
- * Asks a replica for records, and shows them: what {@code muster find} is made of.
+ * The query of {@code muster find}: it is parsed, sent to a replica, and its result is printed.
  * <p>
- * One thread, that of the command.
+ * Owned by the command's thread.
  */
 package io.muster.console.find;

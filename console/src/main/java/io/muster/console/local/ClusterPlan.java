@@ -13,17 +13,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Which nodes there are to be, at which ports, with which files and settings. */
+/** The nodes of a local cluster with their ports, files and settings. */
 public final class ClusterPlan
 {
-    /** Where the processes of a cluster run: the address at which each is heard, and what its command begins with. */
-    public interface Ground
+    /** Determines where the processes of a cluster run: the address of each, and a prefix of its command line. */
+    public interface NodePlacement
     {
-        /** All on loopback, started as they are. */
-        Ground LOOPBACK = new Ground()
+        /** All nodes on loopback, started directly. */
+        NodePlacement LOOPBACK = new NodePlacement()
         {
             @Override
-            public String host(final Kind kind, final int number)
+            public String host(final ProcessKind kind, final int number)
             {
                 return "127.0.0.1";
             }
@@ -35,11 +35,12 @@ public final class ClusterPlan
             }
         };
 
-        /** An address of the machine, or of the part of it, on which the node runs. */
-        String host(Kind kind, int number);
+        /** Returns the address of the node, on this machine or in a network namespace. */
+        String host(ProcessKind kind, int number);
 
         /**
-         * What starts the node there. It runs the command that follows in its own place: the process keeps its id.
+         * Returns a command that starts the node in its environment. It must replace itself by the command that follows
+         * (exec), so that the process keeps its id.
          *
          * @param name of the node, such as {@code master-0}.
          */
@@ -50,107 +51,130 @@ public final class ClusterPlan
     private static final int SESSIONS = 2;
     private static final int GAMES = 2;
     private static final int PORTS_PER_NODE = 10;
+    private static final int HOST_PORT = 80;
     private static final Path MEMORY_DISK = Path.of("/dev/shm");
+    private static final long MEMORY_DISK_MIN = 1L << 30;
 
     private final Path data;
     private final Path logs;
     private final PortBlock ports;
     private final Path temporary;
-    private final Ground ground;
-    private final List<NodePlace> places = new ArrayList<>();
-    private final Map<Kind, Map<String, String>> settings = new EnumMap<>(Kind.class);
+    private final NodePlacement placement;
+    private final List<NodeSpec> nodes = new ArrayList<>();
+    private final Map<ProcessKind, Map<String, String>> settings = new EnumMap<>(ProcessKind.class);
     private boolean isCapturing;
 
     /**
-     * Three masters, two session nodes, two game nodes.
+     * Plans three masters, two session nodes and two game nodes.
      *
-     * @param data where the nodes keep what must last, and their config files.
-     * @param logs where each node's output goes.
+     * @param data directory of the nodes' persistent data and configuration files.
+     * @param logs directory of the nodes' output.
      */
     public ClusterPlan(final Path data, final Path logs, final PortBlock ports)
     {
-        this(data, logs, ports, null, Ground.LOOPBACK);
+        this(data, logs, ports, null, NodePlacement.LOOPBACK);
     }
 
     private ClusterPlan(
-        final Path data, final Path logs, final PortBlock ports, final Path temporary, final Ground ground)
+        final Path data, final Path logs, final PortBlock ports, final Path temporary, final NodePlacement placement)
     {
         this.temporary = temporary;
-        this.ground = ground;
+        this.placement = placement;
         this.data = data.toAbsolutePath().normalize();
         this.logs = logs.toAbsolutePath().normalize();
         this.ports = ports;
         for (int i = 0; i < MASTERS; i++)
         {
-            add(Kind.MASTER, i);
+            add(ProcessKind.MASTER, i);
         }
         for (int i = 1; i <= SESSIONS; i++)
         {
-            add(Kind.SESSION, i);
+            add(ProcessKind.SESSION, i);
         }
         for (int i = 1; i <= GAMES; i++)
         {
-            add(Kind.GAME, i);
+            add(ProcessKind.GAME, i);
         }
-        for (final Kind kind : Kind.values())
+        for (final ProcessKind kind : ProcessKind.values())
         {
             settings.put(kind, new LinkedHashMap<>());
         }
     }
 
     /**
-     * A cluster at free ports with its files in a new folder, both of which it gives back when it is closed.
+     * Plans a cluster with free ports and a new temporary directory. Closing the cluster releases both.
      *
      * @throws CodedException PORTS_TAKEN.
      */
     public static ClusterPlan temporary()
     {
-        return temporary(Ground.LOOPBACK);
+        return temporary(NodePlacement.LOOPBACK);
     }
 
-    /** The same, on other ground; its ports are free on loopback, and taken to be free there. */
-    public static ClusterPlan temporary(final Ground ground)
+    /** Plans the same with another placement. Its ports are free on loopback, and assumed to be free there. */
+    public static ClusterPlan temporary(final NodePlacement placement)
     {
         try
         {
             final Path folder = Files.createTempDirectory("muster-");
-            return new ClusterPlan(folder.resolve("data"), folder.resolve("logs"), PortBlock.claim(), folder, ground);
+            return new ClusterPlan(folder.resolve("data"), folder.resolve("logs"), PortBlock.claim(), folder,
+                placement);
         }
         catch (final IOException ex)
         {
-            throw new CodedException(ErrorCode.FILE_UNWRITABLE, "cannot make a folder: " + ex.getMessage());
+            throw new CodedException(ErrorCode.FILE_UNWRITABLE, "cannot create a directory: " + ex.getMessage());
         }
     }
 
-    private void add(final Kind kind, final int number)
+    private void add(final ProcessKind kind, final int number)
     {
-        final int firstPort = ports.port(places.size() * PORTS_PER_NODE);
+        final int firstPort = ports.port(nodes.size() * PORTS_PER_NODE);
         final String name = kind.word() + "-" + number;
-        final Path memory = Files.isWritable(MEMORY_DISK) ? MEMORY_DISK : Path.of(System.getProperty("java.io.tmpdir"));
-        places.add(new NodePlace(
+        nodes.add(new NodeSpec(
             kind,
             number,
-            ground.host(kind, number),
+            NodeSpec.idOf(kind, number),
+            placement.host(kind, number),
             firstPort,
             data.resolve("conf").resolve(name + ".conf"),
             logs.resolve(name + ".log"),
-            memory.resolve("muster-" + firstPort + "-" + name)));
+            bufferFolder(MEMORY_DISK).resolve("muster-" + firstPort + "-" + name)));
     }
 
-    /** Give every node of a kind a setting that is not the default. The value is written as it is, so quote a text. */
-    public ClusterPlan with(final Kind kind, final String setting, final String value)
+    /**
+     * Returns the folder for the buffers of the media drivers: the given one, or the folder for temporary files if it
+     * is too small. A container has 64 MiB of shared memory by default, which is not enough for seven processes.
+     */
+    static Path bufferFolder(final Path memoryDisk)
+    {
+        try
+        {
+            if (Files.isWritable(memoryDisk) && Files.getFileStore(memoryDisk).getTotalSpace() >= MEMORY_DISK_MIN)
+            {
+                return memoryDisk;
+            }
+        }
+        catch (final IOException ex)
+        {
+            // Without its size it cannot be used.
+        }
+        return Path.of(System.getProperty("java.io.tmpdir"));
+    }
+
+    /** Adds a setting for every node of a kind. The value is written as HOCON, so a text must be quoted. */
+    public ClusterPlan with(final ProcessKind kind, final String setting, final String value)
     {
         settings.get(kind).put(setting, value);
         return this;
     }
 
-    /** Have game nodes run games of these jars too. @param jars as the setting {@code game.jars} has them. */
+    /** Adds games to the game nodes. @param jars in the format of the setting {@code game.jars}; may be empty. */
     public ClusterPlan games(final String jars)
     {
-        return jars.isEmpty() ? this : with(Kind.GAME, "game.jars", ConfigFiles.quoted(jars));
+        return jars.isEmpty() ? this : with(ProcessKind.GAME, "game.jars", NodeConfigWriter.quoted(jars));
     }
 
-    /** Have session and game nodes capture, each in a folder of its name beside the masters'. */
+    /** Enables capture on session and game nodes, each in a directory of its name beside those of the masters. */
     public ClusterPlan capturing()
     {
         isCapturing = true;
@@ -162,22 +186,22 @@ public final class ClusterPlan
         return isCapturing;
     }
 
-    public List<NodePlace> places()
+    public List<NodeSpec> nodes()
     {
-        return List.copyOf(places);
+        return List.copyOf(nodes);
     }
 
-    List<NodePlace> places(final Kind kind)
+    List<NodeSpec> nodes(final ProcessKind kind)
     {
-        return places.stream().filter((place) -> place.kind() == kind).toList();
+        return nodes.stream().filter((spec) -> spec.kind() == kind).toList();
     }
 
-    Ground ground()
+    NodePlacement placement()
     {
-        return ground;
+        return placement;
     }
 
-    /** Where the nodes keep what must last: each in a folder of its name. */
+    /** Returns the directory of persistent data, with one subdirectory per node. */
     public Path data()
     {
         return data;
@@ -188,7 +212,7 @@ public final class ClusterPlan
         return logs;
     }
 
-    /** The folder to delete at the end, if any. */
+    /** Returns the temporary directory that is deleted at the end, if any. */
     Optional<Path> folder()
     {
         return Optional.ofNullable(temporary);
@@ -204,7 +228,36 @@ public final class ClusterPlan
         return data.resolve("conf").resolve("session.key");
     }
 
-    Map<String, String> settings(final Kind kind)
+    /** Returns the file with the secret that all processes of the cluster share. */
+    Path clusterKeyFile()
+    {
+        return data.resolve("conf").resolve("cluster.key");
+    }
+
+    /** Returns the file with the token of all status pages. */
+    Path statusTokenFile()
+    {
+        return data.resolve("conf").resolve("status.token");
+    }
+
+    /** Returns the settings file of the host agent that {@code up} starts. */
+    Path hostFile()
+    {
+        return data.resolve("conf").resolve("host.json");
+    }
+
+    /** Returns the file with the token of the host agent. */
+    Path hostTokenFile()
+    {
+        return data.resolve("conf").resolve("host.token");
+    }
+
+    int hostPort()
+    {
+        return ports.port(HOST_PORT);
+    }
+
+    Map<String, String> settings(final ProcessKind kind)
     {
         return settings.get(kind);
     }

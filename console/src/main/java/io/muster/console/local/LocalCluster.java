@@ -1,8 +1,12 @@
 package io.muster.console.local;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.muster.node.Await;
+import io.muster.node.MasterMembers;
+import io.muster.node.ProgressDeadline;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
+import io.muster.node.machine.Endpoint;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -24,45 +28,68 @@ import java.util.stream.Stream;
  *     cluster.kill(old);
  *     cluster.awaitLeaderOtherThan(old);
  *     cluster.restart(old);
- *     cluster.awaitStandby(old);
+ *     cluster.awaitHealthy(old);
  * </pre>
- * Closing it stops every process; a shutdown hook kills what is left, and leashed nodes end by themselves even when
- * this process is killed.
+ * Closing it stops all processes. A shutdown hook kills those that remain. Nodes that end with their parent stop even
+ * when this process is killed.
  */
 public final class LocalCluster implements AutoCloseable
 {
     private static final long READY_NS = TimeUnit.SECONDS.toNanos(120);
     private static final long LEADER_NS = TimeUnit.SECONDS.toNanos(30);
-    private static final long LOOK_MS = 50;
+    private static final long POLL_INTERVAL_MS = 50;
 
     private final ClusterPlan plan;
-    private final boolean isLeashed;
+    private final boolean endsWithParent;
     private final List<LocalNode> nodes;
-    private final StatusReader statuses = new StatusReader();
-    private final Thread hook = new Thread(this::abandon, "kill-nodes");
-    private boolean isKept;
+    private final StatusClient statusClient;
+    private final Thread hook = new Thread(this::cleanUp, "kill-nodes");
+    private boolean retainsFiles;
 
     /**
-     * A cluster that is not started yet.
+     * Creates a cluster without starting it.
      *
-     * @param isLeashed whether the nodes are to end with this process, however that dies.
+     * @param endsWithParent true if the nodes are to stop when this process ends for any reason.
      */
-    public LocalCluster(final ClusterPlan plan, final boolean isLeashed)
+    public LocalCluster(final ClusterPlan plan, final boolean endsWithParent)
     {
-        this(plan, isLeashed, plan.places().stream().map((place) -> new LocalNode(place, plan.ground())).toList());
+        this(plan, endsWithParent, plan.nodes().stream().map((spec) -> new LocalNode(spec, plan.placement())).toList());
     }
 
-    LocalCluster(final ClusterPlan plan, final boolean isLeashed, final List<LocalNode> nodes)
+    LocalCluster(final ClusterPlan plan, final boolean endsWithParent, final List<LocalNode> nodes)
+    {
+        this(plan, endsWithParent, nodes, plan.statusTokenFile());
+    }
+
+    private LocalCluster(
+        final ClusterPlan plan, final boolean endsWithParent, final List<LocalNode> nodes, final Path statusTokenFile)
     {
         this.plan = plan;
-        this.isLeashed = isLeashed;
+        this.endsWithParent = endsWithParent;
         this.nodes = nodes;
+        statusClient = new StatusClient(statusTokenFile);
     }
 
     /**
-     * Start every node and wait until a master leads and all are healthy. On failure everything is killed again.
+     * Returns the masters of a cluster whose processes this one does not manage, here or on other machines. Only the
+     * methods that read status pages or send commands to them are available.
+     */
+    public static LocalCluster ofMasters(final MasterMembers masters, final Path statusTokenFile)
+    {
+        return elsewhere(masters.all().stream().map((member) -> new NodeSpec(ProcessKind.MASTER, member.memberId(),
+            member.memberId(), member.host(), member.basePort(), null, null, null)).toList(), statusTokenFile);
+    }
+
+    /** Returns the same with nodes of any kind. */
+    static LocalCluster elsewhere(final List<NodeSpec> specs, final Path statusTokenFile)
+    {
+        return new LocalCluster(null, false, specs.stream().map(LocalNode::elsewhere).toList(), statusTokenFile);
+    }
+
+    /**
+     * Starts all nodes, and waits until a master leads and all are healthy. After a failure all nodes are killed.
      *
-     * @throws CodedException FILE_UNWRITABLE, NODE_FAILED, NODE_LATE or LEADER_MISSING.
+     * @throws CodedException FILE_UNWRITABLE, NODE_FAILED, NODE_START_TIMEOUT or LEADER_MISSING.
      */
     public void start()
     {
@@ -71,36 +98,45 @@ public final class LocalCluster implements AutoCloseable
         });
     }
 
-    /** @param onStarted called when the processes are there, before they are ready. */
+    /** @param onStarted called when the processes have started, before they are ready. */
     void start(final Runnable onStarted)
     {
-        new ConfigFiles(plan).write();
+        new NodeConfigWriter(plan).write();
         Runtime.getRuntime().addShutdownHook(hook);
         try
         {
-            final long deadlineNs = System.nanoTime() + READY_NS;
-            nodes.forEach((node) -> node.start(isLeashed));
+            nodes.forEach((node) -> node.start(endsWithParent));
             onStarted.run();
-            awaitAll(deadlineNs, LocalNode::isReady);
-            awaitAll(deadlineNs, this::isHealthy);
+            final ProgressDeadline deadline = deadline(READY_NS);
+            awaitAll(deadline, LocalNode::isReady);
+            awaitAll(deadline, this::isHealthy);
             awaitLeader();
         }
-        catch (final RuntimeException ex)
+        catch (final RuntimeException | Error ex)
         {
-            // The logs say why.
+            // The logs contain the cause.
             keepFiles();
             killAll();
-            unhook();
+            removeHook();
             throw ex;
         }
-        if (!isLeashed)
+        if (!endsWithParent)
         {
-            unhook();
+            removeHook();
         }
     }
 
-    /** All at once, so that one that ends is seen while another is still starting. */
-    private void awaitAll(final long deadlineNs, final Predicate<LocalNode> condition)
+    /** Returns a time limit that is extended while the nodes compute or log. */
+    private ProgressDeadline deadline(final long limitNs)
+    {
+        return new ProgressDeadline(
+            limitNs,
+            () -> nodes.stream().map(LocalNode::process).flatMap(Optional::stream),
+            () -> nodes.stream().mapToLong((node) -> node.spec().log().toFile().length()).sum());
+    }
+
+    /** Waits for all nodes together, so that a failure is detected while others are still starting. */
+    private void awaitAll(final ProgressDeadline deadline, final Predicate<LocalNode> condition)
     {
         List<LocalNode> waiting = nodes;
         while (true)
@@ -111,9 +147,18 @@ public final class LocalCluster implements AutoCloseable
                 return;
             }
             nodes.forEach(LocalNode::failIfEnded);
-            waiting.get(0).failIfLate(deadlineNs);
-            Await.pass(LOOK_MS);
+            if (deadline.hasPassed())
+            {
+                throw waiting.get(0).late();
+            }
+            Await.delay(POLL_INTERVAL_MS);
         }
+    }
+
+    /** Returns the file with the secret of the cluster. Other processes need it to connect to the nodes. */
+    public Path clusterKeyFile()
+    {
+        return plan.clusterKeyFile();
     }
 
     public List<LocalNode> nodes()
@@ -121,169 +166,195 @@ public final class LocalCluster implements AutoCloseable
         return nodes;
     }
 
-    public List<LocalNode> nodes(final Kind kind)
+    public List<LocalNode> nodes(final ProcessKind kind)
     {
-        return nodes.stream().filter((node) -> node.place().kind() == kind).toList();
+        return nodes.stream().filter((node) -> node.spec().kind() == kind).toList();
     }
 
-    /** Such as {@code node(Kind.GAME, 2)}. */
-    public LocalNode node(final Kind kind, final int number)
+    /** Returns a node, such as {@code node(ProcessKind.GAME, 2)}. */
+    public LocalNode node(final ProcessKind kind, final int number)
     {
         return nodes.stream()
-            .filter((node) -> node.place().kind() == kind && node.place().number() == number)
+            .filter((node) -> node.spec().kind() == kind && node.spec().number() == number)
             .findFirst()
             .orElseThrow(() -> new IllegalArgumentException("no " + kind.word() + "-" + number));
     }
 
-    /** The games that the game nodes say they run. */
+    /** Returns the game types that the game nodes report. */
     public List<String> gameTypes()
     {
-        return nodes(Kind.GAME).stream()
+        return nodes(ProcessKind.GAME).stream()
             .flatMap((node) -> status(node).stream())
             .flatMap((status) -> Stream.of(status.text(NodeStatus.GAME_TYPES).split(",")))
             .distinct().sorted().toList();
     }
 
-    /** Where players connect: host:port of each session node. */
+    /** Returns the endpoints for players: host:port of each session node. */
     public List<String> playerEndpoints()
     {
-        return nodes(Kind.SESSION).stream().map((node) -> node.place().host() + ":" + node.place().tcpPort()).toList();
+        return nodes(ProcessKind.SESSION).stream().map((node) ->
+            Endpoint.of(node.spec().host(), node.spec().tcpPort())).toList();
     }
 
-    /** The node's status page, or empty when it does not answer. */
+    /** Returns the status page of a node, or empty if it does not reply. */
     public Optional<NodeStatus> status(final LocalNode node)
     {
-        return node.isAlive() ? statuses.read(node.place()) : Optional.empty();
+        return node.isAlive() ? statusClient.read(node.spec()) : Optional.empty();
     }
 
-    /** What a master answers to a query, both as they go by wire; or empty when it gives no answer now. */
-    public Optional<byte[]> ask(final LocalNode node, final byte[] query)
+    /** Returns another page of a node that consists of JSON, such as {@code /settings}, or empty without a reply. */
+    public Optional<JsonNode> page(final LocalNode node, final String path)
     {
-        return node.isAlive() ? statuses.ask(node.place(), query) : Optional.empty();
+        return node.isAlive() ? statusClient.page(node.spec(), path) : Optional.empty();
     }
 
-    /** Whether the node's process lives and says that it does its work: a master that it follows the log. */
+    /** Sends an encoded query to a master. Returns the encoded reply, or empty if there is none. */
+    public Optional<byte[]> query(final LocalNode node, final byte[] query)
+    {
+        return node.isAlive() ? statusClient.query(node.spec(), query) : Optional.empty();
+    }
+
+    /**
+     * Sends a command to a master. Returns the reply, or empty if it is not known whether the command was applied.
+     *
+     * @param path of the command on the status page, with its parameters.
+     */
+    public Optional<String> command(final LocalNode node, final String path)
+    {
+        return node.isAlive() ? statusClient.command(node.spec(), path) : Optional.empty();
+    }
+
+    /** True if the process runs and reports that it is healthy: a master follows the log, others are registered. */
     public boolean isHealthy(final LocalNode node)
     {
-        return node.isAlive() && statuses.isHealthy(node.place());
+        return node.isAlive() && statusClient.isHealthy(node.spec());
     }
 
-    /** The master that says that it leads; of two that say so, the one of the later term. */
+    /** True if the process runs and the answer of its probe is yes. @param path such as {@code /readyz}. */
+    public boolean probe(final LocalNode node, final String path)
+    {
+        return node.isAlive() && statusClient.probe(node.spec(), path);
+    }
+
+    /** Returns the master that reports to lead; if there are two, the one with the later term. */
     public Optional<LocalNode> leader()
     {
-        return nodes(Kind.MASTER).stream()
+        return nodes(ProcessKind.MASTER).stream()
             .flatMap((node) -> status(node).stream())
             .filter(NodeStatus::isLeader)
             .max(Comparator.comparingLong(NodeStatus::term))
-            .map((status) -> node(Kind.MASTER, status.place().number()));
+            .map((status) -> node(ProcessKind.MASTER, status.spec().number()));
     }
 
-    /** @throws CodedException LEADER_MISSING after half a minute. */
+    /** @throws CodedException LEADER_MISSING after half a minute without progress. */
     public LocalNode awaitLeader()
     {
         return awaitLeaderOtherThan(null);
     }
 
-    /** @throws CodedException LEADER_MISSING after half a minute. */
+    /** @throws CodedException LEADER_MISSING after half a minute without progress. */
     public LocalNode awaitLeaderOtherThan(final LocalNode old)
     {
-        final long deadlineNs = System.nanoTime() + LEADER_NS;
-        while (System.nanoTime() - deadlineNs < 0)
+        final ProgressDeadline deadline = deadline(LEADER_NS);
+        while (!deadline.hasPassed())
         {
             final Optional<LocalNode> leader = leader();
             if (leader.isPresent() && leader.get() != old)
             {
                 return leader.get();
             }
-            Await.pass(LOOK_MS);
+            Await.delay(POLL_INTERVAL_MS);
         }
         throw new CodedException(ErrorCode.LEADER_MISSING,
             "no master " + (old == null ? "" : "but " + old + " ") + "led within " +
             TimeUnit.NANOSECONDS.toSeconds(LEADER_NS) + " s; their logs are in " + plan.logs());
     }
 
-    /** SIGKILL: the node is gone at once, as when its machine loses power. */
+    /** Sends SIGKILL. The node ends at once, as after a power failure of its machine. */
     public void kill(final LocalNode node)
     {
         node.kill();
     }
 
-    /** SIGTERM: the node closes in order; one that takes longer than ten seconds is killed. */
+    /** Sends SIGTERM, for a graceful shutdown. The node is killed after ten seconds. */
     public void stop(final LocalNode node)
     {
-        node.askToStop();
+        node.requestStop();
         node.awaitStopped();
     }
 
-    /** Start a node that was killed or stopped, with what it has on disk, without waiting for it. */
+    /** Restarts a node that was killed or stopped from its disk, and does not wait until it is ready. */
     public void restart(final LocalNode node)
     {
         if (node.isAlive())
         {
-            throw new IllegalStateException(node + " is alive");
+            throw new IllegalStateException(node + " is running");
         }
-        node.start(isLeashed);
+        node.start(endsWithParent);
     }
 
     /**
-     * Wait until a node does its work: a master that it follows the log, the others that the master knows them.
+     * Waits until a node is healthy: a master follows the log, others are registered.
      *
-     * @throws CodedException NODE_FAILED, or NODE_LATE after two minutes.
+     * @throws CodedException NODE_FAILED, or NODE_START_TIMEOUT after two minutes without progress.
      */
     public void awaitHealthy(final LocalNode node)
     {
-        final long deadlineNs = System.nanoTime() + READY_NS;
+        final ProgressDeadline deadline = deadline(READY_NS);
         while (!isHealthy(node))
         {
             node.failIfEnded();
-            node.failIfLate(deadlineNs);
-            Await.pass(LOOK_MS);
+            if (deadline.hasPassed())
+            {
+                throw node.late();
+            }
+            Await.delay(POLL_INTERVAL_MS);
         }
     }
 
-    /** Stop players' nodes first, masters last, so that each can say goodbye to the next. */
+    /** Stops session and game nodes first, masters last, so that the nodes can deregister. */
     public void stopAll()
     {
-        final List<LocalNode> outer = new ArrayList<>(nodes(Kind.SESSION));
-        outer.addAll(nodes(Kind.GAME));
-        outer.forEach(LocalNode::askToStop);
+        final List<LocalNode> outer = new ArrayList<>(nodes(ProcessKind.SESSION));
+        outer.addAll(nodes(ProcessKind.GAME));
+        outer.forEach(LocalNode::requestStop);
         outer.forEach(LocalNode::awaitStopped);
-        nodes(Kind.MASTER).forEach(LocalNode::askToStop);
-        nodes(Kind.MASTER).forEach(LocalNode::awaitStopped);
-        nodes.forEach((node) -> deleteTree(node.place().aeron()));
+        nodes(ProcessKind.MASTER).forEach(LocalNode::requestStop);
+        nodes(ProcessKind.MASTER).forEach(LocalNode::awaitStopped);
+        nodes.forEach((node) -> deleteTree(node.spec().aeron()));
     }
 
-    /** SIGKILL to every process that is alive. */
+    /** Sends SIGKILL to all running processes. */
     void killAll()
     {
         nodes.forEach((node) -> node.process().ifPresent(ProcessHandle::destroyForcibly));
         nodes.forEach(LocalNode::awaitStopped);
-        nodes.forEach((node) -> deleteTree(node.place().aeron()));
+        nodes.forEach((node) -> deleteTree(node.spec().aeron()));
     }
 
-    /** The end of this process has come first. */
-    private void abandon()
+    /** Cleans up when this process ends without {@link #close}. */
+    private void cleanUp()
     {
         killAll();
         deleteFolder();
     }
 
-    /** Do not delete the folder of a temporary cluster; returns the place of the logs. */
+    /** Retains the directory of a temporary cluster. Returns the directory of the logs. */
     public Path keepFiles()
     {
-        isKept = true;
+        retainsFiles = true;
         return plan.logs();
     }
 
     private void deleteFolder()
     {
-        if (!isKept)
+        if (!retainsFiles)
         {
             plan.folder().ifPresent(LocalCluster::deleteTree);
         }
     }
 
-    private void unhook()
+    private void removeHook()
     {
         try
         {
@@ -291,11 +362,11 @@ public final class LocalCluster implements AutoCloseable
         }
         catch (final IllegalStateException ex)
         {
-            // The JVM is shutting down, and the hook runs or has run.
+            // The JVM is shutting down, so the hook runs or has run.
         }
     }
 
-    /** Delete a folder and all that is in it; what is gone already is not missed. */
+    /** Deletes a directory with its content, if it exists. */
     public static void deleteTree(final Path folder)
     {
         if (!Files.exists(folder))
@@ -319,7 +390,7 @@ public final class LocalCluster implements AutoCloseable
     public void close()
     {
         stopAll();
-        unhook();
+        removeHook();
         deleteFolder();
         plan.ports().close();
     }

@@ -1,5 +1,6 @@
 package io.muster.console.local;
 
+import io.muster.console.host.ProcessFiles;
 import io.muster.node.Await;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
@@ -13,97 +14,105 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
-/** One node of the cluster and its process, which may be gone, and be started again. */
+/** One node of a local cluster and its process, which can be stopped and started again. */
 public final class LocalNode
 {
     private static final long STOP_MS = 10_000;
     private static final long KILL_MS = 5_000;
     private static final int LOG_LINES = 8;
 
-    private final NodePlace place;
-    private final ClusterPlan.Ground ground;
+    private final NodeSpec spec;
+    private final ClusterPlan.NodePlacement placement;
+    private final boolean isElsewhere;
+    private Supplier<ProcessHandle> latest;
     private ProcessHandle process;
-    /** Held so that the pipe to the node stays open as long as this process lives. */
-    private Process leash;
+    /** Referenced so that the pipe to the node stays open while this process runs. */
+    private Process parentPipe;
     private long logBegin;
 
-    LocalNode(final NodePlace place, final ClusterPlan.Ground ground)
+    LocalNode(final NodeSpec spec, final ClusterPlan.NodePlacement placement)
     {
-        this.place = place;
-        this.ground = ground;
+        this(spec, placement, false);
     }
 
-    /** A node that another run of the console has started. */
-    LocalNode(final NodePlace place, final ProcessHandle process)
+    private LocalNode(final NodeSpec spec, final ClusterPlan.NodePlacement placement, final boolean isElsewhere)
     {
-        this(place, ClusterPlan.Ground.LOOPBACK);
-        this.process = process;
+        this.spec = spec;
+        this.placement = placement;
+        this.isElsewhere = isElsewhere;
     }
 
-    public NodePlace place()
+    /** Returns a node whose process is not managed here, and which counts as alive. */
+    static LocalNode elsewhere(final NodeSpec spec)
     {
-        return place;
+        return new LocalNode(spec, ClusterPlan.NodePlacement.LOOPBACK, true);
     }
 
-    /** Such as {@code master-0}. */
+    /** Creates a node that a host agent restarts. @param latest returns its present process, or null. */
+    LocalNode(final NodeSpec spec, final Supplier<ProcessHandle> latest)
+    {
+        this(spec, ClusterPlan.NodePlacement.LOOPBACK);
+        this.latest = latest;
+        process = latest.get();
+    }
+
+    public NodeSpec spec()
+    {
+        return spec;
+    }
+
+    /** Returns the name, such as {@code master-0}. */
     public String name()
     {
-        return place.name();
+        return spec.name();
     }
 
-    /** Whether the process runs. One that has ended and waits for its parent to notice does not. */
+    /** True if the process runs. A zombie process does not count. */
     public boolean isAlive()
     {
-        return process != null && process.isAlive() && !isZombie();
+        if (latest != null && !isRunning())
+        {
+            final ProcessHandle restarted = latest.get();
+            process = restarted == null ? process : restarted;
+        }
+        return isElsewhere || isRunning();
     }
 
-    /** A node that outlived the console belongs to the system's first process, which may take seconds to notice. */
-    private boolean isZombie()
+    private boolean isRunning()
     {
-        try
-        {
-            final String stat = Files.readString(Path.of("/proc", String.valueOf(process.pid()), "stat"));
-            return stat.startsWith("Z", stat.lastIndexOf(')') + 2);
-        }
-        catch (final IOException ex)
-        {
-            // Gone for good, or a system without /proc.
-            return false;
-        }
+        return process != null && ProcessFiles.isRunning(process);
     }
 
-    /** The process, if it was ever started. */
+    /** Returns the process, if it was ever started. */
     public Optional<ProcessHandle> process()
     {
         return Optional.ofNullable(process);
     }
 
     /**
-     * Start the process; it is not ready yet.
+     * Starts the process, and does not wait until it is ready.
      *
-     * @param isLeashed whether the node ends when this process does, however that dies.
+     * @param endsWithParent true if the node is to stop when this process ends for any reason.
      */
-    void start(final boolean isLeashed)
+    void start(final boolean endsWithParent)
     {
-        final List<String> arguments = new ArrayList<>(List.of("--config", place.config().toString()));
-        if (isLeashed)
+        final List<String> command = command();
+        if (endsWithParent)
         {
-            arguments.add("--leashed");
+            command.add("--stop-with-parent");
         }
-        final List<String> command = new ArrayList<>(ground.prefix(name()));
-        command.addAll(Jvm.node(place.kind(), place.kind().jvmFlags()));
-        command.addAll(arguments);
         try
         {
-            Files.createDirectories(place.log().getParent());
-            logBegin = Files.exists(place.log()) ? Files.size(place.log()) : 0;
-            leash = new ProcessBuilder(command)
+            Files.createDirectories(spec.log().getParent());
+            logBegin = Files.exists(spec.log()) ? Files.size(spec.log()) : 0;
+            parentPipe = new ProcessBuilder(command)
                 .redirectErrorStream(true)
-                .redirectInput(isLeashed ? ProcessBuilder.Redirect.PIPE : ProcessBuilder.Redirect.from(nothing()))
-                .redirectOutput(ProcessBuilder.Redirect.appendTo(place.log().toFile()))
+                .redirectInput(endsWithParent ? ProcessBuilder.Redirect.PIPE : ProcessBuilder.Redirect.from(devNull()))
+                .redirectOutput(ProcessBuilder.Redirect.appendTo(spec.log().toFile()))
                 .start();
-            process = leash.toHandle();
+            process = parentPipe.toHandle();
         }
         catch (final IOException ex)
         {
@@ -111,12 +120,21 @@ public final class LocalNode
         }
     }
 
-    private static File nothing()
+    /** Returns the command that starts the process. */
+    List<String> command()
+    {
+        final List<String> command = new ArrayList<>(placement.prefix(name()));
+        command.addAll(JvmCommandLine.node(spec.kind(), spec.kind().jvmFlags()));
+        command.addAll(List.of("--config", spec.config().toString()));
+        return command;
+    }
+
+    private static File devNull()
     {
         return Path.of("/dev/null").toFile();
     }
 
-    /** Whether the node has said its {@code ready} line. */
+    /** True if the node has printed its {@code ready} line. */
     boolean isReady()
     {
         return logText().lines().anyMatch((line) -> line.startsWith("ready "));
@@ -131,28 +149,25 @@ public final class LocalNode
         }
     }
 
-    /** @throws CodedException NODE_LATE with the end of the node's log. */
-    void failIfLate(final long deadlineNs)
+    /** Returns the failure NODE_START_TIMEOUT with the end of the node's log. */
+    CodedException late()
     {
-        if (System.nanoTime() - deadlineNs >= 0)
-        {
-            throw failure(ErrorCode.NODE_LATE, "was not ready in time");
-        }
+        return failure(ErrorCode.NODE_START_TIMEOUT, "was not ready in time");
     }
 
-    private CodedException failure(final ErrorCode error, final String what)
+    private CodedException failure(final ErrorCode error, final String problem)
     {
         final List<String> lines = logText().lines().toList();
         final String end = String.join("\n", lines.subList(Math.max(0, lines.size() - LOG_LINES), lines.size()));
-        return new CodedException(error, name() + " " + what + "; its log " + place.log() + " ends with\n" + end);
+        return new CodedException(error, name() + " " + problem + "; its log " + spec.log() + " ends with\n" + end);
     }
 
-    /** What the present process has logged. */
+    /** Returns the log output of the current process. */
     public String logText()
     {
         try
         {
-            final byte[] bytes = Files.readAllBytes(place.log());
+            final byte[] bytes = Files.readAllBytes(spec.log());
             final int begin = (int)Math.min(logBegin, bytes.length);
             return new String(bytes, begin, bytes.length - begin, StandardCharsets.UTF_8);
         }
@@ -162,7 +177,7 @@ public final class LocalNode
         }
     }
 
-    /** SIGKILL, and wait until the process is gone. */
+    /** Sends SIGKILL and waits until the process has ended. */
     void kill()
     {
         if (isAlive())
@@ -172,8 +187,8 @@ public final class LocalNode
         }
     }
 
-    /** SIGTERM without waiting: the node closes in order. */
-    void askToStop()
+    /** Sends SIGTERM without waiting; the node shuts down gracefully. */
+    void requestStop()
     {
         if (isAlive())
         {
@@ -181,7 +196,7 @@ public final class LocalNode
         }
     }
 
-    /** Wait until the process is gone; one that does not end in time is killed. */
+    /** Waits until the process has ended, and kills it after a timeout. */
     void awaitStopped()
     {
         if (isAlive() && !awaitEnd(STOP_MS))
@@ -192,7 +207,7 @@ public final class LocalNode
 
     private boolean awaitEnd(final long timeoutMs)
     {
-        return Await.holds(timeoutMs, () -> !isAlive());
+        return Await.within(timeoutMs, () -> !isAlive());
     }
 
     @Override

@@ -2,49 +2,53 @@ package io.muster.console.local;
 
 import com.fasterxml.jackson.databind.JsonNode;
 
-/** What a node's status page said: one flat object. Names are those of the node's counters and texts. */
-public record NodeStatus(NodePlace place, JsonNode values)
+/** The content of a node's status page: one flat JSON object with the values of its counters and texts. */
+public record NodeStatus(NodeSpec spec, JsonNode values)
 {
-    /** Names on the status pages. */
+    /** A master that has applied the log up to this distance from its end can take the place of another one. */
+    public static final long BEHIND_BYTES_MAX = 256 * 1024;
+
+    /** Keys of the status page. */
     public static final String ROLE = "role";
     public static final String TERM = "leadership_term";
+    public static final String TERM_AGE_MS = "leadership_term_ms";
     public static final String POSITION = "applied_position";
     public static final String NODES = "nodes";
     public static final String USERS = "users";
     public static final String INSTANCES = "instances";
     public static final String GAME_TYPES = "game_types";
 
-    /** Whether this master says that it leads. */
+    /** True if this master reports that it is the leader. */
     public boolean isLeader()
     {
         return "leader".equals(text(ROLE));
     }
 
-    /** {@code leader} or {@code standby} of a master, {@code up} of others. */
+    /** Returns the role of a master, {@code leader} or {@code follower}; {@code up} for other nodes. */
     public String role()
     {
-        return place.kind() == Kind.MASTER ? text(ROLE) : "up";
+        return spec.kind() == ProcessKind.MASTER ? text(ROLE) : "up";
     }
 
-    /** Of the log's leadership, at a master. */
+    /** Returns the leadership term of a master. */
     public long term()
     {
         return number(TERM);
     }
 
-    /** As a person wants to see it: a dash when the node says no such thing. */
-    public String shown(final String name)
+    /** Returns a value as text, or a dash if the page does not have it. */
+    public String textOrDash(final String name)
     {
         return values.has(name) ? text(name) : "-";
     }
 
-    /** A number, or 0 when the node says no such thing. */
+    /** Returns a number, or 0 if the page does not have it. */
     public long number(final String name)
     {
         return values.path(name).asLong();
     }
 
-    /** A text, or empty when the node says no such thing. */
+    /** Returns a text, or an empty one if the page does not have it. */
     public String text(final String name)
     {
         return values.path(name).asText();

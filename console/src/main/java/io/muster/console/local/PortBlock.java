@@ -15,12 +15,12 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
 /**
- * A hundred ports in a row, ten for each node. A claimed block is locked against other claims on this machine until it
- * is closed, so that two test runs at once do not meet between the look and the bind.
+ * A range of 100 ports, ten for each node. A claimed block is locked for other processes on this machine until it is
+ * closed. This prevents two test runs from choosing the same ports before they bind them.
  */
 public final class PortBlock implements AutoCloseable
 {
-    /** Ports of a block. */
+    /** Number of ports in a block. */
     public static final int SIZE = 100;
 
     private static final int FIRST = 21_000;
@@ -37,14 +37,14 @@ public final class PortBlock implements AutoCloseable
         this.lockFile = lockFile;
     }
 
-    /** The block that begins at a port, whether it is free or not. */
+    /** Returns the block that starts at a port, whether its ports are free or not. */
     public static PortBlock at(final int first)
     {
         return new PortBlock(first, null);
     }
 
     /**
-     * A block of which every port is free now, below the range from which the kernel gives out ports by itself.
+     * Returns a block whose ports are all free now, below the kernel's range of ephemeral ports.
      *
      * @throws CodedException PORTS_TAKEN.
      */
@@ -82,7 +82,7 @@ public final class PortBlock implements AutoCloseable
         }
     }
 
-    /** The byte of the file that stands for the block. */
+    /** Locks the byte of the file that represents the block. */
     private static boolean isLocked(final FileChannel file, final int first) throws IOException
     {
         try
@@ -91,12 +91,12 @@ public final class PortBlock implements AutoCloseable
         }
         catch (final OverlappingFileLockException ex)
         {
-            // This very process has it.
+            // This process has already locked it.
             return false;
         }
     }
 
-    /** The first port of a block that somebody listens at, on TCP or UDP, or 0. */
+    /** Returns the first port of a block that is in use, on TCP or UDP; or 0. */
     static int firstTaken(final int first)
     {
         for (int port = first; port < first + SIZE; port++)
@@ -109,7 +109,7 @@ public final class PortBlock implements AutoCloseable
         return 0;
     }
 
-    /** Whether nobody listens at a port, neither on TCP nor on UDP. */
+    /** True if a port is free on both TCP and UDP. */
     static boolean isFree(final int port)
     {
         final InetSocketAddress address = new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
@@ -126,7 +126,7 @@ public final class PortBlock implements AutoCloseable
         }
     }
 
-    /** The port at an offset from the first. */
+    /** Returns the port at an offset from the first. */
     public int port(final int offset)
     {
         if (offset < 0 || offset >= SIZE)
@@ -136,7 +136,7 @@ public final class PortBlock implements AutoCloseable
         return first + offset;
     }
 
-    /** Others may claim the block again. */
+    /** Releases the block. */
     @Override
     public void close()
     {

@@ -1,14 +1,14 @@
 /**
- * A whole cluster on this machine: three masters, session nodes and game nodes, each its own process on loopback.
+ * A whole cluster on this machine: three masters, session nodes and game nodes, each in its own process on loopback.
  * <pre>
  *   demo, up, failover-tests ──> LocalCluster ──> LocalNode ──> a JVM with a node's main class
  *                                     │                            │ log file: the `ready` line
- *                                     └── StatusReader ◄───────────┘ HTTP: who leads, positions, counts
+ *                                     └── StatusClient ◄───────────┘ HTTP: who leads, positions, counts
  * </pre>
- * Hears: the nodes' `ready` lines, ends and status pages. Says: config files, signals.
+ * Reads the nodes' `ready` lines, exits and status pages. Writes configuration files and sends signals.
  * <p>
- * Owner: the thread that made the {@link io.muster.console.local.LocalCluster}; the shutdown hook only kills.
+ * Owned by the thread that created the {@link io.muster.console.local.LocalCluster}; the shutdown hook only kills.
  * <p>
- * Never: calls a node's code in this process, ends a process that it has not started, leaves one behind.
+ * Never calls the code of a node in this process, never stops a process that it did not start, and leaves none running.
  */
 package io.muster.console.local;

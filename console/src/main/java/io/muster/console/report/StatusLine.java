@@ -1,10 +1,10 @@
 package io.muster.console.report;
 
-import io.muster.client.simulation.LiveNumbers;
+import io.muster.client.simulation.SimulationProgress;
 
 import java.util.Locale;
 
-/** The numbers of simulated players, as text for a progress line. */
+/** Formats the numbers of simulated players for a progress line. */
 public final class StatusLine
 {
     private static final double US_PER_MS = 1_000.0;
@@ -13,8 +13,8 @@ public final class StatusLine
     {
     }
 
-    /** Returns what the players did in the last second. */
-    public static String of(final LiveNumbers live)
+    /** Returns a line with the players' activity in the last second. */
+    public static String of(final SimulationProgress live)
     {
         return String.format(Locale.ROOT,
             "%4d players  %3d instances  %5d games finished  %,7d packets/s  p50 %5.1f ms  p99 %6.1f ms",

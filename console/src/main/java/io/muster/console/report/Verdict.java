@@ -2,44 +2,44 @@ package io.muster.console.report;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.muster.client.simulation.CrowdResult;
+import io.muster.client.simulation.PlayerSimulationResult;
 import io.muster.console.local.LocalNode;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** What the players found, what the console saw go wrong beside them, and both in words. */
+/** The result of a run: the verdict of the simulated players, and failures that only the console observed. */
 public final class Verdict
 {
     private static final double US_PER_MS = 1_000.0;
 
-    private final CrowdResult result;
-    private final List<String> wrong = new ArrayList<>();
+    private final PlayerSimulationResult result;
+    private final List<String> failures = new ArrayList<>();
 
-    /** @param seen sentences about what went wrong out of the players' sight. */
-    public Verdict(final CrowdResult result, final List<String> seen)
+    /** @param observed failures that the players cannot observe, one sentence each. */
+    public Verdict(final PlayerSimulationResult result, final List<String> observed)
     {
         this.result = result;
         if (!result.passed())
         {
-            wrong.add(result.verdict());
+            failures.add(result.verdict());
         }
-        wrong.addAll(seen);
+        failures.addAll(observed);
     }
 
     public boolean isOk()
     {
-        return wrong.isEmpty();
+        return failures.isEmpty();
     }
 
-    /** {@code ok}, or what is wrong. */
+    /** Returns {@code ok}, or all failures. */
     public String text()
     {
-        return isOk() ? CrowdResult.OK : String.join("; ", wrong);
+        return isOk() ? PlayerSimulationResult.OK : String.join("; ", failures);
     }
 
-    /** The players' result, with a verdict that may say more than the players could know. */
+    /** Returns the players' result as JSON, with the verdict of {@link #text}. */
     public ObjectNode json()
     {
         return new ObjectMapper().createObjectNode()
@@ -59,18 +59,22 @@ public final class Verdict
             .put("verdict", text());
     }
 
-    /** @param killed the master that was killed, or null. */
-    public String inWords(final LocalNode killed)
+    /**
+     * Returns a summary for the terminal.
+     *
+     * @param killed    the master that was killed, or null.
+     * @param promotion a line about a promoted master, or nothing.
+     */
+    public String summary(final LocalNode killed, final String promotion)
     {
-        final String waits = killed == null ?
-            "Nobody waited longer than %,d ms for an answer of the master" :
-            "When " + killed + ", the leader, was killed, nobody waited longer than %,d ms for an answer of the master";
+        final String condition = killed == null ? "" : " after " + killed + ", the leader, was killed";
         return String.format(Locale.ROOT,
-            "%n%d players finished %,d games; their two sides disagreed about %d of them.%n" +
-            "They were told %,d times that something is done; %d of these were lost, %d events came twice.%n" +
-            "They sent %,d inputs; %d were lost, %d were applied twice.%n" +
-            "An input was answered after %.1f ms (median), %.1f ms (p99).%n" +
-            waits + ", and no running arena was silent for longer than %,d ms.%n" +
+            "%n%d players finished %,d games; in %d of them the players reported different results.%n" +
+            "Acknowledged requests: %,d, lost: %d. Events delivered twice: %d.%n" +
+            "Inputs: %,d, lost: %d, applied twice: %d.%n" +
+            "Time from an input to its output: %.1f ms (median), %.1f ms (p99).%n" +
+            "Longest wait for a reply of the master" + condition + ": %,d ms.%n" + promotion +
+            "Longest gap in a running arena: %,d ms.%n" +
             "Verdict: %s",
             result.players(), result.gamesFinished(), result.gamesDisputed(),
             result.commandsAcknowledged(), result.commandsAcknowledgedLost(), result.eventsDuplicated(),

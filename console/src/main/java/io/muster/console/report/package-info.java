@@ -1,7 +1,7 @@
 /**
- * How a run of simulated players is told: a status line a second, who leads, the verdict in words and as JSON.
+ * Reports a run of simulated players: a status line every second, the current leader, and a verdict as text and JSON.
  * <p>
- * Hears: what the players saw, and the masters' status pages. Says: text. Owner: the main thread. Never: judges by what
- * a server claims.
+ * Receives the players' results and the masters' status pages. Owned by the main thread. The verdict never relies on
+ * the reports of servers.
  */
 package io.muster.console.report;

@@ -20,29 +20,29 @@ class ProgressLineTest
     }
 
     @Test
-    void shouldPrintALineEveryFewSecondsWhereThereIsNoTerminal()
+    void shouldPrintALineEveryFewSecondsWithoutATerminal()
     {
         final ProgressLine line = line(false);
 
         for (int i = 0; i < STEPS; i++)
         {
-            line.begin("asking");
+            line.begin("querying");
             line.update("inserting", i, STEPS);
         }
 
-        assertTrue(out.toString().startsWith("   0 s  h2: asking"), out.toString());
+        assertTrue(out.toString().startsWith("   0 s  h2: querying"), out.toString());
         assertTrue(out.toString().lines().count() < 5, () -> out.toString().lines().count() + " lines");
     }
 
     @Test
-    void shouldRewriteOneLineOnATerminalAndKeepWhatIsToStay()
+    void shouldOverwriteOneLineOnATerminalButNotPermanentLines()
     {
         final ProgressLine line = line(true);
 
         line.begin("starting");
         line.begin("on");
-        line.keep("the leader is killed");
-        line.end();
+        line.printLine("the leader is killed");
+        line.clear();
 
         assertEquals(1, out.toString().lines().filter((text) -> text.endsWith("the leader is killed")).count());
         assertTrue(out.toString().contains("\r   0 s  h2: on      \r"), out.toString());

@@ -1,2 +1,2 @@
-/** Tests of what all commands have in common. */
+/** Tests of the common parts of all commands. */
 package io.muster.console.command;

@@ -1,2 +1,2 @@
-/** What a person types, as a query. */
+/** Tests that conditions are parsed into queries. */
 package io.muster.console.find;

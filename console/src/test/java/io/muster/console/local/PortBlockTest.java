@@ -14,7 +14,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 class PortBlockTest
 {
     @Test
-    void shouldNotGiveTheSamePortsTwice()
+    void shouldNotClaimTheSamePortsTwice()
     {
         try (PortBlock one = PortBlock.claim(); PortBlock other = PortBlock.claim())
         {
@@ -23,7 +23,7 @@ class PortBlockTest
     }
 
     @Test
-    void shouldSeeThatATcpPortIsTaken() throws Exception
+    void shouldDetectATcpPortInUse() throws Exception
     {
         try (PortBlock block = PortBlock.claim(); ServerSocket socket = new ServerSocket())
         {
@@ -35,7 +35,7 @@ class PortBlockTest
     }
 
     @Test
-    void shouldSeeThatAUdpPortIsTaken() throws Exception
+    void shouldDetectAUdpPortInUse() throws Exception
     {
         try (PortBlock block = PortBlock.claim(); DatagramSocket socket = new DatagramSocket(null))
         {
@@ -46,7 +46,7 @@ class PortBlockTest
     }
 
     @Test
-    void shouldKnowItsEnd()
+    void shouldRejectAPortBeyondItsEnd()
     {
         assertThrows(IllegalArgumentException.class, () -> PortBlock.at(20_000).port(PortBlock.SIZE));
     }

@@ -1,2 +1,2 @@
-/** Tests of the console's cluster on this machine, without starting one; failover-tests starts them. */
+/** Tests of the local cluster that start no processes; failover-tests has those that do. */
 package io.muster.console.local;

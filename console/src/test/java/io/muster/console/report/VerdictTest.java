@@ -1,7 +1,7 @@
 package io.muster.console.report;
 
-import io.muster.client.simulation.CrowdResult;
-import io.muster.console.command.JsonFile;
+import io.muster.client.simulation.PlayerSimulationResult;
+import io.muster.console.command.JsonFileOption;
 import org.junit.jupiter.api.Test;
 
 import java.util.List;
@@ -12,33 +12,32 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 class VerdictTest
 {
-    private static CrowdResult resultOf(final String verdict)
+    private static PlayerSimulationResult resultOf(final String verdict)
     {
-        return new CrowdResult(200, 143, 0, 1_234, 0, 0, 56_789, 0, 0, 912, 96, 1_100, 9_000, verdict);
+        return new PlayerSimulationResult(200, 143, 0, 1_234, 0, 0, 56_789, 0, 0, 912, 96, 1_100, 9_000, verdict);
     }
 
     @Test
-    void shouldBeOkOnlyIfNeitherThePlayersNorTheConsoleSawAnythingWrong()
+    void shouldBeOkOnlyWithoutFailuresOfThePlayersAndOfTheConsole()
     {
         assertTrue(new Verdict(resultOf("ok"), List.of()).isOk());
         assertFalse(new Verdict(resultOf("2 inputs were lost"), List.of()).isOk());
-        assertEquals("2 inputs were lost; game-1 ended although nobody killed it",
-            new Verdict(resultOf("2 inputs were lost"), List.of("game-1 ended although nobody killed it")).text());
+        assertEquals("2 inputs were lost; game-1 ended unexpectedly",
+            new Verdict(resultOf("2 inputs were lost"), List.of("game-1 ended unexpectedly")).text());
     }
 
     @Test
-    void shouldSayInWordsWhatThePlayersNoticed()
+    void shouldSummarizeWhatThePlayersObserved()
     {
-        final String words = new Verdict(resultOf("ok"), List.of()).inWords(null);
+        final String summary = new Verdict(resultOf("ok"), List.of()).summary(null, "");
 
-        assertTrue(words.contains("200 players finished 143 games"), words);
-        assertTrue(words.contains("nobody waited longer than 912 ms") ||
-            words.contains("Nobody waited longer than 912 ms"), words);
-        assertTrue(words.endsWith("Verdict: ok"), words);
+        assertTrue(summary.contains("200 players finished 143 games"), summary);
+        assertTrue(summary.contains("Longest wait for a reply of the master: 912 ms."), summary);
+        assertTrue(summary.endsWith("Verdict: ok"), summary);
     }
 
     @Test
-    void shouldWriteTheKeysThatScriptsRelyOn()
+    void shouldWriteStableJsonKeys()
     {
         assertEquals("""
             {
@@ -56,6 +55,6 @@ class VerdictTest
               "inputP50Us" : 1100,
               "inputP99Us" : 9000,
               "verdict" : "ok"
-            }""", JsonFile.pretty(new Verdict(resultOf("ok"), List.of()).json()));
+            }""", JsonFileOption.pretty(new Verdict(resultOf("ok"), List.of()).json()));
     }
 }

@@ -1,8 +1,10 @@
 package io.muster.failover.bench;
 
 import io.muster.console.command.ProgressLine;
+import io.muster.failover.bench.cluster.MusterCluster;
+import io.muster.failover.bench.cluster.RawAeronCluster;
 
-/** Measures failover against raw Aeron Cluster, and says whether it holds its bars. */
+/** Measures the failover of Muster and of raw Aeron Cluster, and checks the result against its targets. */
 final class FailoverBenchmark
 {
     private final FailoverSettings settings;
@@ -15,22 +17,22 @@ final class FailoverBenchmark
 
     FailoverReport run()
     {
-        final Rounds raw;
+        final FailoverRounds raw;
         progress.begin("raw Aeron Cluster: starting three members ...");
-        try (RawCluster cluster = new RawCluster(settings.masters()))
+        try (RawAeronCluster cluster = new RawAeronCluster(settings.masters()))
         {
-            raw = new Rounds(cluster, progress);
+            raw = new FailoverRounds(cluster, progress);
             raw.run(settings.rounds());
         }
-        final Rounds muster;
+        final FailoverRounds muster;
         progress.begin("Muster: starting seven nodes ...");
         try (MusterCluster cluster = new MusterCluster(settings.masters()))
         {
-            muster = new Rounds(cluster, progress);
+            muster = new FailoverRounds(cluster, progress);
             muster.run(settings.rounds());
         }
-        final WitnessPrice witnessed = settings.seconds() == 0 ? null : new WitnessPrice(true, progress);
-        final WitnessPrice unwitnessed = settings.seconds() == 0 ? null : new WitnessPrice(false, progress);
+        final WitnessOverhead witnessed = settings.seconds() == 0 ? null : new WitnessOverhead(true, progress);
+        final WitnessOverhead unwitnessed = settings.seconds() == 0 ? null : new WitnessOverhead(false, progress);
         measure(witnessed, unwitnessed);
 
         final FullLoad fullLoad = settings.minutes() == 0 ? null :
@@ -40,18 +42,18 @@ final class FailoverBenchmark
             fullLoad.run();
         }
 
-        progress.end();
+        progress.clear();
         return new FailoverReport(raw, muster, witnessed, unwitnessed, fullLoad);
     }
 
-    /** In turns, so that a machine that grows slower or faster does so for both. */
-    private void measure(final WitnessPrice witnessed, final WitnessPrice unwitnessed)
+    /** Alternates between the two, so that a machine that becomes slower or faster affects both. */
+    private void measure(final WitnessOverhead witnessed, final WitnessOverhead unwitnessed)
     {
         if (witnessed == null)
         {
             return;
         }
-        for (int i = 1; i <= settings.turns(); i++)
+        for (int i = 1; i <= settings.runs(); i++)
         {
             witnessed.measure(settings.seconds());
             unwitnessed.measure(settings.seconds());

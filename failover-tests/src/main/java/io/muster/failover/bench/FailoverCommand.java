@@ -1,8 +1,8 @@
 package io.muster.failover.bench;
 
-import io.muster.console.command.JsonFile;
+import io.muster.console.command.JsonFileOption;
 import io.muster.console.command.MusterCommand;
-import io.muster.console.command.Range;
+import io.muster.console.command.OptionRange;
 import io.muster.failover.elections.MasterOverrides;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -11,15 +11,14 @@ import picocli.CommandLine.Option;
 import java.util.List;
 import java.util.Optional;
 
-/** {@code muster bench failover}. */
+/** The command {@code bench failover}. */
 @Command(
     name = "failover",
     header = "Measure how long control and play pause when the leader is killed.",
     description = {
-        "Raw Aeron Cluster with an echo service and a whole Muster cluster with players run one after the" +
-            " other, with the" +
-            " same timeouts. The leader is killed (SIGKILL); when another leads it is started again, again and again." +
-            " Then the master is measured with and without witnessing."
+        "Runs raw Aeron Cluster with an echo service, and then a whole Muster cluster with players, with the same" +
+            " timeouts. In each round the leader is killed (SIGKILL), and restarted once another member leads. Then" +
+            " measures the master's throughput with witnessing and without."
     },
     footer = {
         "  ./muster bench failover --rounds 30 --json failover.json",
@@ -27,31 +26,31 @@ import java.util.Optional;
     })
 public final class FailoverCommand implements MusterCommand
 {
-    @Option(names = "--rounds", paramLabel = "N", defaultValue = "30", description = "kills of a leader, of each")
-    @Range(min = 1, max = 1_000)
+    @Option(names = "--rounds", paramLabel = "N", defaultValue = "30", description = "kills of the leader, of each")
+    @OptionRange(min = 1, max = 1_000)
     private int rounds;
 
     @Option(
         names = "--seconds",
         paramLabel = "S",
         defaultValue = "8",
-        description = "length of each throughput measurement, with witnessing and without; 0: none")
-    @Range(min = 0, max = 600, unit = "s")
+        description = "length of each throughput measurement, with witnessing and without; 0: no measurement")
+    @OptionRange(min = 0, max = 600, unit = "s")
     private int seconds;
 
     @Option(
         names = "--load-minutes",
         paramLabel = "M",
         defaultValue = "0",
-        description = "full load in which nobody is killed, and elections are counted")
-    @Range(min = 0, max = 1_440, unit = "min")
+        description = "minutes of full load without a kill, in which elections are counted")
+    @OptionRange(min = 0, max = 1_440, unit = "min")
     private int minutes;
 
     @Mixin
     private MasterOverrides overrides;
 
     @Mixin
-    private JsonFile json;
+    private JsonFileOption json;
 
     @Override
     public String parent()

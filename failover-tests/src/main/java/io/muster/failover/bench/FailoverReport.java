@@ -2,11 +2,14 @@ package io.muster.failover.bench;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.muster.failover.bench.cluster.MusterCluster;
+import io.muster.failover.bench.cluster.PlayGapMonitor;
+import io.muster.failover.bench.cluster.RoundTimes;
 
 import java.io.PrintStream;
 import java.util.Locale;
 
-/** What was measured, as a table with its bars and as JSON. */
+/** Prints the results of the benchmark as a table with targets, and as JSON. */
 final class FailoverReport
 {
     private static final double CONTROL_RATIO_MAX = 1.15;
@@ -15,18 +18,18 @@ final class FailoverReport
     private static final double PLAY_TICKS_MAX = 2;
     private static final double WITNESS_PERCENT_MAX = 10;
 
-    private final Rounds raw;
-    private final Rounds muster;
-    private final WitnessPrice witnessed;
-    private final WitnessPrice unwitnessed;
+    private final FailoverRounds raw;
+    private final FailoverRounds muster;
+    private final WitnessOverhead witnessed;
+    private final WitnessOverhead unwitnessed;
     private final FullLoad fullLoad;
 
-    /** @param witnessed and the next two are null when they were not measured. */
+    /** @param witnessed null if throughput was not measured, as {@code unwitnessed}; so is {@code fullLoad}. */
     FailoverReport(
-        final Rounds raw,
-        final Rounds muster,
-        final WitnessPrice witnessed,
-        final WitnessPrice unwitnessed,
+        final FailoverRounds raw,
+        final FailoverRounds muster,
+        final WitnessOverhead witnessed,
+        final WitnessOverhead unwitnessed,
         final FullLoad fullLoad)
     {
         this.fullLoad = fullLoad;
@@ -48,7 +51,7 @@ final class FailoverReport
 
     private double playTicks()
     {
-        return muster.play.max() / PlayWatch.TICK_MS;
+        return muster.play.max() / PlayGapMonitor.TICK_MS;
     }
 
     void print(final PrintStream out)
@@ -58,11 +61,11 @@ final class FailoverReport
         line(out, "control gap, raw Aeron Cluster", raw.control);
         line(out, "control gap, Muster", muster.control);
         line(out, "play gap, 20 ticks a second", muster.play);
-        line(out, "when the killed one comes back: raw", raw.second);
-        line(out, "when the killed one comes back: Muster", muster.second);
-        line(out, "when the killed one comes back: play", muster.secondPlay);
-        out.printf(Locale.ROOT, "%-44s %8d%n", "terms that no kill began: raw", raw.needlessTerms());
-        out.printf(Locale.ROOT, "%-44s %8d%n", "terms that no kill began: Muster", muster.needlessTerms());
+        line(out, "gap at the restart: raw Aeron Cluster", raw.restart);
+        line(out, "gap at the restart: Muster", muster.restart);
+        line(out, "gap at the restart: play", muster.restartPlay);
+        out.printf(Locale.ROOT, "%-44s %8d%n", "needless elections: raw Aeron Cluster", raw.needlessTerms());
+        out.printf(Locale.ROOT, "%-44s %8d%n", "needless elections: Muster", muster.needlessTerms());
         if (witnessed != null)
         {
             out.printf(Locale.ROOT, "%n%-44s %14s %12s %12s%n", "the master alone", "commands/s", "p50 us", "p99 us");
@@ -83,25 +86,26 @@ final class FailoverReport
             bar(out, "elections in " + fullLoad.minutes() + " minutes of full load", fullLoad.elections(), 0);
         }
         out.printf(Locale.ROOT,
-            "%nControl gap: no answer to any of %d commands a second. Play gap: no output at one of the%n" +
-            "players in arenas, from the kill until a new leader has answered for 1.5 s. %d processors.%n",
+            "%nControl gap: the longest time without a reply, at %d commands per second. Play gap: the longest time%n" +
+            "without an output to a player, from the kill until 1.5 s after the first reply of a new leader.%n" +
+            "%d processors.%n",
             MusterCluster.COMMANDS_PER_SECOND, Runtime.getRuntime().availableProcessors());
     }
 
-    private static void line(final PrintStream out, final String what, final Times times)
+    private static void line(final PrintStream out, final String label, final RoundTimes times)
     {
-        out.printf(Locale.ROOT, "%-44s %8.0f %8.0f %8.0f%n", what, times.p50(), times.p99(), times.max());
+        out.printf(Locale.ROOT, "%-44s %8.0f %8.0f %8.0f%n", label, times.p50(), times.p99(), times.max());
     }
 
-    private static void line(final PrintStream out, final String what, final WitnessPrice price)
+    private static void line(final PrintStream out, final String label, final WitnessOverhead overhead)
     {
         out.printf(Locale.ROOT, "%-44s %,14.0f %,12.0f %,12.0f%n",
-            what, price.perSecond(), price.p50Us(), price.p99Us());
+            label, overhead.perSecond(), overhead.p50Us(), overhead.p99Us());
     }
 
-    private static void bar(final PrintStream out, final String sentence, final double value, final double most)
+    private static void bar(final PrintStream out, final String sentence, final double value, final double max)
     {
-        out.printf(Locale.ROOT, "%-44s %8.2f  %s%n", sentence, value, value <= most ? "yes" : "NO");
+        out.printf(Locale.ROOT, "%-44s %8.2f  %s%n", sentence, value, value <= max ? "yes" : "NO");
     }
 
     ObjectNode json()
@@ -140,12 +144,12 @@ final class FailoverReport
         play.put("maxTicks", Math.round(playTicks() * 100) / 100.0);
         root.set("playGapMs", play);
         final ObjectNode second = root.putObject("secondDisturbanceMs");
-        second.set("muster", json(mapper, muster.second));
-        second.set("raw", json(mapper, raw.second));
-        second.set("play", json(mapper, muster.secondPlay));
+        second.set("muster", json(mapper, muster.restart));
+        second.set("raw", json(mapper, raw.restart));
+        second.set("play", json(mapper, muster.restartPlay));
     }
 
-    private static ObjectNode json(final ObjectMapper mapper, final Times times)
+    private static ObjectNode json(final ObjectMapper mapper, final RoundTimes times)
     {
         return mapper.createObjectNode()
             .put("p50", Math.round(times.p50()))
@@ -153,11 +157,11 @@ final class FailoverReport
             .put("max", Math.round(times.max()));
     }
 
-    private static ObjectNode json(final ObjectMapper mapper, final WitnessPrice price)
+    private static ObjectNode json(final ObjectMapper mapper, final WitnessOverhead overhead)
     {
         return mapper.createObjectNode()
-            .put("commandsPerSecond", Math.round(price.perSecond()))
-            .put("p50Us", Math.round(price.p50Us()))
-            .put("p99Us", Math.round(price.p99Us()));
+            .put("commandsPerSecond", Math.round(overhead.perSecond()))
+            .put("p50Us", Math.round(overhead.p50Us()))
+            .put("p99Us", Math.round(overhead.p99Us()));
     }
 }

@@ -5,17 +5,17 @@ import java.util.Map;
 /**
  * The settings of {@code muster bench failover}.
  *
- * @param rounds  kills of a leader, of each kind of cluster.
- * @param seconds that each throughput is measured, with witnessing and without; 0: not.
- * @param minutes of full load in which nobody is killed and no election may be; 0: none.
- * @param masters settings of every replica, of both kinds, that are not the default.
+ * @param rounds  kills of the leader, for each kind of cluster.
+ * @param seconds length of each throughput measurement; 0: no measurement.
+ * @param minutes of full load without a kill, in which no election is expected; 0: none.
+ * @param masters settings of every replica, of both kinds, that differ from the defaults.
  */
 record FailoverSettings(int rounds, int seconds, int minutes, Map<String, String> masters)
 {
     private static final int SHORT_SECONDS = 4;
 
-    /** How often each throughput is measured: a run too short to mean much is not made longer by another. */
-    int turns()
+    /** Number of runs per throughput measurement. A run too short to be accurate is not repeated. */
+    int runs()
     {
         return seconds < SHORT_SECONDS ? 1 : 2;
     }

@@ -1,10 +1,14 @@
 package io.muster.failover.bench;
 
-import io.muster.benchmarks.LoadDriver;
+import io.muster.benchmarks.LoadClient;
 import io.muster.benchmarks.MasterLoad;
 import io.muster.benchmarks.ReplicaProcesses;
 import io.muster.console.command.ProgressLine;
+import io.muster.failover.bench.cluster.LoadFailure;
+import io.muster.failover.bench.cluster.LoadThread;
+import io.muster.failover.bench.cluster.MusterCluster;
 import io.muster.master.MasterNode;
+import io.muster.node.ProgressDeadline;
 import io.muster.node.error.ErrorCode;
 import org.HdrHistogram.Histogram;
 
@@ -13,10 +17,9 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
-/** The master alone with as many commands as it takes, for minutes in which nobody is killed: is there an election? */
+/** Sends the master as many commands as it accepts, for minutes without a kill, and counts the elections. */
 final class FullLoad
 {
-    private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(60);
     private static final long LOOK_NS = TimeUnit.MILLISECONDS.toNanos(1_000);
     private static final int WINDOW = 8_192;
 
@@ -32,13 +35,12 @@ final class FullLoad
         this.minutes = minutes;
         this.progress = progress;
         settings.putAll(masterSettings);
-        // A window of commands may be answered within one cycle of the acknowledgements.
-        settings.put("master.outboxMax", "16m");
+        settings.putAll(MasterLoad.REPLICA_SETTINGS);
     }
 
     void run()
     {
-        try (LoadDriver driver = new LoadDriver(MusterCluster.NETWORK, LoadEnd::end);
+        try (LoadClient driver = new LoadClient(MusterCluster.NETWORK, LoadFailure::exit);
             ReplicaProcesses replicas = new ReplicaProcesses(MasterNode.class, settings);
             MasterLoad load = new MasterLoad(driver, MusterCluster.NETWORK, replicas.members(), WINDOW,
                 new Histogram(TimeUnit.MINUTES.toNanos(1), 2));
@@ -47,32 +49,32 @@ final class FullLoad
             thread.start();
             awaitTerm(replicas, thread);
             final long firstTerm = replicas.term();
-            final long before = thread.answered();
+            final long before = thread.replies();
             final long beginNs = System.nanoTime();
             final long endNs = beginNs + TimeUnit.MINUTES.toNanos(minutes);
             while (System.nanoTime() - endNs < 0)
             {
-                thread.failIfEnded();
+                thread.throwIfFailed();
                 elections = Math.max(elections, replicas.term() - firstTerm);
                 final long seconds = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - beginNs);
                 progress.update(() ->
                     "full load, " + seconds + " s of " + 60L * minutes + ", " + elections + " elections");
                 LockSupport.parkNanos(LOOK_NS);
             }
-            perSecond = (thread.answered() - before) * 1e9 / (System.nanoTime() - beginNs);
-            longestGapMs = thread.answers().longestNs(beginNs, System.nanoTime()) / 1e6;
+            perSecond = (thread.replies() - before) * 1e9 / (System.nanoTime() - beginNs);
+            longestGapMs = thread.replyGaps().longestNs(beginNs, System.nanoTime()) / 1e6;
         }
     }
 
     private static void awaitTerm(final ReplicaProcesses replicas, final LoadThread thread)
     {
-        final long deadlineNs = System.nanoTime() + PATIENCE_NS;
+        final ProgressDeadline deadline = replicas.readyDeadline();
         while (!thread.isReady() || replicas.term() < 0)
         {
             replicas.requireAlive();
-            if (System.nanoTime() - deadlineNs >= 0)
+            if (deadline.hasPassed())
             {
-                throw ErrorCode.NOT_WHOLE.because("the master did not take the nodes within a minute");
+                throw ErrorCode.CLUSTER_INCOMPLETE.exception("the master did not register the nodes in time");
             }
             LockSupport.parkNanos(LOOK_NS);
         }
@@ -83,7 +85,7 @@ final class FullLoad
         return minutes;
     }
 
-    /** Each raised the term by one or more. */
+    /** Number of terms since the start of the load. */
     long elections()
     {
         return elections;

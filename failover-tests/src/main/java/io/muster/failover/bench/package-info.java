@@ -1,8 +1,8 @@
 /**
- * {@code bench failover}: for how long nothing is answered when a leader dies, beside raw Aeron Cluster in one run; and
- * what it costs to say nothing before a second replica has executed it alike.
+ * {@code bench failover}: measures how long no reply arrives after the leader is killed, beside raw Aeron Cluster in
+ * the same run, and what it costs to reply only after a second replica has applied the command with the same result.
  * <p>
- * One thread, that of {@code LoadThread}, drives the load and the players and writes down the gaps; the main thread
- * kills, waits and restarts.
+ * One thread, that of {@code LoadThread}, drives the load and the players, and records the gaps; the main thread kills,
+ * waits and restarts.
  */
 package io.muster.failover.bench;

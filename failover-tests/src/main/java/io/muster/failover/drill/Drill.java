@@ -1,46 +1,46 @@
 package io.muster.failover.drill;
 
-import io.muster.console.command.JsonFile;
+import io.muster.console.command.JsonFileOption;
 import io.muster.failover.fault.Fault;
 import io.muster.node.error.ErrorCode;
 
 import java.util.ArrayList;
 import java.util.List;
 
-/** Strikes one fault after the other, each on a cluster of its own. */
+/** Injects one fault after another, each into a cluster of its own. */
 final class Drill
 {
     private final DrillSettings settings;
-    private final Machine machine;
-    private final JsonFile json;
+    private final DrillSandbox machine;
+    private final JsonFileOption json;
 
-    Drill(final DrillSettings settings, final Machine machine, final JsonFile json)
+    Drill(final DrillSettings settings, final DrillSandbox machine, final JsonFileOption json)
     {
         this.settings = settings;
         this.machine = machine;
         this.json = json;
     }
 
-    /** Returns the exit status that {@code --help} lists. */
+    /** Returns the exit status, as {@code --help} lists them. */
     int run()
     {
-        machine.furnish();
+        machine.prepare();
         final DrillProgress progress = new DrillProgress();
-        final List<DrillRow> rows = new ArrayList<>();
+        final List<DrillResult> rows = new ArrayList<>();
         for (final Fault fault : settings.faults())
         {
-            rows.add(machine.lacks(fault).map((why) -> DrillRow.impossible(fault.name(), why))
+            rows.add(machine.missingFor(fault).map((why) -> DrillResult.impossible(fault.name(), why))
                 .orElseGet(() -> new FaultRun(settings, fault, progress).run()));
-            // After each, so that a drill that is ended early leaves what it has found.
+            // After each fault, so that a drill that is interrupted leaves its results.
             json.write(new DrillReport(rows).json(settings.isAll() || settings.faults().size() > 1));
         }
         progress.end();
         new DrillReport(rows).print(System.out);
         if (rows.stream().anyMatch((row) -> !row.isOk() && !row.isImpossible()))
         {
-            return ErrorCode.DIFFERENT.exitStatus();
+            return ErrorCode.RESULTS_DIFFER.exitStatus();
         }
-        return !settings.isAll() && rows.stream().anyMatch(DrillRow::isImpossible) ?
+        return !settings.isAll() && rows.stream().anyMatch(DrillResult::isImpossible) ?
             ErrorCode.NODE_FAILED.exitStatus() : 0;
     }
 }

@@ -1,9 +1,10 @@
 package io.muster.failover.drill;
 
-import io.muster.console.command.JsonFile;
+import io.muster.console.command.JsonFileOption;
 import io.muster.console.command.MusterCommand;
-import io.muster.console.command.Range;
+import io.muster.console.command.OptionRange;
 import io.muster.failover.fault.Fault;
+import io.muster.failover.fault.environment.FaultRequirement;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -17,28 +18,28 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** {@code muster drill}. */
+/** The command {@code drill}. */
 @Command(
     name = "drill",
-    header = "Strike a cluster with real faults while players play, and judge the result.",
+    header = "Inject real faults into a cluster while players play, and check the result.",
     description = {
-        "Real processes are struck again and again. The verdict comes from the ledgers of the players, the" +
-            " digests of the" +
-            " replicas and the logs of the nodes. A strike without effect makes the run void."
+        "Each fault is injected into real processes, again and again. The verdict comes from the ledgers of the" +
+            " players, the digests of the replicas and the logs of the nodes. If a fault has no effect, the run is" +
+            " void."
     },
     exitCodeList = {
         "0:every verdict is ok, or impossible on this machine if --all is given",
         "1:a verdict is not ok",
-        "2:a wrong request",
+        "2:an invalid option",
         "3:the fault is impossible on this machine"
     },
     footer = {
-        "  ./muster drill --list                       which faults there are, and what each needs",
-        "  ./muster drill --fault leader-kill          again and again for half a minute",
-        "  ./muster drill --all --json drill.json      each of them; some need root"
+        "  ./muster drill --list                    all faults, and what each needs",
+        "  ./muster drill --fault leader-kill       repeated for half a minute",
+        "  ./muster drill --all --json drill.json   every fault; some require root"
     })
 public final class DrillCommand implements MusterCommand
 {
@@ -53,23 +54,31 @@ public final class DrillCommand implements MusterCommand
     @Option(names = "--all", description = "every fault")
     private boolean isAll;
 
-    @Option(names = "--list", description = "print which faults there are, and what each needs")
+    @Option(names = "--list", description = "print all faults, and what each needs")
     private boolean isList;
 
     @Option(
         names = "--minutes",
         paramLabel = "M",
         defaultValue = "0.5",
-        description = "how long each fault is struck; it is struck once at least")
-    @Range(min = 0, max = 1_440, unit = "min")
+        description = "how long each fault is repeated")
+    @OptionRange(min = 0, max = 1_440, unit = "min")
     private double minutes;
+
+    @Option(
+        names = "--injections",
+        paramLabel = "N",
+        defaultValue = "1",
+        description = "how often each fault is injected at least, even if that takes longer")
+    @OptionRange(min = 1, max = 10_000)
+    private int injections;
 
     @Option(
         names = "--players",
         paramLabel = "N",
         defaultValue = "24",
-        description = "simulated players; a quarter as many beside them only send queries")
-    @Range(min = 4, max = 2_000)
+        description = "simulated players; a quarter as many more only send queries")
+    @OptionRange(min = 4, max = 2_000)
     private int players;
 
     @Option(
@@ -79,9 +88,9 @@ public final class DrillCommand implements MusterCommand
     private Map<String, String> overrides = Map.of();
 
     @Mixin
-    private JsonFile json;
+    private JsonFileOption json;
 
-    /** The cluster is another process's; this one only strikes and watches. */
+    /** The cluster has processes of its own; this one only injects faults and observes. */
     @Override
     public Optional<List<String>> ownJvm()
     {
@@ -97,17 +106,31 @@ public final class DrillCommand implements MusterCommand
             return 0;
         }
         final DrillSettings settings = new DrillSettings(
-            faults(), isAll, (int)Math.ceil(SECONDS_PER_MINUTE * minutes), players, overrides);
-        final Machine machine = new Machine();
-        return machine.needsCorner(settings.faults()) ?
-            machine.runInCorner(spec.root().commandLine().getParseResult().originalArgs()) :
+            faults(), isAll, (int)Math.ceil(SECONDS_PER_MINUTE * minutes), injections, players, overrides);
+        final DrillSandbox machine = new DrillSandbox();
+        return machine.isNeeded(settings.faults()) ?
+            machine.rerunInside(spec.root().commandLine().getParseResult().originalArgs()) :
             new Drill(settings, machine, json).run();
     }
 
     private static void print(final PrintWriter out)
     {
-        Faults.ALL.forEach((fault) -> out.printf(Locale.ROOT, "%-16s %s%s%n", fault.name(), fault.sentence(),
-            fault.needs().isEmpty() ? "" : "  (needs " + new TreeSet<>(fault.needs()) + ")"));
+        final int nameWidth = width(Fault::name);
+        final int needsWidth = width(DrillCommand::needs);
+        final String format = "%-" + nameWidth + "s  %-" + needsWidth + "s  %s%n";
+        out.printf(Locale.ROOT, format, "fault", "needs", "description");
+        FaultCatalog.ALL.forEach(
+            (fault) -> out.printf(Locale.ROOT, format, fault.name(), needs(fault), fault.description()));
+    }
+
+    private static int width(final Function<Fault, String> column)
+    {
+        return FaultCatalog.ALL.stream().map(column).mapToInt(String::length).max().orElseThrow();
+    }
+
+    private static String needs(final Fault fault)
+    {
+        return FaultRequirement.describe(fault.requirements());
     }
 
     private List<Fault> faults()
@@ -115,18 +138,18 @@ public final class DrillCommand implements MusterCommand
         final Map<String, Fault> faults = new LinkedHashMap<>();
         if (isAll)
         {
-            Faults.ALL.forEach((fault) -> faults.put(fault.name(), fault));
+            FaultCatalog.ALL.forEach((fault) -> faults.put(fault.name(), fault));
         }
         for (final String name : names)
         {
-            faults.put(name, Faults.named(name).orElseThrow(() -> new ParameterException(spec.commandLine(),
-                "there is no fault " + name + "; there are: " +
-                Faults.ALL.stream().map(Fault::name).collect(Collectors.joining(", ")))));
+            faults.put(name, FaultCatalog.named(name).orElseThrow(() -> new ParameterException(spec.commandLine(),
+                "unknown fault " + name + "; the faults are: " +
+                FaultCatalog.ALL.stream().map(Fault::name).collect(Collectors.joining(", ")))));
         }
         if (faults.isEmpty())
         {
             throw new ParameterException(
-                spec.commandLine(), "which fault? --fault NAME or --all; --list prints which there are");
+                spec.commandLine(), "no fault is selected: use --fault NAME or --all; --list prints all faults");
         }
         return List.copyOf(faults.values());
     }

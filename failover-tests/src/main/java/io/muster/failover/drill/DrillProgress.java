@@ -1,54 +1,54 @@
 package io.muster.failover.drill;
 
-import io.muster.console.CrowdThread;
+import io.muster.console.PlayerSimulationThread;
 import io.muster.console.command.ProgressLine;
 import io.muster.console.report.StatusLine;
 
-/** The progress of a drill: the numbers of the players, and a line that stays for each strike. */
+/** Shows the progress of a drill: the players' numbers, and a permanent line for each injected fault. */
 final class DrillProgress
 {
     private final ProgressLine line = new ProgressLine();
     private String fault;
-    private CrowdThread crowd;
-    private int strikes;
+    private PlayerSimulationThread players;
+    private int injections;
 
     void begin(final String name, final String step)
     {
         fault = name;
-        strikes = 0;
+        injections = 0;
         line.begin(name + ": " + step + " ...");
     }
 
-    void watch(final CrowdThread players)
+    void showPlayers(final PlayerSimulationThread players)
     {
-        crowd = players;
+        this.players = players;
     }
 
     void show()
     {
-        line.update(() -> fault + ": " + StatusLine.of(crowd.live()));
+        line.update(() -> fault + ": " + StatusLine.of(players.live()));
     }
 
-    /** A strike had an effect. */
-    void struck(final int number, final String evidence)
+    /** Reports a fault that had an effect. */
+    void injected(final int number, final String evidence)
     {
-        strikes = number;
-        line.keep(fault + ": strike " + number + " bit: " + evidence);
+        injections = number;
+        line.printLine(fault + ": injection " + number + " had an effect: " + evidence);
     }
 
-    /** Strikes of this run that had an effect. */
-    int strikes()
+    /** Number of injections of this run that had an effect. */
+    int injections()
     {
-        return strikes;
+        return injections;
     }
 
-    void keep(final String sentence)
+    void print(final String sentence)
     {
-        line.keep(sentence);
+        line.printLine(sentence);
     }
 
     void end()
     {
-        line.end();
+        line.clear();
     }
 }

@@ -9,16 +9,16 @@ import java.io.PrintStream;
 import java.util.List;
 import java.util.Locale;
 
-/** The rows as a table for people, and as JSON. */
+/** Prints the results of a drill as a table, and as JSON. */
 final class DrillReport
 {
     private static final String HEAD = "%-22s %8s %15s %14s %13s %12s %6s %10s  %s%n";
     private static final String LINE = "%-22s %8d %,12d ms %,11d ms %,10d ms %,12d %6d %10d  %s%n";
 
     private final ObjectMapper mapper = new ObjectMapper();
-    private final List<DrillRow> rows;
+    private final List<DrillResult> rows;
 
-    DrillReport(final List<DrillRow> rows)
+    DrillReport(final List<DrillResult> rows)
     {
         this.rows = rows;
     }
@@ -28,14 +28,16 @@ final class DrillReport
         out.printf(Locale.ROOT,
             HEAD, "fault", "injected", "control gap p50", "max", "play gap max", "acknowledged", "lost",
             "duplicated", "verdict");
-        for (final DrillRow row : rows)
+        for (final DrillResult row : rows)
         {
             out.printf(Locale.ROOT, LINE, row.fault(), row.injected(), row.controlGapP50Ms(), row.controlGapMaxMs(),
                 row.playGapMaxMs(), row.acknowledged(), row.lost(), row.duplicated(), row.verdict());
         }
+        rows.stream().filter((row) -> row.slowdown().isMeasured())
+            .forEach((row) -> out.println(row.fault() + ": " + row.slowdown().sentence()));
     }
 
-    /** @param isList true if several faults were asked for: a list under {@code faults}, else the one object. */
+    /** @param isList true if several faults were selected: they are a list under {@code faults}; else one object. */
     JsonNode json(final boolean isList)
     {
         final ObjectNode root = mapper.createObjectNode();
@@ -44,9 +46,9 @@ final class DrillReport
         return isList ? root : faults.get(0);
     }
 
-    private ObjectNode json(final DrillRow row)
+    private ObjectNode json(final DrillResult row)
     {
-        return mapper.createObjectNode()
+        final ObjectNode json = mapper.createObjectNode()
             .put("fault", row.fault())
             .put("injected", row.injected())
             .put("controlGapP50Ms", row.controlGapP50Ms())
@@ -56,5 +58,10 @@ final class DrillReport
             .put("lost", row.lost())
             .put("duplicated", row.duplicated())
             .put("verdict", row.verdict());
+        if (row.slowdown().isMeasured())
+        {
+            row.slowdown().write(json);
+        }
+        return json;
     }
 }

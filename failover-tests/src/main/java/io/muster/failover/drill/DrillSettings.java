@@ -8,12 +8,14 @@ import java.util.Map;
 /**
  * The settings of a drill.
  *
- * @param faults    to strike, in this order.
- * @param isAll     true if all were asked for.
- * @param seconds   that each is struck for, the last strike included.
- * @param players   that play meanwhile; a quarter as many only send queries.
- * @param overrides settings of the masters that differ from the defaults.
+ * @param faults     to inject, in this order.
+ * @param isAll      true if all faults were selected.
+ * @param seconds    for which each fault is repeated.
+ * @param injections least number of injections of each fault, even if they take longer.
+ * @param players    that play meanwhile; a quarter as many more only send queries.
+ * @param overrides  settings of the masters that differ from the defaults.
  */
-record DrillSettings(List<Fault> faults, boolean isAll, int seconds, int players, Map<String, String> overrides)
+record DrillSettings(
+    List<Fault> faults, boolean isAll, int seconds, int injections, int players, Map<String, String> overrides)
 {
 }

@@ -1,19 +1,20 @@
 package io.muster.failover.drill;
 
 import io.muster.client.SessionNode;
-import io.muster.client.simulation.CrowdResult;
-import io.muster.client.simulation.CrowdSettings;
-import io.muster.console.CrowdThread;
+import io.muster.client.simulation.PlayerSimulationResult;
+import io.muster.client.simulation.PlayerSimulationSettings;
+import io.muster.client.simulation.phase.FaultPhase;
+import io.muster.console.PlayerSimulationThread;
 import io.muster.console.local.ClusterPlan;
-import io.muster.console.local.Kind;
-import io.muster.console.local.StandingCluster;
+import io.muster.console.local.ProcessKind;
+import io.muster.console.local.BackgroundCluster;
 import io.muster.failover.fault.Fault;
-import io.muster.failover.fault.VoidException;
-import io.muster.failover.fault.ground.Agreement;
-import io.muster.failover.fault.ground.ErrorLogs;
-import io.muster.failover.fault.ground.FaultyCluster;
-import io.muster.failover.fault.ground.Site;
-import io.muster.failover.fault.ground.ToolException;
+import io.muster.failover.fault.IneffectiveFaultException;
+import io.muster.failover.fault.environment.ReplicaAgreementCheck;
+import io.muster.failover.fault.environment.ErrorLogCheck;
+import io.muster.failover.fault.environment.FaultyCluster;
+import io.muster.failover.fault.environment.FaultEnvironment;
+import io.muster.failover.fault.environment.SystemToolException;
 import io.muster.node.Await;
 import io.muster.node.error.CodedException;
 
@@ -22,23 +23,26 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** One fault on one cluster: players come in, it is struck again and again, they finish, and all is judged. */
+/** Injects one fault into one cluster, again and again while players play, and checks the result. */
 final class FaultRun
 {
-    private static final int PLAYERS_PER_PASSER = 4;
+    private static final int PLAYERS_PER_REQUEST_LOAD = 4;
     private static final long FINISH_S = 30;
     private static final long END_MS = 90_000;
     private static final long FIRST_GAMES_MS = 60_000;
-    private static final long CALM_MS = 2_000;
+    private static final long RECOVERY_MS = 2_000;
     private static final int GAMES_BEFORE = 2;
+    private static final long COMPARISON_MS = 10_000;
+    private static final long USUAL_REQUEST_PAUSE_NS = TimeUnit.SECONDS.toNanos(1);
 
     private final DrillSettings settings;
     private final Fault fault;
     private final DrillProgress progress;
-    private final List<String> wrong = new ArrayList<>();
-    private final List<Integer> strikeAt = new ArrayList<>();
-    private CrowdThread crowd;
-    private int told;
+    private final List<String> violations = new ArrayList<>();
+    /** For each injection, the number of disturbances before it. */
+    private final List<Integer> starts = new ArrayList<>();
+    private PlayerSimulationThread players;
+    private int disturbances;
 
     FaultRun(final DrillSettings settings, final Fault fault, final DrillProgress progress)
     {
@@ -47,27 +51,39 @@ final class FaultRun
         this.progress = progress;
     }
 
-    /** Never throws for what the cluster does: that is the verdict. */
-    DrillRow run()
+    /** Runs the fault. Failures of the cluster are the verdict, not an exception. */
+    DrillResult run()
     {
-        try (Site site = new Site(fault.needs()))
+        try (FaultEnvironment environment = new FaultEnvironment(fault.requirements()))
         {
-            return run(site);
+            return run(environment);
         }
-        catch (final ToolException ex)
+        catch (final SystemToolException ex)
         {
-            return DrillRow.impossible(fault.name(), ex.getMessage());
+            return DrillResult.impossible(fault.name(), ex.getMessage());
         }
     }
 
-    private DrillRow run(final Site site)
+    private DrillResult run(final FaultEnvironment environment)
     {
-        final ClusterPlan plan = ClusterPlan.temporary(site);
+        final ClusterPlan plan = ClusterPlan.temporary(environment);
+        if (fault.isCompared())
+        {
+            plan.capturing();
+        }
+        else
+        {
+            // Rate limits must not hide the capacity of the master.
+            plan.with(ProcessKind.MASTER, "master.createInterval", "0s");
+            plan.with(ProcessKind.SESSION, "session.requestRate", "500");
+            plan.with(ProcessKind.SESSION, "session.queryRate", "500");
+        }
         fault.prepare(plan);
-        site.prepare(plan);
-        settings.overrides().forEach((name, value) -> plan.with(Kind.MASTER, name, value));
-        StandingCluster.refuseWithoutMemory(plan);
-        try (FaultyCluster cluster = new FaultyCluster(plan, site, this::tellPlayers))
+        environment.prepare(plan);
+        settings.overrides().forEach((name, value) -> plan.with(ProcessKind.MASTER, name, value));
+        BackgroundCluster.requireMemory(plan);
+        try (FaultyCluster cluster = new FaultyCluster(
+            plan, environment, this::notifyPlayers, (phase) -> players.startPhase(phase)))
         {
             progress.begin(fault.name(), "starting seven processes");
             cluster.start();
@@ -75,97 +91,157 @@ final class FaultRun
         }
         catch (final CodedException ex)
         {
-            return DrillRow.voided(fault.name(), ex.getMessage());
-        }
-    }
-
-    private DrillRow run(final FaultyCluster cluster)
-    {
-        crowd = new CrowdThread(crowdSettings(cluster));
-        progress.watch(crowd);
-        try
-        {
-            crowd.start();
-            strike(cluster);
-            crowd.stopPlaying();
-            if (!Await.holds(END_MS, this::isDone))
-            {
-                wrong.add("the players did not finish in time");
-            }
-            wrong.addAll(cluster.blamed());
-            new Agreement(cluster, fault.mayDisagree()).fault().ifPresent(wrong::add);
-            new ErrorLogs(fault.announced()).fault(cluster.processes().nodes()).ifPresent(wrong::add);
-        }
-        catch (final VoidException ex)
-        {
-            wrong.add("void: " + ex.getMessage());
-        }
-        catch (final CodedException | ToolException | IllegalStateException ex)
-        {
-            wrong.add(ex.getMessage());
+            return DrillResult.voided(fault.name(), ex.getMessage());
         }
         finally
         {
-            crowd.close();
+            fault.release();
         }
-        if (!wrong.isEmpty() || !crowd.result().passed())
-        {
-            progress.keep("what the nodes of " + fault.name() + " logged is in " + cluster.processes().keepFiles());
-        }
-        return row(crowd.result());
     }
 
-    /** What is struck while nobody plays shows nothing. */
-    private void strike(final FaultyCluster cluster)
+    private DrillResult run(final FaultyCluster cluster)
     {
-        VoidException.unless(
-            Await.holds(FIRST_GAMES_MS, () -> isDone() || crowd.live().gamesFinished() >= GAMES_BEFORE),
-            "the players did not come to play");
+        players = new PlayerSimulationThread(playerSettings(cluster));
+        progress.showPlayers(players);
+        try
+        {
+            players.start();
+            injectRepeatedly(cluster);
+            players.stopPlaying();
+            if (!Await.within(END_MS, this::isDone))
+            {
+                violations.add("the players did not finish in time");
+            }
+            violations.addAll(cluster.violations());
+            new ReplicaAgreementCheck(cluster, fault.mayDiverge()).violation().ifPresent(violations::add);
+            new ErrorLogCheck(fault.expectedLogLines()).violation(cluster.processes().nodes())
+                .ifPresent(violations::add);
+        }
+        catch (final IneffectiveFaultException ex)
+        {
+            violations.add("void: " + ex.getMessage());
+        }
+        catch (final CodedException | SystemToolException | IllegalStateException ex)
+        {
+            violations.add(ex.getMessage());
+        }
+        finally
+        {
+            players.close();
+        }
+        if (!violations.isEmpty() || !players.result().passed())
+        {
+            progress.print("the logs of the nodes for " + fault.name() + " are in " + cluster.processes().keepFiles());
+        }
+        return row(players.result());
+    }
+
+    /** Starts only once players play, since otherwise they could not notice the fault. */
+    private void injectRepeatedly(final FaultyCluster cluster)
+    {
+        IneffectiveFaultException.unless(
+            Await.within(FIRST_GAMES_MS, () -> isDone() || players.live().gamesFinished() >= GAMES_BEFORE),
+            "the players did not start to play");
+        if (fault.isCompared())
+        {
+            players.startPhase(FaultPhase.BEFORE);
+            Await.within(COMPARISON_MS, this::isDone);
+        }
         final long untilNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(settings.seconds());
         do
         {
-            strikeAt.add(told);
-            progress.struck(strikeAt.size(), fault.strike(cluster));
-            cluster.awaitWhole();
-            Await.holds(CALM_MS, this::isDone);
+            inject(cluster);
+            cluster.awaitAllHealthy();
+            Await.within(RECOVERY_MS, this::isDone);
+            compareAfterwards();
         }
-        while (System.nanoTime() - untilNs < 0 && strikeAt.size() < fault.strikesMax());
+        while (starts.size() < fault.injectionsMax() &&
+            (starts.size() < settings.injections() || System.nanoTime() - untilNs < 0));
+    }
+
+    /** Measures the inputs after a fault that players may notice. The others are measured while it lasts. */
+    private void compareAfterwards()
+    {
+        if (fault.isCompared() && !fault.isUnnoticeable())
+        {
+            players.startPhase(FaultPhase.DURING);
+            Await.within(COMPARISON_MS, this::isDone);
+            players.startPhase(FaultPhase.UNDEFINED);
+        }
+    }
+
+    private void inject(final FaultyCluster cluster)
+    {
+        starts.add(disturbances);
+        final StableNodesCheck nodes = new StableNodesCheck(cluster);
+        players.startPhase(fault.isUnnoticeable() ? FaultPhase.DURING : FaultPhase.UNDEFINED);
+        if (fault.isUnnoticeable())
+        {
+            notifyPlayers(); // Otherwise only a change of the cluster starts the measurement of a control gap.
+        }
+        try
+        {
+            progress.injected(starts.size(), fault.inject(cluster));
+        }
+        finally
+        {
+            players.startPhase(FaultPhase.UNDEFINED);
+            if (!fault.mayStopNodes())
+            {
+                violations.addAll(nodes.violations());
+            }
+        }
     }
 
     private boolean isDone()
     {
         progress.show();
-        return crowd.isDone();
+        return players.isDone();
     }
 
-    private void tellPlayers()
+    private void notifyPlayers()
     {
-        if (crowd != null)
+        if (players != null)
         {
-            told++;
-            crowd.killed();
+            disturbances++;
+            players.recordKill();
         }
     }
 
-    private CrowdSettings crowdSettings(final FaultyCluster cluster)
+    private PlayerSimulationSettings playerSettings(final FaultyCluster cluster)
     {
-        final CrowdSettings crowdSettings = new CrowdSettings();
-        crowdSettings.sessionNodes = cluster.processes().playerEndpoints().stream().map(SessionNode::of).toList();
-        crowdSettings.players = settings.players();
-        crowdSettings.passers = settings.players() / PLAYERS_PER_PASSER;
-        crowdSettings.finishMaxNs = TimeUnit.SECONDS.toNanos(FINISH_S);
-        crowdSettings.seed = System.nanoTime();
-        return crowdSettings;
+        final PlayerSimulationSettings playerSettings = new PlayerSimulationSettings();
+        playerSettings.sessionNodes =
+            fault.playerEndpoints(cluster.processes().playerEndpoints()).stream().map(SessionNode::of).toList();
+        playerSettings.players = settings.players();
+        playerSettings.requestLoadPlayers = settings.players() / PLAYERS_PER_REQUEST_LOAD;
+        if (fault.isCompared())
+        {
+            playerSettings.requestPauseNs = USUAL_REQUEST_PAUSE_NS;
+        }
+        if (fault.endsUsers())
+        {
+            playerSettings.graceNs = 0;
+        }
+        playerSettings.finishMaxNs = TimeUnit.SECONDS.toNanos(FINISH_S);
+        playerSettings.seed = System.nanoTime();
+        return playerSettings;
     }
 
-    private DrillRow row(final CrowdResult result)
+    private DrillResult row(final PlayerSimulationResult result)
     {
         if (!result.passed())
         {
-            wrong.add(result.verdict());
+            violations.add(result.verdict());
         }
-        final long[] gaps = gapsOfStrikes();
-        return new DrillRow(
+        final Slowdown slowdown = fault.isCompared() ? new Slowdown(
+            players.inputLatency(FaultPhase.BEFORE), players.inputLatency(FaultPhase.DURING)) : Slowdown.NOT_MEASURED;
+        if (fault.isCompared())
+        {
+            slowdown.violation().ifPresent(violations::add);
+        }
+        final long[] gaps = gapsOfInjections();
+        return new DrillResult(
             fault.name(),
             gaps.length,
             gaps.length == 0 ? 0 : gaps[gaps.length / 2],
@@ -174,19 +250,22 @@ final class FaultRun
             result.commandsAcknowledged(),
             result.commandsAcknowledgedLost() + result.inputsLost(),
             result.eventsDuplicated() + result.inputsDuplicated(),
-            wrong.isEmpty() ? CrowdResult.OK : String.join("; ", wrong));
+            slowdown,
+            violations.isEmpty() ? PlayerSimulationResult.OK : String.join("; ", violations));
     }
 
-    /** Sorted. What happens in one strike, such as a cut and its healing, is told each time: the longest gap counts. */
-    private long[] gapsOfStrikes()
+    /**
+     * Sorted. A fault may disturb the players several times, such as a partition and its end: the longest gap counts.
+     */
+    private long[] gapsOfInjections()
     {
-        final long[] all = crowd.controlGapsMs();
-        final int strikes = progress.strikes();
-        final long[] gaps = new long[strikes];
-        for (int i = 0; i < strikes; i++)
+        final long[] all = players.controlGapsMs();
+        final int injections = progress.injections();
+        final long[] gaps = new long[injections];
+        for (int i = 0; i < injections; i++)
         {
-            final int from = Math.min(strikeAt.get(i), all.length);
-            final int to = i + 1 < strikeAt.size() ? Math.min(strikeAt.get(i + 1), all.length) : all.length;
+            final int from = Math.min(starts.get(i), all.length);
+            final int to = i + 1 < starts.size() ? Math.min(starts.get(i + 1), all.length) : all.length;
             gaps[i] = Arrays.stream(all, from, to).max().orElse(0);
         }
         Arrays.sort(gaps);

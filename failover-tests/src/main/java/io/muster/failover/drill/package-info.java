@@ -1,10 +1,8 @@
 /**
- * {@code ./muster drill}: one fault after the other, each struck again and again under load, and a table of what came
- * of it.
+ * {@code ./muster drill}: injects one fault after another under load, and prints a table of the results.
  * <pre>
- *   Drill ──► Faults (the list) ──► FaultRun (cluster, players, strikes) ──► DrillRow ──► DrillReport
+ *   Drill ──► FaultCatalog ──► FaultRun (cluster, players, injections) ──► DrillResult ──► DrillReport
  * </pre>
- * Hears: options. Says: a status line a second, a table, JSON. Owner: the main thread. Never: leaves a fault out in
- * silence; what this machine cannot do is a row that says why.
+ * Owned by the main thread. A fault that this machine cannot inject is a row with the reason, never left out.
  */
 package io.muster.failover.drill;

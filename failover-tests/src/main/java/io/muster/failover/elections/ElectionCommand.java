@@ -2,10 +2,10 @@ package io.muster.failover.elections;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.muster.console.command.JsonFile;
+import io.muster.console.command.JsonFileOption;
 import io.muster.console.command.MusterCommand;
 import io.muster.console.command.ProgressLine;
-import io.muster.console.command.Range;
+import io.muster.console.command.OptionRange;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -16,33 +16,33 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
-/** {@code muster bench elections}: counts elections that nobody needed, in a cluster under full load. */
+/** The command {@code bench elections}. */
 @Command(
     name = "elections",
-    header = "Count elections that nobody needed, in a cluster under full load.",
-    description = "Nobody is killed. The longest wait of a command is measured, too.",
+    header = "Count needless elections in a cluster under full load.",
+    description = "No process is killed. The longest wait for a reply is measured as well.",
     footer = "  ./muster bench elections --minutes 10 --set master.leaderTimeout=300ms")
 public final class ElectionCommand implements MusterCommand
 {
     private static final long WARM_UP_S = 10;
 
     @Option(names = "--minutes", paramLabel = "M", defaultValue = "10", description = "length of the full load")
-    @Range(min = 1, max = 600, unit = "min")
+    @OptionRange(min = 1, max = 600, unit = "min")
     private int minutes;
 
     @Option(
         names = "--window",
         paramLabel = "N",
         defaultValue = "512",
-        description = "commands without an answer, of each of two nodes")
-    @Range(min = 1, max = 8_192)
+        description = "commands without a reply, for each of two nodes")
+    @OptionRange(min = 1, max = 8_192)
     private int window;
 
     @Mixin
     private MasterOverrides overrides;
 
     @Mixin
-    private JsonFile json;
+    private JsonFileOption json;
 
     @Override
     public String parent()
@@ -62,35 +62,35 @@ public final class ElectionCommand implements MusterCommand
         final Map<String, String> masters = overrides.settings();
         final ProgressLine progress = new ProgressLine();
         progress.begin("starting seven nodes ...");
-        try (ElectionWatch watch = new ElectionWatch(masters, window))
+        try (ElectionMonitor monitor = new ElectionMonitor(masters, window))
         {
-            watch.run(WARM_UP_S, () -> progress.begin("warming up ..."));
-            watch.forget();
-            watch.run(TimeUnit.MINUTES.toSeconds(minutes), () -> progress.update(() -> String.format(Locale.ROOT,
+            monitor.run(WARM_UP_S, () -> progress.begin("warming up ..."));
+            monitor.reset();
+            monitor.run(TimeUnit.MINUTES.toSeconds(minutes), () -> progress.update(() -> String.format(Locale.ROOT,
                 "%d minutes of full load: needless elections %d, longest wait %d ms",
-                minutes, watch.needless(), watch.longestWaitMs())));
-            progress.end();
-            print(watch);
-            json.write(result(watch, masters));
+                minutes, monitor.needlessElections(), monitor.longestWaitMs())));
+            progress.clear();
+            print(monitor);
+            json.write(result(monitor, masters));
         }
         return 0;
     }
 
-    private void print(final ElectionWatch watch)
+    private void print(final ElectionMonitor monitor)
     {
         System.out.printf(Locale.ROOT, "%n%-28s %12s%n", "in " + minutes + " min of full load", "");
-        System.out.printf(Locale.ROOT, "%-28s %,12d%n", "elections nobody needed", watch.needless());
-        System.out.printf(Locale.ROOT, "%-28s %,12d%n", "longest wait, ms", watch.longestWaitMs());
-        System.out.printf(Locale.ROOT, "%-28s %,12d%n", "commands applied", watch.commands());
+        System.out.printf(Locale.ROOT, "%-28s %,12d%n", "needless elections", monitor.needlessElections());
+        System.out.printf(Locale.ROOT, "%-28s %,12d%n", "longest wait, ms", monitor.longestWaitMs());
+        System.out.printf(Locale.ROOT, "%-28s %,12d%n", "commands applied", monitor.commands());
     }
 
-    private ObjectNode result(final ElectionWatch watch, final Map<String, String> masters)
+    private ObjectNode result(final ElectionMonitor monitor, final Map<String, String> masters)
     {
         final ObjectNode root = new ObjectMapper().createObjectNode()
             .put("minutes", minutes)
-            .put("needlessElections", watch.needless())
-            .put("longestWaitMs", watch.longestWaitMs())
-            .put("commands", watch.commands());
+            .put("needlessElections", monitor.needlessElections())
+            .put("longestWaitMs", monitor.longestWaitMs())
+            .put("commands", monitor.commands());
         masters.forEach(root.putObject("settings")::put);
         return root;
     }

@@ -8,7 +8,7 @@ import picocli.CommandLine.Spec;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** The option {@code --set} of benchmarks: settings of every replica that differ from the defaults. */
+/** The option {@code --set} of benchmarks: settings of all replicas that differ from the defaults. */
 public final class MasterOverrides
 {
     @Spec(Spec.Target.MIXEE)
@@ -20,7 +20,7 @@ public final class MasterOverrides
         description = "a setting of every replica, such as master.leaderTimeout=300ms; may be repeated")
     private Map<String, String> settings = new LinkedHashMap<>();
 
-    /** @throws ParameterException if one is not a setting of masters. */
+    /** @throws ParameterException if one is not a setting of the master. */
     public Map<String, String> settings()
     {
         for (final String name : settings.keySet())

@@ -1,6 +1,5 @@
 /**
- * Whether a whole cluster elects leaders that nobody needed, while it works as hard as it can (decision 0002).
- * Hears the status pages of the masters and the answers to its load; says a table and JSON. One thread drives the load,
- * the one that started the process looks.
+ * {@code bench elections}: counts the needless elections of a cluster under full load (decision 0002). One thread
+ * drives the load and reads the masters' status pages.
  */
 package io.muster.failover.elections;

@@ -1,55 +1,107 @@
 package io.muster.failover.fault;
 
 import io.muster.console.local.ClusterPlan;
-import io.muster.failover.fault.ground.FaultyCluster;
-import io.muster.failover.fault.ground.Need;
+import io.muster.failover.fault.environment.FaultyCluster;
+import io.muster.failover.fault.environment.FaultRequirement;
 
 import java.util.List;
 import java.util.Set;
 
-/** One way in which machines fail. It may be struck again and again in one run. */
+/** A way in which machines fail. It can be injected again and again in one run. */
 public interface Fault
 {
-    /** As it is asked for: {@code leader-kill}. */
+    /**
+     * Maximum increase of the 99th percentile of the players' round trips during a fault that they must not notice, in
+     * milliseconds.
+     */
+    long SLOWDOWN_MAX_MS = 50;
+
+    /** Name on the command line, such as {@code leader-kill}. */
     String name();
 
-    /** What is done, in a few words for the list. */
-    String sentence();
+    /** A short description for the list of faults. */
+    String description();
 
-    /** What the machine must have for it. */
-    default Set<Need> needs()
+    /** Requirements on the machine. */
+    default Set<FaultRequirement> requirements()
     {
         return Set.of();
     }
 
-    /** Settings that the fault needs, before the cluster is started. */
+    /** Adds the settings that the fault needs, before the cluster is started. */
     default void prepare(final ClusterPlan plan)
     {
     }
 
     /**
-     * Do it, make sure that it bit, and undo what does not undo itself: when this returns, every process has been
-     * started again, though it may still be coming back.
+     * Returns the endpoints to which players connect first.
      *
-     * @return what shows that it bit.
-     * @throws VoidException when it did not bite.
+     * @param sessionNodes host:port of each session node, which is the default.
      */
-    String strike(FaultyCluster cluster);
-
-    /** What the nodes may log because of it: patterns of whole lines. The loss of a leader need not be announced. */
-    default List<String> announced()
+    default List<String> playerEndpoints(final List<String> sessionNodes)
     {
-        return List.of();
+        return sessionNodes;
     }
 
-    /** Whether replicas may have had different results on the way, as long as they are the same in the end. */
-    default boolean mayDisagree()
+    /** Releases what {@link #prepare} has created, after the cluster has stopped. */
+    default void release()
+    {
+    }
+
+    /**
+     * Injects the fault, verifies that it had an effect, and ends it. On return every process has been started again,
+     * but may not be ready yet.
+     *
+     * @return evidence of the effect.
+     * @throws IneffectiveFaultException if it had no effect.
+     */
+    String inject(FaultyCluster cluster);
+
+    /**
+     * True if players must not notice the fault. Then the round trips of their inputs during the fault are compared
+     * with those before.
+     */
+    default boolean isUnnoticeable()
     {
         return false;
     }
 
-    /** Most strikes in one run, whatever time there is. */
-    default int strikesMax()
+    /**
+     * True if the round trips of the players' inputs are compared. A fault that players may notice is compared once
+     * all nodes are healthy again. They may rise by {@link #SLOWDOWN_MAX_MS}, and the cluster has the settings of
+     * {@code ./muster up}.
+     */
+    default boolean isCompared()
+    {
+        return isUnnoticeable();
+    }
+
+    /** True if nodes may stop or be declared down. A fault that players must not notice rarely allows it. */
+    default boolean mayStopNodes()
+    {
+        return !isUnnoticeable();
+    }
+
+    /** Patterns of whole log lines that the fault may cause. Lines about a lost leader are always expected. */
+    default List<String> expectedLogLines()
+    {
+        return List.of();
+    }
+
+    /** True if replicas may have different results for a while, as long as they agree in the end. */
+    default boolean mayDiverge()
+    {
+        return false;
+    }
+
+    /** True if the fault ends all users by design. Their players must log in as new ones, and lose nothing else. */
+    default boolean endsUsers()
+    {
+        return false;
+    }
+
+    /** Maximum number of injections in one run. */
+    default int injectionsMax()
     {
         return Integer.MAX_VALUE;
     }

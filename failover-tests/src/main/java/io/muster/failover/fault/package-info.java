@@ -1,11 +1,11 @@
 /**
- * What a fault is: something real that is done to real processes while players play, and proof that it bit.
+ * Faults: real failures of real processes while players play, each with evidence that it had an effect.
  * <pre>
  *   drill ──► FaultRun ──► Fault ──► FaultyCluster ──► processes, namespaces, file systems
- *                │            └──► evidence, or {@code VoidException}
- *                └──► players with ledgers, digests of the replicas, error logs: the verdict
+ *      │         └──► evidence, or {@code IneffectiveFaultException}
+ *      └──► ledgers of the players, digests of the replicas, logs of the nodes: the verdict
  * </pre>
- * Owner: the main thread of the drill. Never: judges a run by what a server claims, calls a fault done
- * that did not bite.
+ * Owned by the main thread of the drill. The verdict never relies on what a server reports of itself alone, and a fault
+ * without an effect never counts.
  */
 package io.muster.failover.fault;

@@ -23,17 +23,17 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * One client: a session node with one connection, which asks for one thing at a time, so that an answer comes in a
- * batch of its own, whose position is then the answer's. When it gives up waiting it begins anew as somebody else; what
- * it asked for stays without an answer.
+ * A client: a session node with one connection and one operation at a time, so that each reply has its own event batch,
+ * with its log position. A client that abandons an operation continues under another client id; the operation stays
+ * without a reply.
  */
 final class HistoryClient implements LinkListener
 {
     private final History history;
-    private final Choices choices;
-    private final Reader reader;
+    private final OperationGenerator generator;
+    private final ReplicaReader reader;
     private final HistorySettings settings;
-    private final Requests requests = new Requests();
+    private final OperationEncoder encoder = new OperationEncoder();
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final UserEnteredDecoder userEntered = new UserEnteredDecoder();
     private final UserRefusedDecoder userRefused = new UserRefusedDecoder();
@@ -42,10 +42,10 @@ final class HistoryClient implements LinkListener
     private final UserUnseatedDecoder userUnseated = new UserUnseatedDecoder();
     private final UserMessageDecoder userMessage = new UserMessageDecoder();
     private final RefusedDecoder refused = new RefusedDecoder();
-    /** Answered in this poll. */
-    private final List<Operation> answered = new ArrayList<>();
-    /** Users whom the client gave up, and their instances or 0; the master has them still. */
-    private final Map<Long, Long> left = new HashMap<>();
+    /** Operations that were completed in this poll. */
+    private final List<Operation> completed = new ArrayList<>();
+    /** Users that the client has abandoned, with their instances or 0; the master still has them. */
+    private final Map<Long, Long> abandonedUsers = new HashMap<>();
     private final long beginNs;
     private MasterLink link;
     private long client;
@@ -53,37 +53,37 @@ final class HistoryClient implements LinkListener
     private long instance;
     private long requestSeq;
     private long eventSeq;
-    private Operation asked;
-    private boolean isGivingUp;
+    private Operation current;
+    private boolean isAbandoning;
     private int events;
     private long nowNs;
-    private long restsUntilNs;
+    private long pausedUntilNs;
     private long timesLost;
 
     HistoryClient(
         final History history,
-        final Choices choices,
-        final Reader reader,
+        final OperationGenerator generator,
+        final ReplicaReader reader,
         final HistorySettings settings,
         final long beginNs)
     {
         this.history = history;
-        this.choices = choices;
+        this.generator = generator;
         this.reader = reader;
         this.settings = settings;
         this.beginNs = beginNs;
-        client = choices.newClient();
+        client = generator.newClient();
     }
 
-    void speakBy(final MasterLink sessionLink)
+    void useLink(final MasterLink sessionLink)
     {
         link = sessionLink;
     }
 
-    /** Whether no answer is awaited. */
+    /** True if no reply is awaited. */
     boolean isIdle()
     {
-        return asked == null;
+        return current == null;
     }
 
     boolean isReady()
@@ -96,64 +96,64 @@ final class HistoryClient implements LinkListener
         return timesLost;
     }
 
-    /** @param isGoingOn whether new things may be asked for. */
-    int poll(final long atNs, final boolean isGoingOn)
+    /** @param isStartingNew true if new operations may be started. */
+    int poll(final long atNs, final boolean isStartingNew)
     {
         nowNs = atNs;
         events = 0;
-        answered.clear();
+        completed.clear();
         final long before = link.position();
         final int work = link.poll(nowNs);
         if (events > 1)
         {
-            // They may have come in one batch, which says the position of the last.
-            answered.forEach((it) -> it.afterPosition = before);
+            // The events may have come in one batch, which has only the position of the last.
+            completed.forEach((it) -> it.afterPosition = before);
         }
-        if (asked != null && asked.kind.isRead() && !reader.isWaiting(asked))
+        if (current != null && current.kind.isRead() && !reader.isWaiting(current))
         {
-            settle();
+            finish();
         }
-        if (asked == null && isGoingOn && link.isRegistered() && nowNs - restsUntilNs >= 0)
+        if (current == null && isStartingNew && link.isRegistered() && nowNs - pausedUntilNs >= 0)
         {
-            ask();
+            startOperation();
             return work + 1;
         }
         return work;
     }
 
-    private void ask()
+    private void startOperation()
     {
-        final OperationKind kind = choices.next(user != 0, instance != 0, !history.recent().isEmpty());
+        final OperationKind kind = generator.next(user != 0, instance != 0, !history.recent().isEmpty());
         final Operation operation = history.begin(client, kind, System.nanoTime());
         operation.user = user;
         switch (kind)
         {
-            case ENTER -> operation.name = choices.name(nowNs - beginNs);
-            case JOIN -> operation.instance = choices.oneOf(history.recent());
-            case LEAVE -> operation.instance = instance != 0 ? instance : choices.oneOf(history.recent());
+            case ENTER -> operation.name = generator.name(nowNs - beginNs);
+            case JOIN -> operation.instance = generator.oneOf(history.recent());
+            case LEAVE -> operation.instance = instance != 0 ? instance : generator.oneOf(history.recent());
             case LOG_OUT -> operation.instance = instance;
             default ->
             {
-                // Nothing more is to be said.
+                // No further parameter.
             }
         }
-        asked = operation;
-        isGivingUp = !kind.isRead() && choices.givesUp();
+        current = operation;
+        isAbandoning = !kind.isRead() && generator.isAbandoned();
         send();
     }
 
     private void send()
     {
-        if (asked.kind.isRead())
+        if (current.kind.isRead())
         {
-            reader.ask(asked, link.position(), nowNs);
+            reader.query(current, link.position(), nowNs);
             return;
         }
-        final boolean isRequest = asked.kind != OperationKind.ENTER && asked.kind != OperationKind.LOG_OUT;
+        final boolean isRequest = current.kind != OperationKind.ENTER && current.kind != OperationKind.LOG_OUT;
         requestSeq += isRequest ? 1 : 0;
-        if (!link.send(requests.buffer, 0, requests.command(asked, requestSeq, eventSeq, settings.seatsMax)))
+        if (!link.send(encoder.buffer, 0, encoder.command(current, requestSeq, eventSeq, settings.seatsMax)))
         {
-            throw new IllegalStateException("a link with one command under way has no room for it");
+            throw new IllegalStateException("the link rejects a command although none is in flight");
         }
     }
 
@@ -165,32 +165,32 @@ final class HistoryClient implements LinkListener
         {
             case UserEnteredDecoder.TEMPLATE_ID -> on(userEntered.wrapAndApplyHeader(buffer, offset, header));
             case UserRefusedDecoder.TEMPLATE_ID ->
-                answer(userRefused.wrapAndApplyHeader(buffer, offset, header).code());
+                complete(userRefused.wrapAndApplyHeader(buffer, offset, header).code());
             case UserLeftDecoder.TEMPLATE_ID -> on(userLeft.wrapAndApplyHeader(buffer, offset, header));
             case UserSeatedDecoder.TEMPLATE_ID -> on(userSeated.wrapAndApplyHeader(buffer, offset, header));
             case UserUnseatedDecoder.TEMPLATE_ID -> on(userUnseated.wrapAndApplyHeader(buffer, offset, header));
             case UserMessageDecoder.TEMPLATE_ID -> on(userMessage.wrapAndApplyHeader(buffer, offset, header));
             default ->
             {
-                // Other nodes come and go.
+                // Events about other nodes.
             }
         }
     }
 
     private void on(final UserEnteredDecoder event)
     {
-        asked.user = isGivingUp ? 0 : event.userId();
+        current.user = isAbandoning ? 0 : event.userId();
         user = event.userId();
         requestSeq = event.requestSeq();
         eventSeq = event.eventSeq();
-        answer(RefusalCode.NONE);
+        complete(RefusalCode.NONE);
     }
 
     private void on(final UserLeftDecoder event)
     {
         if (event.userId() == user)
         {
-            answer(RefusalCode.NONE);
+            complete(RefusalCode.NONE);
             user = 0;
             instance = 0;
         }
@@ -198,20 +198,20 @@ final class HistoryClient implements LinkListener
 
     private void on(final UserSeatedDecoder event)
     {
-        if (!isGivingUp)
+        if (!isAbandoning)
         {
-            asked.instance = event.instanceId();
-            asked.seat = event.seat();
-            asked.seatsMax = event.seatsMax();
-            asked.eventSeq = event.eventSeq();
+            current.instance = event.instanceId();
+            current.seat = event.seat();
+            current.seatsMax = event.seatsMax();
+            current.eventSeq = event.eventSeq();
         }
-        // Who gives up tells nobody what it made, so that nobody sits there whom no history explains.
-        if (asked.kind == OperationKind.CREATE && !isGivingUp)
+        // Instances of abandoned operations are not shared, so that the history explains every user in an instance.
+        if (current.kind == OperationKind.CREATE && !isAbandoning)
         {
-            history.onMade(event.instanceId());
+            history.onCreated(event.instanceId());
         }
         instance = event.instanceId();
-        answer(RefusalCode.NONE);
+        complete(RefusalCode.NONE);
     }
 
     private void on(final UserUnseatedDecoder event)
@@ -219,19 +219,20 @@ final class HistoryClient implements LinkListener
         instance = event.userId() == user ? 0 : instance;
         if (event.reason() == SeatReason.LEFT)
         {
-            asked.eventSeq = isGivingUp ? 0 : event.eventSeq();
-            answer(RefusalCode.NONE);
+            current.eventSeq = isAbandoning ? 0 : event.eventSeq();
+            complete(RefusalCode.NONE);
         }
         else
         {
-            final Operation kick = history.kickOf(event.instanceId(), event.userId());
+            final Operation kick = history.takeKick(event.instanceId(), event.userId());
             kick.eventSeq = event.eventSeq();
-            kick.answer(RefusalCode.NONE, link.position(), System.nanoTime());
-            answered.add(kick);
+            kick.complete(event.reason() == SeatReason.GAME_NODE_LOST ? RefusalCode.GAME_NODE_LOST : RefusalCode.NONE,
+                link.position(), System.nanoTime());
+            completed.add(kick);
         }
     }
 
-    /** Seats were heard of before, by the event for the session node; a refusal is only in the player's message. */
+    /** The session node's event has reported a seat before; a refusal is only in the message to the player. */
     private void on(final UserMessageDecoder event)
     {
         eventSeq = Math.max(eventSeq, event.eventSeq());
@@ -239,41 +240,41 @@ final class HistoryClient implements LinkListener
         if (header.wrap(event.buffer(), message).templateId() == RefusedDecoder.TEMPLATE_ID)
         {
             refused.wrapAndApplyHeader(event.buffer(), message, header);
-            asked.eventSeq = isGivingUp ? 0 : refused.eventSeq();
-            answer(refused.code());
+            current.eventSeq = isAbandoning ? 0 : refused.eventSeq();
+            complete(refused.code());
         }
     }
 
-    private void answer(final RefusalCode code)
+    private void complete(final RefusalCode code)
     {
-        if (!isGivingUp)
+        if (!isAbandoning)
         {
-            asked.answer(code, link.position(), System.nanoTime());
-            answered.add(asked);
+            current.complete(code, link.position(), System.nanoTime());
+            completed.add(current);
             history.onAcknowledged();
         }
-        settle();
+        finish();
     }
 
-    /** The answer has come, or never will. */
-    private void settle()
+    /** Ends the operation, whether it was completed or abandoned. */
+    private void finish()
     {
-        if (isGivingUp)
+        if (isAbandoning)
         {
-            beginAnew();
+            abandonUser();
         }
-        asked = null;
-        isGivingUp = false;
-        restsUntilNs = nowNs + settings.restNs;
+        current = null;
+        isAbandoning = false;
+        pausedUntilNs = nowNs + settings.restNs;
     }
 
-    private void beginAnew()
+    private void abandonUser()
     {
         if (user != 0)
         {
-            left.put(user, instance);
+            abandonedUsers.put(user, instance);
         }
-        client = choices.newClient();
+        client = generator.newClient();
         user = 0;
         instance = 0;
     }
@@ -283,20 +284,20 @@ final class HistoryClient implements LinkListener
     {
     }
 
-    /** The master gave this node up: its users go when their time is over, which nobody will be told. */
+    /** The master declared this node down: its users are removed after the grace time, without an event. */
     @Override
     public void onDown(final RefusalCode code)
     {
         timesLost++;
-        beginAnew();
-        left.forEach((gone, from) ->
+        abandonUser();
+        abandonedUsers.forEach((gone, from) ->
         {
             final Operation logOut = history.begin(client, OperationKind.LOG_OUT, nowNs);
             logOut.user = gone;
             logOut.instance = from;
         });
-        left.clear();
-        asked = asked != null && asked.kind.isRead() ? asked : null;
-        isGivingUp = false;
+        abandonedUsers.clear();
+        current = current != null && current.kind.isRead() ? current : null;
+        isAbandoning = false;
     }
 }

@@ -20,20 +20,20 @@ import java.util.Deque;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 
-/** A game node that starts every instance, lets everybody in, and puts one in twelve out again a moment later. */
+/** A game node that starts every instance and accepts every player, and removes one in twelve a moment later. */
 final class HistoryGame implements LinkListener
 {
     private static final int KICKS_ONE_IN = 12;
     private static final long KICK_AFTER_NS = TimeUnit.MILLISECONDS.toNanos(5);
     private static final int COMMAND_BYTES_MAX = 64;
 
-    private record Plan(long instance, long user, long dueNs)
+    private record PlannedKick(long instance, long user, long dueNs)
     {
     }
 
     private final History history;
     private final SplittableRandom random;
-    private final Deque<Plan> plans = new ArrayDeque<>();
+    private final Deque<PlannedKick> kicks = new ArrayDeque<>();
     private final UnsafeBuffer command = new UnsafeBuffer(new byte[COMMAND_BYTES_MAX]);
     private final MessageHeaderEncoder headerEncoder = new MessageHeaderEncoder();
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
@@ -53,7 +53,7 @@ final class HistoryGame implements LinkListener
         this.random = random;
     }
 
-    void speakBy(final MasterLink gameLink)
+    void useLink(final MasterLink gameLink)
     {
         link = gameLink;
     }
@@ -72,13 +72,13 @@ final class HistoryGame implements LinkListener
     {
         nowNs = atNs;
         final int work = link.poll(nowNs);
-        while (!plans.isEmpty() && nowNs - plans.peek().dueNs >= 0 && link.isRegistered())
+        while (!kicks.isEmpty() && nowNs - kicks.peek().dueNs >= 0 && link.isRegistered())
         {
-            final Plan plan = plans.remove();
-            history.beginKick(plan.instance, plan.user, System.nanoTime());
+            final PlannedKick kick = kicks.remove();
+            history.beginKick(kick.instance, kick.user, System.nanoTime());
             seatReleased.wrapAndApplyHeader(command, 0, headerEncoder)
-                .instanceId(plan.instance)
-                .userId(plan.user);
+                .instanceId(kick.instance)
+                .userId(kick.user);
             send(seatReleased.encodedLength());
         }
         return work;
@@ -94,7 +94,7 @@ final class HistoryGame implements LinkListener
             case VacateSeatDecoder.TEMPLATE_ID -> on(vacateSeat.wrapAndApplyHeader(buffer, offset, header));
             default ->
             {
-                // Other nodes come, and instances stop.
+                // Events about other nodes, and stopped instances.
             }
         }
     }
@@ -113,16 +113,16 @@ final class HistoryGame implements LinkListener
         send(seatAccepted.encodedLength());
         if (random.nextInt(KICKS_ONE_IN) == 0)
         {
-            plans.add(new Plan(event.instanceId(), event.userId(), nowNs + KICK_AFTER_NS));
+            kicks.add(new PlannedKick(event.instanceId(), event.userId(), nowNs + KICK_AFTER_NS));
         }
     }
 
-    /** Who has gone by itself is not put out. */
+    /** A user that has left is not removed. */
     private void on(final VacateSeatDecoder event)
     {
         final long instance = event.instanceId();
         final long user = event.userId();
-        plans.removeIf((plan) -> plan.instance == instance && plan.user == user);
+        kicks.removeIf((kick) -> kick.instance == instance && kick.user == user);
     }
 
     private void send(final int encodedLength)
@@ -142,7 +142,7 @@ final class HistoryGame implements LinkListener
     public void onDown(final RefusalCode code)
     {
         timesLost++;
-        plans.clear();
+        kicks.clear();
     }
 
     long timesLost()

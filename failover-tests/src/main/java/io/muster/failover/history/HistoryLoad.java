@@ -14,16 +14,16 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Clients of a running cluster that fight over names and seats, read through whichever replica answers, and write
- * everything down. They are nodes on real links: sessions with one user each, and a game that puts users out.
+ * Clients of a running cluster that compete for names and seats, read from all replicas, and record every operation.
+ * They are nodes on real links: session nodes with one user each, and a game node that removes users.
  * <pre>
  *     final HistoryLoad load = new HistoryLoad(settings);
  *     load.start();
- *     // ... what the history is to outlive ...
+ *     // ... inject faults ...
  *     final HistoryVerdict verdict = load.stop();
  *     load.close();
  * </pre>
- * It has a thread of its own, which owns everything but the volatile numbers.
+ * Its own thread owns all fields that are not volatile.
  */
 public final class HistoryLoad implements AutoCloseable
 {
@@ -33,13 +33,13 @@ public final class HistoryLoad implements AutoCloseable
     private static final long LOOK_NS = TimeUnit.MILLISECONDS.toNanos(5);
 
     private final HistorySettings settings;
-    private final Wires wires;
+    private final HistoryLinks transport;
     private final History history = new History(System.nanoTime());
     private final List<HistoryClient> clients = new ArrayList<>();
     private final List<MasterLink> links = new ArrayList<>();
     private final List<Operation> atEnd = new ArrayList<>();
     private final HistoryGame game;
-    private final Reader reader;
+    private final ReplicaReader reader;
     private final IdleStrategy idleStrategy =
         new BackoffIdleStrategy(1, 1, TimeUnit.MICROSECONDS.toNanos(10), TimeUnit.MICROSECONDS.toNanos(500));
     private final Thread thread = new Thread(this::run, "history");
@@ -49,35 +49,35 @@ public final class HistoryLoad implements AutoCloseable
     private volatile long acknowledged;
     private volatile Throwable failure;
 
-    /** Makes the nodes; they speak when the load is started. */
+    /** Creates the nodes; {@link #start} connects them. */
     public HistoryLoad(final HistorySettings settings)
     {
         this.settings = settings;
-        wires = new Wires(settings, this::fail);
+        transport = new HistoryLinks(settings, this::fail);
         final SplittableRandom random = new SplittableRandom(settings.seed);
         final int gameNode = settings.firstNodeId;
-        final String gameEndpoint = Wires.freeEndpoint();
+        final String gameEndpoint = HistoryLinks.freeEndpoint();
         game = new HistoryGame(history, random.split());
-        final MasterLink gameLink = wires.gameLink(gameNode, gameEndpoint, game);
-        game.speakBy(gameLink);
+        final MasterLink gameLink = transport.gameLink(gameNode, gameEndpoint, game);
+        game.useLink(gameLink);
         links.add(gameLink);
-        reader = new Reader(wires.linkSettings(gameNode), wires.aeron, gameEndpoint);
+        reader = new ReplicaReader(transport.linkSettings(gameNode), transport.aeron, gameEndpoint);
         final long beginNs = System.nanoTime();
         for (int i = 1; i <= settings.clients; i++)
         {
             final HistoryClient client =
-                new HistoryClient(history, new Choices(random.split()), reader, settings, beginNs);
-            final MasterLink link = wires.sessionLink(settings.firstNodeId + i, client);
-            client.speakBy(link);
+                new HistoryClient(history, new OperationGenerator(random.split()), reader, settings, beginNs);
+            final MasterLink link = transport.sessionLink(settings.firstNodeId + i, client);
+            client.useLink(link);
             links.add(link);
             clients.add(client);
         }
     }
 
     /**
-     * Begin, and wait until the master knows every node.
+     * Starts the load, and waits until every node is registered.
      *
-     * @throws IllegalStateException when it does not within a minute.
+     * @throws IllegalStateException if that takes longer than a minute.
      */
     public void start()
     {
@@ -88,25 +88,26 @@ public final class HistoryLoad implements AutoCloseable
             failIfFailed();
             if (System.nanoTime() - deadlineNs >= 0)
             {
-                throw new IllegalStateException("the master did not take the nodes of the history within a minute");
+                throw new IllegalStateException("the master did not register the nodes of the history within a minute");
             }
             LockSupport.parkNanos(LOOK_NS);
         }
     }
 
-    /** Answers so far to what changes the state. */
+    /** Number of acknowledged operations that change the state. */
     public long acknowledged()
     {
         return acknowledged;
     }
 
-    /** Begin nothing more, wait for what is under way, look at what is left, and judge it. */
+    /** Starts no more operations, waits for the pending ones, reads the final state, and checks the history. */
     public HistoryVerdict stop()
     {
         isStopping = true;
         join();
         failIfFailed();
-        return new Judge(history.operations(), settings.seatsMax).judge(atEnd, settings.acknowledgedMin, nodesLost());
+        return new HistoryChecker(history.operations(), settings.seatsMax).check(atEnd, settings.acknowledgedMin,
+            nodesLost());
     }
 
     private long nodesLost()
@@ -114,7 +115,7 @@ public final class HistoryLoad implements AutoCloseable
         return game.timesLost() + clients.stream().mapToLong(HistoryClient::timesLost).sum();
     }
 
-    /** What was asked and answered, once stopped. */
+    /** All operations; call {@link #stop} first. */
     public List<Operation> operations()
     {
         return history.operations();
@@ -133,7 +134,7 @@ public final class HistoryLoad implements AutoCloseable
             {
                 idleStrategy.idle(poll(false));
             }
-            readWhatIsLeft();
+            readFinalState();
         }
         catch (final RuntimeException ex)
         {
@@ -146,7 +147,7 @@ public final class HistoryLoad implements AutoCloseable
         }
     }
 
-    private int poll(final boolean isGoingOn)
+    private int poll(final boolean isStartingNew)
     {
         final long nowNs = System.nanoTime();
         int work = game.poll(nowNs) + reader.poll(nowNs);
@@ -158,27 +159,27 @@ public final class HistoryLoad implements AutoCloseable
         }
         for (final HistoryClient client : clients)
         {
-            work += client.poll(nowNs, isGoingOn);
+            work += client.poll(nowNs, isStartingNew);
         }
         acknowledged = history.acknowledged();
         return work;
     }
 
-    private void readWhatIsLeft()
+    private void readFinalState()
     {
         final long position = links.stream().mapToLong(MasterLink::position).max().orElse(0);
-        final LastLook look = new LastLook(reader, position, Judge.whoShouldBeThere(history.operations()));
+        final FinalReads reads = new FinalReads(reader, position, HistoryChecker.expectedUsers(history.operations()));
         final long deadlineNs = System.nanoTime() + LAST_ANSWERS_NS;
-        while (!isClosed && look.left() > 0 && isBefore(deadlineNs))
+        while (!isClosed && reads.remaining() > 0 && isBefore(deadlineNs))
         {
-            look.poll(System.nanoTime());
+            reads.poll(System.nanoTime());
             idleStrategy.idle(poll(false));
         }
-        if (look.left() > 0)
+        if (reads.remaining() > 0)
         {
-            throw new IllegalStateException(look.left() + " users could not be read in the end");
+            throw new IllegalStateException(reads.remaining() + " users of the final state could not be read");
         }
-        atEnd.addAll(look.answered());
+        atEnd.addAll(reads.completed());
     }
 
     private static boolean isBefore(final long deadlineNs)
@@ -212,12 +213,12 @@ public final class HistoryLoad implements AutoCloseable
         }
     }
 
-    /** Ends the thread, stopped or not. */
+    /** Ends the thread, whether the load was stopped or not. */
     @Override
     public void close()
     {
         isClosed = true;
         join();
-        wires.close();
+        transport.close();
     }
 }

@@ -3,19 +3,19 @@ package io.muster.failover.history;
 import java.util.List;
 
 /**
- * What the three judges say of a run.
+ * The result of all checks of a history.
  *
- * @param acknowledged   answers to what changes the state.
- * @param unanswered     operations whose asker never learned what came of them.
- * @param reads          answers of replicas.
- * @param keys           names and instances whose calls were searched for a legal order.
- * @param undecided      keys whose search was given up: not a proof, so not a pass.
- * @param lost           acknowledged, and not there in the end.
- * @param duplicated     done twice.
- * @param unknownApplied there in the end, though nobody was told so: legal.
- * @param nodesLost      times that the master gave a node of the load up.
- * @param violations     sentences; empty when all was legal.
- * @param isVoid         too few acknowledgements to prove anything.
+ * @param acknowledged   acknowledged operations that change the state.
+ * @param unanswered     operations without a reply.
+ * @param reads          results of queries.
+ * @param keys           names and instances that were checked for linearizability.
+ * @param undecided      keys whose search was abandoned: no proof, so no pass.
+ * @param lost           acknowledged operations that are missing in the final state.
+ * @param duplicated     operations that were applied twice.
+ * @param unknownApplied operations without a reply that were applied, which is legal.
+ * @param nodesLost      times that the master declared a node of the load down.
+ * @param violations     sentences; empty if the history is legal.
+ * @param isVoid         true if there are too few acknowledgements to prove anything.
  */
 public record HistoryVerdict(
     long acknowledged,
@@ -30,10 +30,10 @@ public record HistoryVerdict(
     List<String> violations,
     boolean isVoid)
 {
-    /** Every acknowledgement held, and no answer contradicts another. */
+    /** The verdict of a history without a violation. */
     public static final String LEGAL = "legal";
 
-    /** {@code legal}, {@code void}, {@code undecided}, or {@code illegal}. */
+    /** Returns {@code legal}, {@code void}, {@code undecided} or {@code illegal}. */
     public String verdict()
     {
         if (lost != 0 || duplicated != 0 || !violations.isEmpty())

@@ -1,8 +1,8 @@
 /**
- * A small model of how a cluster of three commits, explored to the end: every order of every few steps. It shows that
- * Aeron's rule loses what it acknowledged, and that a witness, or a check of the term, does not (decision 0003).
+ * A small model of how a cluster of three members commits. All orders of a few steps are explored. The model shows that
+ * Aeron's rule can lose acknowledged entries, and that a witness, or a check of the term, prevents it (decision 0003).
  * <p>
- * What cannot be reached is modelled by steps that are not taken: a cut link, a slow or a dead member does nothing.
- * Pure, and of one thread.
+ * Blocked links and slow or stopped members need no steps of their own: they are members without transitions. The code
+ * is pure, and runs on one thread.
  */
 package io.muster.failover.rule;

@@ -3,10 +3,10 @@ package io.muster.failover.simulation;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.muster.console.command.JsonFile;
-import io.muster.console.local.Jvm;
+import io.muster.console.command.JsonFileOption;
+import io.muster.console.local.JvmCommandLine;
 import io.muster.failover.simulation.mutant.Mutant;
-import io.muster.failover.simulation.mutant.Planting;
+import io.muster.failover.simulation.mutant.MutantRunner;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 
@@ -17,7 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** {@code --mutants}: plants every defect, and prints a table of what found it. */
+/** The option {@code --mutants}: inserts every defect, and prints a table of the invariants that found them. */
 final class MutantReport
 {
     static final int SECONDS_MAX = 120;
@@ -31,20 +31,20 @@ final class MutantReport
         root = Path.of(System.getProperty("muster.root", ".")).toAbsolutePath();
         if (!Files.exists(root.resolve(Mutant.all().get(0).file())))
         {
-            throw ErrorCode.SOURCES_DIFFER.because("the sources of the project are not in " + root);
+            throw ErrorCode.SOURCES_DIFFER.exception(root + " does not have the sources of the project");
         }
     }
 
-    /** @return 0 when every defect was found, or 1. */
-    int run(final JsonFile json)
+    /** @return 0 if every defect was found, else 1. */
+    int run(final JsonFileOption json)
     {
         final List<Mutant> mutants = Mutant.all();
         final ArrayNode rows = new ObjectMapper().createArrayNode();
-        out.printf(Locale.ROOT, "%-66s %-26s %8s %6s %6s%n", "planted defect", "found by", "seconds", "seed", "steps");
+        out.printf(Locale.ROOT, "%-66s %-26s %8s %6s %6s%n", "defect", "found by", "seconds", "seed", "steps");
         int found = 0;
         for (final Mutant mutant : mutants)
         {
-            final Planting.Result result = plant(mutant);
+            final MutantRunner.MutantResult result = run(mutant);
             found += result.isFound() ? 1 : 0;
             out.printf(Locale.ROOT, "%-66s %-26s %8.1f %6d %6d%n", mutant.name(),
                 result.isFound() ? result.invariant() : "NOTHING", result.seconds(), result.seed(), result.steps());
@@ -52,7 +52,7 @@ final class MutantReport
                 .put("invariant", result.invariant()).put("sentence", result.sentence())
                 .put("seconds", result.seconds()).put("seed", result.seed()).put("steps", result.steps());
         }
-        out.printf(Locale.ROOT, "%nverdict: %s, %d of %d planted defects are found%n",
+        out.printf(Locale.ROOT, "%nverdict: %s, %d of %d defects are found%n",
             found == mutants.size() ? "ok" : "not ok", found, mutants.size());
         final ObjectNode report = new ObjectMapper().createObjectNode()
             .put("mutants", mutants.size()).put("found", found);
@@ -62,21 +62,21 @@ final class MutantReport
     }
 
     /** @throws CodedException SOURCES_DIFFER. */
-    Planting.Result plant(final Mutant mutant)
+    MutantRunner.MutantResult run(final Mutant mutant)
     {
-        // Most defects are found before the optimizing compiler would have paid for itself.
-        final List<String> jvm = new ArrayList<>(Jvm.command(
-            FindDefect.class, List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1")));
+        // Most defects are found before the optimizing compiler would save time.
+        final List<String> jvm = new ArrayList<>(JvmCommandLine.command(
+            MutantSearch.class, List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1")));
         final String classPath =
             System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"));
         try
         {
-            return new Planting(root, jvm.subList(0, jvm.indexOf("-cp")), classPath)
-                .run(mutant, FindDefect.class.getName(), SECONDS_MAX);
+            return new MutantRunner(root, jvm.subList(0, jvm.indexOf("-cp")), classPath)
+                .run(mutant, MutantSearch.class.getName(), SECONDS_MAX);
         }
         catch (final IllegalStateException ex)
         {
-            throw ErrorCode.SOURCES_DIFFER.because(ex.getMessage());
+            throw ErrorCode.SOURCES_DIFFER.exception(ex.getMessage());
         }
     }
 }

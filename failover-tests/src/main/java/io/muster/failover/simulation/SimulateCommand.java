@@ -1,8 +1,8 @@
 package io.muster.failover.simulation;
 
-import io.muster.console.command.JsonFile;
+import io.muster.console.command.JsonFileOption;
 import io.muster.console.command.MusterCommand;
-import io.muster.console.command.Range;
+import io.muster.console.command.OptionRange;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -15,59 +15,58 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** {@code muster simulate}. */
+/** The command {@code simulate}. */
 @Command(
     name = "simulate",
-    header = "Simulate whole systems and all that can go wrong with them, each from one seed.",
+    header = "Simulate whole clusters with all kinds of faults, each from one seed.",
     description = {
-        "Three replicas of the real master and the real link of the nodes run in one thread, with a simulated" +
-            " log, network," +
-            " clock, players, games and faults. Every message is compared with a plain model. A failure prints the" +
-            " invariant, a shrunk history, and the command that repeats it."
+        "Runs three replicas of the real master, and the real nodes, in one thread with a simulated log, network," +
+            " clock, players, games and faults. Every message is compared with a simple model. A failure prints the" +
+            " violated invariant, a shrunk history, and the command that repeats it."
     },
     footer = {
-        "  ./muster simulate --minutes 3       fresh seeds",
-        "  ./muster simulate --seed 42         one seed; the same every time",
-        "  ./muster simulate --mutants         checks that planted defects are found"
+        "  ./muster simulate --minutes 3      new seeds",
+        "  ./muster simulate --seed 42        one seed, with the same result every time",
+        "  ./muster simulate --mutants        check that known defects are found"
     })
 public final class SimulateCommand implements MusterCommand
 {
     @Spec
     private CommandSpec spec;
 
-    @Option(names = "--seed", paramLabel = "S", description = "this seed, once; with --minutes the first of many")
+    @Option(names = "--seed", paramLabel = "S", description = "run this seed; with --minutes, the first of many")
     private Long seed;
 
     @Option(
         names = "--steps",
         paramLabel = "N",
         defaultValue = "" + SimulateOptions.STEPS,
-        description = "steps of players in each seed")
-    @Range(min = 10, max = 1_000_000)
+        description = "players' steps per seed")
+    @OptionRange(min = 10, max = 1_000_000)
     private int steps;
 
     @Option(
         names = "--minutes",
         paramLabel = "M",
-        description = "fresh seeds for so long; one minute if neither this nor --seed is given")
-    @Range(min = 0.01, max = 10_000, unit = "min")
+        description = "run new seeds for this time; default: 1, unless --seed is given")
+    @OptionRange(min = 0.01, max = 10_000, unit = "min")
     private Double minutes;
 
-    @Option(names = "--threads", paramLabel = "T", defaultValue = "2", description = "seeds at a time")
-    @Range(min = 1, max = 64)
+    @Option(names = "--threads", paramLabel = "T", defaultValue = "2", description = "number of seeds run in parallel")
+    @OptionRange(min = 1, max = 64)
     private int threads;
 
     @Option(
         names = "--only",
         paramLabel = "LIST",
-        description = "of the seed's plan only the steps with these numbers, such as 3,7,20-25")
+        description = "run only the steps of the seed's plan with these numbers, such as 3,7,20-25")
     private String only;
 
-    @Option(names = "--mutants", description = "plant defects into the sources, and print which invariant finds each")
+    @Option(names = "--mutants", description = "insert defects into copies of the sources, and print what finds each")
     private boolean isMutants;
 
     @Mixin
-    private JsonFile json;
+    private JsonFileOption json;
 
     @Override
     public Optional<List<String>> ownJvm()
@@ -87,7 +86,7 @@ public final class SimulateCommand implements MusterCommand
             return new MutantReport(System.out).run(json);
         }
         final double length = minutes != null ? minutes : seed == null ? 1 : 0;
-        return new Simulate(spec.commandLine().getOut(), json).run(
+        return new SimulationRunner(spec.commandLine().getOut(), json).run(
             new SimulateOptions(seed, steps, length, threads, only == null ? null : numbers(only)));
     }
 

@@ -5,11 +5,11 @@ import java.util.Set;
 /**
  * The settings of {@code muster simulate}.
  *
- * @param seed    the first or only one, or null: from the time.
- * @param steps   of players in each seed.
- * @param minutes for how long seeds are run; 0: one seed.
- * @param threads each runs a seed at a time.
- * @param only    numbers of the only steps of the plan to be taken, or null: all.
+ * @param seed    the first or only one; null: derived from the time.
+ * @param steps   of players per seed.
+ * @param minutes for which new seeds are run; 0: one seed.
+ * @param threads number of seeds run in parallel.
+ * @param only    numbers of the plan's steps to run; null: all.
  */
 record SimulateOptions(Long seed, int steps, double minutes, int threads, Set<Integer> only)
 {

@@ -1,112 +1,131 @@
 package io.muster.failover.simulation;
 
-import io.muster.failover.simulation.fault.Faults;
-import io.muster.failover.simulation.fault.Plan;
-import io.muster.failover.simulation.fault.Shape;
+import io.muster.failover.simulation.fault.FaultInjector;
+import io.muster.failover.simulation.fault.SimulationPlan;
+import io.muster.failover.simulation.fault.SimulationShape;
+import io.muster.failover.simulation.fault.UpgradeScenario;
 import io.muster.failover.simulation.game.LedgerGameType;
-import io.muster.failover.simulation.invariant.Judge;
-import io.muster.failover.simulation.log.Cluster;
-import io.muster.failover.simulation.node.Games;
+import io.muster.failover.simulation.invariant.Invariant;
+import io.muster.failover.simulation.invariant.InvariantChecker;
+import io.muster.failover.simulation.log.SimulatedCluster;
 import io.muster.failover.simulation.node.LoadNode;
 import io.muster.failover.simulation.node.SimulatedGameNode;
+import io.muster.failover.simulation.node.SimulatedGames;
 import io.muster.failover.simulation.node.SimulatedNode;
 import io.muster.failover.simulation.node.SimulatedSessionNode;
-import io.muster.failover.simulation.node.Surroundings;
-import io.muster.failover.simulation.player.Crowd;
-import io.muster.failover.simulation.world.Broken;
-import io.muster.failover.simulation.world.Chance;
-import io.muster.failover.simulation.world.DutyCycle;
-import io.muster.failover.simulation.world.Process;
-import io.muster.failover.simulation.world.Schedule;
-import io.muster.failover.simulation.world.Tally;
-import io.muster.failover.simulation.world.Weather;
-import io.muster.failover.simulation.world.Wire;
+import io.muster.failover.simulation.node.SimulationContext;
+import io.muster.failover.simulation.player.SimulatedPlayers;
+import io.muster.failover.simulation.runtime.DutyCycle;
+import io.muster.failover.simulation.runtime.InvariantViolation;
+import io.muster.failover.simulation.runtime.NetworkConditions;
+import io.muster.failover.simulation.runtime.SeededRandom;
+import io.muster.failover.simulation.runtime.SimulatedNetwork;
+import io.muster.failover.simulation.runtime.SimulatedProcess;
+import io.muster.failover.simulation.runtime.SimulationCounters;
+import io.muster.failover.simulation.runtime.SimulationScheduler;
 
 import java.util.ArrayList;
 import java.util.List;
 
-/** One world from one seed: made, run to its end, and judged all the while. */
+/** A simulation of a whole deployment from one seed; invariants are checked after every step. */
 public final class Simulation
 {
     private static final long MS = 1_000_000L;
     private static final long POLL_NS = 100 * MS;
-    private static final long LOOK_NS = 50 * MS;
-    /** In which everything must have come to rest once nothing goes wrong any more, in virtual time. */
-    private static final long REST_NS = 30_000 * MS;
+    private static final long CHECK_NS = 50 * MS;
+    /** The virtual time within which the system must converge after the last fault. */
+    private static final long CONVERGENCE_MAX_NS = 30_000 * MS;
+    /** All seated players reconnect this long before the end, while packets are late. */
+    private static final long LAST_RECONNECT_NS = 20 * MS;
+    private static final long LATE_NS = 150 * MS;
     private static final int FIRST_GAME_NODE_ID = 11;
     private static final int LOAD_NODE_ID = 21;
 
     private final List<SimulatedSessionNode> sessionNodes = new ArrayList<>();
     private final List<SimulatedNode> nodes = new ArrayList<>();
-    private final Schedule schedule = new Schedule();
-    private final Tally tally = new Tally();
-    private final Shape shape;
+    private final SimulationScheduler schedule = new SimulationScheduler();
+    private final SimulationCounters counters = new SimulationCounters();
+    private final SimulationShape shape;
     private final List<LedgerGameType> gameTypes;
     private final LoadNode loadNode;
-    private final Plan plan;
-    private final Wire wire;
-    private final Judge judge;
-    private final Cluster cluster;
-    private final Crowd crowd;
-    private final RestCheck restCheck;
-    private final Faults faults;
-    private final Chance cycles;
-    private boolean isCalm;
-    private boolean isAtRest;
+    private final SimulationPlan plan;
+    private final SimulatedNetwork network;
+    private final InvariantChecker checker;
+    private final SimulatedCluster cluster;
+    private final SimulatedPlayers players;
+    private final ConvergenceCheck convergenceCheck;
+    private final FaultInjector faults;
+    private final SeededRandom cycles;
+    private boolean isHealed;
+    private boolean hasConverged;
 
-    private Simulation(final long seed, final Plan givenPlan, final int acts)
+    private Simulation(final long seed, final SimulationPlan givenPlan, final int steps)
     {
-        final Chance chance = new Chance(seed);
-        shape = Shape.draw(chance.split());
-        final Chance planChance = chance.split();
+        final SeededRandom random = new SeededRandom(seed);
+        shape = SimulationShape.draw(random.split());
+        final SeededRandom planRandom = random.split();
         plan = givenPlan != null ? givenPlan :
-            Plan.draw(planChance, acts, shape.players(), shape.actNs(), shape.faultNs());
-        wire = new Wire(schedule, chance.split(), tally, shape.weather());
-        judge = new Judge(shape.log().engine(), tally);
-        cluster = new Cluster(shape.log(), schedule, wire, tally, chance.split(), judge);
-        gameTypes = Games.types(!shape.log().isOlderBuild(), tally);
-        final Surroundings world = new Surroundings(schedule, cluster, judge);
-        loadNode = new LoadNode(LOAD_NODE_ID, world, chance.split());
-        addNodes(world, chance);
-        crowd = new Crowd(schedule, chance.split(), sessionNodes, shape.players());
-        judge.watch(cluster, nodes);
-        restCheck = new RestCheck(judge, cluster, nodes, crowd);
-        faults = new Faults(schedule, cluster, nodes, tally);
-        cycles = chance.split();
+            SimulationPlan.draw(planRandom, steps, shape.players(), shape.actNs(), shape.faultNs());
+        network = new SimulatedNetwork(schedule, random.split(), counters, shape.conditions());
+        checker = new InvariantChecker(shape.log().engine(), counters);
+        cluster = new SimulatedCluster(shape.log(), schedule, network, counters, random.split(), checker);
+        gameTypes = SimulatedGames.types(!shape.log().isOlderBuild(), counters);
+        final SimulationContext context = new SimulationContext(schedule, cluster, checker, counters);
+        loadNode = new LoadNode(LOAD_NODE_ID, context, random.split());
+        addNodes(context, random);
+        players = new SimulatedPlayers(schedule, random.split(), sessionNodes, shape.players());
+        checker.observe(cluster, nodes);
+        convergenceCheck = new ConvergenceCheck(checker, cluster, nodes, players);
+        faults = new FaultInjector(schedule, cluster, nodes, counters);
+        cycles = random.split();
+        final UpgradeScenario upgrade = new UpgradeScenario(schedule, cluster, nodes);
+        if (upgrade.isFor(seed))
+        {
+            upgrade.start(plan.endNs());
+        }
     }
 
-    /** What a seed comes to. @param acts steps of players. */
-    public static Simulation of(final long seed, final int acts)
+    /** Creates the simulation of a seed. @param steps steps of players. */
+    public static Simulation of(final long seed, final int steps)
     {
-        return new Simulation(seed, null, acts);
+        return new Simulation(seed, null, steps);
     }
 
-    /** A seed's world with another plan than its own. */
-    public static Simulation of(final long seed, final Plan plan)
+    /** Creates the simulation of a seed that also checks another invariant. */
+    public static Simulation of(final long seed, final int steps, final Invariant invariant)
+    {
+        final Simulation simulation = new Simulation(seed, null, steps);
+        simulation.checker.add(invariant);
+        return simulation;
+    }
+
+    /** Creates the simulation of a seed with another plan than its own. */
+    public static Simulation of(final long seed, final SimulationPlan plan)
     {
         return new Simulation(seed, plan, 0);
     }
 
-    private void addNodes(final Surroundings world, final Chance chance)
+    private void addNodes(final SimulationContext context, final SeededRandom random)
     {
         for (int i = 0; i < shape.sessionNodes(); i++)
         {
-            sessionNodes.add(new SimulatedSessionNode(1 + i, world, chance.split()));
+            sessionNodes.add(new SimulatedSessionNode(1 + i, context, random.split()));
         }
         nodes.addAll(sessionNodes);
         for (int i = 0; i < shape.gameNodes(); i++)
         {
             nodes.add(new SimulatedGameNode(
-                FIRST_GAME_NODE_ID + i, world, chance.split(), shape.capacity(), gameTypes.subList(0, i == 0 ? 2 : 1)));
+                FIRST_GAME_NODE_ID + i, context, random.split(), shape.capacity(),
+                gameTypes.subList(0, i == 0 ? 2 : 1)));
         }
         nodes.add(loadNode);
         nodes.forEach(cluster::add);
     }
 
     /**
-     * Run it to its end.
+     * Runs the simulation to its end.
      *
-     * @throws Broken when an invariant does not hold.
+     * @throws InvariantViolation if an invariant does not hold.
      */
     public void run()
     {
@@ -117,41 +136,42 @@ public final class Simulation
             node.start(0);
             startCycles(node);
         });
-        takeFrom(0);
-        schedule.after(POLL_NS, this::pollPlayers);
-        schedule.after(plan.endNs(), this::calm);
-        while (!isAtRest)
+        scheduleFrom(0);
+        schedule.schedule(POLL_NS, this::pollPlayers);
+        schedule.schedule(plan.endNs() - LAST_RECONNECT_NS, this::reconnectAll);
+        schedule.schedule(plan.endNs(), this::heal);
+        while (!hasConverged)
         {
-            schedule.step();
+            schedule.runNext();
         }
-        judge.finish();
+        checker.finish();
     }
 
-    private void startCycles(final Process process)
+    private void startCycles(final SimulatedProcess process)
     {
-        new DutyCycle(process, schedule, cycles, tally, shape.log().cycleNs()).start();
+        new DutyCycle(process, schedule, cycles, counters, shape.log().cycleNs()).start();
     }
 
-    /** One step is scheduled at a time: a schedule is slow when much is in it. */
-    private void takeFrom(final int index)
+    /** Schedules one step at a time, since a long schedule is slow. */
+    private void scheduleFrom(final int index)
     {
         if (index < plan.steps().size())
         {
-            final Plan.Step step = plan.steps().get(index);
-            schedule.after(step.timeNs() - schedule.nowNs(), () ->
+            final SimulationPlan.PlannedStep step = plan.steps().get(index);
+            schedule.schedule(step.timeNs() - schedule.nowNs(), () ->
             {
-                take(step);
-                takeFrom(index + 1);
+                execute(step);
+                scheduleFrom(index + 1);
             });
         }
     }
 
-    private void take(final Plan.Step step)
+    private void execute(final SimulationPlan.PlannedStep step)
     {
         if (step.fault() == null)
         {
-            tally.event();
-            crowd.act(step.who(), step.roll());
+            counters.event();
+            players.act(step.who(), step.roll());
         }
         else
         {
@@ -161,56 +181,66 @@ public final class Simulation
 
     private void pollPlayers()
     {
-        crowd.poll(isCalm);
-        schedule.after(POLL_NS, this::pollPlayers);
+        players.poll(isHealed);
+        schedule.schedule(POLL_NS, this::pollPlayers);
     }
 
-    /** From here on nothing goes wrong. */
-    private void calm()
+    /** Reconnects all players while packets of one session node are late: these must not undo newer changes. */
+    private void reconnectAll()
     {
-        isCalm = true;
-        wire.weather(Weather.FAIR);
+        final int late = sessionNodes.get(0).address();
+        nodes.forEach((node) -> network.delay(late, node.address(), LATE_NS));
+        players.reconnectAll();
+    }
+
+    /** Stops all faults, and starts to wait for convergence. */
+    private void heal()
+    {
+        isHealed = true;
+        network.conditions(NetworkConditions.RELIABLE);
         faults.heal();
-        gameTypes.forEach(LedgerGameType::calm);
-        loadNode.calm();
-        final long deadlineNs = schedule.nowNs() + REST_NS;
-        look(deadlineNs);
+        gameTypes.forEach(LedgerGameType::stopFaults);
+        loadNode.stopLoad();
+        players.quitSome();
+        final long deadlineNs = schedule.nowNs() + CONVERGENCE_MAX_NS;
+        awaitConvergence(deadlineNs);
     }
 
-    private void look(final long deadlineNs)
+    private void awaitConvergence(final long deadlineNs)
     {
-        final String unrest = restCheck.unrest();
-        isAtRest = unrest == null;
-        if (!isAtRest && schedule.nowNs() > deadlineNs)
+        final String difference = convergenceCheck.findDifference();
+        hasConverged = difference == null;
+        if (!hasConverged && schedule.nowNs() > deadlineNs)
         {
-            throw new Broken("EverythingComesToRest", unrest + ", " + REST_NS / MS + " ms after the last fault");
+            throw new InvariantViolation("Convergence", difference + ", " + CONVERGENCE_MAX_NS / MS +
+                " ms after the last fault");
         }
-        schedule.after(LOOK_NS, () -> look(deadlineNs));
+        schedule.schedule(CHECK_NS, () -> awaitConvergence(deadlineNs));
     }
 
-    /** How everything is, for who looks into a failure. */
+    /** Describes the state of the model, to explain a failure. */
     public String state()
     {
-        return judge.state();
+        return checker.state();
     }
 
-    /** A number that another run of the same seed has too. */
+    /** Returns a hash of the run, which is equal in every run of the same seed. */
     public long hash()
     {
-        return judge.hash();
+        return checker.hash();
     }
 
-    public Tally tally()
+    public SimulationCounters counters()
     {
-        return tally;
+        return counters;
     }
 
-    public Plan plan()
+    public SimulationPlan plan()
     {
         return plan;
     }
 
-    /** Virtual time that has passed. */
+    /** Returns the virtual time. */
     public long nowNs()
     {
         return schedule.nowNs();

@@ -1,9 +1,10 @@
 /**
- * A whole system in one thread: the real engine on three replicas, the real witness, sender and link, a simulated log,
- * network and clock, simulated players and games, and everything that can go wrong, from one seed.
+ * A simulation of a whole system in one thread: the real engine on three replicas, the real nodes, a simulated log,
+ * network and clock, and simulated players, games and faults, all from one seed.
  * <p>
- * First things go wrong, and nothing that was acknowledged may be lost, doubled or told out of order; then all is
- * mended, and everything must come to rest. {@code Simulate} runs seeds on as many threads as it is told; each
+ * In the first phase there are faults, and no acknowledged operation may be lost, duplicated or reordered. In the
+ * second phase there are none, and all parts must converge. {@code SimulationRunner} runs seeds on several threads;
+ * each
  * simulation is owned by one of them.
  */
 package io.muster.failover.simulation;

@@ -18,8 +18,8 @@ class DrillReportTest
         "playGapMaxMs", "acknowledged", "lost", "duplicated", "verdict");
 
     private final DrillReport report = new DrillReport(List.of(
-        new DrillRow("leader-kill", 7, 900, 1_200, 55, 12_345, 0, 0, "ok"),
-        DrillRow.impossible("one-way-cut", "needs root")));
+        new DrillResult("leader-kill", 7, 900, 1_200, 55, 12_345, 0, 0, Slowdown.NOT_MEASURED, "ok"),
+        DrillResult.impossible("one-way-cut", "needs root")));
 
     @Test
     void shouldWriteOneObjectForOneFault()
@@ -42,7 +42,7 @@ class DrillReportTest
     }
 
     @Test
-    void shouldPrintATableOfWhichEveryRowFitsItsHead()
+    void shouldAlignTheRowsOfTheTableWithItsHead()
     {
         final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         report.print(new PrintStream(bytes, true, StandardCharsets.UTF_8));

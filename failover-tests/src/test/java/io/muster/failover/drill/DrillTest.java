@@ -18,7 +18,7 @@ import java.util.concurrent.TimeUnit;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** The drill as it is run by hand, struck as often as the time of a build allows. */
+/** Runs the drill in a process of its own, with one injection per fault. */
 class DrillTest
 {
     private static final int END_S = 300;
@@ -33,13 +33,13 @@ class DrillTest
     }
 
     @Test
-    void shouldLoseNothingWhenTheLeaderStandsStill() throws Exception
+    void shouldLoseNothingWhenTheLeaderIsSuspended() throws Exception
     {
         assertNothingIsLost(drill("leader-pause"));
     }
 
     @Test
-    void shouldLoseNothingWhenTheLeaderIsNotHeard() throws Exception
+    void shouldLoseNothingWhenTheLeaderCannotSendToTheFollowers() throws Exception
     {
         assertNothingIsLost(drill("leader-unheard"));
     }
@@ -57,18 +57,18 @@ class DrillTest
     }
 
     @Test
-    void shouldLoseNothingWhenATailOfAnOldTermIsCountedForAMajority() throws Exception
+    void shouldLoseNothingWhenALogOfAnOldTermCountsTowardsAMajority() throws Exception
     {
         assertNothingIsLost(drill("stale-term"));
     }
 
     /**
-     * That the test before can fail. Players who lost what they were told wait for it to the end, so this takes a
-     * hundred seconds, more than a build has time for: {@code -Ddrill.long=true}.
+     * Proves that the test before can fail. The players wait for lost replies until the end, so it takes a hundred
+     * seconds, too long for a build: run it with {@code -Ddrill.long=true}.
      */
     @Test
     @EnabledIfSystemProperty(named = "drill.long", matches = "true")
-    void shouldLoseWhatOneMasterAloneHadCommittedWithoutWitnesses() throws Exception
+    void shouldLoseEntriesCommittedByOneMasterWithoutWitnesses() throws Exception
     {
         final JsonNode row = drill("stale-term", "--set", "master.witness=false", "--players", "8");
 
@@ -83,7 +83,7 @@ class DrillTest
         assertTrue(row.path("injected").asInt() == 1 && row.path("acknowledged").asInt() > 0, row::toPrettyString);
     }
 
-    /** One strike, in a process of its own; what it said is in the message of a test that fails. */
+    /** Runs the drill with one injection. Its output is in the message of a failed assertion. */
     private JsonNode drill(final String fault, final String... more) throws Exception
     {
         final Path json = folder.resolve(fault + ".json");
@@ -91,11 +91,11 @@ class DrillTest
         command.addAll(List.of("drill", "--fault", fault,
             "--minutes", "0", "--players", "12", "--json", json.toString()));
         command.addAll(List.of(more));
-        final File said = folder.resolve(fault + ".log").toFile();
-        final Process process = new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(said).start();
+        final File log = folder.resolve(fault + ".log").toFile();
+        final Process process = new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log).start();
         final boolean ended = process.waitFor(END_S, TimeUnit.SECONDS);
         process.destroy();
-        assertTrue(ended && Files.exists(json), () -> read(said));
+        assertTrue(ended && Files.exists(json), () -> read(log));
         final JsonNode row = new ObjectMapper().readTree(json.toFile());
         final String verdict = row.path("verdict").asText();
         Assumptions.assumeFalse(verdict.startsWith("impossible"), () -> fault + " is " + verdict);

@@ -1,2 +1,2 @@
-/** Tests of the drill: what it refuses, what it writes, and that its faults bite. */
+/** Tests of the drill: its options, its report, and the effect of its faults. */
 package io.muster.failover.drill;

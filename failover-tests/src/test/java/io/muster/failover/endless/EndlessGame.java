@@ -5,7 +5,7 @@ import io.muster.game.GameType;
 import io.muster.game.Stage;
 import org.agrona.DirectBuffer;
 
-/** A game that never returns from the first input. Compiled into a jar by the test that needs it. */
+/** A game that never returns from its first input. The test that uses it packs it into a jar. */
 public final class EndlessGame implements GameType
 {
     private static volatile boolean isEndless = true;
@@ -25,11 +25,11 @@ public final class EndlessGame implements GameType
     @Override
     public Game newGame()
     {
-        return new Loop();
+        return new EndlessInstance();
     }
 
-    /** The instance. */
-    public static final class Loop implements Game
+    /** An instance of the game. */
+    public static final class EndlessInstance implements Game
     {
         @Override
         public void init(final Stage stage)

@@ -7,9 +7,9 @@ import io.muster.client.PlayerListener;
 import io.muster.client.SessionNode;
 import io.muster.codecs.SeatReason;
 import io.muster.console.local.ClusterPlan;
-import io.muster.console.local.Kind;
+import io.muster.console.local.ProcessKind;
 import io.muster.console.local.LocalCluster;
-import io.muster.console.local.NodePlace;
+import io.muster.console.local.NodeSpec;
 import io.muster.node.Await;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
@@ -31,17 +31,17 @@ import java.util.jar.JarOutputStream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-/** A game that does not return, on a real node: players are told, and those who come are sent elsewhere. */
+/** A game that does not return, on a real node: its players are notified, and new instances start on another node. */
 class EndlessGameTest
 {
-    /** A player and what it was told. */
-    private static final class Guest implements PlayerListener
+    /** A player, and the events that it received. */
+    private static final class SeatedPlayer implements PlayerListener
     {
         private final Player player;
         private boolean isWelcome;
         private SeatReason closed;
 
-        private Guest(final Client client, final String name)
+        private SeatedPlayer(final Client client, final String name)
         {
             player = client.player(this);
             player.login(name);
@@ -66,22 +66,23 @@ class EndlessGameTest
     private Client client;
 
     @Test
-    void shouldSendPlayersElsewhereAndEndTheInstance() throws IOException
+    void shouldStartInstancesElsewhereAndEndTheStuckOne() throws IOException
     {
         final ClusterPlan plan = ClusterPlan.temporary().games(jar().toString())
-            .with(Kind.GAME, "game.stuckMax", "5s")
-            .with(Kind.GAME, "game.dumpDir", '"' + dir.toString() + '"');
+            .with(ProcessKind.GAME, "game.stuckMax", "5s")
+            .with(ProcessKind.GAME, "game.dumpDir", '"' + dir.toString() + '"');
         try (LocalCluster cluster = new LocalCluster(plan, true))
         {
             cluster.start();
             final ClientSettings settings = new ClientSettings();
             settings.sessionNodes = cluster.playerEndpoints().stream().map(SessionNode::of).toList();
             client = new Client(settings);
-            final Guest ada = seated("Ada");
+            final SeatedPlayer ada = seated("Ada");
             final long endless = ada.player.instanceId();
             ada.player.input(new UnsafeBuffer(new byte[1]), 0, 1);
-            await(() -> plan.places().stream()
-                .anyMatch((node) -> node.kind() == Kind.GAME && health(node).contains("instance " + endless + " ")),
+            await(() -> plan.nodes().stream()
+                .anyMatch((node) -> node.kind() == ProcessKind.GAME && readiness(node).contains("instance " + endless +
+                    " ")),
                 ada);
 
             for (int i = 0; i < 3; i++)
@@ -98,16 +99,16 @@ class EndlessGameTest
         }
     }
 
-    private Guest seated(final String name)
+    private SeatedPlayer seated(final String name)
     {
-        final Guest guest = new Guest(client, name);
+        final SeatedPlayer guest = new SeatedPlayer(client, name);
         await(() -> guest.isWelcome, guest);
         guest.player.create("endless", 0);
         await(() -> guest.player.instanceId() != 0, guest);
         return guest;
     }
 
-    private void await(final BooleanSupplier condition, final Guest... guests)
+    private void await(final BooleanSupplier condition, final SeatedPlayer... guests)
     {
         Await.until(30, () -> Arrays.toString(guests), () ->
         {
@@ -116,12 +117,12 @@ class EndlessGameTest
         });
     }
 
-    private static String health(final NodePlace node)
+    private static String readiness(final NodeSpec node)
     {
         try
         {
             return HttpClient.newHttpClient().send(HttpRequest.newBuilder(
-                URI.create("http://" + node.host() + ":" + node.statusPort() + "/health")).build(),
+                URI.create("http://" + node.host() + ":" + node.statusPort() + "/readyz")).build(),
                 HttpResponse.BodyHandlers.ofString()).body();
         }
         catch (final IOException | InterruptedException ex)
@@ -135,7 +136,7 @@ class EndlessGameTest
         final Path jar = Files.createDirectory(dir.resolve("games")).resolve("endless.jar");
         try (JarOutputStream out = new JarOutputStream(Files.newOutputStream(jar)))
         {
-            for (final Class<?> type : new Class<?>[]{ EndlessGame.class, EndlessGame.Loop.class })
+            for (final Class<?> type : new Class<?>[]{ EndlessGame.class, EndlessGame.EndlessInstance.class })
             {
                 final String name = type.getName().replace('.', '/') + ".class";
                 out.putNextEntry(new JarEntry(name));

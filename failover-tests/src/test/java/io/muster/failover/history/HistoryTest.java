@@ -1,7 +1,7 @@
 package io.muster.failover.history;
 
 import io.muster.console.local.ClusterPlan;
-import io.muster.console.local.Kind;
+import io.muster.console.local.ProcessKind;
 import io.muster.console.local.LocalCluster;
 import io.muster.console.local.LocalNode;
 import io.muster.failover.history.record.Operation;
@@ -20,12 +20,13 @@ import java.util.stream.Collectors;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** Nothing that clients of real processes were told is ever taken back. */
+/** Checks that acknowledged operations of real clients are never lost or contradicted. */
 class HistoryTest
 {
     private static final long SEED = Long.getLong("seed", System.nanoTime());
 
-    private final LocalCluster cluster = new LocalCluster(ClusterPlan.temporary(), true);
+    private final LocalCluster cluster = new LocalCluster(
+        ClusterPlan.temporary().with(ProcessKind.MASTER, "master.createInterval", "0s"), true);
     private HistoryLoad load;
 
     @BeforeEach
@@ -34,9 +35,10 @@ class HistoryTest
         cluster.start();
         final HistorySettings settings = new HistorySettings();
         settings.seed = SEED;
-        settings.members = cluster.nodes(Kind.MASTER).stream()
-            .map((node) -> node.place().number() + "=127.0.0.1:" + node.place().firstPort())
+        settings.members = cluster.nodes(ProcessKind.MASTER).stream()
+            .map((node) -> node.spec().number() + "=127.0.0.1:" + node.spec().firstPort())
             .collect(Collectors.joining(","));
+        settings.clusterKeyFile = cluster.clusterKeyFile().toString();
         load = new HistoryLoad(settings);
         load.start();
     }
@@ -74,21 +76,21 @@ class HistoryTest
         }
 
         final HistoryVerdict verdict = shouldBeLegal();
-        assertTrue(verdict.unanswered() > 0 && verdict.reads() > 100, () -> "a poor mix: " + verdict);
+        assertTrue(verdict.unanswered() > 0 && verdict.reads() > 100, () -> "too few of a kind: " + verdict);
     }
 
     @Test
-    void shouldBeLegalWhenEveryReplicaIsKilledAtOnce()
+    void shouldBeLegalWhenAllReplicasAreKilledAtOnce()
     {
         awaitMore(1_000);
-        final List<LocalNode> masters = cluster.nodes(Kind.MASTER);
+        final List<LocalNode> masters = cluster.nodes(ProcessKind.MASTER);
         masters.forEach(cluster::kill);
         masters.forEach(cluster::restart);
         masters.forEach(cluster::awaitHealthy);
         awaitMore(500);
 
         final HistoryVerdict verdict = shouldBeLegal();
-        assertEquals(0, verdict.nodesLost(), () -> "nodes outlive their master: " + verdict);
+        assertEquals(0, verdict.nodesLost(), () -> "the master declared nodes down: " + verdict);
     }
 
     private HistoryVerdict shouldBeLegal()
@@ -98,7 +100,7 @@ class HistoryTest
         return verdict;
     }
 
-    /** The whole history, one operation a line, for whoever looks into it. */
+    /** Writes the whole history to a file, one operation per line, for analysis. */
     private Path written()
     {
         final Path file = Path.of("target", "history-" + SEED + ".txt");

@@ -1,2 +1,2 @@
-/** What the model of the commit rule shows. */
+/** The results of the model of the commit rule. */
 package io.muster.failover.rule;

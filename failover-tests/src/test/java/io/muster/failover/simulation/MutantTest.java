@@ -1,7 +1,7 @@
 package io.muster.failover.simulation;
 
 import io.muster.failover.simulation.mutant.Mutant;
-import io.muster.failover.simulation.mutant.Planting;
+import io.muster.failover.simulation.mutant.MutantRunner;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -16,7 +16,7 @@ import java.util.Set;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** Planted defects are found: here some, and all by {@code ./muster simulate --mutants}. */
+/** The simulation finds inserted defects: some of them here, all with {@code ./muster simulate --mutants}. */
 class MutantTest
 {
     private static final int MUTANTS_MIN = 20;
@@ -24,7 +24,7 @@ class MutantTest
     private final List<Mutant> mutants = Mutant.all();
 
     @Test
-    void shouldHaveEveryDefectsTextExactlyOnceInItsSource() throws IOException
+    void shouldListDefectsWhoseTextOccursOnceInTheSource() throws IOException
     {
         final Path root = Path.of(System.getProperty("muster.root"));
         final Set<String> names = new HashSet<>();
@@ -38,15 +38,15 @@ class MutantTest
 
     @ParameterizedTest
     @ValueSource(strings = {
-        "events are released before they are witnessed",
+        "events are sent before a second replica confirms the state",
         "a batch that was applied is applied again",
         "a freed seat is not found",
-        "a node takes an event twice",
+        "a node processes an event twice",
         "a seat is not freed when its player leaves" })
     void shouldFind(final String name)
     {
         final Mutant mutant = mutants.stream().filter((it) -> it.name().equals(name)).findFirst().orElseThrow();
-        final Planting.Result result = new MutantReport(System.out).plant(mutant);
+        final MutantRunner.MutantResult result = new MutantReport(System.out).run(mutant);
 
         assertTrue(result.isFound(), result::sentence);
     }

@@ -1,7 +1,7 @@
 package io.muster.failover.simulation;
 
 import io.muster.console.Muster;
-import io.muster.failover.simulation.world.Fault;
+import io.muster.failover.simulation.runtime.SimulatedFault;
 import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
@@ -20,8 +20,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 class SimulationTest
 {
     private static final int STEPS = 3_000;
-    /** The first that is tried: the loss happens in it, unless the simulation has changed since. */
-    private static final long STALE_SEED = 1030;
+    /** First seed to try. A commit is lost in it, unless the simulation has changed since. */
+    private static final long STALE_SEED = 2040;
 
     private final StringWriter out = new StringWriter();
     private final StringWriter err = new StringWriter();
@@ -36,23 +36,26 @@ class SimulationTest
     private static Simulation run(final long seed, final int steps)
     {
         final Simulation world = Simulation.of(seed, steps);
-        final Failure failure = Failure.of(world, seed, steps);
+        final SimulationFailure failure = SimulationFailure.of(world, seed, steps);
         assertNull(failure, () -> failure.sentence() + "\n" + failure.command() + "\n" + failure.state());
         return world;
     }
 
-    /** Other seeds each time; the first is printed. Their time is {@code -Dsimulation.minutes}. */
+    /**
+     * Runs new seeds each time, and prints the first. The time is {@code -Dsimulation.minutes}. One thread leaves a
+     * processor to the other test process.
+     */
     @Test
-    void shouldHoldForFreshSeeds()
+    void shouldHoldForNewSeeds()
     {
-        final int status = simulate("--minutes", System.getProperty("simulation.minutes", "3"));
+        final int status = simulate("--threads", "1", "--minutes", System.getProperty("simulation.minutes", "3"));
 
         System.out.println(out.toString().replaceAll("(?m)^ +\\d+ s .*\n", ""));
         assertEquals(0, status, out::toString);
     }
 
     @Test
-    void shouldHoldForEverySeedThatEverFailed() throws IOException
+    void shouldHoldForEverySeedThatOnceFailed() throws IOException
     {
         try (InputStream seeds = SimulationTest.class.getResourceAsStream("failed-seeds.txt"))
         {
@@ -65,7 +68,7 @@ class SimulationTest
     }
 
     @Test
-    void shouldComeToTheSameEndTwice()
+    void shouldGiveTheSameResultForTheSameSeed()
     {
         for (long seed = 1; seed <= 5; seed++)
         {
@@ -74,31 +77,31 @@ class SimulationTest
 
             assertEquals(first.hash(), second.hash());
             assertEquals(first.nowNs(), second.nowNs());
-            assertEquals(first.tally().events(), second.tally().events());
+            assertEquals(first.counters().events(), second.counters().events());
         }
         assertNotEquals(run(1, STEPS).hash(), run(2, STEPS).hash());
     }
 
-    /** The loss that Aeron 1.51 has happens in some seeds, and nobody who was told anything notices. */
+    /** In some seeds the log loses committed entries, as Aeron 1.51 can, but no acknowledged operation is lost. */
     @Test
-    void shouldOutliveALogThatLosesWhatItCommitted()
+    void shouldTolerateALogThatLosesCommittedEntries()
     {
         long lost = 0;
         for (long seed = STALE_SEED; seed < STALE_SEED + 40 && lost == 0; seed++)
         {
-            lost = run(seed, STEPS).tally().of(Fault.COMMIT_LOST);
+            lost = run(seed, STEPS).counters().of(SimulatedFault.COMMIT_LOST);
         }
-        assertTrue(lost > 0, "nothing was lost: the fault does not bite any more");
+        assertTrue(lost > 0, "no seed lost a commit: the fault has no effect any more");
     }
 
-    /** One seed in eight: its games declare nothing, and its replicas start from snapshots of schema version 0. */
+    /** In one seed of eight games declare no attributes, and replicas restore snapshots of schema version 0. */
     @Test
-    void shouldGoOnFromSnapshotsOfAnOlderBuild()
+    void shouldRestoreSnapshotsOfAnOlderBuild()
     {
         long restored = 0;
         for (long seed = 1; seed <= 60 && restored == 0; seed++)
         {
-            restored = run(seed, STEPS).tally().of(Fault.OLD_SNAPSHOT);
+            restored = run(seed, STEPS).counters().of(SimulatedFault.OLD_SNAPSHOT);
         }
         assertTrue(restored > 0, "no seed from 1 to 60 restores an older build's snapshot any more");
     }

@@ -1,2 +1,2 @@
-/** The simulation itself: that it can fail, that it is the same every time, and that what it simulates holds. */
+/** Tests of the simulation: it is reproducible, it finds defects, and the invariants hold. */
 package io.muster.failover.simulation;

@@ -2,50 +2,50 @@ package io.muster.game.runner;
 
 import io.muster.game.Game;
 import io.muster.game.Player;
-import io.muster.game.SeatReason;
+import io.muster.game.LeaveReason;
 import io.muster.game.Stage;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 
 /**
- * Calls one game in order.
+ * Calls the methods of one game in the correct order.
  * <pre>
- *   init (joinAttempt join | leave | away | back | advance input* runTick)* terminate
+ *   init (joinAttempt join | leave | disconnect | reconnect | advance input* runTick)* terminate
  * </pre>
- * The host calls {@link #settle} after each of them, when no method of the game runs: there the players that the game
- * released lose their seats, and a game that said that it is over is terminated. A replay makes the calls that the
- * journal names instead, and calls {@link #vacateSeats} only.
+ * The host calls {@link #applyEffects} after each of them, when no method of the game runs. It frees the seats that the
+ * game released, and terminates a game that has ended. A replay makes the calls of the journal instead, and uses
+ * {@link #vacateSeats} only.
  * <p>
- * A game that throws is not called any more; {@link #failure} says why. Errors of the Java machine are passed on,
+ * A game that has thrown is not called any more; {@link #failure} returns the cause. Errors of the JVM are rethrown,
  * except a {@link StackOverflowError}.
  */
 public final class GameRunner
 {
     private final GameSetup setup;
     private final Game game;
-    private final GamePort port;
+    private final GameListener listener;
     private final GameStage stage;
     private boolean isOver;
     private Throwable failure;
     private Throwable snapshotFailure;
 
-    /** @param game of the setup's type, maybe wrapped by a host that writes down each call. */
-    public GameRunner(final GameSetup setup, final Game game, final GamePort port)
+    /** @param game of the setup's type, possibly wrapped by a host that records each call. */
+    public GameRunner(final GameSetup setup, final Game game, final GameListener listener)
     {
         this.setup = setup;
         this.game = game;
-        this.port = port;
-        stage = new GameStage(setup, port);
+        this.listener = listener;
+        stage = new GameStage(setup, listener);
     }
 
-    /** Starts the game. False when it threw. */
+    /** Starts the game. Returns false if it threw. */
     public boolean init()
     {
         call(() -> game.init(stage));
         return failure == null;
     }
 
-    /** Asks the game if a player may take a free seat. */
+    /** Returns the game's decision if a player may take a free seat. */
     public boolean joinAttempt(final int seat, final Player player)
     {
         try
@@ -59,52 +59,63 @@ public final class GameRunner
         }
     }
 
-    /** Seats a player whose attempt was granted. */
+    /** Seats a player that the game has accepted. */
     public void join(final int seat, final Player player)
     {
-        stage.seat(seat, player, false);
+        stage.setSeat(seat, player, false);
         call(() -> game.join(seat, player));
     }
 
-    /** Takes a player from its seat who is gone. */
-    public void leave(final int seat, final SeatReason reason)
+    /** Removes a player that has left. */
+    public void leave(final int seat, final LeaveReason reason)
     {
         final Player player = stage.player(seat);
-        stage.seat(seat, null, false);
+        stage.setSeat(seat, null, false);
         call(() -> game.leave(seat, player, reason));
     }
 
-    /** Notes that a player's connection is lost. Nothing happens when that is known. */
-    public void away(final int seat)
+    /** Handles a lost connection. Does nothing if the player is already disconnected. */
+    public void disconnect(final int seat)
     {
-        if (stage.hears(seat) && !stage.isAway(seat))
+        if (stage.canReceive(seat) && !stage.isDisconnected(seat))
         {
-            stage.setAway(seat, true);
-            call(() -> game.away(seat));
+            stage.setDisconnected(seat, true);
+            call(() -> game.disconnect(seat));
         }
     }
 
-    /** Notes that a player is connected again. Nothing happens when it was not away. */
-    public void back(final int seat)
+    /** Handles a reconnect. Does nothing if the player is connected. */
+    public void reconnect(final int seat)
     {
-        if (stage.hears(seat) && stage.isAway(seat))
+        if (stage.canReceive(seat) && stage.isDisconnected(seat))
         {
-            stage.setAway(seat, false);
-            call(() -> game.back(seat));
+            stage.setDisconnected(seat, false);
+            call(() -> game.reconnect(seat));
         }
     }
 
-    /** Goes on to a tick: the inputs that follow, and {@link #runTick}, belong to it. */
+    /** Notifies the game that its node shall stop. */
+    public void nodeStopping()
+    {
+        if (isPlaying())
+        {
+            call(game::nodeStopping);
+        }
+    }
+
+    /** Starts a tick, to which the following inputs and {@link #runTick} belong. */
     public void advance(final long tick)
     {
         stage.advance(tick);
     }
 
-    /** Gives the game an input. False when it was dropped: the game is ending, or the player loses its seat. */
+    /**
+     * Passes an input to the game. Returns false if it was dropped: the game is ending, or the player loses its seat.
+     */
     public boolean input(final int seat, final DirectBuffer payload, final int offset, final int length)
     {
-        final boolean isGiven = isPlaying() && stage.hears(seat);
-        if (isGiven)
+        final boolean isApplied = isPlaying() && stage.canReceive(seat);
+        if (isApplied)
         {
             try
             {
@@ -115,10 +126,10 @@ public final class GameRunner
                 fail(thrown);
             }
         }
-        return isGiven;
+        return isApplied;
     }
 
-    /** Calls the timers that are due, then moves the game on by one step, unless it is ending. */
+    /** Calls the timers that are due, then advances the game by one step, unless it is ending. */
     public void runTick()
     {
         for (int timer = dueTimer(); timer != Timers.NONE; timer = dueTimer())
@@ -138,16 +149,16 @@ public final class GameRunner
         }
     }
 
-    /** Returns the timer that is to be called next at this tick, or {@link Timers#NONE}. */
+    /** Returns the next timer that is due at this tick, or {@link Timers#NONE}. */
     public int dueTimer()
     {
-        return isPlaying() ? stage.timers.due(stage.tick()) : Timers.NONE;
+        return isPlaying() ? stage.timers.nextDue(stage.tick()) : Timers.NONE;
     }
 
-    /** Calls a timer that is due: for a replay; {@link #runTick} does so by itself. */
+    /** Calls a timer that is due. For a replay; {@link #runTick} does it otherwise. */
     public void callTimer(final int timer)
     {
-        stage.timers.called(timer, stage.tick());
+        stage.timers.reschedule(timer, stage.tick());
         try
         {
             game.timer(timer);
@@ -158,7 +169,7 @@ public final class GameRunner
         }
     }
 
-    /** Ends the game, unless it is over. */
+    /** Terminates the game, unless it is over. */
     public void terminate()
     {
         if (!isOver)
@@ -168,8 +179,8 @@ public final class GameRunner
         }
     }
 
-    /** Applies what the game did in the calls before. To be called when none of its methods runs. */
-    public void settle()
+    /** Applies the effects of the previous calls. To be called when no method of the game runs. */
+    public void applyEffects()
     {
         vacateSeats();
         if (stage.isEnding() && !isOver)
@@ -179,39 +190,41 @@ public final class GameRunner
         }
     }
 
-    /** Frees the seats of players whom the game released or the host removed. */
+    /** Frees the seats that the game released and those of players that the host removes. */
     public void vacateSeats()
     {
-        // Each turn frees a seat that nobody can take meanwhile, so this ends.
+        // Terminates: each iteration frees a seat, and no player can take one meanwhile.
         for (int seat = stage.nextToVacate(); seat >= 0; seat = stage.nextToVacate())
         {
-            final boolean isRemoved = stage.isRemoved(seat);
-            port.vacated(seat);
+            final boolean isRemoved = stage.isEvicted(seat);
+            listener.onSeatVacated(seat);
             if (isRemoved)
             {
-                leave(seat, SeatReason.USER_GONE);
+                leave(seat, LeaveReason.USER_GONE);
             }
             else
             {
-                stage.seat(seat, null, false);
+                stage.setSeat(seat, null, false);
             }
         }
     }
 
-    /** Removes a player that the host cannot serve any longer, in the next {@link #settle}. Its game is told so. */
-    public void remove(final int seat)
+    /**
+     * Removes a player that the host cannot serve any longer, in the next {@link #applyEffects}. The game is notified.
+     */
+    public void evict(final int seat)
     {
-        stage.remove(seat);
+        stage.evict(seat);
     }
 
-    /** True if a player sits there who is not about to lose its seat: outputs for it are worth keeping. */
-    public boolean hears(final int seat)
+    /** True if the seat has a player who is not about to lose it: outputs to it are worth buffering. */
+    public boolean canReceive(final int seat)
     {
-        return stage.hears(seat);
+        return stage.canReceive(seat);
     }
 
     /**
-     * Has the game write its snapshot. One that throws plays on: see {@link #snapshotFailure}.
+     * Writes a snapshot of the game. A game that throws here continues to run: see {@link #snapshotFailure}.
      *
      * @return the number of bytes written, or {@link Game#NO_SNAPSHOT}.
      */
@@ -224,24 +237,24 @@ public final class GameRunner
         }
         catch (final Throwable thrown)
         {
-            snapshotFailure = GameFailures.of(thrown);
+            snapshotFailure = GameErrors.rethrowIfFatal(thrown);
             return Game.NO_SNAPSHOT;
         }
     }
 
-    /** Puts a player, or null, into a seat without telling the game: to restore it. */
-    public void seat(final int seat, final Player player, final boolean isAway)
+    /** Sets the player of a seat, or null, without notifying the game: to restore a state. */
+    public void restoreSeat(final int seat, final Player player, final boolean isDisconnected)
     {
-        stage.seat(seat, player, isAway);
+        stage.setSeat(seat, player, isDisconnected);
     }
 
-    /** Has the game continue from a snapshot. The host's part is restored before: seats, tick, timers, dice ... */
+    /** Restores the game from a snapshot. Seats, tick, timers and the other parts of the host are restored before. */
     public void restore(final DirectBuffer snapshot, final int offset, final int length)
     {
         call(() -> game.restore(snapshot, offset, length));
     }
 
-    /** True until the game was terminated or threw. */
+    /** True until the game was terminated or has thrown. */
     public boolean isRunning()
     {
         return failure == null && !isOver;
@@ -275,7 +288,7 @@ public final class GameRunner
         return setup;
     }
 
-    /** Returns what the game sees; hosts read from it what they keep for the game. */
+    /** Returns the stage of the game, from which hosts read the state that they keep for it. */
     public Stage stage()
     {
         return stage;
@@ -286,7 +299,7 @@ public final class GameRunner
         return stage.timers;
     }
 
-    /** True if the game is to be given inputs, timers and ticks. */
+    /** True if the game still receives inputs, timers and ticks. */
     private boolean isPlaying()
     {
         return isRunning() && !stage.isEnding();
@@ -309,7 +322,7 @@ public final class GameRunner
 
     private void fail(final Throwable thrown)
     {
-        failure = GameFailures.of(thrown);
-        port.failed(failure);
+        failure = GameErrors.rethrowIfFatal(thrown);
+        listener.onFailed(failure);
     }
 }

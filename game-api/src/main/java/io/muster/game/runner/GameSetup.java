@@ -1,15 +1,15 @@
 package io.muster.game.runner;
 
 import io.muster.game.GameType;
-import io.muster.game.Parameters;
-import io.muster.game.Vocabulary;
+import io.muster.game.GameParameters;
+import io.muster.game.AttributeSchema;
 
 /**
- * Everything that is known about an instance before it starts.
+ * The properties of an instance that are known before it starts.
  *
- * @param vocabulary of the type, made once for all of its instances.
- * @param seed       of the dice.
+ * @param schema the attributes and tags of the type, created once for all of its instances.
+ * @param seed   of the random numbers.
  */
-public record GameSetup(GameType type, Vocabulary vocabulary, int seatsMax, long seed, Parameters parameters)
+public record GameSetup(GameType type, AttributeSchema schema, int seatsMax, long seed, GameParameters parameters)
 {
 }

@@ -1,45 +1,45 @@
 package io.muster.game.runner;
 
-import io.muster.game.Description;
-import io.muster.game.Dice;
-import io.muster.game.Parameters;
+import io.muster.game.InstanceDescription;
+import io.muster.game.GameRandom;
+import io.muster.game.GameParameters;
 import io.muster.game.Player;
 import io.muster.game.Stage;
 import org.agrona.DirectBuffer;
 
 /**
- * The stage of every game, whichever host runs it: what the host keeps for the game, and the checks of everything that
- * the game does.
+ * The stage of a game, the same for every host. It stores the state that the host keeps for the game, and validates all
+ * calls of the game.
  */
 final class GameStage implements Stage
 {
-    /** The fate of a seat's player: it stays, the game released it, or the host removes it. */
-    private enum Fate
+    /** The planned removal of a player from its seat: none, by the game, or by the host. */
+    private enum Removal
     {
-        STAYS, RELEASED, REMOVED
+        NONE, BY_GAME, BY_HOST
     }
 
     final Timers timers = new Timers();
     private final GameSetup setup;
-    private final GamePort port;
-    private final Dice dice;
-    private final Description description;
+    private final GameListener listener;
+    private final GameRandom random;
+    private final InstanceDescription description;
     private final Player[] players;
-    private final boolean[] areAway;
-    private final Fate[] fates;
-    private boolean mayVacate;
+    private final boolean[] areDisconnected;
+    private final Removal[] removals;
+    private boolean hasRemovals;
     private boolean isEnding;
     private long tick;
 
-    GameStage(final GameSetup setup, final GamePort port)
+    GameStage(final GameSetup setup, final GameListener listener)
     {
         this.setup = setup;
-        this.port = port;
-        dice = new Dice(setup.seed());
-        description = new Description(setup.vocabulary());
+        this.listener = listener;
+        random = new GameRandom(setup.seed());
+        description = new InstanceDescription(setup.schema());
         players = new Player[setup.seatsMax()];
-        areAway = new boolean[setup.seatsMax()];
-        fates = new Fate[setup.seatsMax()];
+        areDisconnected = new boolean[setup.seatsMax()];
+        removals = new Removal[setup.seatsMax()];
     }
 
     void advance(final long newTick)
@@ -47,55 +47,55 @@ final class GameStage implements Stage
         tick = newTick;
     }
 
-    /** Puts a player, or null, into a seat. */
-    void seat(final int seat, final Player player, final boolean isAway)
+    /** Sets the player of a seat, or null. */
+    void setSeat(final int seat, final Player player, final boolean isDisconnected)
     {
         players[seat] = player;
-        areAway[seat] = isAway;
-        fates[seat] = Fate.STAYS;
+        areDisconnected[seat] = isDisconnected;
+        removals[seat] = Removal.NONE;
     }
 
-    void setAway(final int seat, final boolean isAway)
+    void setDisconnected(final int seat, final boolean isDisconnected)
     {
-        areAway[seat] = isAway;
+        areDisconnected[seat] = isDisconnected;
     }
 
-    /** The player of a seat is to lose it; until then outputs to it are dropped. */
-    void remove(final int seat)
+    /** Schedules the removal of a player by the host. Outputs to it are dropped from now on. */
+    void evict(final int seat)
     {
-        decide(seat, Fate.REMOVED);
+        scheduleRemoval(seat, Removal.BY_HOST);
     }
 
-    /** True if a player sits there who is not about to lose its seat. */
-    boolean hears(final int seat)
+    /** True if the seat has a player who is not about to lose it. */
+    boolean canReceive(final int seat)
     {
-        return players[seat] != null && fates[seat] == Fate.STAYS;
+        return players[seat] != null && removals[seat] == Removal.NONE;
     }
 
-    /** True if the host removes the player of a seat, as opposed to the game. */
-    boolean isRemoved(final int seat)
+    /** True if the host removes the player of a seat, not the game. */
+    boolean isEvicted(final int seat)
     {
-        return fates[seat] == Fate.REMOVED;
+        return removals[seat] == Removal.BY_HOST;
     }
 
-    /** Returns the next seat, by number, whose player is to lose it; or -1. */
+    /** Returns the lowest seat whose player is to be removed, or -1. */
     int nextToVacate()
     {
-        if (mayVacate)
+        if (hasRemovals)
         {
             for (int seat = 0; seat < players.length; seat++)
             {
-                if (players[seat] != null && fates[seat] != Fate.STAYS)
+                if (players[seat] != null && removals[seat] != Removal.NONE)
                 {
                     return seat;
                 }
             }
-            mayVacate = false;
+            hasRemovals = false;
         }
         return -1;
     }
 
-    /** True if the game said that it is over. */
+    /** True if the game has called {@link #end}. */
     boolean isEnding()
     {
         return isEnding;
@@ -114,19 +114,19 @@ final class GameStage implements Stage
     }
 
     @Override
-    public Parameters parameters()
+    public GameParameters parameters()
     {
         return setup.parameters();
     }
 
     @Override
-    public Dice dice()
+    public GameRandom random()
     {
-        return dice;
+        return random;
     }
 
     @Override
-    public Description description()
+    public InstanceDescription description()
     {
         return description;
     }
@@ -139,10 +139,10 @@ final class GameStage implements Stage
     }
 
     @Override
-    public boolean isAway(final int seat)
+    public boolean isDisconnected(final int seat)
     {
         checkSeat(seat);
-        return areAway[seat];
+        return areDisconnected[seat];
     }
 
     @Override
@@ -150,14 +150,14 @@ final class GameStage implements Stage
     {
         checkSeat(seat);
         checkPayload(payload, offset, length);
-        port.sent(seat, payload, offset, length);
+        listener.onEventSent(seat, payload, offset, length);
     }
 
     @Override
     public void broadcast(final DirectBuffer payload, final int offset, final int length)
     {
         checkPayload(payload, offset, length);
-        port.sent(GamePort.EVERYONE, payload, offset, length);
+        listener.onEventSent(GameListener.ALL_SEATS, payload, offset, length);
     }
 
     @Override
@@ -166,14 +166,14 @@ final class GameStage implements Stage
     {
         checkSeat(seat);
         checkState(key, payload, offset, length);
-        port.stateSent(seat, key, payload, offset, length);
+        listener.onStateSent(seat, key, payload, offset, length);
     }
 
     @Override
     public void broadcastState(final int key, final DirectBuffer payload, final int offset, final int length)
     {
         checkState(key, payload, offset, length);
-        port.stateSent(GamePort.EVERYONE, key, payload, offset, length);
+        listener.onStateSent(GameListener.ALL_SEATS, key, payload, offset, length);
     }
 
     @Override
@@ -207,26 +207,26 @@ final class GameStage implements Stage
     }
 
     @Override
-    public void release(final int seat)
+    public void releaseSeat(final int seat)
     {
         checkSeat(seat);
-        decide(seat, Fate.RELEASED);
-        port.released(seat);
+        scheduleRemoval(seat, Removal.BY_GAME);
+        listener.onSeatReleased(seat);
     }
 
     @Override
     public void end()
     {
         isEnding = true;
-        port.ended();
+        listener.onEnded();
     }
 
-    private void decide(final int seat, final Fate fate)
+    private void scheduleRemoval(final int seat, final Removal removal)
     {
-        if (hears(seat))
+        if (canReceive(seat))
         {
-            fates[seat] = fate;
-            mayVacate = true;
+            removals[seat] = removal;
+            hasRemovals = true;
         }
     }
 
@@ -242,7 +242,7 @@ final class GameStage implements Stage
     {
         if (key < 0 || key >= STATE_KEYS_MAX)
         {
-            throw new IllegalArgumentException("there is no key " + key + " for states");
+            throw new IllegalArgumentException("there is no state key " + key);
         }
         checkPayload(payload, offset, length);
     }
@@ -251,7 +251,7 @@ final class GameStage implements Stage
     {
         if (length < 0 || length > OUTPUT_BYTES_MAX)
         {
-            throw new IllegalArgumentException("an output has at most " + OUTPUT_BYTES_MAX + " bytes, not " + length);
+            throw new IllegalArgumentException("an output has 0 to " + OUTPUT_BYTES_MAX + " bytes, not " + length);
         }
         payload.boundsCheck(offset, length);
     }
@@ -268,7 +268,7 @@ final class GameStage implements Stage
     {
         if (ticks < 1)
         {
-            throw new IllegalArgumentException("a timer is due in 1 tick or more, not " + ticks);
+            throw new IllegalArgumentException("a timer is due in at least 1 tick, not " + ticks);
         }
     }
 }

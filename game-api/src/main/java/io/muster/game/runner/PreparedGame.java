@@ -4,10 +4,10 @@ import io.muster.game.Game;
 import io.muster.game.LoadingGame;
 
 /**
- * A game that was made, and has to load before its instance starts if it is a {@link LoadingGame}.
+ * A game that has been created but not started. A {@link LoadingGame} must load first.
  * <p>
- * Owned by one thread at a time: the worker that makes it, the loader thread that runs {@link #load}, and the worker
- * again. The hosts' queue between them makes what was loaded visible.
+ * Owned by one thread at a time: the worker that creates it, the loader thread that runs {@link #load}, and the worker
+ * again. The host's queue between them makes the loaded data visible.
  */
 public final class PreparedGame
 {
@@ -16,7 +16,7 @@ public final class PreparedGame
     private Throwable failure;
     private long checksum;
 
-    /** Makes the game. Throws nothing that the game throws: see {@link #failure}. */
+    /** Creates the game. Exceptions of the game are not thrown: see {@link #failure}. */
     public PreparedGame(final GameSetup setup)
     {
         this.setup = setup;
@@ -27,17 +27,20 @@ public final class PreparedGame
         }
         catch (final Throwable thrown)
         {
-            failure = GameFailures.of(thrown);
+            failure = GameErrors.rethrowIfFatal(thrown);
         }
     }
 
     /** True if {@link #load} must run, on a thread that may block, before the instance starts. */
-    public boolean hasToLoad()
+    public boolean needsLoading()
     {
         return game instanceof LoadingGame;
     }
 
-    /** Loads, if there is anything to load. Throws nothing that the game throws: see {@link #failure}. */
+    /**
+     * Loads a {@link LoadingGame}; does nothing for others. Exceptions of the game are not thrown: see
+     * {@link #failure}.
+     */
     public void load()
     {
         if (game instanceof final LoadingGame loading)
@@ -48,7 +51,7 @@ public final class PreparedGame
             }
             catch (final Throwable thrown)
             {
-                failure = GameFailures.of(thrown);
+                failure = GameErrors.rethrowIfFatal(thrown);
             }
         }
     }
@@ -58,19 +61,19 @@ public final class PreparedGame
         return setup;
     }
 
-    /** Returns the game, or null when it could not be made. */
+    /** Returns the game, or null when its creation failed. */
     public Game game()
     {
         return game;
     }
 
-    /** Returns what the game threw when it was made or loaded, or null. Then the instance cannot start. */
+    /** Returns the exception thrown when the game was created or loaded, or null. After a failure it cannot start. */
     public Throwable failure()
     {
         return failure;
     }
 
-    /** Returns what {@link LoadingGame#load} returned; 0 when there was nothing to load. */
+    /** Returns the result of {@link LoadingGame#load}; 0 for other games. */
     public long checksum()
     {
         return checksum;

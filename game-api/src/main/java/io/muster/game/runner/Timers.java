@@ -3,21 +3,20 @@ package io.muster.game.runner;
 import java.util.Arrays;
 
 /**
- * The timers of one game, by their numbers. Takes memory for the highest number that was ever set, and allocates only
- * when a higher one is set.
+ * The timers of one game by number. The arrays grow to the highest number that was ever set, and only then allocate.
  */
 public final class Timers
 {
     /** No timer. */
     public static final int NONE = -1;
 
-    private static final int SMALLEST = 8;
+    private static final int CAPACITY_MIN = 8;
     private static final long NEVER = Long.MAX_VALUE;
 
     private long[] dueTicks = {};
     private int[] periods = {};
-    /** No timer is due before this tick. */
-    private long quietUntil = NEVER;
+    /** Lower bound of all due ticks. */
+    private long earliestDueTick = NEVER;
 
     /** Returns the tick at which a timer is due; 0 when it is not set. */
     public long dueTick(final int timer)
@@ -25,7 +24,7 @@ public final class Timers
         return timer < dueTicks.length ? dueTicks[timer] : 0;
     }
 
-    /** Returns the ticks from one call to the next; 0 when the timer is called once. */
+    /** Returns the interval of a repeated timer in ticks; 0 when it is called once. */
     public int period(final int timer)
     {
         return timer < periods.length ? periods[timer] : 0;
@@ -42,20 +41,20 @@ public final class Timers
         return count;
     }
 
-    /** Sets all timers as they are elsewhere, and no others. */
+    /** Copies all timers from another game. */
     public void restore(final Timers from)
     {
         dueTicks = from.dueTicks.clone();
         periods = from.periods.clone();
-        quietUntil = from.quietUntil;
+        earliestDueTick = from.earliestDueTick;
     }
 
-    /** Sets a timer: for a runner, and to restore what {@link #dueTick} and {@link #period} returned elsewhere. */
+    /** Sets a timer. Also restores values that {@link #dueTick} and {@link #period} returned. */
     public void set(final int timer, final long dueTick, final int period)
     {
         if (timer >= dueTicks.length)
         {
-            int length = SMALLEST;
+            int length = CAPACITY_MIN;
             while (length <= timer)
             {
                 length *= 2;
@@ -65,7 +64,7 @@ public final class Timers
         }
         dueTicks[timer] = dueTick;
         periods[timer] = period;
-        quietUntil = Math.min(quietUntil, dueTick);
+        earliestDueTick = Math.min(earliestDueTick, dueTick);
     }
 
     void cancel(final int timer)
@@ -76,10 +75,12 @@ public final class Timers
         }
     }
 
-    /** Returns the timer that is due next at a tick: the earliest, of several the lowest number; or {@link #NONE}. */
-    public int due(final long tick)
+    /**
+     * Returns the next timer that is due at a tick, or {@link #NONE}. The earliest comes first, then the lowest number.
+     */
+    public int nextDue(final long tick)
     {
-        if (tick < quietUntil)
+        if (tick < earliestDueTick)
         {
             return NONE;
         }
@@ -93,12 +94,12 @@ public final class Timers
                 next = i;
             }
         }
-        quietUntil = earliest;
+        earliestDueTick = earliest;
         return earliest <= tick ? next : NONE;
     }
 
-    /** Unsets a timer that is called now, or sets it to its next call after this tick. */
-    void called(final int timer, final long tick)
+    /** Clears a timer that is being called, or schedules its next call after this tick. */
+    void reschedule(final int timer, final long tick)
     {
         final int period = periods[timer];
         dueTicks[timer] = period == 0 ? 0 :

@@ -3,11 +3,11 @@ package io.muster.game.runner;
 import io.muster.game.Game;
 import io.muster.game.GameType;
 import io.muster.game.LoadingGame;
-import io.muster.game.Parameters;
+import io.muster.game.GameParameters;
 import io.muster.game.Player;
-import io.muster.game.SeatReason;
+import io.muster.game.LeaveReason;
 import io.muster.game.Stage;
-import io.muster.game.Vocabulary;
+import io.muster.game.AttributeSchema;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
@@ -25,46 +25,46 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** The order in which a game is called, what takes effect when, and what a game may throw. */
+/** Tests the order of calls, the time at which actions of a game take effect, and the handling of exceptions. */
 class GameRunnerTest
 {
     private static final Player ANN = new Player(7, "ann");
     private static final Player BOB = new Player(8, "bob");
 
-    /** What the host and the game received, in order. */
-    private final List<String> heard = new ArrayList<>();
+    /** The calls that the host and the game received, in order. */
+    private final List<String> calls = new ArrayList<>();
     private Consumer<Stage> onTick = (stage) -> {};
-    private final GameRunner runner = runnerOf(new Scribe());
+    private final GameRunner runner = runnerOf(new CallbackGame());
 
     @Test
-    void shouldFreeAReleasedSeatWhenTheMethodHasReturned()
+    void shouldFreeAReleasedSeatAfterTheMethodHasReturned()
     {
         seat(0, ANN);
         onTick = (stage) ->
         {
-            stage.release(0);
-            heard.add("still " + stage.player(0).name());
+            stage.releaseSeat(0);
+            calls.add("still " + stage.player(0).name());
         };
         tick(1);
 
-        assertEquals(List.of("released 0", "still ann", "vacated 0"), heard);
+        assertEquals(List.of("released 0", "still ann", "vacated 0"), calls);
         assertEquals(null, runner.stage().player(0));
         assertFalse(runner.input(0, new UnsafeBuffer(new byte[1]), 0, 1));
     }
 
-    /** A player that the host cannot serve any longer leaves; the host frees its seat first. */
+    /** When the host can no longer serve a player, it frees the seat first and notifies the game then. */
     @Test
-    void shouldTellTheGameOfAPlayerThatTheHostRemoves()
+    void shouldNotifyTheGameOfAPlayerThatTheHostRemoves()
     {
         seat(1, BOB);
-        onTick = (stage) -> runner.remove(1);
+        onTick = (stage) -> runner.evict(1);
         tick(1);
 
-        assertEquals(List.of("vacated 1", "leave 1 bob USER_GONE"), heard);
+        assertEquals(List.of("vacated 1", "leave 1 bob USER_GONE"), calls);
     }
 
     @Test
-    void shouldGiveNoInputAndNoTickAfterTheEnd()
+    void shouldPassNoInputsAndTicksToAGameThatHasEnded()
     {
         seat(0, ANN);
         runner.stage().setTimer(3, 1);
@@ -73,28 +73,28 @@ class GameRunnerTest
 
         assertFalse(runner.input(0, new UnsafeBuffer(new byte[1]), 0, 1));
         runner.runTick();
-        runner.settle();
-        runner.settle();
-        assertEquals(List.of("ended", "terminate"), heard);
+        runner.applyEffects();
+        runner.applyEffects();
+        assertEquals(List.of("ended", "terminate"), calls);
         assertTrue(runner.isOver());
     }
 
     @Test
-    void shouldTellOfALostConnectionOnceAndOnlyOfPlayersWhoSit()
+    void shouldReportALostConnectionOnceAndOnlyForSeatedPlayers()
     {
         seat(0, ANN);
-        runner.back(0);
-        runner.away(0);
-        runner.away(0);
-        runner.away(1);
-        assertTrue(runner.stage().isAway(0));
-        runner.back(0);
+        runner.reconnect(0);
+        runner.disconnect(0);
+        runner.disconnect(0);
+        runner.disconnect(1);
+        assertTrue(runner.stage().isDisconnected(0));
+        runner.reconnect(0);
 
-        assertEquals(List.of("away 0", "back 0"), heard);
-        assertFalse(runner.stage().isAway(0));
+        assertEquals(List.of("away 0", "back 0"), calls);
+        assertFalse(runner.stage().isDisconnected(0));
     }
 
-    /** An endless recursion is the game's own; the stack is whole again when it is caught. */
+    /** A StackOverflowError comes from an infinite recursion of the game; the stack is unwound when it is caught. */
     @ParameterizedTest
     @ValueSource(classes = { IllegalStateException.class, AssertionError.class, NoClassDefFoundError.class,
         StackOverflowError.class, Error.class })
@@ -106,12 +106,12 @@ class GameRunnerTest
         tick(2);
 
         assertSame(thrown, runner.failure());
-        assertEquals(List.of("failed " + type.getSimpleName()), heard);
+        assertEquals(List.of("failed " + type.getSimpleName()), calls);
         assertFalse(runner.isRunning());
     }
 
     @Test
-    void shouldSurviveARealRecursionWithoutEnd()
+    void shouldSurviveARealInfiniteRecursion()
     {
         onTick = this::recur;
         tick(1);
@@ -120,7 +120,7 @@ class GameRunnerTest
     }
 
     @Test
-    void shouldPassOnErrorsOfTheJavaMachine()
+    void shouldRethrowErrorsOfTheJvm()
     {
         onTick = (stage) -> throwUnchecked(new OutOfMemoryError("planted"));
 
@@ -128,12 +128,12 @@ class GameRunnerTest
     }
 
     @Test
-    void shouldKeepWhatAGameThrewWhileItLoaded()
+    void shouldReturnTheExceptionThrownWhileAGameLoads()
     {
         final LoadingGame broken = new LoadingGame()
         {
             @Override
-            public long load(final Parameters parameters) throws Exception
+            public long load(final GameParameters parameters) throws Exception
             {
                 throw new Exception("no map");
             }
@@ -141,19 +141,19 @@ class GameRunnerTest
             @Override
             public void init(final Stage stage)
             {
-                heard.add("init");
+                calls.add("init");
             }
         };
         final PreparedGame prepared = new PreparedGame(setupOf(broken));
 
-        assertTrue(prepared.hasToLoad());
+        assertTrue(prepared.needsLoading());
         prepared.load();
         assertEquals("no map", prepared.failure().getMessage());
-        assertEquals(List.of(), heard);
+        assertEquals(List.of(), calls);
     }
 
     @Test
-    void shouldKeepWhatATypeThrewWhenItMadeAGame()
+    void shouldReturnTheExceptionThrownWhileAGameIsCreated()
     {
         assertInstanceOf(NullPointerException.class, new PreparedGame(setupOf(null)).failure());
     }
@@ -166,21 +166,21 @@ class GameRunnerTest
     private void seat(final int seat, final Player player)
     {
         runner.join(seat, player);
-        heard.clear();
+        calls.clear();
     }
 
     private void tick(final long tick)
     {
         runner.advance(tick);
         runner.runTick();
-        runner.settle();
+        runner.applyEffects();
     }
 
     private GameRunner runnerOf(final Game game)
     {
-        final GameRunner made = new GameRunner(setupOf(game), game, new Port());
-        made.init();
-        return made;
+        final GameRunner created = new GameRunner(setupOf(game), game, new RecordingGameListener());
+        created.init();
+        return created;
     }
 
     private static GameSetup setupOf(final Game game)
@@ -205,7 +205,7 @@ class GameRunnerTest
                 return game;
             }
         };
-        return new GameSetup(type, new Vocabulary(type), 2, 1, Parameters.NONE);
+        return new GameSetup(type, new AttributeSchema(type), 2, 1, GameParameters.NONE);
     }
 
     @SuppressWarnings("unchecked")
@@ -214,7 +214,7 @@ class GameRunnerTest
         throw (T)thrown;
     }
 
-    private final class Scribe implements Game
+    private final class CallbackGame implements Game
     {
         private Stage stage;
 
@@ -225,27 +225,27 @@ class GameRunnerTest
         }
 
         @Override
-        public void leave(final int seat, final Player player, final SeatReason reason)
+        public void leave(final int seat, final Player player, final LeaveReason reason)
         {
-            heard.add("leave " + seat + " " + player.name() + " " + reason);
+            calls.add("leave " + seat + " " + player.name() + " " + reason);
         }
 
         @Override
-        public void away(final int seat)
+        public void disconnect(final int seat)
         {
-            heard.add("away " + seat);
+            calls.add("away " + seat);
         }
 
         @Override
-        public void back(final int seat)
+        public void reconnect(final int seat)
         {
-            heard.add("back " + seat);
+            calls.add("back " + seat);
         }
 
         @Override
         public void timer(final int timer)
         {
-            heard.add("timer " + timer);
+            calls.add("timer " + timer);
         }
 
         @Override
@@ -257,47 +257,47 @@ class GameRunnerTest
         @Override
         public void terminate()
         {
-            heard.add("terminate");
+            calls.add("terminate");
         }
     }
 
-    private final class Port implements GamePort
+    private final class RecordingGameListener implements GameListener
     {
         @Override
-        public void sent(final int seat, final DirectBuffer payload, final int offset, final int length)
+        public void onEventSent(final int seat, final DirectBuffer payload, final int offset, final int length)
         {
-            heard.add("sent " + seat);
+            calls.add("sent " + seat);
         }
 
         @Override
-        public void stateSent(
+        public void onStateSent(
             final int seat, final int key, final DirectBuffer payload, final int offset, final int length)
         {
-            heard.add("state " + key + " sent " + seat);
+            calls.add("state " + key + " sent " + seat);
         }
 
         @Override
-        public void released(final int seat)
+        public void onSeatReleased(final int seat)
         {
-            heard.add("released " + seat);
+            calls.add("released " + seat);
         }
 
         @Override
-        public void ended()
+        public void onEnded()
         {
-            heard.add("ended");
+            calls.add("ended");
         }
 
         @Override
-        public void vacated(final int seat)
+        public void onSeatVacated(final int seat)
         {
-            heard.add("vacated " + seat);
+            calls.add("vacated " + seat);
         }
 
         @Override
-        public void failed(final Throwable thrown)
+        public void onFailed(final Throwable thrown)
         {
-            heard.add("failed " + thrown.getClass().getSimpleName());
+            calls.add("failed " + thrown.getClass().getSimpleName());
         }
     }
 }

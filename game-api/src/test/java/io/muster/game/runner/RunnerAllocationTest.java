@@ -3,10 +3,10 @@ package io.muster.game.runner;
 import com.sun.management.ThreadMXBean;
 import io.muster.game.Game;
 import io.muster.game.GameType;
-import io.muster.game.Parameters;
+import io.muster.game.GameParameters;
 import io.muster.game.Player;
 import io.muster.game.Stage;
-import io.muster.game.Vocabulary;
+import io.muster.game.AttributeSchema;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
@@ -16,7 +16,7 @@ import java.lang.management.ManagementFactory;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** Inputs, timers, ticks, events and states of a full instance of 200 seats make no garbage. */
+/** Tests that a full instance of 200 seats allocates nothing for inputs, timers, ticks, events and states. */
 class RunnerAllocationTest
 {
     private static final int TICKS = 200;
@@ -28,9 +28,10 @@ class RunnerAllocationTest
     @Test
     void shouldAllocateNothingPerInputTimerAndTick()
     {
-        final Busy game = new Busy();
-        final GameSetup setup = new GameSetup(game, new Vocabulary(game), GameType.SEATS_MAX, 1, Parameters.NONE);
-        final GameRunner runner = new GameRunner(setup, game, new Counter());
+        final BusyGame game = new BusyGame();
+        final GameSetup setup = new GameSetup(game, new AttributeSchema(game), GameType.SEATS_MAX, 1,
+            GameParameters.NONE);
+        final GameRunner runner = new GameRunner(setup, game, new OutputCounter());
         runner.init();
         for (int seat = 0; seat < setup.seatsMax(); seat++)
         {
@@ -38,7 +39,7 @@ class RunnerAllocationTest
         }
         for (int round = 0; round < 20; round++)
         {
-            play(runner); // Warm up, so that the JIT and the class loader have had their share.
+            play(runner); // Warm-up: the JIT compiler and the class loader allocate, too.
         }
 
         final ThreadMXBean threads = (ThreadMXBean)ManagementFactory.getThreadMXBean();
@@ -61,12 +62,12 @@ class RunnerAllocationTest
                 runner.input(seat, input, 0, input.capacity());
             }
             runner.runTick();
-            runner.settle();
+            runner.applyEffects();
         }
     }
 
-    /** Answers each input with an event; a timer of each seat sends a state at every tick. */
-    private static final class Busy implements Game, GameType
+    /** Replies to each input with an event, and sends a state to each seat at every tick, by a timer. */
+    private static final class BusyGame implements Game, GameType
     {
         private Stage stage;
 
@@ -117,41 +118,41 @@ class RunnerAllocationTest
         }
     }
 
-    private final class Counter implements GamePort
+    private final class OutputCounter implements GameListener
     {
         @Override
-        public void sent(final int seat, final DirectBuffer payload, final int offset, final int length)
+        public void onEventSent(final int seat, final DirectBuffer payload, final int offset, final int length)
         {
             outputs++;
         }
 
         @Override
-        public void stateSent(
+        public void onStateSent(
             final int seat, final int key, final DirectBuffer payload, final int offset, final int length)
         {
             outputs++;
         }
 
         @Override
-        public void released(final int seat)
+        public void onSeatReleased(final int seat)
         {
-            throw new AssertionError("nobody is released");
+            throw new AssertionError("no seat is released");
         }
 
         @Override
-        public void ended()
+        public void onEnded()
         {
-            throw new AssertionError("nothing ends");
+            throw new AssertionError("the game does not end");
         }
 
         @Override
-        public void vacated(final int seat)
+        public void onSeatVacated(final int seat)
         {
-            throw new AssertionError("nobody goes");
+            throw new AssertionError("no player leaves");
         }
 
         @Override
-        public void failed(final Throwable thrown)
+        public void onFailed(final Throwable thrown)
         {
             throw new AssertionError(thrown);
         }

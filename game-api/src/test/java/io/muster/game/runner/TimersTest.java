@@ -26,9 +26,9 @@ class TimersTest
         assertEquals(0, timers.count());
     }
 
-    /** A host that fell behind skips ticks; one call makes up for those that fell into them. */
+    /** A host that has fallen behind skips ticks. One call replaces all calls that were due in them. */
     @Test
-    void shouldCallARepeatedTimerOnceForSkippedTicksAndKeepItsPace()
+    void shouldCallARepeatedTimerOnceForSkippedTicksAndKeepItsInterval()
     {
         timers.set(1, 10, 10);
 
@@ -40,7 +40,7 @@ class TimersTest
     }
 
     @Test
-    void shouldForgetACancelledTimer()
+    void shouldNotCallACancelledTimer()
     {
         timers.set(1, 5, 1);
         timers.cancel(1);
@@ -49,9 +49,9 @@ class TimersTest
         assertEquals(List.of(), calledAt(9));
     }
 
-    /** Against a map that is searched through. */
+    /** The model is a map that is searched linearly. */
     @Test
-    void shouldAgreeWithASimpleModel()
+    void shouldBehaveLikeASimpleModel()
     {
         final long seed = Long.getLong("seed", 5);
         final Random random = new Random(seed);
@@ -100,9 +100,9 @@ class TimersTest
     private List<Integer> calledAt(final long tick)
     {
         final List<Integer> called = new ArrayList<>();
-        for (int timer = timers.due(tick); timer != Timers.NONE; timer = timers.due(tick))
+        for (int timer = timers.nextDue(tick); timer != Timers.NONE; timer = timers.nextDue(tick))
         {
-            timers.called(timer, tick);
+            timers.reschedule(timer, tick);
             called.add(timer);
         }
         return called;

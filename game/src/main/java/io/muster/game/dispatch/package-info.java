@@ -1,5 +1,5 @@
 /**
- * The workers of a node as the game agent sees them: which one runs which instance, and the events that wait for room
- * on the way to it. Owned by the game agent's thread.
+ * The workers of a node from the game agent's point of view: the worker of each instance, and queued events. Owned by
+ * the game agent's thread.
  */
 package io.muster.game.dispatch;

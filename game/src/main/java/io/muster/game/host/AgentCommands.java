@@ -3,29 +3,33 @@ package io.muster.game.host;
 import io.muster.codecs.ChangeCapacityEncoder;
 import io.muster.codecs.InstanceEndedEncoder;
 import io.muster.codecs.MessageHeaderEncoder;
+import io.muster.codecs.ReportDrainEncoder;
 import org.agrona.collections.LongArrayList;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * The game agent's own commands to the master, which go before those of the workers: declarations of games, the node's
- * capacity, and instances that were given up. Each is kept until the link has taken it.
+ * The game agent's own commands to the master, which precede those of the workers: declarations of games, the node's
+ * capacity, and instances that were abandoned. Each is retained until the link has accepted it.
  */
 final class AgentCommands
 {
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
     private final ChangeCapacityEncoder changeCapacity = new ChangeCapacityEncoder();
     private final InstanceEndedEncoder instanceEnded = new InstanceEndedEncoder();
+    private final ReportDrainEncoder reportDrain = new ReportDrainEncoder();
     private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[64]);
-    private final LongArrayList givenUp = new LongArrayList();
+    private final LongArrayList abandoned = new LongArrayList();
 
-    private final Declarations declarations;
+    private final GameTypeDeclarations declarations;
     private final int registeredCapacity;
     private int capacity;
     private int sentCapacity;
     private boolean isLinkUp;
+    private boolean isDraining;
+    private int reportedLeft;
 
-    /** @param registeredCapacity instances that the node takes, as its registration says. */
-    AgentCommands(final Declarations declarations, final int registeredCapacity)
+    /** @param registeredCapacity maximum number of instances in the node's registration. */
+    AgentCommands(final GameTypeDeclarations declarations, final int registeredCapacity)
     {
         this.declarations = declarations;
         this.registeredCapacity = registeredCapacity;
@@ -33,38 +37,60 @@ final class AgentCommands
         sentCapacity = registeredCapacity;
     }
 
-    /** The master knows this node, as it was registered. */
+    /** Resets the state to that of a new registration. */
     void linkUp()
     {
-        declarations.begin();
+        declarations.markUnsent();
         sentCapacity = registeredCapacity;
         isLinkUp = true;
     }
 
-    /** The master has forgotten this node and its instances. */
+    /** Discards all commands: the master has removed this node and its instances. */
     void linkDown()
     {
-        declarations.end();
-        givenUp.clear();
+        declarations.markSent();
+        abandoned.clear();
         isLinkUp = false;
     }
 
-    /** True: the node takes as many instances as it was registered with. False: it takes no new ones. */
-    void takeInstances(final boolean takesInstances)
+    /** Sets the capacity to the registered one, or to 0, so that the master sends no new instances. */
+    void acceptInstances(final boolean takesInstances)
     {
         capacity = takesInstances ? registeredCapacity : 0;
     }
 
-    /** An instance was given up; its players are to be told. */
-    void giveUp(final long instanceId)
+    /** The node is drained, or not any more. Its first report is due. */
+    void setDraining(final boolean isNowDraining)
     {
-        givenUp.addLong(instanceId);
+        isDraining = isNowDraining;
+        reportedLeft = -1;
     }
 
-    /** Sends what was not sent yet. False: the link's window is full, try again. */
+    /** Reports the number of instances that a draining node has left. Returns false if the link's window is full. */
+    boolean reportDrain(final MasterPort master, final int left)
+    {
+        if (isLinkUp && isDraining && left != reportedLeft)
+        {
+            reportDrain.wrapAndApplyHeader(buffer, 0, header).left(left);
+            if (!master.send(buffer, 0, MessageHeaderEncoder.ENCODED_LENGTH + reportDrain.encodedLength()))
+            {
+                return false;
+            }
+            reportedLeft = left;
+        }
+        return true;
+    }
+
+    /** Queues the command that ends an abandoned instance; the master notifies its players. */
+    void endInstance(final long instanceId)
+    {
+        abandoned.addLong(instanceId);
+    }
+
+    /** Sends all pending commands. Returns false when the link's window is full; the caller retries later. */
     boolean send(final MasterPort master)
     {
-        return declarations.tell(master) && sendCapacity(master) && sendGivenUp(master);
+        return declarations.sendPending(master) && sendCapacity(master) && sendAbandoned(master);
     }
 
     private boolean sendCapacity(final MasterPort master)
@@ -81,17 +107,17 @@ final class AgentCommands
         return true;
     }
 
-    private boolean sendGivenUp(final MasterPort master)
+    private boolean sendAbandoned(final MasterPort master)
     {
-        while (!givenUp.isEmpty())
+        while (!abandoned.isEmpty())
         {
-            final int last = givenUp.size() - 1;
-            instanceEnded.wrapAndApplyHeader(buffer, 0, header).instanceId(givenUp.getLong(last));
+            final int last = abandoned.size() - 1;
+            instanceEnded.wrapAndApplyHeader(buffer, 0, header).instanceId(abandoned.getLong(last));
             if (!master.send(buffer, 0, MessageHeaderEncoder.ENCODED_LENGTH + instanceEnded.encodedLength()))
             {
                 return false;
             }
-            givenUp.removeAt(last);
+            abandoned.removeAt(last);
         }
         return true;
     }

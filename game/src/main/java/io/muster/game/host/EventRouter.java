@@ -1,6 +1,8 @@
 package io.muster.game.host;
 
+import io.muster.codecs.BooleanType;
 import io.muster.codecs.MessageHeaderDecoder;
+import io.muster.codecs.NodeDrainingDecoder;
 import io.muster.codecs.NodeGoneDecoder;
 import io.muster.codecs.NodeUpDecoder;
 import io.muster.codecs.OfferSeatDecoder;
@@ -8,12 +10,12 @@ import io.muster.codecs.RefusalCode;
 import io.muster.codecs.StartInstanceDecoder;
 import io.muster.codecs.StopInstanceDecoder;
 import io.muster.codecs.VacateSeatDecoder;
-import io.muster.game.dispatch.WorkerLink;
-import io.muster.game.dispatch.Workers;
+import io.muster.game.dispatch.WorkerHandle;
+import io.muster.game.dispatch.WorkerPool;
 import io.muster.node.link.LinkListener;
 import org.agrona.DirectBuffer;
 
-/** Hands the master's events on to the worker that each is for. */
+/** Forwards each event of the master to the worker that it concerns. */
 final class EventRouter implements LinkListener
 {
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
@@ -23,22 +25,23 @@ final class EventRouter implements LinkListener
     private final VacateSeatDecoder vacateSeat = new VacateSeatDecoder();
     private final NodeUpDecoder nodeUp = new NodeUpDecoder();
     private final NodeGoneDecoder nodeGone = new NodeGoneDecoder();
+    private final NodeDrainingDecoder nodeDraining = new NodeDrainingDecoder();
 
-    private final Workers workers;
-    private final WorkerWatch watch;
+    private final WorkerPool workers;
+    private final WorkerWatchdog watchdog;
     private final PlayPort players;
     private final AgentCommands commands;
     private final HostCounters counters;
 
     EventRouter(
-        final Workers workers,
-        final WorkerWatch watch,
+        final WorkerPool workers,
+        final WorkerWatchdog watchdog,
         final PlayPort players,
         final AgentCommands commands,
         final HostCounters counters)
     {
         this.workers = workers;
-        this.watch = watch;
+        this.watchdog = watchdog;
         this.players = players;
         this.commands = commands;
         this.counters = counters;
@@ -48,7 +51,16 @@ final class EventRouter implements LinkListener
     public void onRegistered(final long leaseMs)
     {
         counters.registered.setOrdered(1);
+        counters.draining.setOrdered(0); // NodeDraining follows if the node is still drained.
+        commands.setDraining(false);
         commands.linkUp();
+    }
+
+    /** True if every worker has room for more events. */
+    @Override
+    public boolean hasRoom()
+    {
+        return workers.hasRoom();
     }
 
     @Override
@@ -57,18 +69,19 @@ final class EventRouter implements LinkListener
         switch (templateId)
         {
             case StartInstanceDecoder.TEMPLATE_ID ->
-                send(workers.place(startInstance.wrapAndApplyHeader(buffer, offset, header).instanceId()),
+                send(workers.assign(startInstance.wrapAndApplyHeader(buffer, offset, header).instanceId()),
                     buffer, offset, length);
             case StopInstanceDecoder.TEMPLATE_ID ->
-                send(workers.of(stopInstance.wrapAndApplyHeader(buffer, offset, header).instanceId()),
+                send(workers.workerOf(stopInstance.wrapAndApplyHeader(buffer, offset, header).instanceId()),
                     buffer, offset, length);
             case OfferSeatDecoder.TEMPLATE_ID ->
-                send(workers.of(offerSeat.wrapAndApplyHeader(buffer, offset, header).instanceId()),
+                send(workers.workerOf(offerSeat.wrapAndApplyHeader(buffer, offset, header).instanceId()),
                     buffer, offset, length);
             case VacateSeatDecoder.TEMPLATE_ID ->
-                send(workers.of(vacateSeat.wrapAndApplyHeader(buffer, offset, header).instanceId()),
+                send(workers.workerOf(vacateSeat.wrapAndApplyHeader(buffer, offset, header).instanceId()),
                     buffer, offset, length);
             case NodeUpDecoder.TEMPLATE_ID -> on(nodeUp.wrapAndApplyHeader(buffer, offset, header));
+            case NodeDrainingDecoder.TEMPLATE_ID -> onDraining(buffer, offset, length);
             case NodeGoneDecoder.TEMPLATE_ID -> on(nodeGone.wrapAndApplyHeader(buffer, offset, header));
             default -> counters.eventsUnknown.increment();
         }
@@ -85,13 +98,13 @@ final class EventRouter implements LinkListener
         }
     }
 
-    /** The master tells a game node of session nodes only. */
+    /** The master notifies a game node of session nodes only. */
     private void on(final NodeUpDecoder event)
     {
         players.onNodeUp(event.nodeId(), event.playEndpoint());
     }
 
-    /** What is sent to a node that is gone is dropped, and kept by the worker. */
+    /** From now on packets to the node are dropped; the workers retain unacknowledged outputs. */
     private void on(final NodeGoneDecoder event)
     {
         players.onNodeGone(event.nodeId());
@@ -101,12 +114,25 @@ final class EventRouter implements LinkListener
         }
     }
 
-    /** An event must not be lost. A worker that lets too many wait is given up, and the events with it. */
-    private void send(final WorkerLink worker, final DirectBuffer buffer, final int offset, final int length)
+    /** Each worker notifies its games. */
+    private void onDraining(final DirectBuffer buffer, final int offset, final int length)
+    {
+        final boolean isDraining =
+            nodeDraining.wrapAndApplyHeader(buffer, offset, header).isDraining() == BooleanType.TRUE;
+        counters.draining.setOrdered(isDraining ? 1 : 0);
+        commands.setDraining(isDraining);
+        for (int i = 0; i < workers.count(); i++)
+        {
+            send(workers.at(i), buffer, offset, length);
+        }
+    }
+
+    /** Forwards an event, which must not be lost. A worker whose queue is full is abandoned with all its events. */
+    private void send(final WorkerHandle worker, final DirectBuffer buffer, final int offset, final int length)
     {
         if (!worker.send(buffer, offset, length))
         {
-            watch.giveUp(worker);
+            watchdog.abandon(worker);
         }
     }
 }

@@ -1,11 +1,10 @@
 package io.muster.game.host;
 
 import io.muster.game.GameType;
-import io.muster.game.dispatch.WorkerLink;
-import io.muster.game.dispatch.Workers;
+import io.muster.game.dispatch.WorkerHandle;
+import io.muster.game.dispatch.WorkerPool;
 import io.muster.game.instance.MasterPublisher;
 import io.muster.game.worker.WorkerChannel;
-import io.muster.node.status.Counters;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.Agent;
@@ -17,11 +16,11 @@ import org.agrona.concurrent.NanoClock;
 import java.util.List;
 
 /**
- * The duty cycle of the game agent: the only one that speaks to the master and to session nodes, on behalf of the
+ * The duty cycle of the game agent. It alone communicates with the master and the session nodes, on behalf of the
  * workers.
  * <p>
- * Commands of a worker to the master wait in their ring while the link's window is full. Packets to players are dropped
- * when they cannot be sent at once: the worker keeps outputs until they are acknowledged.
+ * While the link's window is full, the workers' commands stay in their ring buffers. Packets to players are dropped
+ * when they cannot be sent at once: the worker retains outputs until they are acknowledged.
  */
 public final class GameAgent implements Agent
 {
@@ -31,55 +30,61 @@ public final class GameAgent implements Agent
     final HostCounters counters;
 
     private final NanoClock clock;
-    private final Workers workers;
-    private final WorkerWatch watch;
+    private final WorkerPool workers;
+    private final WorkerWatchdog watchdog;
     private final AgentCommands commands;
     private final PacketRouter packets;
     private final PlayPort players;
     private final MasterPort master;
     private final ControlledMessageHandler toMaster = this::onCommand;
     private final MessageHandler toPlayers = this::onPacket;
-    /** The worker whose commands are read. */
-    private WorkerLink sender;
+    /** The worker whose commands are being read. */
+    private WorkerHandle sender;
 
-    /** @param types whose attributes and tags the master is told. */
-    public GameAgent(
+    /** @param types whose attributes and tags are declared to the master. */
+    GameAgent(
         final NanoClock clock,
         final List<WorkerChannel> channels,
         final List<GameType> types,
         final GameSettings settings,
-        final GamePorts ports,
-        final Counters counters)
+        final HostEnvironment environment,
+        final HostCounters counters)
     {
         this.clock = clock;
-        this.counters = new HostCounters(counters);
-        workers = new Workers(channels);
-        commands = new AgentCommands(new Declarations(types), settings.instancesMax);
-        watch = new WorkerWatch(workers, commands, this.counters, ports.reports(), settings.stuckMaxNs);
-        packets = new PacketRouter(workers, this.counters);
-        players = ports.players();
-        master = ports.linkOf().apply(new EventRouter(workers, watch, players, commands, this.counters));
+        this.counters = counters;
+        workers = new WorkerPool(channels);
+        commands = new AgentCommands(new GameTypeDeclarations(types), settings.instancesMax);
+        watchdog = new WorkerWatchdog(workers, commands, counters, environment.reports(), settings);
+        packets = new PacketRouter(workers, counters);
+        players = environment.players();
+        master = environment.linkOf().apply(new EventRouter(workers, watchdog, players, commands, counters));
     }
 
-    /** True while the master knows this node. Any thread may ask. */
+    /** True while this node is registered at the master. Thread-safe. */
     public boolean isRegistered()
     {
         return counters.registered.get() != 0;
     }
 
-    /** The master first, in and out: its events decide whom the players' packets are for. */
+    /** True while this node takes no new instances, so that it can stop. Thread-safe. */
+    public boolean isDraining()
+    {
+        return counters.draining.get() != 0;
+    }
+
+    /** Communicates with the master first, because its events decide which worker receives players' packets. */
     @Override
     public int doWork()
     {
         final long nowNs = clock.nanoTime();
-        watch.check(nowNs);
+        watchdog.check(nowNs);
         return sendCommands() + workers.sendWaiting() + master.poll(nowNs) +
             players.poll(packets, PACKET_LIMIT) + sendPackets();
     }
 
     private int sendCommands()
     {
-        if (!commands.send(master))
+        if (!commands.send(master) || !commands.reportDrain(master, workers.instances()))
         {
             return 0;
         }
@@ -95,9 +100,9 @@ public final class GameAgent implements Agent
     private Action onCommand(
         final int typeId, final MutableDirectBuffer buffer, final int index, final int length)
     {
-        if (typeId == MasterPublisher.INSTANCE_FORGOTTEN)
+        if (typeId == MasterPublisher.INSTANCE_REMOVED)
         {
-            workers.forget(sender, buffer.getLong(index));
+            workers.unassign(sender, buffer.getLong(index));
             return Action.CONTINUE;
         }
         if (typeId != sender.incarnation())

@@ -12,8 +12,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The game agent and the workers of a node, made and connected. Starts no thread and reads no clock but the given one:
- * a node runs each agent on its own thread, a test or a simulation calls {@link #doWork}.
+ * Creates and connects the game agent and the workers of a node. Starts no thread and reads no clock but the given one.
+ * A node runs each agent on its own thread, while tests and simulations call {@link #doWork}.
  */
 public final class GameHost implements AutoCloseable
 {
@@ -26,7 +26,7 @@ public final class GameHost implements AutoCloseable
         final List<GameType> types,
         final NanoClock clock,
         final Counters counters,
-        final GamePorts ports)
+        final HostEnvironment environment)
     {
         counted = new InstanceCounters(counters);
         final List<WorkerChannel> channels = new ArrayList<>();
@@ -35,10 +35,10 @@ public final class GameHost implements AutoCloseable
             final WorkerChannel channel = WorkerChannel.ofBytes(settings.controlRingBytes, settings.packetRingBytes);
             channels.add(channel);
             workers.add(new WorkerAgent(i, clock, channel, types, new InstanceHost(settings.limits,
-                channel.commands(), channel.toPlayers(), ports.journals().get(), counted, ports.reports()),
-                ports.loader(), counters));
+                channel.commands(), channel.toPlayers(), environment.journals().get(), counted, environment.reports()),
+                environment.loader(), counters));
         }
-        agent = new GameAgent(clock, channels, types, settings, ports, counters);
+        agent = new GameAgent(clock, channels, types, settings, environment, new HostCounters(counters, counted));
     }
 
     public GameAgent agent()
@@ -51,13 +51,15 @@ public final class GameHost implements AutoCloseable
         return workers;
     }
 
-    /** Returns what the workers count. */
+    /** Returns the counters of all workers. */
     public InstanceCounters counted()
     {
         return counted;
     }
 
-    /** Runs one duty cycle of each agent in the caller's thread, the game agent first. Returns the work done. */
+    /**
+     * Runs one duty cycle of each agent on the calling thread, the game agent first. Returns the amount of work done.
+     */
     public int doWork()
     {
         int work = agent.doWork();
@@ -68,7 +70,7 @@ public final class GameHost implements AutoCloseable
         return work;
     }
 
-    /** Stops all instances and closes the ports; for agents that {@link #doWork} has moved. */
+    /** Stops all instances and closes the ports. Only for agents that run by {@link #doWork}. */
     @Override
     public void close()
     {

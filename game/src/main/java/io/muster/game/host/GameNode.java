@@ -6,7 +6,6 @@ import io.muster.game.journal.Journal;
 import io.muster.game.report.HostLog;
 import io.muster.game.report.TickReport;
 import io.muster.game.worker.WorkerAgent;
-import io.muster.node.Drivers;
 import io.muster.node.Node;
 import io.muster.node.NodeProcess;
 import io.muster.node.NodeResources;
@@ -17,22 +16,28 @@ import io.muster.node.capture.CaptureSettings;
 import io.muster.node.capture.CaptureThread;
 import io.muster.node.link.LinkSettings;
 import io.muster.node.link.MasterLink;
-import io.muster.node.link.Registration;
+import io.muster.node.link.NodeRegistration;
+import io.muster.node.link.NodeRegistration.GamePart;
+import io.muster.node.machine.Endpoint;
 import io.muster.node.play.PlayPeers;
+import io.muster.node.peer.PeerAuthentication;
+import io.muster.node.status.NodeProbes;
+import io.muster.node.status.NodeProbes.Load;
 import io.muster.node.settings.Settings;
 import io.muster.node.status.Counters;
 import io.muster.node.status.StatusPage;
+import io.muster.node.thread.NodeThreads;
 import org.agrona.ErrorHandler;
 import org.agrona.concurrent.SystemNanoClock;
 
-/** A game node: a media driver, the game agent, the workers that run instances, and threads on which games load. */
+/** A game node: a media driver, the game agent, workers that run instances, and threads that load games. */
 public final class GameNode implements Node
 {
     private final NodeSettings node;
     private final LinkSettings link;
-    private final CaptureSettings captured;
+    private final CaptureSettings captureSettings;
     private final GameSettings game;
-    private final Repertoire repertoire;
+    private final GameTypeRegistry gameTypes;
     private final Counters counters = new Counters();
     private final NodeResources resources = new NodeResources();
     private Capture capture;
@@ -41,9 +46,9 @@ public final class GameNode implements Node
     {
         node = new NodeSettings(settings, "game");
         link = new LinkSettings(settings, node);
-        captured = new CaptureSettings(settings);
+        captureSettings = new CaptureSettings(settings);
         game = new GameSettings(settings);
-        repertoire = Repertoire.withJars(game.types, game.jars);
+        gameTypes = GameTypeRegistry.withJars(game.types, game.jars);
     }
 
     public static void main(final String[] args)
@@ -54,42 +59,61 @@ public final class GameNode implements Node
     @Override
     public String start(final ErrorHandler onFailure)
     {
-        final int eventPort = Preflight.udpPort(node.host, node.eventPort);
-        final String playEndpoint = node.host + ":" + Preflight.udpPort(node.host, node.playPort);
-        final Registration registration = new Registration(
-            NodeKind.GAME, game.instancesMax, 0, 0, "", node.host + ":" + eventPort, playEndpoint, repertoire.offers());
+        final String eventEndpoint = Endpoint.of(node.host, Preflight.resolveUdpPort(node.host, node.eventPort));
+        final String playEndpoint = Endpoint.of(node.host, Preflight.resolveUdpPort(node.host, node.playPort));
+        final NodeRegistration registration = new NodeRegistration(
+            game.instancesMax, eventEndpoint, playEndpoint, new GamePart(gameTypes.offers()));
 
-        resources.add(repertoire.watch((line) -> System.err.println("muster: " + line)));
-        capture = resources.add(new CaptureThread(captured, NodeKind.GAME, node.nodeId, counters, onFailure)).capture();
-        resources.add(Drivers.launch(node, onFailure));
-        final Aeron aeron = resources.add(Drivers.connect(node, onFailure));
+        resources.add(gameTypes.watch(GameNode::warn));
+        capture = resources.add(
+            new CaptureThread(captureSettings, NodeKind.GAME, node.nodeId, counters, onFailure)).capture();
+        final PeerAuthentication authentication =
+            resources.add(new PeerAuthentication(node, counters, GameNode::warn));
+        final NodeThreads threads = resources.add(NodeThreads.launch(node, authentication, onFailure));
+        final Aeron aeron = Aeron.connect(threads.clientContext());
+        resources.add(threads.run(aeron.conductorAgentInvoker(), aeron));
         final HostLog log = new HostLog(System.err, game.dumpDir, "game-" + node.nodeId);
-        final GameHost host = new GameHost(game, repertoire.types(), SystemNanoClock.INSTANCE, counters, new GamePorts(
-            (listener) -> MasterPort.of(new MasterLink(link, aeron, registration, listener, counters, capture.ring())),
+        final HostEnvironment environment = new HostEnvironment(
+            (listener) -> MasterPort.of(
+                new MasterLink(link, aeron, registration, listener, counters, capture.createRing())),
             PlayPort.of(new PlayPeers(node, aeron, playEndpoint, counters)),
             resources.add(new LoaderThreads(game.loaders, game.instancesMax)),
-            () -> new Journal(capture.ring(), captured.stateIntervalNs),
-            log));
+            () -> new Journal(capture.createRing(), captureSettings.stateIntervalNs),
+            log);
+        final GameHost host =
+            new GameHost(game, gameTypes.types(), SystemNanoClock.INSTANCE, counters, environment);
 
-        host.workers().forEach((worker) -> resources.runAbandonable(worker, Drivers.idleStrategy(node), onFailure));
-        resources.run(host.agent(), Drivers.idleStrategy(node), onFailure);
+        host.workers().forEach(
+            (worker) -> resources.runAbandonable(worker, threads.idleStrategy(worker::timerNs), onFailure));
+        resources.add(threads.run(host.agent()));
         final TickReport ticks = new TickReport(host.workers().stream().map(WorkerAgent::slowest).toList());
-        resources.add(new StatusPage(node.host, node.statusPort, counters, host.agent()::isRegistered))
-            .problem(log::problem)
-            .text("game_types", repertoire::names)
+        resources.add(new StatusPage(node.status, counters, host.agent()::isRegistered))
+            .settings(node.all::describe)
+            .problem(log::problem).probes(probes(threads, log))
+            .text("game_types", gameTypes::names)
             .text("slowest_instances", ticks::status)
             .metrics(ticks::metrics)
             .start();
-        return "game " + node.nodeId + " play=" + playEndpoint + " types=" + repertoire.names();
+        return "game " + node.nodeId + " play=" + playEndpoint + " types=" + gameTypes.names();
     }
 
-    /** What this node captures, for who runs it in a process of its own making; null before the start. */
+    private NodeProbes probes(final NodeThreads threads, final HostLog log)
+    {
+        return new NodeProbes(threads.watch(), counters, new Load("instances", game.instancesMax), log::problem);
+    }
+
+    private static void warn(final String sentence)
+    {
+        System.err.println("muster: " + sentence);
+    }
+
+    /** Returns the capture of this node, for a process that embeds it; null before the start. */
     public Capture capture()
     {
         return capture;
     }
 
-    /** What this node counts, for the same. */
+    /** Returns the counters of this node, for a process that embeds it. */
     public Counters counters()
     {
         return counters;

@@ -1,28 +1,37 @@
 package io.muster.game.host;
 
+import io.muster.game.instance.InstanceCounters;
 import io.muster.node.status.Counters;
 import org.agrona.concurrent.status.AtomicCounter;
 
-/** What the game agent counts. */
+/** The counters of the game agent. */
 final class HostCounters
 {
     final AtomicCounter registered;
     final AtomicCounter eventsUnknown;
     final AtomicCounter packetsMalformed;
-    final AtomicCounter packetsPressed;
+    final AtomicCounter packetsBackPressured;
     final AtomicCounter commandsStale;
     final AtomicCounter workersStuck;
-    final AtomicCounter instancesGivenUp;
+    final AtomicCounter instancesAbandoned;
+    final AtomicCounter draining;
 
-    HostCounters(final Counters counters)
+    /** The memory of the workers' buffers. */
+    final AtomicCounter bufferBytes;
+
+    /** @param ofWorkers the counters of all workers. */
+    HostCounters(final Counters counters, final InstanceCounters ofWorkers)
     {
-        registered = counters.counter("registered", "1 while the master knows this node");
-        eventsUnknown = counters.counter("events_unknown_total", "events of the master that are not for game nodes");
-        packetsMalformed = counters.counter("packets_malformed_total", "packets of session nodes that say nothing");
-        packetsPressed = counters.counter("packets_pressed_total", "packets that found their worker's ring full");
-        commandsStale = counters.counter("commands_stale_total", "commands of an incarnation that is no more");
-        workersStuck = counters.counter("workers_stuck", "workers that do not return from a game");
-        instancesGivenUp = counters.counter(
+        bufferBytes = ofWorkers.bufferBytes;
+        registered = counters.counter("registered", "1 while this node is registered at the master");
+        eventsUnknown = counters.counter("events_unknown_total", "events of a type that game nodes do not handle");
+        packetsMalformed = counters.counter("packets_malformed_total", "malformed packets from session nodes");
+        packetsBackPressured = counters.counter("packets_pressed_total",
+            "packets dropped, a worker's ring buffer was full");
+        commandsStale = counters.counter("commands_stale_total", "workers' commands of an earlier incarnation");
+        draining = counters.counter("draining", "1 while this node takes no new instances, so that it can stop");
+        workersStuck = counters.counter("workers_stuck", "workers that are blocked in a game");
+        instancesAbandoned = counters.counter(
             "instances_given_up_total", "instances ended because their worker was stuck for too long");
     }
 }

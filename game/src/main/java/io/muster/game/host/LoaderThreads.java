@@ -5,14 +5,14 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
-/** Threads on which games load. They end when there is nothing to load for a while. */
+/** Threads that load games. Idle threads end after a while. */
 final class LoaderThreads implements Executor, AutoCloseable
 {
     private static final int IDLE_MAX_S = 10;
 
     private final ThreadPoolExecutor threads;
 
-    /** @param waitingMax games that may wait for a thread; one more is refused. */
+    /** @param waitingMax games that may be queued; more are rejected. */
     LoaderThreads(final int threadsMax, final int waitingMax)
     {
         threads = new ThreadPoolExecutor(threadsMax, threadsMax, IDLE_MAX_S, TimeUnit.SECONDS,
@@ -26,7 +26,7 @@ final class LoaderThreads implements Executor, AutoCloseable
         threads.execute(task);
     }
 
-    /** Interrupts what loads, and does not wait for it. */
+    /** Interrupts running tasks and does not wait for them. */
     @Override
     public void close()
     {

@@ -3,7 +3,7 @@ package io.muster.game.host;
 import io.muster.node.link.MasterLink;
 import org.agrona.DirectBuffer;
 
-/** The way to the master: {@link MasterLink} in a node, something written by hand in a test. */
+/** The connection to the master: {@link MasterLink} in a node, a fake in tests. */
 public interface MasterPort extends AutoCloseable
 {
     /** As {@link MasterLink#poll}. */
@@ -15,7 +15,7 @@ public interface MasterPort extends AutoCloseable
     @Override
     void close();
 
-    /** The real way. */
+    /** Returns a port that uses a link. */
     static MasterPort of(final MasterLink link)
     {
         return new MasterPort()

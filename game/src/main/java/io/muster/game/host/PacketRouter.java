@@ -8,7 +8,7 @@ import io.muster.codecs.RefusalCode;
 import io.muster.codecs.SeatAckDecoder;
 import io.muster.codecs.frame.Flow;
 import io.muster.codecs.frame.FrameSchema;
-import io.muster.game.dispatch.Workers;
+import io.muster.game.dispatch.WorkerPool;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.Int2IntHashMap;
 
@@ -17,15 +17,15 @@ import java.nio.ByteOrder;
 import static io.muster.codecs.frame.MusterFrames.FRAMES;
 
 /**
- * Checks the packets of session nodes and hands them on to the workers. What is malformed is counted and dropped,
- * and so is what finds its worker's ring full: the numbers of inputs recover it.
+ * Validates the packets of session nodes and forwards them to the workers. Malformed packets are counted and dropped,
+ * and so are packets that do not fit into the worker's ring buffer: inputs are numbered and sent again.
  * <p>
- * Only AttachSeat says which session node speaks. The router remembers it for the stream that it came by, so that a
- * worker can refuse what comes later by the same stream for an instance that it does not know.
+ * Only AttachSeat has the id of the session node. The router stores it for the stream, so that a worker can reply when
+ * it rejects later packets of the same stream.
  */
 final class PacketRouter implements FragmentHandler
 {
-    /** Streams of session nodes that are remembered; beyond that all are forgotten, and learnt anew. */
+    /** Maximum number of streams with a known session node. Beyond it the map is cleared, and filled again. */
     static final int STREAMS_MAX = 1024;
 
     private static final Flow RECEIVED = Flow.of("session>game");
@@ -35,10 +35,10 @@ final class PacketRouter implements FragmentHandler
     private final AttachSeatDecoder attachSeat = new AttachSeatDecoder();
 
     private final Int2IntHashMap nodeByStream = new Int2IntHashMap(STREAMS_MAX * 2, 0.55f, NODE_UNKNOWN);
-    private final Workers workers;
+    private final WorkerPool workers;
     private final HostCounters counters;
 
-    PacketRouter(final Workers workers, final HostCounters counters)
+    PacketRouter(final WorkerPool workers, final HostCounters counters)
     {
         this.workers = workers;
         this.counters = counters;
@@ -55,30 +55,32 @@ final class PacketRouter implements FragmentHandler
 
         if (FrameSchema.templateId(buffer, offset) == AttachSeatDecoder.TEMPLATE_ID)
         {
-            final int attachedBy = attachSeat.wrapAndApplyHeader(buffer, offset, header).nodeId();
-            if (!isNode(attachedBy))
+            final int attachingNodeId = attachSeat.wrapAndApplyHeader(buffer, offset, header).nodeId();
+            if (!isNode(attachingNodeId))
             {
                 counters.packetsMalformed.increment();
                 return;
             }
-            remember(stream.sessionId(), attachedBy);
+            remember(stream.sessionId(), attachingNodeId);
         }
         final int nodeId = nodeByStream.get(stream.sessionId());
-        if (!workers.of(instanceId(buffer, offset)).channel.fromPlayers().write(nodeId + 1, buffer, offset, length))
+        if (!workers.workerOf(instanceId(buffer, offset)).channel.fromPlayers().write(nodeId + 1, buffer, offset,
+            length))
         {
-            counters.packetsPressed.increment();
+            counters.packetsBackPressured.increment();
         }
     }
 
     /**
-     * The master gives node ids from 1; the highest is kept free, because ring messages are typed with the next one.
+     * True for a valid node id, which is at least 1. The highest int is excluded, because the type id of a ring message
+     * is the node id plus 1.
      */
     private static boolean isNode(final int nodeId)
     {
         return nodeId > NODE_UNKNOWN && nodeId < Integer.MAX_VALUE;
     }
 
-    /** Every packet begins with its instance, as SeatAck does. */
+    /** Returns the instance id, which is the first field of every packet. */
     private static long instanceId(final DirectBuffer buffer, final int offset)
     {
         final int block = offset + MessageHeaderDecoder.ENCODED_LENGTH;

@@ -4,16 +4,16 @@ import io.aeron.logbuffer.FragmentHandler;
 import io.muster.node.play.PlayPeers;
 import org.agrona.DirectBuffer;
 
-/** The ways to and from session nodes: {@link PlayPeers} in a node, something written by hand in a test. */
+/** The connections to session nodes: {@link PlayPeers} in a node, a fake in tests. */
 public interface PlayPort extends AutoCloseable
 {
     /** As {@link PlayPeers#onNodeUp}. */
     void onNodeUp(int nodeId, String playEndpoint);
 
-    /** As {@link PlayPeers#onNodeGone}. */
+    /** As {@link PlayPeers#onNodeDown}. */
     void onNodeGone(int nodeId);
 
-    /** As {@link PlayPeers#offer}: what cannot be sent now is counted there and dropped. */
+    /** As {@link PlayPeers#offer}: a packet that cannot be sent now is counted and dropped. */
     boolean offer(int nodeId, DirectBuffer buffer, int offset, int length);
 
     /** As {@link PlayPeers#poll}. */
@@ -22,7 +22,7 @@ public interface PlayPort extends AutoCloseable
     @Override
     void close();
 
-    /** The real ways. */
+    /** Returns a port that uses peers. */
     static PlayPort of(final PlayPeers peers)
     {
         return new PlayPort()
@@ -36,7 +36,7 @@ public interface PlayPort extends AutoCloseable
             @Override
             public void onNodeGone(final int nodeId)
             {
-                peers.onNodeGone(nodeId);
+                peers.onNodeDown(nodeId);
             }
 
             @Override

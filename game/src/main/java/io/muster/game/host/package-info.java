@@ -1,11 +1,11 @@
 /**
- * The game agent: the link to the master and the play packets of session nodes come in and go out here.
+ * The game agent: it exchanges commands and events with the master, and packets with session nodes.
  * <pre>
  *   master ──link──> EventRouter ──┐                 ┌──> commands ──link──> master
- *                                  ├──> Workers ─────┤
+ *                                  ├──> WorkerPool ──┤
  *   session nodes ──> PacketRouter ┘                 └──> packets ──> session nodes
  * </pre>
- * Receives NodeUp and NodeGone for itself. {@link io.muster.game.host.GameHost} makes the agent and its workers, for a
- * node as for a simulation. One thread owns the agent and everything that it uses; it never calls a game.
+ * Handles NodeUp and NodeGone itself. {@link io.muster.game.host.GameHost} creates the agent and its workers, for a
+ * node and for simulations. One thread owns the agent and all objects that it uses; it never calls a game.
  */
 package io.muster.game.host;

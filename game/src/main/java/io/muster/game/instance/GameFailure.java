@@ -1,6 +1,8 @@
 package io.muster.game.instance;
 
-/** A game threw: which instance that ended, and at which tick. The cause is what the game threw. */
+/**
+ * Reports that a game has thrown, with the instance that this ended and its tick. The cause is the game's exception.
+ */
 public final class GameFailure extends Exception
 {
     private static final long serialVersionUID = 1L;

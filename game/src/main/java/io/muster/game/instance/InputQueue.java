@@ -6,12 +6,12 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * What the players of one instance did since its last tick, in the order in which it came. Bounded by what each seat
- * may have queued. Holds a pooled buffer only while there is something in it.
+ * The queued inputs of an instance's players since its last tick, in order of arrival. The caller limits the number and
+ * size per seat. Holds a pooled buffer only while it is not empty.
  */
 final class InputQueue
 {
-    private static final int NOBODY = -1;
+    private static final int NO_SEAT = -1;
     private static final int LENGTH_OFFSET = 4;
     private static final int HEADER_BYTES = 8;
 
@@ -28,35 +28,35 @@ final class InputQueue
     void add(final int seat, final DirectBuffer payload, final int offset, final int length)
     {
         final int bytes = recordBytes(length);
-        makeRoom(bytes);
+        ensureCapacity(bytes);
         buffer.putInt(tail, seat);
         buffer.putInt(tail + LENGTH_OFFSET, length);
         buffer.putBytes(tail + HEADER_BYTES, payload, offset, length);
         tail += bytes;
     }
 
-    /** The player of this seat is gone; its inputs are not to be given to anyone. */
-    void forget(final int seat)
+    /** Discards the inputs of a seat whose player has left. */
+    void discard(final int seat)
     {
         for (int at = next; at < tail; at += recordBytes(buffer.getInt(at + LENGTH_OFFSET)))
         {
             if (buffer.getInt(at) == seat)
             {
-                buffer.putInt(at, NOBODY);
+                buffer.putInt(at, NO_SEAT);
             }
         }
     }
 
     boolean hasNext()
     {
-        while (next < tail && seat() == NOBODY)
+        while (next < tail && seat() == NO_SEAT)
         {
-            taken();
+            removeNext();
         }
         return next < tail;
     }
 
-    /** Of the next input; so are the three below. */
+    /** Returns the seat of the next input. The three methods below also refer to it. */
     int seat()
     {
         return buffer.getInt(next);
@@ -77,8 +77,8 @@ final class InputQueue
         return buffer.getInt(next + LENGTH_OFFSET);
     }
 
-    /** The next input was given to the game. */
-    void taken()
+    /** Removes the next input. */
+    void removeNext()
     {
         next += recordBytes(length());
     }
@@ -87,24 +87,24 @@ final class InputQueue
     {
         if (buffer != null)
         {
-            pool.giveBack(buffer);
+            pool.release(buffer);
             buffer = null;
             next = 0;
             tail = 0;
         }
     }
 
-    private void makeRoom(final int bytes)
+    private void ensureCapacity(final int bytes)
     {
         if (buffer == null)
         {
-            buffer = pool.lend(bytes);
+            buffer = pool.acquire(bytes);
         }
         else if (tail + bytes > buffer.capacity())
         {
-            final UnsafeBuffer larger = pool.lend(tail + bytes);
+            final UnsafeBuffer larger = pool.acquire(tail + bytes);
             larger.putBytes(0, buffer, 0, tail);
-            pool.giveBack(buffer);
+            pool.release(buffer);
             buffer = larger;
         }
     }

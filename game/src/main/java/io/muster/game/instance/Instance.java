@@ -5,10 +5,10 @@ import io.muster.codecs.SeatAckDecoder;
 import io.muster.codecs.SeatInputDecoder;
 import io.muster.game.GameType;
 import io.muster.game.Player;
-import io.muster.game.SeatReason;
+import io.muster.game.LeaveReason;
 import io.muster.game.journal.JournaledGame;
-import io.muster.game.progress.TickTimes;
-import io.muster.game.runner.GamePort;
+import io.muster.game.progress.TickHistogram;
+import io.muster.game.runner.GameListener;
 import io.muster.game.runner.GameRunner;
 import io.muster.game.runner.PreparedGame;
 import org.agrona.DirectBuffer;
@@ -18,40 +18,40 @@ import static io.muster.codecs.RefusalCode.NOT_SEATED;
 import static io.muster.codecs.RefusalCode.OUTPUTS_OVERRUN;
 
 /**
- * One running game, its seats, and what travels between it and its players.
+ * One running game with its seats, and the traffic between it and its players.
  * <p>
- * Each method that is called from outside ends in {@link #settle}: what the game did meanwhile (threw, ended, released
- * a player, sent more than may be kept) takes effect there, when no method of the game runs. An instance that is over
- * lingers, without its game, until its players have acknowledged the last outputs or the linger time has passed.
+ * Every public method ends with {@link #applyEffects}, when no method of the game runs. There the game's actions take
+ * effect: it threw, ended, released a player, or exceeded the limit of unacknowledged outputs. An instance that is over
+ * remains, without its game, until its players have acknowledged the last outputs or the linger time has passed.
  */
-public final class Instance implements GamePort
+public final class Instance implements GameListener
 {
     private enum State
     {
         RUNNING, LINGERING, GONE
     }
 
-    /** Where the instance stands on which wheel; the wheel's own. */
+    /** The position of the instance in a tick wheel. Only the wheel uses these four fields. */
     TickWheel wheel;
     int wheelSlot;
     int wheelIndex;
     long wheelRound;
-    final TickTimes tickTimes = new TickTimes();
+    final TickHistogram tickTimes = new TickHistogram();
 
     private final long id;
     private final GameType type;
     private final InstanceHost host;
     private final PreparedGame prepared;
     private final JournaledGame game;
-    private final GameRunner runner;
+    final GameRunner runner;
     private final Seats seats;
     private final PlayerInputs inputs;
-    private final UnsafeBuffer keptState = new UnsafeBuffer(0, 0);
+    private final UnsafeBuffer stateView = new UnsafeBuffer(0, 0);
     private State state = State.RUNNING;
     private long describeTick;
     private long lingerEndNs;
 
-    /** An instance of a game that has loaded if it has to. It begins with {@link #start}. */
+    /** Creates an instance of a game, which must have loaded if it needs to. Continue with {@link #start}. */
     public Instance(final long id, final PreparedGame prepared, final InstanceHost host)
     {
         this.id = id;
@@ -60,11 +60,11 @@ public final class Instance implements GamePort
         type = prepared.setup().type();
         game = host.journal().of(id, prepared);
         runner = new GameRunner(prepared.setup(), game, this);
-        seats = new Seats(prepared.setup().seatsMax(), host.pool(), host.limits().outputBytesMax());
+        seats = new Seats(prepared.setup().seatsMax(), host.pool(), host.limits().outputs());
         inputs = new PlayerInputs(id, type.inputBytesMax(), seats, host);
     }
 
-    /** Begins. False when the game threw: then there is no instance, and the master is to be told so. */
+    /** Starts the game. Returns false if it threw: then there is no instance, and the caller notifies the master. */
     public boolean start()
     {
         final boolean isStarted = prepared.failure() == null && runner.init();
@@ -81,22 +81,26 @@ public final class Instance implements GamePort
         return id;
     }
 
-    /** Nothing is left of it: to be forgotten. */
-    public boolean isGone()
+    /** True if the instance has ended completely and can be removed. */
+    public boolean isClosed()
     {
         return state == State.GONE;
     }
 
-    /** The master asks for a player to be let in. Offering a seat to who sits there is accepted again. */
-    public void offer(final int seatNumber, final Player player, final long nowNs)
+    /**
+     * Handles an offered seat. A repeated offer to the player who already has the seat is accepted again.
+     *
+     * @param eventSeq of the last mailbox message of the player before the offer.
+     */
+    public void offerSeat(final int seatNumber, final Player player, final long eventSeq, final long nowNs)
     {
         final long userId = player.userId();
-        final Seat had = seats.of(userId);
-        if (had != null && had.number == seatNumber)
+        final Seat taken = seats.of(userId);
+        if (taken != null && taken.number == seatNumber)
         {
             host.master().seatAccepted(id, userId);
         }
-        else if (state != State.RUNNING || had != null || !seats.isFree(seatNumber) ||
+        else if (state != State.RUNNING || taken != null || !seats.isFree(seatNumber) ||
             !runner.joinAttempt(seatNumber, player))
         {
             host.counters().seatsDeclined.increment();
@@ -104,16 +108,16 @@ public final class Instance implements GamePort
         }
         else
         {
-            seats.at(seatNumber).take(userId, nowNs);
+            seats.at(seatNumber).take(userId, eventSeq, nowNs);
             host.counters().seatsTaken.increment();
             host.master().seatAccepted(id, userId);
             runner.join(seatNumber, player);
         }
-        settle(nowNs);
+        applyEffects(nowNs);
     }
 
-    /** The master says that a player is gone. */
-    public void vacate(final long userId, final SeatReason reason, final long nowNs)
+    /** Removes a player, on behalf of the master. */
+    public void vacate(final long userId, final LeaveReason reason, final long nowNs)
     {
         final Seat seat = seats.of(userId);
         if (seat != null)
@@ -123,45 +127,45 @@ public final class Instance implements GamePort
             {
                 runner.leave(seat.number, reason);
             }
-            settle(nowNs);
+            applyEffects(nowNs);
         }
     }
 
-    /** Nobody needs the instance any more; its game is terminated, and nobody is told. */
+    /** Terminates the game of an instance that is no longer needed. The master is not notified. */
     public void stop()
     {
         if (state == State.RUNNING)
         {
             runner.terminate();
-            keepState();
+            recordSnapshot();
             if (runner.failure() != null)
             {
                 reportFailure(runner.failure());
             }
         }
-        becomeGone();
+        close();
     }
 
-    /** A player is carried by this session node now, and has seen outputs up to a number. */
+    /** Attaches a player to a session node. The packet acknowledges outputs up to a number. */
     public void attach(final AttachSeatDecoder packet, final long nowNs)
     {
         final Seat seat = seats.of(packet.userId());
         if (seat == null)
         {
-            host.players().seatRefused(packet.nodeId(), id, packet.userId(), NOT_SEATED);
+            host.players().seatRefused(packet.nodeId(), id, packet.userId(), packet.eventSeq(), NOT_SEATED);
         }
-        else if (packet.attachment() >= seat.attachment)
+        else if (packet.attachment() >= seat.attachment && !seat.isLate(packet.eventSeq(), host.counters()))
         {
             seat.ackOutputs(packet.outputSeq(), nowNs, host.counters());
-            seat.attach(packet.nodeId(), packet.attachment(), packet.playerVersion(), nowNs);
+            seat.attach(packet, nowNs);
             host.players().seatAttached(id, seat);
-            runner.back(seat.number);
+            runner.reconnect(seat.number);
             seat.flush(id, nowNs, host);
-            settle(nowNs);
+            applyEffects(nowNs);
         }
     }
 
-    /** A player's connection is lost; its outputs are kept. */
+    /** Detaches a player whose connection is lost. Its outputs are buffered. */
     public void detach(final long userId, final int attachment, final long nowNs)
     {
         final Seat seat = seats.of(userId);
@@ -169,15 +173,15 @@ public final class Instance implements GamePort
         {
             seat.attachment = attachment;
             seat.nodeId = 0;
-            runner.away(seat.number);
-            settle(nowNs);
+            runner.disconnect(seat.number);
+            applyEffects(nowNs);
         }
     }
 
     /**
-     * A session node is lost, and probably the connections of its players. They stay attached, because a node that
-     * comes again may have attached them before this news is here; then the next packet of the player tells that it is
-     * back.
+     * Handles a lost session node, which probably means lost connections of its players. They stay attached, because
+     * after a restart the node may have attached them before this event arrives. In that case the next packet of the
+     * player shows that it is back.
      */
     public void onNodeGone(final int nodeId, final long nowNs)
     {
@@ -185,127 +189,128 @@ public final class Instance implements GamePort
         {
             if (seats.at(i).isTaken() && seats.at(i).nodeId == nodeId)
             {
-                runner.away(i);
+                runner.disconnect(i);
             }
         }
-        settle(nowNs);
+        applyEffects(nowNs);
     }
 
-    /** A player has seen outputs and states up to a number each. */
+    /** Handles a player's acknowledgement of outputs and states. */
     public void ack(final SeatAckDecoder packet, final long nowNs)
     {
         final Seat seat = seats.of(packet.userId());
-        if (seat != null)
+        if (seat != null && !seat.isLate(packet.eventSeq(), host.counters()))
         {
             seat.ackOutputs(packet.outputSeq(), nowNs, host.counters());
             seat.ackStates(packet.ackedStateSeq(), nowNs, host.counters());
-            runner.back(seat.number);
-            settle(nowNs);
+            runner.reconnect(seat.number);
+            applyEffects(nowNs);
         }
     }
 
     /**
-     * A player did something: it is queued for the next tick if it is the next of this player.
+     * Queues an input for the next tick if it is the player's next one.
      *
-     * @param nodeId the session node that it came over, or 0 when that is not known.
+     * @param nodeId the session node that forwarded it, or 0 if unknown.
      */
     public void input(final int nodeId, final SeatInputDecoder packet, final long nowNs)
     {
         final Seat seat = seats.of(packet.userId());
         if (seat == null)
         {
-            host.players().seatRefused(nodeId, id, packet.userId(), NOT_SEATED);
+            host.players().seatRefused(nodeId, id, packet.userId(), packet.eventSeq(), NOT_SEATED);
         }
-        else
+        else if (!seat.isLate(packet.eventSeq(), host.counters()))
         {
             seat.ackOutputs(packet.ackedOutputSeq(), nowNs, host.counters());
             seat.ackStates(packet.ackedStateSeq(), nowNs, host.counters());
-            runner.back(seat.number);
+            runner.reconnect(seat.number);
             if (state == State.RUNNING)
             {
                 inputs.queue(seat, nodeId, packet, nowNs);
             }
-            settle(nowNs);
+            applyEffects(nowNs);
         }
     }
 
-    /** Time goes on: the inputs since the last tick are given to the game, and it moves on by one step. */
+    /** Runs one tick: passes the queued inputs to the game, and advances it by one step. */
     public void tick(final long newTick, final long nowNs)
     {
         if (state == State.RUNNING)
         {
             runner.advance(newTick);
             game.advance(newTick);
-            inputs.giveTo(runner);
+            inputs.applyTo(runner);
             runner.runTick();
             if (newTick >= describeTick && host.master().describe(id, runner.stage().description()))
             {
                 describeTick = newTick + type.ticksPerSecond();
             }
         }
-        settle(nowNs);
+        applyEffects(nowNs);
         if (state == State.RUNNING)
         {
-            keepState();
+            recordSnapshot();
         }
         seats.flush(id, nowNs, host);
     }
 
     @Override
-    public void sent(final int seat, final DirectBuffer payload, final int offset, final int length)
+    public void onEventSent(final int seat, final DirectBuffer payload, final int offset, final int length)
     {
         for (int i = first(seat); i <= last(seat); i++)
         {
-            if (runner.hears(i))
+            if (runner.canReceive(i))
             {
-                keep(seats.at(i), payload, offset, length);
+                seats.bufferOutput(seats.at(i), runner.stage().tick(), payload, offset, length);
+                evictIfOverrun(seats.at(i));
             }
         }
-        game.sent(seat, payload, offset, length);
+        game.recordEvent(seat, payload, offset, length);
     }
 
     @Override
-    public void stateSent(
+    public void onStateSent(
         final int seat, final int key, final DirectBuffer payload, final int offset, final int length)
     {
-        keptState.wrap(payload, offset, length);
-        final long tick = runner.stage().tick();
+        stateView.wrap(payload, offset, length);
         for (int i = first(seat); i <= last(seat); i++)
         {
-            if (runner.hears(i))
+            if (runner.canReceive(i))
             {
-                seats.keepState(seats.at(i), tick, key, keptState);
+                seats.bufferState(seats.at(i), runner.stage().tick(), key, stateView);
+                evictIfOverrun(seats.at(i));
             }
         }
-        game.stateSent(seat, key, payload, offset, length);
+        game.recordState(seat, key, payload, offset, length);
     }
 
     @Override
-    public void released(final int seat)
+    public void onSeatReleased(final int seat)
     {
-        game.released(seat);
+        game.recordRelease(seat);
     }
 
     @Override
-    public void ended()
+    public void onEnded()
     {
-        game.ended();
+        game.recordEnd();
     }
 
     @Override
-    public void failed(final Throwable thrown)
+    public void onFailed(final Throwable thrown)
     {
-        game.failed(thrown);
+        game.recordFailure(thrown);
     }
 
     @Override
-    public void vacated(final int seatNumber)
+    public void onSeatVacated(final int seatNumber)
     {
         final Seat seat = seats.at(seatNumber);
         if (seat.isOverrun)
         {
             host.counters().seatsOverrun.increment();
-            host.players().seatRefused(seat.nodeId, id, seat.userId, OUTPUTS_OVERRUN);
+            host.players().seatRefused(seat.nodeId, id, seat.userId, seat.attachedEventSeq, OUTPUTS_OVERRUN);
         }
         host.master().seatReleased(id, seat.userId);
         vacate(seat);
@@ -313,50 +318,49 @@ public final class Instance implements GamePort
 
     private static int first(final int seat)
     {
-        return seat == EVERYONE ? 0 : seat;
+        return seat == ALL_SEATS ? 0 : seat;
     }
 
     private int last(final int seat)
     {
-        return seat == EVERYONE ? seats.count() - 1 : seat;
+        return seat == ALL_SEATS ? seats.count() - 1 : seat;
     }
 
-    private void keep(final Seat seat, final DirectBuffer payload, final int offset, final int length)
+    private void evictIfOverrun(final Seat seat)
     {
-        seats.keep(seat, runner.stage().tick(), payload, offset, length);
         if (seat.isOverrun)
         {
-            runner.remove(seat.number);
+            runner.evict(seat.number);
         }
     }
 
-    private void settle(final long nowNs)
+    private void applyEffects(final long nowNs)
     {
         if (state == State.RUNNING)
         {
-            runner.settle();
+            runner.applyEffects();
             if (runner.failure() != null)
             {
                 reportFailure(runner.failure());
-                endAndTell();
+                endAndReport();
             }
             else if (runner.isOver())
             {
-                keepState();
+                recordSnapshot();
                 inputs.clear();
                 state = State.LINGERING;
                 lingerEndNs = nowNs + host.limits().lingerNs();
             }
         }
-        if (state == State.LINGERING && (nowNs - lingerEndNs >= 0 || seats.haveSeenAll()))
+        if (state == State.LINGERING && (nowNs - lingerEndNs >= 0 || seats.areFullyAcked()))
         {
-            endAndTell();
+            endAndReport();
         }
     }
 
-    private void keepState()
+    private void recordSnapshot()
     {
-        if (!game.keepState(runner))
+        if (!game.recordSnapshot(runner))
         {
             host.counters().statesFailed.increment();
         }
@@ -365,17 +369,17 @@ public final class Instance implements GamePort
     private void vacate(final Seat seat)
     {
         seat.vacate();
-        inputs.forget(seat.number);
+        inputs.discard(seat.number);
         host.counters().seatsTaken.getAndAdd(-1);
     }
 
-    private void endAndTell()
+    private void endAndReport()
     {
         host.master().instanceEnded(id);
-        becomeGone();
+        close();
     }
 
-    private void becomeGone()
+    private void close()
     {
         state = State.GONE;
         for (int i = 0; i < seats.count(); i++)

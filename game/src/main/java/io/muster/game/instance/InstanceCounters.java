@@ -3,7 +3,7 @@ package io.muster.game.instance;
 import io.muster.node.status.Counters;
 import org.agrona.concurrent.status.AtomicCounter;
 
-/** What the workers of one game node count, together. */
+/** The counters of all workers of one game node together. */
 public final class InstanceCounters
 {
     public final AtomicCounter instances;
@@ -11,6 +11,7 @@ public final class InstanceCounters
     public final AtomicCounter instancesNotStarted;
     public final AtomicCounter gamesFailed;
     public final AtomicCounter statesFailed;
+    public final AtomicCounter bufferBytes;
     public final AtomicCounter seatsTaken;
     public final AtomicCounter seatsDeclined;
     public final AtomicCounter seatsOverrun;
@@ -22,32 +23,36 @@ public final class InstanceCounters
     public final AtomicCounter outputResends;
     public final AtomicCounter statesSent;
     public final AtomicCounter stateResends;
-    public final AtomicCounter outputsPressed;
+    public final AtomicCounter outputsBackPressured;
     public final AtomicCounter packetsRefused;
+    public final AtomicCounter packetsLate;
     public final AtomicCounter ticks;
     public final AtomicCounter ticksSkipped;
 
     public InstanceCounters(final Counters counters)
     {
-        instances = counters.counter("instances", "instances that run or linger");
+        instances = counters.counter("instances", "instances that run or wait for last acknowledgements");
         instancesStarted = counters.counter("instances_started_total", "instances started");
-        instancesNotStarted = counters.counter("instances_not_started_total", "instances that could not be started");
+        instancesNotStarted = counters.counter("instances_not_started_total", "instances that failed to start");
         gamesFailed = counters.counter("games_failed_total", "instances that ended because their game threw");
-        statesFailed = counters.counter("states_failed_total", "games whose state could not be captured");
-        seatsTaken = counters.counter("seats_taken", "players who sit");
-        seatsDeclined = counters.counter("seats_declined_total", "players whom a game did not let in");
-        seatsOverrun = counters.counter("seats_overrun_total", "players put out because too many outputs were kept");
-        inputsApplied = counters.counter("inputs_applied_total", "inputs given to games");
-        inputsRepeated = counters.counter("inputs_repeated_total", "inputs dropped because they were there before");
-        inputsOutOfOrder = counters.counter("inputs_out_of_order_total", "inputs dropped, one before is missing");
-        acksMalformed = counters.counter("acks_malformed_total", "acknowledgements of outputs that were never said");
-        outputsSent = counters.counter("outputs_sent_total", "outputs handed to the network, repetitions included");
-        outputResends = counters.counter("output_resends_total", "times that a player's kept outputs were sent again");
-        statesSent = counters.counter("states_sent_total", "states handed to the network, repetitions included");
-        stateResends = counters.counter("state_resends_total", "times that a player's kept states were sent again");
-        outputsPressed = counters.counter("outputs_pressed_total", "packets to players that found their ring full");
-        packetsRefused = counters.counter("packets_refused_total", "packets of players answered with SeatRefused");
+        statesFailed = counters.counter("states_failed_total", "games whose snapshot could not be captured");
+        bufferBytes = counters.counter("buffer_bytes", "memory for unacknowledged outputs and queued inputs");
+        seatsTaken = counters.counter("seats_taken", "seats with a player");
+        seatsDeclined = counters.counter("seats_declined_total", "players that were not accepted by a game");
+        seatsOverrun = counters.counter("seats_overrun_total", "seats lost because of too many unacknowledged outputs");
+        inputsApplied = counters.counter("inputs_applied_total", "inputs passed to games");
+        inputsRepeated = counters.counter("inputs_repeated_total", "inputs dropped as duplicates");
+        inputsOutOfOrder = counters.counter("inputs_out_of_order_total", "inputs dropped, an earlier one is missing");
+        acksMalformed = counters.counter("acks_malformed_total", "acknowledgements of outputs that were never sent");
+        outputsSent = counters.counter("outputs_sent_total", "outputs sent, retransmissions included");
+        outputResends = counters.counter("output_resends_total", "retransmissions of unacknowledged outputs");
+        statesSent = counters.counter("states_sent_total", "states sent, retransmissions included");
+        stateResends = counters.counter("state_resends_total", "retransmissions of unacknowledged states");
+        outputsBackPressured = counters.counter("outputs_pressed_total",
+            "packets to players dropped, ring buffer full");
+        packetsRefused = counters.counter("packets_refused_total", "players' packets rejected with SeatRefused");
+        packetsLate = counters.counter("packets_late_total", "packets dropped that belong to an earlier seat");
         ticks = counters.counter("ticks_total", "ticks of instances");
-        ticksSkipped = counters.counter("ticks_skipped_total", "ticks of instances skipped, a whole interval late");
+        ticksSkipped = counters.counter("ticks_skipped_total", "ticks of instances skipped because a worker was late");
     }
 }

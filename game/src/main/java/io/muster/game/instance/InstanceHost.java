@@ -1,14 +1,15 @@
 package io.muster.game.instance;
 
 import io.muster.game.journal.Journal;
+import io.muster.game.output.BufferBudget;
 import io.muster.game.output.BufferPool;
 import org.agrona.ErrorHandler;
 import org.agrona.concurrent.ringbuffer.RingBuffer;
 
 /**
- * The surroundings of all instances of one worker: limits, buffers, and the ways out.
+ * The shared context of all instances of one worker: limits, buffers, connections and counters.
  *
- * @param failures is told each {@link GameFailure}; it may not throw itself.
+ * @param failures receives each {@link GameFailure}. It must not throw.
  */
 public record InstanceHost(
     InstanceLimits limits,
@@ -31,7 +32,7 @@ public record InstanceHost(
         final InstanceCounters counters,
         final ErrorHandler failures)
     {
-        this(limits, new BufferPool(), new MasterPublisher(commands), new PlayPublisher(toPlayers, counters),
-            journal, counters, failures);
+        this(limits, new BufferPool(new BufferBudget(counters.bufferBytes, limits.outputs().nodeBytesMax())),
+            new MasterPublisher(commands), new PlayPublisher(toPlayers, counters), journal, counters, failures);
     }
 }

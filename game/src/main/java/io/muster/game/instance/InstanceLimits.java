@@ -1,17 +1,18 @@
 package io.muster.game.instance;
 
+import io.muster.game.output.OutputLimits;
+
 /**
- * What every instance keeps to.
+ * The limits of all instances.
  *
- * @param instancesMax   of one worker; one more is not started: GAME_NODES_FULL.
- * @param seatInputsMax  inputs of one player between two ticks; more are refused: INPUTS_TOO_MANY.
- * @param outputBytesMax kept for one player, 16 bytes for each output included; a player with more loses its seat:
- *                       OUTPUTS_OVERRUN.
- * @param resendNs       without an acknowledgement for so long, what is kept is sent again.
- * @param lingerNs       how long an instance that is over waits for its players to acknowledge the last outputs.
- * @param answerNs       a player who sends out of order is answered at most once in this time.
+ * @param instancesMax    per worker; more are rejected with GAME_NODES_FULL.
+ * @param seatInputsMax   inputs of a player between two ticks; more are rejected with INPUTS_TOO_MANY.
+ * @param outputs         unacknowledged outputs of a player, and of all players of the node.
+ * @param resendNs        time after which unacknowledged outputs are sent again.
+ * @param lingerNs        time that an ended instance waits for the acknowledgement of its last outputs.
+ * @param replyIntervalNs minimum time between two replies to a player that sends inputs out of order.
  */
 public record InstanceLimits(
-    int instancesMax, int seatInputsMax, int outputBytesMax, long resendNs, long lingerNs, long answerNs)
+    int instancesMax, int seatInputsMax, OutputLimits outputs, long resendNs, long lingerNs, long replyIntervalNs)
 {
 }

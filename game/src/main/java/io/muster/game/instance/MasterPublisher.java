@@ -10,30 +10,31 @@ import io.muster.codecs.RefusalCode;
 import io.muster.codecs.SeatAcceptedEncoder;
 import io.muster.codecs.SeatDeclinedEncoder;
 import io.muster.codecs.SeatReleasedEncoder;
-import io.muster.game.Description;
-import io.muster.game.Vocabulary;
-import io.muster.game.journal.MessageValues;
+import io.muster.game.InstanceDescription;
+import io.muster.game.AttributeSchema;
+import io.muster.game.journal.MessageConverter;
 import org.agrona.ExpandableRingBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.ringbuffer.RingBuffer;
 
 /**
- * A worker's commands to the master, into the ring from which the game agent takes them. The type id of a ring message
- * is the incarnation of the worker.
+ * Publishes a worker's commands for the master to a ring buffer that the game agent reads. The type id of a ring
+ * message is the incarnation of the worker.
  * <p>
- * A command must not be lost. So a worker takes no event while the ring is half full. Commands that find it full wait
- * here, and the worker does nothing else until they are sent.
+ * A command must not be lost. So a worker reads no events while the ring buffer is half full. Commands that do not fit
+ * are queued here, and the worker does nothing else until they are sent.
  */
 public final class MasterPublisher
 {
-    /** Ring message of the id of an instance that this worker has forgotten: for the game agent, not for the master. */
-    public static final int INSTANCE_FORGOTTEN = Integer.MAX_VALUE;
+    /** Type id of a message for the game agent itself, with the id of an instance that this worker has removed. */
+    public static final int INSTANCE_REMOVED = Integer.MAX_VALUE;
 
-    /** The type id stands before a message that waits. */
+    /** A queued message follows its type id. */
     private static final int MESSAGE_OFFSET = 8;
     private static final int MESSAGE_BYTES_MAX = 1024;
-    private static final int WAITING_BYTES_MAX = 64 * 1024 * 1024;
+    /** The commands of one duty cycle must fit, even if every game releases all of its players in it. */
+    private static final int WAITING_BYTES_MAX = ExpandableRingBuffer.MAX_CAPACITY;
 
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
     private final InstanceStartedEncoder instanceStarted = new InstanceStartedEncoder();
@@ -54,19 +55,19 @@ public final class MasterPublisher
         this.ring = ring;
     }
 
-    /** From now on commands belong to this incarnation of the worker, counted from 1 by the game agent. */
+    /** Sets the incarnation of the worker for the following commands. The game agent numbers incarnations from 1. */
     public void incarnation(final int newIncarnation)
     {
         incarnation = newIncarnation;
     }
 
-    /** True if events may be taken, each of which causes few commands. */
+    /** True if there is room for the commands that further events cause. */
     public boolean hasRoom()
     {
         return ring.size() < ring.capacity() / 2;
     }
 
-    /** Sends commands that wait for room in the ring. Returns false if some still do. */
+    /** Sends queued commands while there is room. Returns false if some remain. */
     public boolean sendWaiting()
     {
         if (!waiting.isEmpty())
@@ -76,11 +77,11 @@ public final class MasterPublisher
         return waiting.isEmpty();
     }
 
-    /** The worker has forgotten an instance: the game agent need not know any more where it runs. */
-    public void instanceForgotten(final long instanceId)
+    /** Notifies the game agent that the worker has removed an instance. */
+    public void instanceRemoved(final long instanceId)
     {
         message.putLong(MESSAGE_OFFSET, instanceId);
-        send(INSTANCE_FORGOTTEN, Long.BYTES);
+        send(INSTANCE_REMOVED, Long.BYTES);
     }
 
     public void instanceStarted(final long instanceId)
@@ -120,12 +121,12 @@ public final class MasterPublisher
     }
 
     /**
-     * Tell what the instance can be found by, if that has changed, and there is room; else it is for a later tick to
-     * tell. So a game that changes its description at every tick costs one command a second.
+     * Sends the instance's description if it has changed and there is room; otherwise a later tick retries. A game that
+     * changes its description at every tick thus causes one command per second.
      *
-     * @return whether it was told.
+     * @return true if it was sent.
      */
-    boolean describe(final long instanceId, final Description description)
+    boolean describe(final long instanceId, final InstanceDescription description)
     {
         if (!description.isChanged() || !hasRoom())
         {
@@ -134,30 +135,30 @@ public final class MasterPublisher
         describeInstance.wrapAndApplyHeader(message, MESSAGE_OFFSET, header).instanceId(instanceId);
         encode(description);
         send(describeInstance.encodedLength());
-        description.wasTold();
+        description.markSent();
         return true;
     }
 
-    private void encode(final Description description)
+    private void encode(final InstanceDescription description)
     {
-        final Vocabulary vocabulary = description.vocabulary();
+        final AttributeSchema schema = description.schema();
         final DescribeInstanceEncoder.AttributesEncoder attributes =
             describeInstance.attributesCount(description.attributeCount());
-        for (int i = 0; i < vocabulary.attributes().size(); i++)
+        for (int i = 0; i < schema.attributes().size(); i++)
         {
             if (description.isSet(i))
             {
                 attributes.next()
-                    .name(Keyword.of(vocabulary.attributes().get(i).name()))
-                    .value(MessageValues.valueOf(description, i));
+                    .name(Keyword.of(schema.attributes().get(i).name()))
+                    .value(MessageConverter.valueOf(description, i));
             }
         }
         final DescribeInstanceEncoder.TagsEncoder tags = describeInstance.tagsCount(description.tagCount());
-        for (int i = 0; i < vocabulary.tags().size(); i++)
+        for (int i = 0; i < schema.tags().size(); i++)
         {
             if (description.isTagged(i))
             {
-                tags.next().name(Keyword.of(vocabulary.tags().get(i)));
+                tags.next().name(Keyword.of(schema.tags().get(i)));
             }
         }
     }
@@ -174,7 +175,7 @@ public final class MasterPublisher
             message.putInt(0, typeId);
             if (!waiting.append(message, 0, MESSAGE_OFFSET + length))
             {
-                throw new IllegalStateException("more commands wait than the instances of one cycle can send");
+                throw new IllegalStateException("the queue of commands to the master is full");
             }
         }
     }

@@ -6,13 +6,13 @@ import io.muster.codecs.SeatAttachedEncoder;
 import io.muster.codecs.SeatOutputEncoder;
 import io.muster.codecs.SeatRefusedEncoder;
 import io.muster.codecs.SeatStateEncoder;
-import io.muster.game.output.KeptOutputs;
-import io.muster.game.output.KeptStates;
+import io.muster.game.output.UnackedOutputs;
+import io.muster.game.output.UnackedStates;
 import org.agrona.concurrent.ringbuffer.RingBuffer;
 
 /**
- * A worker's packets to players, into the ring from which the game agent takes them. The type id of a ring message
- * is the session node that it is for. A packet that finds the ring full is not said: outputs are kept and sent later.
+ * Publishes a worker's packets for players to a ring buffer that the game agent reads. The type id of a ring message is
+ * the destination session node. A packet that does not fit is dropped: unacknowledged outputs are sent again later.
  */
 public final class PlayPublisher
 {
@@ -38,15 +38,16 @@ public final class PlayPublisher
             seatAttached.wrapAndApplyHeader(ring.buffer(), index, header)
                 .instanceId(instanceId)
                 .userId(seat.userId)
-                .ackedInputSeq(seat.takenInputSeq);
+                .eventSeq(seat.attachedEventSeq)
+                .ackedInputSeq(seat.queuedInputSeq);
             ring.commit(index);
         }
     }
 
-    /** Send the seat's next unsent output. False: there is no room now. */
+    /** Sends the seat's next unsent output. Returns false if there is no room. */
     boolean seatOutput(final long instanceId, final Seat seat)
     {
-        final KeptOutputs outputs = seat.outputs;
+        final UnackedOutputs outputs = seat.outputs;
         final int length = outputs.unsentLength();
         final int index = claim(
             seat.nodeId, SeatOutputEncoder.BLOCK_LENGTH + SeatOutputEncoder.payloadHeaderLength() + length);
@@ -58,6 +59,7 @@ public final class PlayPublisher
         seatOutput.wrapAndApplyHeader(ring.buffer(), index, header)
             .instanceId(instanceId)
             .userId(seat.userId)
+            .eventSeq(seat.attachedEventSeq)
             .outputSeq(outputs.unsentSeq())
             .ackedInputSeq(seat.appliedInputSeq)
             .tick(outputs.unsentTick())
@@ -67,10 +69,10 @@ public final class PlayPublisher
         return true;
     }
 
-    /** Sends the seat's next unsent state. False: there is no room now. */
+    /** Sends the seat's next unsent state. Returns false if there is no room. */
     boolean seatState(final long instanceId, final Seat seat)
     {
-        final KeptStates states = seat.states;
+        final UnackedStates states = seat.states;
         final int length = states.unsentLength();
         final int index = claim(
             seat.nodeId, SeatStateEncoder.BLOCK_LENGTH + SeatStateEncoder.payloadHeaderLength() + length);
@@ -82,6 +84,7 @@ public final class PlayPublisher
         seatState.wrapAndApplyHeader(ring.buffer(), index, header)
             .instanceId(instanceId)
             .userId(seat.userId)
+            .eventSeq(seat.attachedEventSeq)
             .stateSeq(states.unsentSeq())
             .previousStateSeq(states.previousSeq())
             .ackedInputSeq(seat.appliedInputSeq)
@@ -93,8 +96,9 @@ public final class PlayPublisher
         return true;
     }
 
-    /** @param nodeId the session node that asked, or 0 when nobody knows it: then there is no one to tell. */
-    public void seatRefused(final int nodeId, final long instanceId, final long userId, final RefusalCode code)
+    /** @param nodeId the session node of the rejected packet; 0 if unknown, then nothing is sent. */
+    public void seatRefused(
+        final int nodeId, final long instanceId, final long userId, final long eventSeq, final RefusalCode code)
     {
         counters.packetsRefused.increment();
         final int index = nodeId == 0 ? -1 : claim(nodeId, SeatRefusedEncoder.BLOCK_LENGTH);
@@ -103,6 +107,7 @@ public final class PlayPublisher
             seatRefused.wrapAndApplyHeader(ring.buffer(), index, header)
                 .instanceId(instanceId)
                 .userId(userId)
+                .eventSeq(eventSeq)
                 .code(code);
             ring.commit(index);
         }
@@ -113,7 +118,7 @@ public final class PlayPublisher
         final int index = ring.tryClaim(nodeId, MessageHeaderEncoder.ENCODED_LENGTH + bytes);
         if (index < 0)
         {
-            counters.outputsPressed.increment();
+            counters.outputsBackPressured.increment();
         }
         return index;
     }

@@ -7,10 +7,10 @@ import io.muster.game.runner.GameRunner;
 import static io.muster.codecs.RefusalCode.INPUTS_TOO_MANY;
 import static io.muster.codecs.RefusalCode.PAYLOAD_TOO_LARGE;
 
-/** The inputs of an instance's players, on their way from their packets to the game. */
+/** Validates the inputs of an instance's players, and queues them until the next tick. */
 final class PlayerInputs
 {
-    /** Queued for one player between two ticks, so that 200 players who send the longest inputs fit into one buffer. */
+    /** Maximum queued per player between two ticks. The longest inputs of 200 players fit into one buffer. */
     static final int SEAT_BYTES_MAX = 64 * 1024;
 
     private final long instanceId;
@@ -28,16 +28,16 @@ final class PlayerInputs
         queued = new InputQueue(host.pool());
     }
 
-    /** Queues an input for the next tick if it is the next of this player; else the player is told, but not often. */
+    /** Queues an input if it is the player's next one. Otherwise the player receives a reply, at a limited rate. */
     void queue(final Seat seat, final int nodeId, final SeatInputDecoder packet, final long nowNs)
     {
         final long inputSeq = packet.inputSeq();
         final int length = packet.payloadLength();
-        if (inputSeq != seat.takenInputSeq + 1)
+        if (inputSeq != seat.queuedInputSeq + 1)
         {
-            final boolean isRepeated = inputSeq <= seat.takenInputSeq;
+            final boolean isRepeated = inputSeq <= seat.queuedInputSeq;
             (isRepeated ? host.counters().inputsRepeated : host.counters().inputsOutOfOrder).increment();
-            if (seat.isAttached() && seat.mayAnswer(nowNs, host.limits().answerNs()))
+            if (seat.isAttached() && seat.mayReply(nowNs, host.limits().replyIntervalNs()))
             {
                 host.players().seatAttached(instanceId, seat);
             }
@@ -45,23 +45,23 @@ final class PlayerInputs
         else if (length > inputBytesMax || seat.inputsQueued() == host.limits().seatInputsMax() ||
             seat.inputBytesQueued + length > SEAT_BYTES_MAX)
         {
-            if (seat.mayAnswer(nowNs, host.limits().answerNs()))
+            if (seat.mayReply(nowNs, host.limits().replyIntervalNs()))
             {
                 final RefusalCode code = length > inputBytesMax ? PAYLOAD_TOO_LARGE : INPUTS_TOO_MANY;
-                host.players().seatRefused(nodeId, instanceId, seat.userId, code);
+                host.players().seatRefused(nodeId, instanceId, seat.userId, packet.eventSeq(), code);
             }
         }
         else
         {
             final int offset = packet.limit() + SeatInputDecoder.payloadHeaderLength();
             queued.add(seat.number, packet.buffer(), offset, length);
-            seat.takenInputSeq = inputSeq;
+            seat.queuedInputSeq = inputSeq;
             seat.inputBytesQueued += length;
         }
     }
 
-    /** Gives the game everything that is queued. */
-    void giveTo(final GameRunner runner)
+    /** Passes all queued inputs to the game. */
+    void applyTo(final GameRunner runner)
     {
         while (queued.hasNext())
         {
@@ -72,15 +72,15 @@ final class PlayerInputs
                 host.counters().inputsApplied.increment();
             }
             seat.inputBytesQueued -= queued.length();
-            queued.taken();
+            queued.removeNext();
         }
         queued.clear();
     }
 
-    /** The player of this seat is gone; its inputs are not to be given to anyone. */
-    void forget(final int seat)
+    /** Discards the inputs of a seat whose player has left. */
+    void discard(final int seat)
     {
-        queued.forget(seat);
+        queued.discard(seat);
     }
 
     void clear()

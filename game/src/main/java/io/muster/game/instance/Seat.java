@@ -1,62 +1,75 @@
 package io.muster.game.instance;
 
 import io.muster.codecs.AttachSeatDecoder;
+import io.muster.codecs.SeatInputDecoder;
+import io.muster.game.output.BufferBudget;
 import io.muster.game.output.BufferPool;
-import io.muster.game.output.KeptOutputs;
-import io.muster.game.output.KeptStates;
+import io.muster.game.output.OutputLimits;
+import io.muster.game.output.UnackedOutputs;
+import io.muster.game.output.UnackedStates;
 import io.muster.game.output.ResendTimer;
 import org.agrona.DirectBuffer;
 
-/** One seat of an instance: its player, the session node, and how far inputs, outputs and states have come. */
+/** One seat of an instance: its player, the player's session node, and the sequence numbers of its traffic. */
 final class Seat
 {
-    /** Sent to one player at most in one flush; the rest waits for the next tick, so that a comeback is no flood. */
+    /** Limit for one flush. The rest follows at later ticks, so that a reconnect does not cause a burst. */
     static final int FLUSH_BYTES_MAX = 16 * 1024;
 
     private static final int STATES_SINCE_VERSION = AttachSeatDecoder.playerVersionSinceVersion();
 
     final int number;
-    final KeptOutputs outputs;
-    final KeptStates states;
+    final UnackedOutputs outputs;
+    final UnackedStates states;
 
-    /** 0: the seat is free. */
+    /** The user who has the seat; 0: it is free. */
     long userId;
-    /** The session node that carries the player; 0 while it is detached. */
+    /** The session node of the player; 0 while the player is detached. */
     int nodeId;
-    /** The highest attachment heard of. */
+    /** The highest attachment number received. */
     int attachment;
+    /** The last message of the user's mailbox before it was offered this seat. */
+    private long offeredEventSeq;
+    /** The highest eventSeq of an AttachSeat. Each packet for the player has it, so that late ones are detected. */
+    long attachedEventSeq;
     /** The last input that was queued. */
-    long takenInputSeq;
-    /** The last input that was given to the game. */
+    long queuedInputSeq;
+    /** The last input that was passed to the game. */
     long appliedInputSeq;
-    /** Bytes of the inputs between the two. */
+    /** Total size of the inputs between the two. */
     int inputBytesQueued;
-    /** More was said than may be kept: to be put out when the game's method has returned. */
+    /** True if too many outputs are unacknowledged: the player loses its seat when the game's method has returned. */
     boolean isOverrun;
-    /** Before this the player is not answered again about what it sends out of order. */
-    long nextAnswerNs;
+    /** Earliest time of the next reply to an input that is out of order. */
+    long nextReplyNs;
 
+    private final OutputLimits limits;
+    private final BufferBudget memory;
     private final ResendTimer outputsTimer = new ResendTimer();
     private final ResendTimer statesTimer = new ResendTimer();
-    /** False for a player of an earlier schema version, which receives states as outputs. */
-    private boolean knowsStates;
+    /** False for a player with an earlier schema version, which receives states as outputs. */
+    private boolean supportsStates;
 
-    Seat(final int number, final BufferPool pool, final int outputBytesMax)
+    Seat(final int number, final BufferPool pool, final OutputLimits limits)
     {
         this.number = number;
-        outputs = new KeptOutputs(pool, outputBytesMax);
-        states = new KeptStates(pool);
+        this.limits = limits;
+        memory = pool.budget();
+        outputs = new UnackedOutputs(pool, limits.bytesMax());
+        states = new UnackedStates(pool);
     }
 
-    void take(final long newUserId, final long nowNs)
+    void take(final long newUserId, final long eventSeq, final long nowNs)
     {
         userId = newUserId;
+        offeredEventSeq = eventSeq;
+        attachedEventSeq = eventSeq;
         nodeId = 0;
         attachment = 0;
-        takenInputSeq = 0;
+        queuedInputSeq = 0;
         appliedInputSeq = 0;
         inputBytesQueued = 0;
-        nextAnswerNs = nowNs;
+        nextReplyNs = nowNs;
     }
 
     void vacate()
@@ -68,25 +81,37 @@ final class Seat
         states.reset();
     }
 
-    /** The player is carried by this session node now. What it has not acknowledged is sent again. */
-    void attach(final int newNodeId, final int newAttachment, final int playerVersion, final long nowNs)
+    /** Attaches the player to a session node, and schedules all unacknowledged outputs and states to be sent again. */
+    void attach(final AttachSeatDecoder packet, final long nowNs)
     {
-        nodeId = newNodeId;
-        attachment = newAttachment;
-        knowsStates = playerVersion >= STATES_SINCE_VERSION;
+        nodeId = packet.nodeId();
+        attachment = packet.attachment();
+        attachedEventSeq = Math.max(attachedEventSeq, packet.eventSeq());
+        supportsStates = packet.playerVersion() >= STATES_SINCE_VERSION;
         outputs.rewind();
         outputsTimer.restart(nowNs);
         states.rewind();
         statesTimer.restart(nowNs);
     }
 
-    /** Keeps an output for the player. */
-    void keep(final long tick, final DirectBuffer payload, final int offset, final int length)
+    /** Buffers an output for the player. Sets {@link #isOverrun} if it exceeds a limit. */
+    void bufferOutput(final long tick, final DirectBuffer payload, final int offset, final int length)
     {
+        outputs.limit(limits.bytesMax(isAttached(), memory.isShort()));
         isOverrun = !outputs.append(tick, payload, offset, length);
     }
 
-    /** The player has received outputs up to a number. */
+    /**
+     * Buffers the newest state under a key. States are limited by their number of keys, so only a disconnected player
+     * loses its seat because of them, and only while memory is short.
+     */
+    void bufferState(final long tick, final int key, final DirectBuffer state)
+    {
+        states.set(key, tick, state, 0, state.capacity());
+        isOverrun = !isAttached() && memory.isShort() && states.bytes() > limits.bytesMax(false, true);
+    }
+
+    /** Handles an acknowledgement of outputs up to a number. */
     void ackOutputs(final long outputSeq, final long nowNs, final InstanceCounters counters)
     {
         if (outputSeq > outputs.lastSeq())
@@ -99,7 +124,7 @@ final class Seat
         }
     }
 
-    /** The player has received states up to a number; a player of an earlier schema version says a negative one. */
+    /** Handles an acknowledgement of states up to a number; it is negative from a player with an earlier version. */
     void ackStates(final long stateSeq, final long nowNs, final InstanceCounters counters)
     {
         if (stateSeq > states.lastSeq())
@@ -112,38 +137,54 @@ final class Seat
         }
     }
 
-    /** Sends what the player was not sent yet, and all that is kept when nothing was acknowledged for too long. */
+    /** Sends unsent outputs and states, and all unacknowledged ones again after a time without acknowledgement. */
     void flush(final long instanceId, final long nowNs, final InstanceHost host)
     {
-        if (isAttached() && !hasSeenAll())
+        if (isAttached() && !isFullyAcked())
         {
-            if (!knowsStates)
+            if (!supportsStates)
             {
-                turnStatesIntoOutputs();
+                convertStatesToOutputs();
             }
             final int room = flushOutputs(instanceId, nowNs, host);
-            if (knowsStates)
+            if (supportsStates)
             {
                 flushStates(instanceId, nowNs, host, room);
             }
         }
     }
 
-    /** True if the player has acknowledged all that the game said. */
-    boolean hasSeenAll()
+    /** True if the player has acknowledged all outputs and states. */
+    boolean isFullyAcked()
     {
         return outputs.isEmpty() && states.isEmpty();
     }
 
-    /** Whether the player may be answered now about what it sends out of order; then not again for a while. */
-    boolean mayAnswer(final long nowNs, final long answerNs)
+    /** True if a reply to an input that is out of order may be sent now. Starts the next interval if so. */
+    boolean mayReply(final long nowNs, final long replyIntervalNs)
     {
-        final boolean may = nowNs - nextAnswerNs >= 0;
-        if (may)
+        final boolean isDue = nowNs - nextReplyNs >= 0;
+        if (isDue)
         {
-            nextAnswerNs = nowNs + answerNs;
+            nextReplyNs = nowNs + replyIntervalNs;
         }
-        return may;
+        return isDue;
+    }
+
+    /**
+     * Detects and counts a late packet of an earlier seat that the player had in the same instance. Inputs and outputs
+     * of each seat are numbered from 1, so the packet must not be applied to this one.
+     *
+     * @param eventSeq of the packet; session nodes of an earlier schema version send none.
+     */
+    boolean isLate(final long eventSeq, final InstanceCounters counters)
+    {
+        final boolean isLate = eventSeq < offeredEventSeq && eventSeq != SeatInputDecoder.eventSeqNullValue();
+        if (isLate)
+        {
+            counters.packetsLate.increment();
+        }
+        return isLate;
     }
 
     boolean isTaken()
@@ -158,14 +199,14 @@ final class Seat
 
     int inputsQueued()
     {
-        return (int)(takenInputSeq - appliedInputSeq);
+        return (int)(queuedInputSeq - appliedInputSeq);
     }
 
     /**
-     * Behind a limited number of bytes that await an acknowledgement, so that states alone never make the player lose
+     * Converts states while the unacknowledged outputs are below a limit, so that states alone never cost the player
      * its seat. The others wait, and newer values replace them.
      */
-    private void turnStatesIntoOutputs()
+    private void convertStatesToOutputs()
     {
         while (outputs.bytes() < FLUSH_BYTES_MAX && states.hasUnsent() && outputs.append(
             states.unsentTick(), states.unsentBuffer(), states.unsentOffset(), states.unsentLength()))
@@ -174,7 +215,7 @@ final class Seat
         }
     }
 
-    /** Returns how many bytes may still be sent in this flush. */
+    /** Returns the number of bytes that may still be sent in this flush. */
     private int flushOutputs(final long instanceId, final long nowNs, final InstanceHost host)
     {
         if (outputsTimer.isDue(outputs.awaitsAck(), nowNs, host.limits().resendNs()))
@@ -192,7 +233,7 @@ final class Seat
         return room;
     }
 
-    private void flushStates(final long instanceId, final long nowNs, final InstanceHost host, final int roomAtFirst)
+    private void flushStates(final long instanceId, final long nowNs, final InstanceHost host, final int initialRoom)
     {
         if (statesTimer.isDue(states.awaitsAck(), nowNs, host.limits().resendNs()))
         {
@@ -200,7 +241,7 @@ final class Seat
             host.counters().stateResends.increment();
         }
 
-        int room = roomAtFirst;
+        int room = initialRoom;
         while (room > 0 && states.hasUnsent() && host.players().seatState(instanceId, this))
         {
             room -= states.unsentLength();

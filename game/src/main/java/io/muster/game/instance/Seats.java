@@ -1,23 +1,24 @@
 package io.muster.game.instance;
 
 import io.muster.game.output.BufferPool;
+import io.muster.game.output.OutputLimits;
 import org.agrona.DirectBuffer;
 
 /**
- * All seats of an instance. Visited in the order of their numbers, and only when there may be something to do, because
- * most ticks of most games have nothing to say.
+ * All seats of an instance, in the order of their numbers. A flush skips them all if nothing can be unacknowledged, as
+ * after most ticks of most games.
  */
 final class Seats
 {
     private final Seat[] seats;
-    private boolean mayHaveKept;
+    private boolean mayHaveUnacked;
 
-    Seats(final int seatsMax, final BufferPool pool, final int outputBytesMax)
+    Seats(final int seatsMax, final BufferPool pool, final OutputLimits limits)
     {
         seats = new Seat[seatsMax];
         for (int i = 0; i < seatsMax; i++)
         {
-            seats[i] = new Seat(i, pool, outputBytesMax);
+            seats[i] = new Seat(i, pool, limits);
         }
     }
 
@@ -36,7 +37,7 @@ final class Seats
         return seats[number];
     }
 
-    /** Where a user sits, or null. */
+    /** Returns the seat of a user, or null. */
     Seat of(final long userId)
     {
         for (final Seat seat : seats)
@@ -54,38 +55,40 @@ final class Seats
         return number < seats.length && !seats[number].isTaken();
     }
 
-    /** Keeps an output for a player. One whose outputs are more than may be kept {@link Seat#isOverrun}. */
-    void keep(final Seat seat, final long tick, final DirectBuffer payload, final int offset, final int length)
+    /**
+     * Buffers an output for a player. Sets {@link Seat#isOverrun} if it exceeds the limit of unacknowledged outputs.
+     */
+    void bufferOutput(final Seat seat, final long tick, final DirectBuffer payload, final int offset, final int length)
     {
-        seat.keep(tick, payload, offset, length);
-        mayHaveKept = true;
+        seat.bufferOutput(tick, payload, offset, length);
+        mayHaveUnacked = true;
     }
 
-    /** Keeps the newest state under a key for a player. */
-    void keepState(final Seat seat, final long tick, final int key, final DirectBuffer state)
+    /** Buffers the newest state under a key for a player. Sets {@link Seat#isOverrun} as for an output. */
+    void bufferState(final Seat seat, final long tick, final int key, final DirectBuffer state)
     {
-        seat.states.set(key, tick, state, 0, state.capacity());
-        mayHaveKept = true;
+        seat.bufferState(tick, key, state);
+        mayHaveUnacked = true;
     }
 
     void flush(final long instanceId, final long nowNs, final InstanceHost host)
     {
-        if (mayHaveKept)
+        if (mayHaveUnacked)
         {
-            mayHaveKept = false;
+            mayHaveUnacked = false;
             for (final Seat seat : seats)
             {
                 seat.flush(instanceId, nowNs, host);
-                mayHaveKept |= !seat.hasSeenAll();
+                mayHaveUnacked |= !seat.isFullyAcked();
             }
         }
     }
 
-    boolean haveSeenAll()
+    boolean areFullyAcked()
     {
         for (final Seat seat : seats)
         {
-            if (!seat.hasSeenAll())
+            if (!seat.isFullyAcked())
             {
                 return false;
             }

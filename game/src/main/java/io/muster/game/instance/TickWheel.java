@@ -2,7 +2,7 @@ package io.muster.game.instance;
 
 import io.muster.codecs.GameTypes;
 import io.muster.game.GameType;
-import io.muster.game.Vocabulary;
+import io.muster.game.AttributeSchema;
 import io.muster.game.progress.SlowestInstances;
 import io.muster.game.progress.WorkerProgress;
 import org.agrona.concurrent.NanoClock;
@@ -11,13 +11,14 @@ import org.agrona.concurrent.UnsafeBuffer;
 import java.util.Arrays;
 
 /**
- * When the instances of one game type tick: each once a round, at a fixed place of the round, spread so that few are
- * due at the same moment.
+ * A timing wheel for the ticks of all instances of one game type. Each instance ticks once per round, in a fixed slot.
+ * Instances are spread over the slots, so that few are due at the same time.
  * <pre>
  *   round 7:  │slot 0│slot 1│slot 2│ ... │slot 255│  one tick interval
  *                        ▲ due now: its instances tick, then the next slot waits for its moment
  * </pre>
- * A worker that falls a whole interval behind skips rounds, and counts the ticks lost, rather than spiral.
+ * A worker that is late by a whole interval skips rounds and counts the skipped ticks, instead of falling further
+ * behind.
  */
 public final class TickWheel
 {
@@ -27,7 +28,7 @@ public final class TickWheel
     private static final int SLOT_ROOM = 8;
 
     private final GameType type;
-    private final Vocabulary vocabulary;
+    private final AttributeSchema schema;
     private final long nameHead;
     private final long nameTail;
     private final long slotsPerSecond;
@@ -43,14 +44,14 @@ public final class TickWheel
     private long lateNs;
 
     /**
-     * @param clock    also measures how long ticks take.
-     * @param progress is told which instance ticks.
+     * @param clock    also measures the duration of ticks.
+     * @param progress records which instance is being called.
      */
     public TickWheel(
         final GameType type, final NanoClock clock, final InstanceCounters counters, final WorkerProgress progress)
     {
         this.type = type;
-        vocabulary = new Vocabulary(type);
+        schema = new AttributeSchema(type);
         this.clock = clock;
         this.counters = counters;
         this.progress = progress;
@@ -67,25 +68,25 @@ public final class TickWheel
         return type;
     }
 
-    /** What its instances can be found by. */
-    public Vocabulary vocabulary()
+    /** Returns the attributes and tags of the game type. */
+    public AttributeSchema schema()
     {
-        return vocabulary;
+        return schema;
     }
 
-    /** Whether a game type, as two longs, is this wheel's. */
+    /** True if this is the wheel of a game type, whose name is given as two longs. */
     public boolean isOf(final long head, final long tail)
     {
         return nameHead == head && nameTail == tail;
     }
 
-    /** Put an instance into the emptiest slot. It first ticks, with number 1, within one interval. */
+    /** Adds an instance to the slot with the fewest. Its first tick has number 1 and is due within one interval. */
     public void add(final Instance instance)
     {
         int slot = 0;
         for (int i = 1; i < SLOTS; i++)
         {
-            // In the order 128, 64, 192, 32 ... so that a few instances stand far apart.
+            // In the order 128, 64, 192, 32 ... so that a few instances are far apart.
             final int candidate = Integer.reverse(i) >>> Integer.SIZE - SLOT_BITS;
             slot = counts[candidate] < counts[slot] ? candidate : slot;
         }
@@ -113,31 +114,31 @@ public final class TickWheel
     }
 
     /**
-     * Tick the instances of the next slot that is due and not empty; at most one such slot in a call, so that the
-     * worker hears its players in between.
+     * Runs the instances of the next slot that is due and not empty. One call runs at most one such slot, so that the
+     * worker polls its players in between.
      *
-     * @return how many ticked; {@link #lateNs} says how late.
+     * @return the number of instances; {@link #lateNs} returns how late they were.
      */
-    public int turn(final long nowNs, final InstanceDirectory directory)
+    public int tickDueSlot(final long nowNs, final InstanceRegistry instances)
     {
         skipRounds(nowNs);
         int ticked = 0;
         while (ticked == 0 && nowNs - nextDueNs >= 0)
         {
             lateNs = nowNs - nextDueNs;
-            ticked = tickSlot(slotOf(position), nowNs, directory);
+            ticked = tickSlot(slotOf(position), nowNs, instances);
             nextDueNs = dueNs(++position);
         }
         return ticked;
     }
 
-    /** How long after its moment the last slot ticked. */
+    /** Returns the delay of the last slot. */
     public long lateNs()
     {
         return lateNs;
     }
 
-    /** Collects the slowest instances of a window, and begins the next one. */
+    /** Collects the slowest instances of a measuring window, and starts the next window. */
     public void endWindow(final SlowestInstances slowest)
     {
         for (int slot = 0; slot < SLOTS; slot++)
@@ -145,7 +146,7 @@ public final class TickWheel
             for (int i = 0; i < counts[slot]; i++)
             {
                 final Instance instance = slots[slot][i];
-                slowest.consider(instance.id(), type.name(), instance.tickTimes);
+                slowest.offer(instance.id(), type.name(), instance.tickTimes);
                 instance.tickTimes.reset();
             }
         }
@@ -169,15 +170,17 @@ public final class TickWheel
         }
     }
 
-    /** From the start, and not from the slot before: a slot is no whole number of nanoseconds. */
-    private long dueNs(final long ofPosition)
+    /**
+     * Computes from the start, not from the previous slot: the time between slots is not a whole number of nanoseconds.
+     */
+    private long dueNs(final long slotPosition)
     {
-        final long slots = ofPosition + 1;
+        final long slots = slotPosition + 1;
         return startNs + slots / slotsPerSecond * SECOND_NS + slots % slotsPerSecond * SECOND_NS / slotsPerSecond;
     }
 
-    /** From the last to the first: an instance that is gone is replaced by one that has ticked already. */
-    private int tickSlot(final int slot, final long nowNs, final InstanceDirectory directory)
+    /** Runs from the last to the first: a removed instance is replaced by one that has already ticked. */
+    private int tickSlot(final int slot, final long nowNs, final InstanceRegistry instances)
     {
         final Instance[] due = slots[slot];
         final int ticked = counts[slot];
@@ -185,14 +188,14 @@ public final class TickWheel
         for (int i = ticked - 1; i >= 0; i--)
         {
             final Instance instance = due[i];
-            progress.calling(instance.id());
+            progress.startCall(instance.id());
             instance.tick(roundOf(position) - instance.wheelRound + 1, nowNs);
             final long endedNs = clock.nanoTime();
             instance.tickTimes.record(endedNs - startedNs);
             startedNs = endedNs;
-            if (instance.isGone())
+            if (instance.isClosed())
             {
-                directory.remove(instance);
+                instances.remove(instance);
             }
         }
         counters.ticks.getAndAdd(ticked);

@@ -1,13 +1,12 @@
 /**
- * Running games: an instance, its seats, what their players did and what is kept for them until they have seen it.
+ * Running instances: their seats, the inputs of their players, and outputs until they are acknowledged.
  * <pre>
  *   SeatInput ──> Instance ──> InputQueue ──tick──> Game
  *                    │                               │ Stage
- *                    └── Seat ── KeptOutputs <───────┘
+ *                    └── Seat ── UnackedOutputs <────┘
  *                                    └──> PlayPublisher ──> SeatOutput, SeatAttached, SeatRefused
  * </pre>
- * Says to the master, by {@link io.muster.game.instance.MasterPublisher}, what became of instances and seats. One
- * worker thread owns every object here. No Aeron type is here; time is a parameter; nothing is allocated per packet
- * or tick.
+ * Reports changes of instances and seats to the master, by {@link io.muster.game.instance.MasterPublisher}. One worker
+ * thread owns every object here. No class uses Aeron, time is a parameter, and packets and ticks cause no allocation.
  */
 package io.muster.game.instance;

@@ -14,42 +14,42 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/** A jar with games, and the version of it that new instances use. Owned by the thread that watches it. */
+/** A jar with games, and its version for new instances. Owned by the thread that watches it. */
 public final class GameJar
 {
     private final Path file;
     private final Map<String, JarGameType> types = new LinkedHashMap<>();
-    /** Of every version, since an instance may run any of them. */
+    /** Copies of all versions, since a running instance may use any of them. */
     private final List<File> copies = new ArrayList<>();
     private String loadedStamp;
-    private String seenStamp;
+    private String lastStamp;
 
     /** @throws CodedException GAME_JAR_UNUSABLE. */
     public GameJar(final Path file)
     {
         this.file = file;
         loadedStamp = stamp();
-        seenStamp = loadedStamp;
-        JarVersion.load(file, copies::add).forEach((type) -> types.put(type.name(), new JarGameType(type)));
+        lastStamp = loadedStamp;
+        GameJarLoader.load(file, copies::add).forEach((type) -> types.put(type.name(), new JarGameType(type)));
     }
 
-    /** Its game types, which stay the same objects when the jar is rebuilt. */
+    /** Returns the game types. These objects remain when the jar is rebuilt. */
     public List<GameType> types()
     {
         return List.copyOf(types.values());
     }
 
     /**
-     * Loads the file again if it has changed and is complete: a build writes it for a while, so it must be the same in
-     * two successive looks.
+     * Loads the file again if it has changed and is complete. A build takes some time to write it, so it must be the
+     * same in two successive calls.
      *
-     * @param onReport receives a line for the operator: which version is in use, or why the old one stays.
+     * @param onReport receives a message for the operator: which version is in use, or why the previous one remains.
      */
-    void look(final Consumer<String> onReport)
+    void reloadIfChanged(final Consumer<String> onReport)
     {
         final String stamp = stamp();
-        final boolean isComplete = stamp.equals(seenStamp);
-        seenStamp = stamp;
+        final boolean isComplete = stamp.equals(lastStamp);
+        lastStamp = stamp;
         if (!isComplete || stamp.isEmpty() || stamp.equals(loadedStamp))
         {
             return;
@@ -57,16 +57,16 @@ public final class GameJar
         loadedStamp = stamp;
         try
         {
-            use(JarVersion.load(file, copies::add));
+            use(GameJarLoader.load(file, copies::add));
             onReport.accept("new instances of " + String.join(", ", types.keySet()) + " use the new " + file);
         }
         catch (final CodedException ex)
         {
-            onReport.accept(ex.getMessage() + "; the version before stays in use");
+            onReport.accept(ex.getMessage() + "; the previous version stays in use");
         }
     }
 
-    /** Deletes the private copies, when no instance runs any more. */
+    /** Deletes all private copies. To be called when no instance runs any more. */
     void deleteCopies()
     {
         copies.forEach(File::delete);
@@ -81,14 +81,14 @@ public final class GameJar
                 type == null ? "the game " + version.name() + " is new" : type.difference(version);
             if (difference != null)
             {
-                throw ErrorCode.GAME_JAR_UNUSABLE.because(
-                    file + " declares something else than at the start, which needs a restart: " + difference);
+                throw ErrorCode.GAME_JAR_UNUSABLE.exception(
+                    file + " changes a declaration, which needs a restart: " + difference);
             }
         }
-        versions.forEach((version) -> types.get(version.name()).use(version));
+        versions.forEach((version) -> types.get(version.name()).setNewest(version));
     }
 
-    /** Changes whenever the file does; empty while there is none. */
+    /** Returns a text that changes whenever the file does; empty while there is none. */
     private String stamp()
     {
         try

@@ -7,8 +7,8 @@ import io.muster.game.GameType;
 import java.util.List;
 
 /**
- * A game type from a jar, of which each new instance gets the newest version. What the type declares stays as it was
- * when the node started, since the master and the players know it.
+ * A game type from a jar. Each new instance uses the newest version. The declared properties remain those of the node's
+ * start, because the master and the players know them.
  */
 final class JarGameType implements GameType
 {
@@ -21,7 +21,7 @@ final class JarGameType implements GameType
         newest = declared;
     }
 
-    /** Returns what a version declares otherwise than the first one, or null if new instances can use it. */
+    /** Returns the first declared property that a version changes, or null if new instances can use it. */
     String difference(final GameType version)
     {
         final List<Object> before = declarations(declared);
@@ -43,8 +43,8 @@ final class JarGameType implements GameType
             "startTimeoutMs " + type.startTimeoutMs(), "attributes " + type.attributes(), "tags " + type.tags());
     }
 
-    /** New instances get this version; running ones keep theirs. */
-    void use(final GameType version)
+    /** Sets the version for new instances; running ones keep theirs. */
+    void setNewest(final GameType version)
     {
         newest = version;
     }

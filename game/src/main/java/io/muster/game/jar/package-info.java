@@ -1,6 +1,5 @@
 /**
- * Game types from jars of authors: {@code game.jars}. A rebuilt jar is loaded again, and new instances get its games;
- * running instances keep the classes that they started with. One thread watches the files; workers only read the newest
- * version.
+ * Game types from authors' jars, listed in {@code game.jars}. A rebuilt jar is reloaded for new instances; running
+ * instances keep their classes. One thread watches the files; worker threads only read the newest version.
  */
 package io.muster.game.jar;

@@ -1,12 +1,12 @@
 package io.muster.game.journal;
 
 import io.muster.codecs.GameStateDecoder;
-import io.muster.game.Description;
+import io.muster.game.InstanceDescription;
 import io.muster.game.GameType;
-import io.muster.game.Parameters;
+import io.muster.game.GameParameters;
 import io.muster.game.Player;
-import io.muster.game.Vocabulary;
-import io.muster.game.runner.GamePort;
+import io.muster.game.AttributeSchema;
+import io.muster.game.runner.GameListener;
 import io.muster.game.runner.GameRunner;
 import io.muster.game.runner.GameSetup;
 import io.muster.game.runner.PreparedGame;
@@ -17,39 +17,39 @@ import org.agrona.concurrent.UnsafeBuffer;
 import java.util.Arrays;
 import java.util.TreeMap;
 
-/** The state of a game as its journal has it: the game's own snapshot, and what the host kept for the game. */
+/** The state of a game from its journal: the game's own snapshot, and the state that the host kept for the game. */
 final class CapturedState
 {
-    /** States of schema version 1 do not say who sits, and which timers are set: their games had no use for either. */
+    /** False in schema version 1, which has neither players nor timers: games of that version used neither. */
     final boolean hasPlayers;
-    final long dice;
+    final long random;
     final long tags;
     final long tick;
     final long loadedChecksum;
-    /** Values of attributes by their numbers. */
+    /** Values of attributes by number. */
     final TreeMap<Integer, Long> attributes = new TreeMap<>();
     final Timers timers = new Timers();
     final Player[] players;
-    final boolean[] areAway;
-    final Parameters parameters;
-    /** What the game wrote. Valid as long as the message. */
+    final boolean[] areDisconnected;
+    final GameParameters parameters;
+    /** The snapshot that the game wrote. Valid as long as the message is. */
     final DirectBuffer snapshot;
 
     CapturedState(final GameStateDecoder message)
     {
         hasPlayers = message.actingVersion() >= GameStateDecoder.parametersSinceVersion();
-        dice = message.dice();
+        random = message.dice();
         tags = message.tags();
         tick = message.tick();
         loadedChecksum = hasPlayers ? message.loadedChecksum() : 0;
         players = new Player[message.seatsMax()];
-        areAway = new boolean[message.seatsMax()];
+        areDisconnected = new boolean[message.seatsMax()];
 
         message.attributes().forEach((it) -> attributes.put((int)it.number(), it.value()));
-        Parameters all = Parameters.NONE;
+        GameParameters all = GameParameters.NONE;
         for (final GameStateDecoder.ParameterAttributesDecoder it : message.parameterAttributes())
         {
-            all = MessageValues.with(all, it.name(), it.value(), it.kindRaw());
+            all = MessageConverter.with(all, it.name(), it.value(), it.kindRaw());
         }
         message.timers().forEach((it) -> timers.set(it.timer(), it.dueTick(), it.period()));
         if (hasPlayers)
@@ -72,28 +72,28 @@ final class CapturedState
     {
         final UnsafeBuffer joinData = new UnsafeBuffer(0, 0);
         final int seat = it.seat();
-        areAway[seat] = it.isAway() != 0;
+        areDisconnected[seat] = it.isAway() != 0;
         final String name = it.name();
         it.wrapJoinData(joinData);
-        players[seat] = MessageValues.player(it.userId(), name, it.partyId(), it.team(), joinData);
+        players[seat] = MessageConverter.player(it.userId(), name, it.partyId(), it.team(), joinData);
     }
 
     /**
-     * Returns a game that continues from here.
+     * Creates a game that continues from this state.
      *
-     * @param bytes to restore it from: {@link #snapshot}, or what another game wrote.
+     * @param bytes the snapshot to restore: {@link #snapshot}, or one of another game.
      * @return null when the game throws.
      */
-    GameRunner restored(final GameType type, final DirectBuffer bytes, final GamePort port)
+    GameRunner restored(final GameType type, final DirectBuffer bytes, final GameListener listener)
     {
-        final GameSetup setup = new GameSetup(type, new Vocabulary(type), players.length, 0, parameters);
+        final GameSetup setup = new GameSetup(type, new AttributeSchema(type), players.length, 0, parameters);
         final PreparedGame prepared = new PreparedGame(setup);
         prepared.load();
         if (prepared.failure() != null)
         {
             return null;
         }
-        final GameRunner runner = new GameRunner(setup, prepared.game(), port);
+        final GameRunner runner = new GameRunner(setup, prepared.game(), listener);
         runner.init();
         restoreHostsPart(runner);
         runner.restore(bytes, 0, bytes.capacity());
@@ -103,19 +103,19 @@ final class CapturedState
     private void restoreHostsPart(final GameRunner runner)
     {
         runner.advance(tick);
-        runner.stage().dice().restore(dice);
+        runner.stage().random().restore(random);
         runner.timers().restore(timers);
         for (int seat = 0; seat < players.length; seat++)
         {
-            runner.seat(seat, players[seat], areAway[seat]);
+            runner.restoreSeat(seat, players[seat], areDisconnected[seat]);
         }
-        final Description description = runner.stage().description();
+        final InstanceDescription description = runner.stage().description();
         description.restore(tags);
         attributes.forEach((number, value) ->
         {
-            if (number < description.vocabulary().attributes().size())
+            if (number < description.schema().attributes().size())
             {
-                MessageValues.restore(description, number, value);
+                MessageConverter.restore(description, number, value);
             }
         });
     }

@@ -9,74 +9,74 @@ import io.muster.node.capture.CaptureRing;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The journals of all instances of one worker, on their way into its capture. A step that finds the capture full is
- * left out. Its number is missing then, so that a reader notices.
+ * Writes the journals of all instances of one worker to its capture. A step is skipped when the capture is full. Steps
+ * are numbered, so a reader detects the gap.
  */
 public final class Journal
 {
-    final JournaledCalls calls;
-    final JournaledOutputs outputs;
+    final JournalCallWriter calls;
+    final JournalOutputWriter outputs;
     private final GameStateWriter states = new GameStateWriter();
     private final CaptureRing capture;
     private final long stateIntervalNs;
 
-    /** @param stateIntervalNs from one state of a game to the next. */
+    /** @param stateIntervalNs time between two captured states of a game. */
     public Journal(final CaptureRing capture, final long stateIntervalNs)
     {
         this.capture = capture;
         this.stateIntervalNs = stateIntervalNs;
-        calls = new JournaledCalls(capture);
-        outputs = new JournaledOutputs(capture);
+        calls = new JournalCallWriter(capture);
+        outputs = new JournalOutputWriter(capture);
     }
 
-    /** Returns a journal that writes nothing. */
+    /** Creates a disabled journal. */
     public static Journal off()
     {
-        return new Journal(Capture.OFF.ring(), TimeUnit.SECONDS.toNanos(1));
+        return new Journal(Capture.DISABLED.createRing(), TimeUnit.SECONDS.toNanos(1));
     }
 
-    /** Returns a game that writes each call of a prepared game, and then makes it. */
+    /** Wraps a prepared game so that each of its calls is recorded before it is made. */
     public JournaledGame of(final long instanceId, final PreparedGame prepared)
     {
-        return new JournaledGame(this, new JournalPlace(instanceId, prepared.setup(), prepared.checksum()), prepared);
+        return new JournaledGame(this, new JournalCursor(instanceId, prepared.setup(), prepared.checksum()), prepared);
     }
 
     boolean isOn()
     {
-        return capture.isOn();
+        return capture.isEnabled();
     }
 
-    /** Returns the ticks from one state of a game to the next. */
+    /** Returns the number of ticks between two captured states of a game. */
     int ticksPerState(final int ticksPerSecond)
     {
         return (int)Math.max(1, stateIntervalNs * ticksPerSecond / 1_000_000_000L);
     }
 
-    /** Starts a tick: the steps that follow belong to it, and have one time. */
-    void tick(final JournalPlace at, final long tick)
+    /** Starts a tick. The following steps belong to it and share one timestamp. */
+    void tick(final JournalCursor cursor, final long tick)
     {
-        at.tick = tick;
-        capture.begin();
+        cursor.tick = tick;
+        capture.beginBatch();
     }
 
-    /** Has a game write its snapshot. Returns its length, or a negative number when there is none. */
+    /** Takes a snapshot of a game. Returns its length, or a negative number if there is none. */
     int takeState(final GameRunner runner)
     {
-        return states.take(runner);
+        return states.takeSnapshot(runner);
     }
 
-    /** Writes the state of a game, with the snapshot that was taken last. False when it is too long. */
-    boolean state(final JournalPlace at, final GameRunner runner, final int snapshotBytes)
+    /** Writes the state of a game, with the last snapshot. Returns false if it is too long. */
+    boolean state(final JournalCursor cursor, final GameRunner runner, final int snapshotBytes)
     {
-        final int bytes = states.bytes(at, runner, snapshotBytes);
+        final int bytes = states.encodedLength(cursor, runner, snapshotBytes);
         if (bytes > capture.messageBytesMax() - MessageHeaderEncoder.ENCODED_LENGTH)
         {
             return false;
         }
-        final int index = at.claim(capture, bytes);
+        final int index = cursor.claim(capture, bytes);
         if (index > 0)
         {
-            states.write(capture.buffer(), index, at, runner, snapshotBytes);
+            states.write(capture.buffer(), index, cursor, runner, snapshotBytes);
             capture.commit();
         }
         return true;

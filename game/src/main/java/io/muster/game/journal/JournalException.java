@@ -1,16 +1,16 @@
 package io.muster.game.journal;
 
-/** A journal cannot be run further. */
+/** Thrown when a replay of a journal cannot continue. */
 public final class JournalException extends RuntimeException
 {
-    /** Why. */
+    /** The reason for the exception. */
     public enum Reason
     {
         /** Steps are missing. */
         GAP,
-        /** Its game is not here. */
+        /** The game type is not available. */
         GAME_UNKNOWN,
-        /** A message is none of a journal. */
+        /** A message does not belong to a journal. */
         FOREIGN
     }
 
@@ -18,9 +18,9 @@ public final class JournalException extends RuntimeException
 
     private final Reason reason;
 
-    JournalException(final Reason reason, final String sentence)
+    JournalException(final Reason reason, final String message)
     {
-        super(sentence);
+        super(message);
         this.reason = reason;
     }
 

@@ -2,7 +2,7 @@ package io.muster.game.journal;
 
 import io.muster.game.Game;
 import io.muster.game.Player;
-import io.muster.game.SeatReason;
+import io.muster.game.LeaveReason;
 import io.muster.game.Stage;
 import io.muster.game.runner.GameRunner;
 import io.muster.game.runner.PreparedGame;
@@ -10,80 +10,80 @@ import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 
 /**
- * A game that writes each call into the journal before it is made. Its host adds what the game does within the calls,
- * and has its state written after each turn.
+ * A game that records each call in the journal before it makes the call. The host adds the game's actions, and has the
+ * state recorded between two calls.
  */
 public final class JournaledGame implements Game
 {
     private final Journal journal;
-    private final JournalPlace at;
+    private final JournalCursor cursor;
     private final Game game;
     private final int ticksPerState;
     private Stage stage;
     private long stateTick;
     private boolean hasStates = true;
 
-    JournaledGame(final Journal journal, final JournalPlace at, final PreparedGame prepared)
+    JournaledGame(final Journal journal, final JournalCursor cursor, final PreparedGame prepared)
     {
         this.journal = journal;
-        this.at = at;
+        this.cursor = cursor;
         game = prepared.game();
         ticksPerState = journal.ticksPerState(prepared.setup().type().ticksPerSecond());
     }
 
-    /** Starts a tick: the calls that follow, inputs first, belong to it. */
+    /** Starts a tick. The following calls belong to it, inputs first. */
     public void advance(final long tick)
     {
-        journal.tick(at, tick);
+        journal.tick(cursor, tick);
     }
 
-    /** Writes an event that the game sent to a seat, or to everyone, -1. */
-    public void sent(final int seat, final DirectBuffer payload, final int offset, final int length)
+    /** Records an event that the game sent to a seat, or to all seats (-1). */
+    public void recordEvent(final int seat, final DirectBuffer payload, final int offset, final int length)
     {
-        journal.outputs.said(at, seat, payload, offset, length);
+        journal.outputs.eventSent(cursor, seat, payload, offset, length);
     }
 
-    /** Writes a state that the game sent to a seat, or to everyone, -1. */
-    public void stateSent(
+    /** Records a state that the game sent to a seat, or to all seats (-1). */
+    public void recordState(
         final int seat, final int key, final DirectBuffer payload, final int offset, final int length)
     {
-        journal.outputs.stateSent(at.under(key), seat, payload, offset, length);
+        journal.outputs.stateSent(cursor.forKey(key), seat, payload, offset, length);
     }
 
-    /** Writes that the game released a player. */
-    public void released(final int seat)
+    /** Records that the game released a seat. */
+    public void recordRelease(final int seat)
     {
-        journal.outputs.released(at, seat);
+        journal.outputs.released(cursor, seat);
     }
 
-    /** Writes that the game said that it is over. */
-    public void ended()
+    /** Records that the game has ended. */
+    public void recordEnd()
     {
-        journal.outputs.ended(at);
+        journal.outputs.ended(cursor);
     }
 
-    /** Writes that the game threw. */
-    public void failed(final Throwable thrown)
+    /** Records an exception of the game. */
+    public void recordFailure(final Throwable thrown)
     {
-        journal.outputs.threw(at, thrown);
+        journal.outputs.threw(cursor, thrown);
     }
 
     /**
-     * Writes the state of the game if it is time to, and when it is over. To be called when no method of the game runs.
-     * The journal needs states, the game does not: one that cannot write any plays on.
+     * Records the state of the game at a fixed interval, and when it is over. To be called when no method of the game
+     * runs. The game continues if this fails, because only replays need states.
      *
-     * @return false when the game threw or wrote too much: once, since it is not tried again.
+     * @return false when the snapshot threw or is too long. This is reported once; later calls do not retry.
      */
-    public boolean keepState(final GameRunner runner)
+    public boolean recordSnapshot(final GameRunner runner)
     {
         if (!hasStates || !journal.isOn() || runner.failure() != null ||
-            at.tick < stateTick && !runner.isOver())
+            cursor.tick < stateTick && !runner.isOver())
         {
             return true;
         }
-        stateTick = at.tick + ticksPerState;
+        stateTick = cursor.tick + ticksPerState;
         final int length = journal.takeState(runner);
-        hasStates = length >= 0 && journal.state(at.of(0), runner, length);
+        hasStates = length >= 0 && journal.state(cursor.forUser(0), runner, length);
         return hasStates || length == NO_SNAPSHOT && runner.snapshotFailure() == null;
     }
 
@@ -91,70 +91,77 @@ public final class JournaledGame implements Game
     public void init(final Stage newStage)
     {
         stage = newStage;
-        journal.calls.begun(at, stage);
+        journal.calls.init(cursor, stage);
         game.init(stage);
     }
 
     @Override
     public boolean joinAttempt(final int seat, final Player player)
     {
-        journal.calls.asked(at.of(player.userId()), seat, player);
+        journal.calls.joinAttempt(cursor.forUser(player.userId()), seat, player);
         return game.joinAttempt(seat, player);
     }
 
     @Override
     public void join(final int seat, final Player player)
     {
-        journal.calls.joined(at.of(player.userId()), seat, player);
+        journal.calls.join(cursor.forUser(player.userId()), seat, player);
         game.join(seat, player);
     }
 
     @Override
-    public void leave(final int seat, final Player player, final SeatReason reason)
+    public void leave(final int seat, final Player player, final LeaveReason reason)
     {
-        journal.calls.left(at.of(player.userId()), seat, reason);
+        journal.calls.leave(cursor.forUser(player.userId()), seat, reason);
         game.leave(seat, player, reason);
     }
 
     @Override
-    public void away(final int seat)
+    public void disconnect(final int seat)
     {
-        journal.calls.away(about(seat), seat);
-        game.away(seat);
+        journal.calls.disconnect(cursorFor(seat), seat);
+        game.disconnect(seat);
     }
 
     @Override
-    public void back(final int seat)
+    public void reconnect(final int seat)
     {
-        journal.calls.back(about(seat), seat);
-        game.back(seat);
+        journal.calls.reconnect(cursorFor(seat), seat);
+        game.reconnect(seat);
     }
 
     @Override
     public void input(final int seat, final DirectBuffer payload, final int offset, final int length)
     {
-        journal.calls.input(about(seat), seat, payload, offset, length);
+        journal.calls.input(cursorFor(seat), seat, payload, offset, length);
         game.input(seat, payload, offset, length);
     }
 
     @Override
     public void timer(final int timer)
     {
-        journal.calls.timer(at.of(0), timer);
+        journal.calls.timer(cursor.forUser(0), timer);
         game.timer(timer);
     }
 
     @Override
     public void tick(final long tick)
     {
-        journal.calls.ticked(at.of(0));
+        journal.calls.tick(cursor.forUser(0));
         game.tick(tick);
+    }
+
+    @Override
+    public void nodeStopping()
+    {
+        journal.calls.nodeStopping(cursor.forUser(0));
+        game.nodeStopping();
     }
 
     @Override
     public void terminate()
     {
-        journal.calls.terminated(at.of(0));
+        journal.calls.terminate(cursor.forUser(0));
         game.terminate();
     }
 
@@ -170,9 +177,9 @@ public final class JournaledGame implements Game
         game.restore(buffer, offset, length);
     }
 
-    /** The user that a call is about. */
-    private JournalPlace about(final int seat)
+    /** Sets the user of the next step to the player of a seat. */
+    private JournalCursor cursorFor(final int seat)
     {
-        return at.of(stage.player(seat).userId());
+        return cursor.forUser(stage.player(seat).userId());
     }
 }

@@ -1,11 +1,11 @@
 /**
- * The journal of an instance: each call of its game, and what the game did within it, as part of the node's capture.
- * From it the game can be run again, anywhere.
+ * The journal of an instance records each call of its game, and the game's actions in the call, as part of the node's
+ * capture. The game can be replayed from it on any machine.
  * <pre>
  *   GameRunner ──> JournaledGame ──> Journal ──> capture
- *   capture ──> Rerun ──> ReplayedCalls ──> GameRunner        OutputCheck, StateCheck: the first difference
+ *   capture ──> JournalReplay ──> CallReplayer ──> GameRunner    OutputVerifier, StateVerifier: the first difference
  * </pre>
- * The worker thread that runs the instance writes its journal; it waits for nothing and fails no game. A {@code Rerun}
- * takes the journal message by message, in one thread, and says where the game differs.
+ * The worker thread that runs the instance writes its journal. Writing never blocks, and errors never affect the game.
+ * A replay reads the journal message by message, on one thread, and reports where the game differs.
  */
 package io.muster.game.journal;

@@ -1,20 +1,20 @@
 package io.muster.game.output;
 
-/** Decides when messages that a player has not acknowledged are sent again. */
+/** Determines when unacknowledged messages are sent again. */
 public final class ResendTimer
 {
     private long progressNs;
 
-    /** An acknowledgement came, or everything is sent from the beginning. */
+    /** Restarts the timer, after an acknowledgement or a retransmission. */
     public void restart(final long nowNs)
     {
         progressNs = nowNs;
     }
 
     /**
-     * True once in each {@code resendNs} without progress.
+     * Returns true once per {@code resendNs} without an acknowledgement.
      *
-     * @param awaitsAck something was sent that is not acknowledged; without it time does not count.
+     * @param awaitsAck true if a message was sent and not acknowledged; otherwise the timer does not run.
      */
     public boolean isDue(final boolean awaitsAck, final long nowNs, final long resendNs)
     {

@@ -1,6 +1,6 @@
 /**
- * Outputs and states that a player has not acknowledged, and the pooled buffers that hold them.
+ * Buffers for the unacknowledged outputs and states of players.
  * <p>
- * A worker's thread owns the objects of its instances. Nothing here sends or reads a clock.
+ * A worker's thread owns the objects of its instances. No class here sends anything or reads a clock.
  */
 package io.muster.game.output;

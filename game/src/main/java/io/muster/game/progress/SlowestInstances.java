@@ -4,12 +4,13 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The instances of one worker whose ticks took the most time in the last window. The worker's thread collects them and
- * publishes them at the end of each window; any thread may read them, so publishing and reading lock.
+ * The instances of one worker whose ticks took the most time in the last measuring window. The worker's thread collects
+ * them and publishes them at the end of each window. Any thread may read them, so publishing and reading are
+ * synchronized.
  */
 public final class SlowestInstances
 {
-    /** Instances that are told. */
+    /** Number of instances that are reported. */
     public static final int COUNT = 10;
 
     /** An instance and the durations of its ticks. */
@@ -30,8 +31,8 @@ public final class SlowestInstances
     private Row[] collected = rows();
     private Row[] published = rows();
 
-    /** Takes an instance into the list if it is slow enough. */
-    public void consider(final long instanceId, final String gameType, final TickTimes times)
+    /** Adds an instance if it is one of the slowest so far. */
+    public void offer(final long instanceId, final String gameType, final TickHistogram times)
     {
         final Row last = collected[COUNT - 1];
         if (times.totalNs() <= last.totalNs)
@@ -45,15 +46,15 @@ public final class SlowestInstances
         last.p50Ns = times.percentileNs(50);
         last.p99Ns = times.percentileNs(99);
         last.maxNs = times.maxNs();
-        int place = COUNT - 1;
-        for (; place > 0 && collected[place - 1].totalNs < last.totalNs; place--)
+        int index = COUNT - 1;
+        for (; index > 0 && collected[index - 1].totalNs < last.totalNs; index--)
         {
-            collected[place] = collected[place - 1];
+            collected[index] = collected[index - 1];
         }
-        collected[place] = last;
+        collected[index] = last;
     }
 
-    /** The window is over: what was collected can be read, and the next list is empty. */
+    /** Publishes the instances of the window that has ended, and starts an empty list. */
     public void publish()
     {
         synchronized (this)
@@ -68,7 +69,7 @@ public final class SlowestInstances
         }
     }
 
-    /** Returns the list of the last window, the slowest first. */
+    /** Returns the instances of the last window, the slowest first. */
     public synchronized List<SlowInstance> read()
     {
         final List<SlowInstance> slowest = new ArrayList<>();

@@ -3,21 +3,21 @@ package io.muster.game.progress;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * The number of duty cycles of a worker and the instance that it calls, written by the worker's thread and read by the
- * game agent's: a game that does not return stops the count.
+ * The number of a worker's duty cycles, and the instance that it is calling. The worker's thread writes them, and the
+ * game agent's thread reads them. A game that does not return stops the count.
  */
 public final class WorkerProgress
 {
     private final AtomicLong cycles = new AtomicLong();
     private final AtomicLong instanceId = new AtomicLong();
 
-    /** Returns a number that rises with each duty cycle of the worker. */
+    /** Returns the number of duty cycles so far. */
     public long cycles()
     {
         return cycles.get();
     }
 
-    /** Returns the instance that the worker called last in its present cycle, or 0. */
+    /** Returns the instance that the worker called last in the current cycle, or 0. */
     public long instanceId()
     {
         return instanceId.get();
@@ -29,8 +29,8 @@ public final class WorkerProgress
         cycles.setRelease(cycles.getPlain() + 1);
     }
 
-    /** The methods of this instance's game may be called until the next call or cycle. */
-    public void calling(final long newInstanceId)
+    /** Sets the instance whose game may be called until the next call of this method or the next cycle. */
+    public void startCall(final long newInstanceId)
     {
         instanceId.setRelease(newInstanceId);
     }

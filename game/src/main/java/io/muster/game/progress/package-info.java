@@ -1,6 +1,7 @@
 /**
- * The work of one worker as others see it: whether it returns from its games, and which of them take long.
+ * Measurements of one worker for other threads: its progress, which stops while a game blocks it, and its slowest
+ * games.
  * <p>
- * A worker's thread writes; the game agent and the status page read, so the classes say how they share.
+ * A worker's thread writes; the game agent and the status page read. Each class describes its synchronization.
  */
 package io.muster.game.progress;

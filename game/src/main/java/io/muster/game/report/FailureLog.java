@@ -7,16 +7,16 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * Prints the failures of games: a line for each, and the stack the first time that a game failed at this place. Any
- * worker may call it; it locks, because it is called when an instance has ended anyway.
+ * Prints each failure of a game on one line, with the stack trace for the first failure at a code location. Any worker
+ * may call it. It is synchronized: the lock does not matter, because the failed instance has ended anyway.
  */
 public final class FailureLog implements ErrorHandler
 {
-    /** Places that are remembered; beyond that only lines are printed. */
-    private static final int PLACES_MAX = 256;
+    /** Number of code locations that are remembered. For further ones no stack trace is printed. */
+    private static final int LOCATIONS_MAX = 256;
 
     private final PrintStream out;
-    private final Set<String> places = new HashSet<>();
+    private final Set<String> locations = new HashSet<>();
 
     public FailureLog(final PrintStream out)
     {
@@ -29,8 +29,8 @@ public final class FailureLog implements ErrorHandler
         out.println(failure.getMessage());
         final Throwable thrown = failure.getCause() == null ? failure : failure.getCause();
         final StackTraceElement[] stack = thrown.getStackTrace();
-        final String place = thrown.getClass().getName() + (stack.length == 0 ? "" : stack[0].toString());
-        if (places.size() < PLACES_MAX && places.add(place))
+        final String location = thrown.getClass().getName() + (stack.length == 0 ? "" : stack[0].toString());
+        if (locations.size() < LOCATIONS_MAX && locations.add(location))
         {
             thrown.printStackTrace(out);
         }

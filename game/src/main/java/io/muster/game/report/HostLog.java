@@ -9,28 +9,28 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Prints what an operator must know of games, keeps a thread dump of each worker that is stuck, and says so on the
- * status page until it returns. Dumps are written by a thread of their own, because agents do not wait.
+ * Prints failures of games and stuck workers, writes a thread dump for each stuck worker, and reports it on the status
+ * page until it returns. Separate threads write the dumps, because agents must not block.
  */
-public final class HostLog implements HostReports
+public final class HostLog implements HostListener
 {
     private final PrintStream out;
     private final FailureLog failures;
-    private final ThreadDumps dumps;
+    private final ThreadDumpWriter dumps;
     private final Map<Integer, String> stuck = Collections.synchronizedMap(new TreeMap<>());
 
     /**
-     * @param dumpDir where thread dumps are kept.
-     * @param node    begins their names.
+     * @param dumpDir directory of the thread dumps.
+     * @param node    prefix of their file names.
      */
     public HostLog(final PrintStream out, final Path dumpDir, final String node)
     {
         this.out = out;
         failures = new FailureLog(out);
-        dumps = new ThreadDumps(dumpDir, node);
+        dumps = new ThreadDumpWriter(dumpDir, node);
     }
 
-    /** Returns why the node is not healthy, or null when all workers return. Any thread may ask. */
+    /** Returns the reason why the node is not healthy, or null. Thread-safe. */
     public String problem()
     {
         synchronized (stuck)
@@ -48,10 +48,10 @@ public final class HostLog implements HostReports
     @Override
     public void onWorkerStuck(final int worker, final long instanceId)
     {
-        final String sentence = "the game of instance " + instanceId + " does not return; worker " + worker +
+        final String problem = "the game of instance " + instanceId + " does not return; worker " + worker +
             " is stuck";
-        stuck.put(worker, sentence);
-        final Thread writer = new Thread(() -> out.println("muster: " + ErrorCode.GAME_STUCK.code() + " " + sentence +
+        stuck.put(worker, problem);
+        final Thread writer = new Thread(() -> out.println("muster: " + ErrorCode.GAME_STUCK.code() + " " + problem +
             "; thread dump: " + dumps.write("game-worker-" + worker)), "thread-dump");
         writer.setDaemon(true);
         writer.start();
@@ -61,13 +61,13 @@ public final class HostLog implements HostReports
     public void onWorkerReturned(final int worker)
     {
         stuck.remove(worker);
-        out.println("muster: worker " + worker + " has returned");
+        out.println("muster: worker " + worker + " is no longer stuck");
     }
 
     @Override
-    public void onInstancesGivenUp(final int worker, final int instances)
+    public void onInstancesAbandoned(final int worker, final int instances)
     {
         out.println("muster: " + ErrorCode.GAME_STUCK.code() + " " + instances +
-            " instances of worker " + worker + " are given up");
+            " instances of worker " + worker + " are abandoned");
     }
 }

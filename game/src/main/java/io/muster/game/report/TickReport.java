@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
-/** The ten instances of a node whose ticks took the most time in the last seconds, as text for its status page. */
+/** Formats the ten instances of a node with the slowest recent ticks, for its status page. */
 public final class TickReport
 {
     private final List<SlowestInstances> workers;
@@ -18,7 +18,7 @@ public final class TickReport
         this.workers = List.copyOf(workers);
     }
 
-    /** Returns one text: id, game type and durations in microseconds of each instance, the slowest first. */
+    /** Returns a line with id, game type and durations in microseconds of each instance, the slowest first. */
     public String status()
     {
         return slowest().stream()
@@ -27,7 +27,7 @@ public final class TickReport
             .collect(Collectors.joining(", "));
     }
 
-    /** Returns the lines of one metric with labels, as Prometheus reads them. */
+    /** Returns a metric with labels, in the text format of Prometheus. */
     public String metrics()
     {
         final StringBuilder lines = new StringBuilder(

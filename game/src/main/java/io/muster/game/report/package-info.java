@@ -1,6 +1,6 @@
 /**
- * What an operator must know of games: failures, and workers that do not return.
+ * Reports to operators: failures of games, stuck workers and slow instances.
  * <p>
- * Called by the threads of agents, printed by threads of its own; its classes lock.
+ * The threads of agents call these classes, which are synchronized and print on threads of their own if it takes time.
  */
 package io.muster.game.report;

@@ -7,7 +7,7 @@ import io.muster.game.Attribute;
 import io.muster.game.Game;
 import io.muster.game.GameType;
 import io.muster.game.Player;
-import io.muster.game.SeatReason;
+import io.muster.game.LeaveReason;
 import io.muster.game.Stage;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
@@ -16,21 +16,22 @@ import org.agrona.concurrent.UnsafeBuffer;
 import java.util.List;
 
 /**
- * Arena: up to 16 players move about, and all are shown where everyone is, 20 times a second. A round lasts 200
- * ticks from the first player's seat on.
+ * Arena: up to 16 players move on a plane, and all of them receive all positions 20 times a second. A round lasts 200
+ * ticks and starts when the first player joins.
  * <p>
- * An arena can be found by its hall (small, up to eight seats, or large), by the tick at which its round ends, and as
- * fresh while at least half of the round is left.
+ * An arena can be found by its hall (small, up to eight seats, or large), by the tick at which its round ends, and by
+ * the tag "fresh" while at least half of the round remains.
  * <p>
- * For each seat it counts the moves applied and sums them up, so a player can prove from the last state alone that
- * no input of its own was lost or applied twice. The arena is a torus: it is for the player to fold the sums.
+ * For each seat it counts the applied moves and adds them up. So a player can verify from the last output alone that
+ * none of its inputs was lost or applied twice. The plane is a torus; clients compute the wrapped coordinates from the
+ * sums.
  */
 public final class Arena implements Game
 {
     /** Ticks of a round: ten seconds. */
     public static final int ROUND_TICKS = 200;
 
-    /** How the host knows this game. */
+    /** Describes the arena to its host. */
     public static final class Type implements GameType
     {
         @Override
@@ -88,11 +89,11 @@ public final class Arena implements Game
     private final UnsafeBuffer state = new UnsafeBuffer(new byte[STATE_BYTES_MAX]);
 
     private Stage stage;
-    private boolean[] sits;
+    private boolean[] isTaken;
     private long[] moves;
     private int[] x;
     private int[] y;
-    private int sitting;
+    private int takenCount;
     private long lastTick;
     private long roundEndTick;
 
@@ -100,7 +101,7 @@ public final class Arena implements Game
     public void init(final Stage stage)
     {
         this.stage = stage;
-        sits = new boolean[stage.seatsMax()];
+        isTaken = new boolean[stage.seatsMax()];
         moves = new long[stage.seatsMax()];
         x = new int[stage.seatsMax()];
         y = new int[stage.seatsMax()];
@@ -110,11 +111,11 @@ public final class Arena implements Game
     @Override
     public void join(final int seat, final Player player)
     {
-        sits[seat] = true;
+        isTaken[seat] = true;
         moves[seat] = 0;
         x[seat] = 0;
         y[seat] = 0;
-        sitting++;
+        takenCount++;
         if (roundEndTick == 0)
         {
             roundEndTick = lastTick + ROUND_TICKS;
@@ -123,16 +124,16 @@ public final class Arena implements Game
     }
 
     @Override
-    public void leave(final int seat, final Player player, final SeatReason reason)
+    public void leave(final int seat, final Player player, final LeaveReason reason)
     {
-        sits[seat] = false;
-        sitting--;
+        isTaken[seat] = false;
+        takenCount--;
     }
 
     @Override
     public void input(final int seat, final DirectBuffer payload, final int offset, final int length)
     {
-        if (!move.isIn(payload, offset, length))
+        if (!move.matches(payload, offset, length))
         {
             return;
         }
@@ -172,9 +173,9 @@ public final class Arena implements Game
         buffer.putLong(offset, lastTick);
         buffer.putLong(offset + 8, roundEndTick);
         int at = offset + 16;
-        for (int seat = 0; seat < sits.length; seat++)
+        for (int seat = 0; seat < isTaken.length; seat++)
         {
-            buffer.putByte(at, (byte)(sits[seat] ? 1 : 0));
+            buffer.putByte(at, (byte)(isTaken[seat] ? 1 : 0));
             buffer.putLong(at + 1, moves[seat]);
             buffer.putInt(at + 9, x[seat]);
             buffer.putInt(at + 13, y[seat]);
@@ -188,15 +189,15 @@ public final class Arena implements Game
     {
         lastTick = buffer.getLong(offset);
         roundEndTick = buffer.getLong(offset + 8);
-        sitting = 0;
+        takenCount = 0;
         int at = offset + 16;
-        for (int seat = 0; seat < sits.length; seat++)
+        for (int seat = 0; seat < isTaken.length; seat++)
         {
-            sits[seat] = buffer.getByte(at) != 0;
+            isTaken[seat] = buffer.getByte(at) != 0;
             moves[seat] = buffer.getLong(at + 1);
             x[seat] = buffer.getInt(at + 9);
             y[seat] = buffer.getInt(at + 13);
-            sitting += sits[seat] ? 1 : 0;
+            takenCount += isTaken[seat] ? 1 : 0;
             at += SNAPSHOT_SEAT_BYTES;
         }
         describe();
@@ -223,10 +224,10 @@ public final class Arena implements Game
         final ArenaStateEncoder.AvatarsEncoder avatars = stateEncoder
             .wrapAndApplyHeader(state, 0, headerEncoder)
             .ticksLeft(ticksLeft)
-            .avatarsCount(sitting);
-        for (int seat = 0; seat < sits.length; seat++)
+            .avatarsCount(takenCount);
+        for (int seat = 0; seat < isTaken.length; seat++)
         {
-            if (sits[seat])
+            if (isTaken[seat])
             {
                 avatars.next().moves(moves[seat]).x(x[seat]).y(y[seat]).seat((short)seat);
             }

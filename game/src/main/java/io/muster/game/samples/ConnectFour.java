@@ -7,7 +7,7 @@ import io.muster.codecs.samples.MessageHeaderEncoder;
 import io.muster.game.Game;
 import io.muster.game.GameType;
 import io.muster.game.Player;
-import io.muster.game.SeatReason;
+import io.muster.game.LeaveReason;
 import io.muster.game.Stage;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
@@ -21,16 +21,17 @@ import static io.muster.codecs.samples.GameOutcome.WON_BY_SEAT_0;
 import static io.muster.codecs.samples.GameOutcome.WON_BY_SEAT_1;
 
 /**
- * Connect Four: two seats, seven columns, six rows. It begins when both seats are taken, and the dice say who moves
- * first. Both players are shown every board, so both see the same end. Who leaves a game that has begun abandons it.
+ * Connect Four: two seats, seven columns, six rows. It starts when both seats are taken, and a random number decides
+ * who moves first. Both players receive every board, so both see the same result. A player who leaves a running game
+ * abandons it.
  * <p>
- * A board is one bit a cell, {@code column * 7 + row}: the seventh row stays empty, so that lines do not run over
+ * A board has one bit per cell, {@code column * 7 + row}. The seventh row stays empty, so that lines cannot wrap around
  * the edge.
  */
 public final class ConnectFour implements Game
 {
     /**
-     * How the host knows this game. It moves on inputs only, so its pace is what a player waits for a board at most.
+     * Describes the game to its host. It reacts to inputs only, so the tick interval is a player's maximum wait.
      */
     public static final class Type implements GameType
     {
@@ -43,7 +44,7 @@ public final class ConnectFour implements Game
         @Override
         public int ticksPerSecond()
         {
-            return 10;
+            return 20;
         }
 
         @Override
@@ -78,7 +79,7 @@ public final class ConnectFour implements Game
     private final UnsafeBuffer board = new UnsafeBuffer(new byte[BOARD_BYTES]);
 
     private final long[] discs = new long[2];
-    private final boolean[] sits = new boolean[2];
+    private final boolean[] isTaken = new boolean[2];
     private Stage stage;
     private GameOutcome outcome = WAITING;
     private int moves;
@@ -88,7 +89,7 @@ public final class ConnectFour implements Game
     public void init(final Stage stage)
     {
         this.stage = stage;
-        turn = stage.dice().below(2);
+        turn = stage.random().nextInt(2);
     }
 
     @Override
@@ -100,8 +101,8 @@ public final class ConnectFour implements Game
     @Override
     public void join(final int seat, final Player player)
     {
-        sits[seat] = true;
-        if (sits[1 - seat])
+        isTaken[seat] = true;
+        if (isTaken[1 - seat])
         {
             outcome = PLAYING;
         }
@@ -109,9 +110,9 @@ public final class ConnectFour implements Game
     }
 
     @Override
-    public void leave(final int seat, final Player player, final SeatReason reason)
+    public void leave(final int seat, final Player player, final LeaveReason reason)
     {
-        sits[seat] = false;
+        isTaken[seat] = false;
         if (outcome == PLAYING)
         {
             endWith(ABANDONED);
@@ -121,7 +122,7 @@ public final class ConnectFour implements Game
     @Override
     public void input(final int seat, final DirectBuffer payload, final int offset, final int length)
     {
-        if (!move.isIn(payload, offset, length) || !drop(seat, moveDecoder.wrap(
+        if (!move.matches(payload, offset, length) || !drop(seat, moveDecoder.wrap(
             payload, move.bodyOffset(), move.blockLength(), move.version()).column()))
         {
             show(seat);
@@ -131,7 +132,7 @@ public final class ConnectFour implements Game
     @Override
     public void tick(final long tick)
     {
-        // Nothing happens but by a player's move.
+        // The game changes only by moves.
     }
 
     @Override
@@ -142,8 +143,8 @@ public final class ConnectFour implements Game
         buffer.putByte(offset + 16, (byte)moves);
         buffer.putByte(offset + 17, (byte)turn);
         buffer.putByte(offset + 18, (byte)outcome.value());
-        buffer.putByte(offset + 19, (byte)(sits[0] ? 1 : 0));
-        buffer.putByte(offset + 20, (byte)(sits[1] ? 1 : 0));
+        buffer.putByte(offset + 19, (byte)(isTaken[0] ? 1 : 0));
+        buffer.putByte(offset + 20, (byte)(isTaken[1] ? 1 : 0));
         return 21;
     }
 
@@ -155,11 +156,11 @@ public final class ConnectFour implements Game
         moves = buffer.getByte(offset + 16);
         turn = buffer.getByte(offset + 17);
         outcome = GameOutcome.get(buffer.getByte(offset + 18));
-        sits[0] = buffer.getByte(offset + 19) != 0;
-        sits[1] = buffer.getByte(offset + 20) != 0;
+        isTaken[0] = buffer.getByte(offset + 19) != 0;
+        isTaken[1] = buffer.getByte(offset + 20) != 0;
     }
 
-    /** Whether it was this seat's turn and the column had room. */
+    /** Drops a disc. Returns false when it is not this seat's turn, or the column is full or does not exist. */
     private boolean drop(final int seat, final int column)
     {
         if (outcome != PLAYING || seat != turn || column >= COLUMNS)
@@ -177,11 +178,11 @@ public final class ConnectFour implements Game
         discs[seat] |= 1L << bottom + height;
         moves++;
         turn = 1 - seat;
-        judge(seat);
+        checkOutcome(seat);
         return true;
     }
 
-    private void judge(final int seat)
+    private void checkOutcome(final int seat)
     {
         if (hasFour(discs[seat]))
         {
@@ -204,14 +205,14 @@ public final class ConnectFour implements Game
         stage.end();
     }
 
-    /** Four in a line: up, across, or along one of the diagonals. */
+    /** True if there are four discs in a vertical, horizontal or diagonal line. */
     private static boolean hasFour(final long discs)
     {
-        return runsFour(discs, 1) || runsFour(discs, COLUMN_BITS) ||
-            runsFour(discs, COLUMN_BITS - 1) || runsFour(discs, COLUMN_BITS + 1);
+        return hasLine(discs, 1) || hasLine(discs, COLUMN_BITS) ||
+            hasLine(discs, COLUMN_BITS - 1) || hasLine(discs, COLUMN_BITS + 1);
     }
 
-    private static boolean runsFour(final long discs, final int step)
+    private static boolean hasLine(final long discs, final int step)
     {
         final long pairs = discs & discs >>> step;
         return (pairs & pairs >>> 2 * step) != 0;

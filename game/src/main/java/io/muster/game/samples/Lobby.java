@@ -3,9 +3,9 @@ package io.muster.game.samples;
 import io.muster.game.Game;
 import io.muster.game.GameType;
 import io.muster.game.LoadingGame;
-import io.muster.game.Parameters;
+import io.muster.game.GameParameters;
 import io.muster.game.Player;
-import io.muster.game.SeatReason;
+import io.muster.game.LeaveReason;
 import io.muster.game.Stage;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
@@ -18,31 +18,31 @@ import java.util.regex.Pattern;
 import java.util.zip.CRC32;
 
 /**
- * A lobby: players chat until enough of them are present, and ten seconds later the lobby closes. It shows everything
- * that {@link ConnectFour} and {@link Arena} have no use for.
+ * A lobby: players chat until enough of them are present, and ten seconds later the lobby closes. It demonstrates the
+ * features that {@link ConnectFour} and {@link Arena} do not use.
  * <ul>
- * <li><b>Parameters</b>: {@code players}, the number that closes the lobby (2); {@code language}, whose rude words are
- * struck out (en); and as bytes a welcome for everyone who joins.</li>
- * <li><b>Players</b>: each joins with its role as data, at most {@link #ROLE_BYTES_MAX} bytes of text. A line that
- * begins with {@code /team} is for the player's own team.</li>
- * <li><b>Events and states</b>: a line of chat is an event, so nobody misses one. The list of players and the countdown
- * are states, of which only the newest matters.</li>
- * <li><b>Timers</b>: one for each seat, since a player may write one line a second, and one for the countdown.</li>
+ * <li><b>Parameters</b>: {@code players}, the number of players that starts the countdown (2); {@code language}, whose
+ * rude words are masked (en); and, as bytes, a welcome message for each player who joins.</li>
+ * <li><b>Players</b>: each sends its role as join data, at most {@link #ROLE_BYTES_MAX} bytes of text. A line that
+ * begins with {@code /team} is sent to the player's team only.</li>
+ * <li><b>Events and states</b>: a chat line is an event, so every player receives it. The list of players and the
+ * countdown are states, of which only the newest value matters.</li>
+ * <li><b>Timers</b>: one per seat limits a player to one line per second, and one runs the countdown.</li>
  * </ul>
- * All of it is UTF-8 text, which is simple and makes some garbage: a line a second and player.
+ * All messages are UTF-8 text. That is simple, and allocates a little: one line per second and player.
  */
 public final class Lobby implements LoadingGame
 {
-    /** The key of the state that lists the players, a line each. */
+    /** The key of the state that lists the players, one per line. */
     public static final int PLAYERS_KEY = 0;
 
-    /** The key of the state that has the seconds until the lobby closes; empty when it waits for players. */
+    /** The key of the state with the seconds until the lobby closes; empty while there are too few players. */
     public static final int COUNTDOWN_KEY = 1;
 
-    /** Longest role of a player, in bytes. */
+    /** Maximum length of a player's role, in bytes. */
     public static final int ROLE_BYTES_MAX = 16;
 
-    /** How the host knows this game. */
+    /** Describes the lobby to its host. */
     public static final class Type implements GameType
     {
         @Override
@@ -72,7 +72,7 @@ public final class Lobby implements LoadingGame
 
     private static final int TICKS_PER_SECOND = 10;
     private static final int COUNTDOWN_SECONDS = 10;
-    /** The timers before this one belong to the seats. */
+    /** The timers with lower numbers belong to the seats. */
     private static final int COUNTDOWN_TIMER = GameType.SEATS_MAX;
     private static final String TEAM_PREFIX = "/team ";
 
@@ -82,7 +82,7 @@ public final class Lobby implements LoadingGame
     private int secondsLeft;
 
     @Override
-    public long load(final Parameters parameters) throws IOException
+    public long load(final GameParameters parameters) throws IOException
     {
         final String file = "rude-words-" + parameters.word("language", "en") + ".txt";
         try (InputStream in = Lobby.class.getResourceAsStream(file))
@@ -120,27 +120,27 @@ public final class Lobby implements LoadingGame
         {
             stage.send(seat, welcome, 0, welcome.capacity());
         }
-        onPresence();
+        updatePlayers();
     }
 
     @Override
-    public void leave(final int seat, final Player player, final SeatReason reason)
+    public void leave(final int seat, final Player player, final LeaveReason reason)
     {
         stage.cancelTimer(seat);
-        say(player.name() + (reason == SeatReason.LEFT ? " has left" : " was away too long"));
-        onPresence();
+        broadcast(player.name() + (reason == LeaveReason.LEFT ? " has left" : " was away too long"));
+        updatePlayers();
     }
 
     @Override
-    public void away(final int seat)
+    public void disconnect(final int seat)
     {
-        onPresence();
+        updatePlayers();
     }
 
     @Override
-    public void back(final int seat)
+    public void reconnect(final int seat)
     {
-        onPresence();
+        updatePlayers();
     }
 
     @Override
@@ -156,12 +156,19 @@ public final class Lobby implements LoadingGame
         final Player player = stage.player(seat);
         if (line.startsWith(TEAM_PREFIX))
         {
-            sayToTeam(player.team(), player.name() + " to the team: " + line.substring(TEAM_PREFIX.length()));
+            sendToTeam(player.team(), player.name() + " to the team: " + line.substring(TEAM_PREFIX.length()));
         }
         else
         {
-            say(player.name() + ": " + line);
+            broadcast(player.name() + ": " + line);
         }
+    }
+
+    @Override
+    public void nodeStopping()
+    {
+        broadcast("the lobby closes because its server stops");
+        stage.end();
     }
 
     @Override
@@ -173,13 +180,13 @@ public final class Lobby implements LoadingGame
             showCountdown(String.valueOf(secondsLeft));
             if (secondsLeft == 0)
             {
-                say("the lobby closes");
+                broadcast("the lobby closes");
                 stage.end();
             }
         }
     }
 
-    /** The host keeps the players and the timers. */
+    /** The host saves the players and the timers. */
     @Override
     public int snapshot(final MutableDirectBuffer buffer, final int offset)
     {
@@ -193,8 +200,8 @@ public final class Lobby implements LoadingGame
         secondsLeft = buffer.getInt(offset);
     }
 
-    /** Somebody came or went. */
-    private void onPresence()
+    /** Sends the list of players, and starts or stops the countdown. */
+    private void updatePlayers()
     {
         final StringBuilder list = new StringBuilder();
         int present = 0;
@@ -205,23 +212,23 @@ public final class Lobby implements LoadingGame
             {
                 final DirectBuffer role = player.joinData();
                 list.append(player.name()).append(' ').append(role.getStringWithoutLengthUtf8(0, role.capacity()))
-                    .append(stage.isAway(seat) ? " (away)\n" : "\n");
-                present += stage.isAway(seat) ? 0 : 1;
+                    .append(stage.isDisconnected(seat) ? " (away)\n" : "\n");
+                present += stage.isDisconnected(seat) ? 0 : 1;
             }
         }
         stage.broadcastState(PLAYERS_KEY, text, 0, text.putStringWithoutLengthUtf8(0, list.toString()));
         countDown(present >= stage.parameters().number("players", 2));
     }
 
-    private void countDown(final boolean isOn)
+    private void countDown(final boolean isEnabled)
     {
-        if (isOn && stage.ticksUntil(COUNTDOWN_TIMER) == 0)
+        if (isEnabled && stage.ticksUntil(COUNTDOWN_TIMER) == 0)
         {
             secondsLeft = COUNTDOWN_SECONDS;
             stage.repeatTimer(COUNTDOWN_TIMER, TICKS_PER_SECOND);
             showCountdown(String.valueOf(secondsLeft));
         }
-        else if (!isOn)
+        else if (!isEnabled)
         {
             stage.cancelTimer(COUNTDOWN_TIMER);
             showCountdown("");
@@ -233,12 +240,12 @@ public final class Lobby implements LoadingGame
         stage.broadcastState(COUNTDOWN_KEY, text, 0, text.putStringWithoutLengthUtf8(0, seconds));
     }
 
-    private void say(final String line)
+    private void broadcast(final String line)
     {
         stage.broadcast(text, 0, text.putStringWithoutLengthUtf8(0, line));
     }
 
-    private void sayToTeam(final int team, final String line)
+    private void sendToTeam(final int team, final String line)
     {
         final int length = text.putStringWithoutLengthUtf8(0, line);
         for (int seat = 0; seat < stage.seatsMax(); seat++)

@@ -3,7 +3,7 @@ package io.muster.game.samples;
 import io.muster.codecs.samples.MessageHeaderDecoder;
 import org.agrona.DirectBuffer;
 
-/** Whether a player's payload is the one message that a sample game hears. A player may send anything. */
+/** Validates that a player's payload is the message that a sample game expects. A player may send anything. */
 final class SampleInput
 {
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
@@ -16,7 +16,7 @@ final class SampleInput
         this.blockLengthMin = blockLengthMin;
     }
 
-    boolean isIn(final DirectBuffer payload, final int offset, final int length)
+    boolean matches(final DirectBuffer payload, final int offset, final int length)
     {
         if (length < MessageHeaderDecoder.ENCODED_LENGTH + blockLengthMin)
         {
@@ -28,7 +28,7 @@ final class SampleInput
             header.blockLength() <= length - MessageHeaderDecoder.ENCODED_LENGTH;
     }
 
-    /** Where the message's fixed block begins, after {@link #isIn} has said yes. */
+    /** Returns the offset of the message's fixed block. Valid after {@link #matches} returned true. */
     int bodyOffset()
     {
         return header.offset() + MessageHeaderDecoder.ENCODED_LENGTH;

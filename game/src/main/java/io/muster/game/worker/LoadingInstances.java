@@ -3,30 +3,35 @@ package io.muster.game.worker;
 import io.muster.game.instance.TickWheel;
 import io.muster.game.runner.PreparedGame;
 import org.agrona.DirectBuffer;
-import org.agrona.ExpandableRingBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Consumer;
 
 /**
- * Instances whose games load on a loader thread. What the master says to such an instance waits until it has started.
- * Owned by the worker's thread; the task makes what was loaded visible to it.
+ * Instances whose games are loading on a loader thread. Players that are offered seats meanwhile wait until the
+ * instance has started. Those that leave before are forgotten, so at most one player waits for each seat.
+ * <p>
+ * Owned by the worker's thread; the completed task makes the loaded data visible to it.
  */
 final class LoadingInstances
 {
-    /** Bytes of events that may wait for one instance: every seat offered and vacated, many times. */
-    private static final int EVENT_BYTES_MAX = 1024 * 1024;
+    /** An OfferSeat for a player that waits. */
+    private record WaitingPlayer(long userId, UnsafeBuffer offer)
+    {
+    }
 
-    /** An instance that cannot start yet. */
+    /** An instance whose game is loading. */
     static final class LoadingInstance
     {
         final long instanceId;
         final PreparedGame game;
         final TickWheel wheel;
-        final ExpandableRingBuffer events = new ExpandableRingBuffer(0, EVENT_BYTES_MAX, false);
+        private final List<WaitingPlayer> players = new ArrayList<>();
         private final FutureTask<Void> task;
 
         LoadingInstance(final long instanceId, final PreparedGame game, final TickWheel wheel)
@@ -35,6 +40,26 @@ final class LoadingInstances
             this.game = game;
             this.wheel = wheel;
             task = new FutureTask<>(game::load, null);
+        }
+
+        /** Stores the OfferSeat of a player until the instance has started. */
+        void add(final long userId, final DirectBuffer buffer, final int offset, final int length)
+        {
+            final UnsafeBuffer copy = new UnsafeBuffer(new byte[length]);
+            copy.putBytes(0, buffer, offset, length);
+            players.add(new WaitingPlayer(userId, copy));
+        }
+
+        /** Forgets a player that has left. */
+        void remove(final long userId)
+        {
+            players.removeIf((player) -> player.userId == userId);
+        }
+
+        /** Passes on each stored OfferSeat, in the order of their arrival. */
+        void forEachOffer(final Consumer<UnsafeBuffer> consumer)
+        {
+            players.forEach((player) -> consumer.accept(player.offer));
         }
     }
 
@@ -51,7 +76,7 @@ final class LoadingInstances
         return loading.size();
     }
 
-    /** Has a game load. Returns false when the loader takes no more. */
+    /** Starts to load a game. Returns false if the loader rejects it. */
     boolean load(final long instanceId, final PreparedGame game, final TickWheel wheel)
     {
         final LoadingInstance instance = new LoadingInstance(instanceId, game, wheel);
@@ -67,7 +92,7 @@ final class LoadingInstances
         return true;
     }
 
-    /** Returns the instance, or null when it does not load. */
+    /** Returns the instance, or null if it is not loading. */
     LoadingInstance byId(final long instanceId)
     {
         for (int i = 0; i < loading.size(); i++)
@@ -80,23 +105,7 @@ final class LoadingInstances
         return null;
     }
 
-    /**
-     * Keeps an event until its instance has started. An event beyond the limit is dropped: it offers a seat, and the
-     * master gives the instance up when it does not start in time.
-     *
-     * @return false when the instance does not load.
-     */
-    boolean keep(final long instanceId, final DirectBuffer buffer, final int offset, final int length)
-    {
-        final LoadingInstance instance = byId(instanceId);
-        if (instance != null)
-        {
-            instance.events.append(buffer, offset, length);
-        }
-        return instance != null;
-    }
-
-    /** Returns an instance that has loaded, which is forgotten here; or null. */
+    /** Removes and returns an instance that has loaded, or returns null. */
     LoadingInstance takeLoaded()
     {
         for (int i = 0; i < loading.size(); i++)
@@ -109,7 +118,7 @@ final class LoadingInstances
         return null;
     }
 
-    /** Nobody needs the instance any more: interrupts its loader thread. Returns false when it does not load. */
+    /** Interrupts the loading of an instance that is no longer needed. Returns false if it is not loading. */
     boolean cancel(final long instanceId)
     {
         final LoadingInstance instance = byId(instanceId);

@@ -1,22 +1,23 @@
 package io.muster.game.worker;
 
+import io.muster.codecs.BooleanType;
 import io.muster.codecs.MessageHeaderDecoder;
+import io.muster.codecs.NodeDrainingDecoder;
 import io.muster.codecs.OfferSeatDecoder;
 import io.muster.codecs.StartInstanceDecoder;
 import io.muster.codecs.StopInstanceDecoder;
 import io.muster.codecs.VacateSeatDecoder;
 import io.muster.game.instance.Instance;
-import io.muster.game.instance.InstanceDirectory;
+import io.muster.game.instance.InstanceRegistry;
 import io.muster.game.instance.InstanceHost;
-import io.muster.game.journal.MessageValues;
+import io.muster.game.journal.MessageConverter;
 import io.muster.game.worker.LoadingInstances.LoadingInstance;
-import org.agrona.ExpandableRingBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.MessageHandler;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.ringbuffer.RingBuffer;
 
-/** Receives the master's events for the instances of one worker, and news of session nodes. */
+/** Receives the master's events for the instances of one worker, and the loss of session nodes. */
 final class MasterAdapter implements MessageHandler
 {
     private static final int EVENT_LIMIT = 64;
@@ -26,20 +27,21 @@ final class MasterAdapter implements MessageHandler
     private final StopInstanceDecoder stopInstance = new StopInstanceDecoder();
     private final OfferSeatDecoder offerSeat = new OfferSeatDecoder();
     private final VacateSeatDecoder vacateSeat = new VacateSeatDecoder();
+    private final NodeDrainingDecoder nodeDraining = new NodeDrainingDecoder();
 
     private final UnsafeBuffer bytes = new UnsafeBuffer(0, 0);
     private final RingBuffer events;
-    private final InstanceDirectory instances;
+    private final InstanceRegistry instances;
     private final InstanceHost host;
-    private final InstanceStarts starts;
-    private final ExpandableRingBuffer.MessageConsumer toLoaded = this::onKeptEvent;
+    private final InstanceStarter starts;
+    private boolean isDraining;
     private long nowNs;
 
     MasterAdapter(
         final RingBuffer events,
-        final InstanceDirectory instances,
+        final InstanceRegistry instances,
         final InstanceHost host,
-        final InstanceStarts starts)
+        final InstanceStarter starts)
     {
         this.starts = starts;
         this.events = events;
@@ -47,7 +49,7 @@ final class MasterAdapter implements MessageHandler
         this.host = host;
     }
 
-    /** Takes events, but none while there might be no room for the commands that answer them. */
+    /** Reads events, but none while there may be no room for the commands that they cause. */
     int poll(final long newNowNs)
     {
         nowNs = newNowNs;
@@ -62,6 +64,7 @@ final class MasterAdapter implements MessageHandler
             case WorkerChannel.NEW_INCARNATION ->
             {
                 stopAll();
+                isDraining = false;
                 host.master().incarnation(buffer.getInt(index));
             }
             case WorkerChannel.NODE_GONE -> instances.onNodeGone(buffer.getInt(index), nowNs);
@@ -69,7 +72,13 @@ final class MasterAdapter implements MessageHandler
         }
     }
 
-    /** Stops all instances, and forgets those that load. */
+    /** True while a game is loading. Its thread does not notify the worker. */
+    boolean isLoading()
+    {
+        return starts.loading.count() > 0;
+    }
+
+    /** Stops all instances, and cancels those that are loading. */
     void stopAll()
     {
         starts.loading.cancelAll();
@@ -85,16 +94,13 @@ final class MasterAdapter implements MessageHandler
         }
         if (starts.start(loaded))
         {
-            loaded.events.consume(toLoaded, Integer.MAX_VALUE);
+            if (isDraining)
+            {
+                instances.nodeStopping(loaded.instanceId);
+            }
+            loaded.forEachOffer((offer) -> on(offerSeat.wrapAndApplyHeader(offer, 0, header)));
         }
         return 1;
-    }
-
-    private boolean onKeptEvent(
-        final MutableDirectBuffer buffer, final int offset, final int length, final int headOffset)
-    {
-        onEvent(buffer, offset, length);
-        return true;
     }
 
     private void onEvent(final MutableDirectBuffer buffer, final int index, final int length)
@@ -107,20 +113,31 @@ final class MasterAdapter implements MessageHandler
             case OfferSeatDecoder.TEMPLATE_ID ->
             {
                 offerSeat.wrapAndApplyHeader(buffer, index, header);
-                if (!starts.loading.keep(offerSeat.instanceId(), buffer, index, length))
+                final LoadingInstance loading = starts.loading.byId(offerSeat.instanceId());
+                if (loading == null)
                 {
                     on(offerSeat);
+                }
+                else
+                {
+                    loading.add(offerSeat.userId(), buffer, index, length);
                 }
             }
             case VacateSeatDecoder.TEMPLATE_ID ->
             {
                 vacateSeat.wrapAndApplyHeader(buffer, index, header);
-                if (!starts.loading.keep(vacateSeat.instanceId(), buffer, index, length))
+                final LoadingInstance loading = starts.loading.byId(vacateSeat.instanceId());
+                if (loading == null)
                 {
                     on(vacateSeat);
                 }
+                else
+                {
+                    loading.remove(vacateSeat.userId());
+                }
             }
-            default -> throw new IllegalStateException("the game agent let through " + header.templateId());
+            case NodeDrainingDecoder.TEMPLATE_ID -> on(nodeDraining.wrapAndApplyHeader(buffer, index, header));
+            default -> throw new IllegalStateException("unexpected event " + header.templateId());
         }
     }
 
@@ -128,7 +145,7 @@ final class MasterAdapter implements MessageHandler
     {
         if (starts.loading.cancel(event.instanceId()))
         {
-            host.master().instanceForgotten(event.instanceId());
+            host.master().instanceRemoved(event.instanceId());
             return;
         }
         final Instance instance = instances.byId(event.instanceId());
@@ -136,6 +153,17 @@ final class MasterAdapter implements MessageHandler
         {
             instance.stop();
             instances.remove(instance);
+        }
+    }
+
+    /** The master repeats the event after a loss of the link; each game is notified once. */
+    private void on(final NodeDrainingDecoder event)
+    {
+        final boolean wasDraining = isDraining;
+        isDraining = event.isDraining() == BooleanType.TRUE;
+        if (isDraining && !wasDraining)
+        {
+            instances.nodeStopping();
         }
     }
 
@@ -151,9 +179,10 @@ final class MasterAdapter implements MessageHandler
         {
             final String name = event.name();
             event.wrapJoinData(bytes);
-            instance.offer(
+            instance.offerSeat(
                 event.seat(),
-                MessageValues.player(event.userId(), name, event.partyId(), event.team(), bytes),
+                MessageConverter.player(event.userId(), name, event.partyId(), event.team(), bytes),
+                event.eventSeq(),
                 nowNs);
             removeIfGone(instance);
         }
@@ -164,14 +193,14 @@ final class MasterAdapter implements MessageHandler
         final Instance instance = instances.byId(event.instanceId());
         if (instance != null)
         {
-            instance.vacate(event.userId(), MessageValues.reason(event.reasonRaw()), nowNs);
+            instance.vacate(event.userId(), MessageConverter.reason(event.reasonRaw()), nowNs);
             removeIfGone(instance);
         }
     }
 
     private void removeIfGone(final Instance instance)
     {
-        if (instance.isGone())
+        if (instance.isClosed())
         {
             instances.remove(instance);
         }

@@ -7,13 +7,13 @@ import io.muster.codecs.RefusalCode;
 import io.muster.codecs.SeatAckDecoder;
 import io.muster.codecs.SeatInputDecoder;
 import io.muster.game.instance.Instance;
-import io.muster.game.instance.InstanceDirectory;
+import io.muster.game.instance.InstanceRegistry;
 import io.muster.game.instance.PlayPublisher;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.MessageHandler;
 import org.agrona.concurrent.ringbuffer.RingBuffer;
 
-/** What players say to the instances of one worker. */
+/** Passes players' packets to the instances of one worker. */
 final class PlayAdapter implements MessageHandler
 {
     private static final int PACKET_LIMIT = 256;
@@ -25,11 +25,11 @@ final class PlayAdapter implements MessageHandler
     private final SeatAckDecoder seatAck = new SeatAckDecoder();
 
     private final RingBuffer fromPlayers;
-    private final InstanceDirectory instances;
+    private final InstanceRegistry instances;
     private final PlayPublisher players;
     private long nowNs;
 
-    PlayAdapter(final RingBuffer fromPlayers, final InstanceDirectory instances, final PlayPublisher players)
+    PlayAdapter(final RingBuffer fromPlayers, final InstanceRegistry instances, final PlayPublisher players)
     {
         this.fromPlayers = fromPlayers;
         this.instances = instances;
@@ -53,7 +53,7 @@ final class PlayAdapter implements MessageHandler
             case DetachSeatDecoder.TEMPLATE_ID -> on(detachSeat.wrapAndApplyHeader(buffer, index, header));
             case SeatInputDecoder.TEMPLATE_ID -> on(nodeId, seatInput.wrapAndApplyHeader(buffer, index, header));
             case SeatAckDecoder.TEMPLATE_ID -> on(seatAck.wrapAndApplyHeader(buffer, index, header));
-            default -> throw new IllegalStateException("the game agent let through " + header.templateId());
+            default -> throw new IllegalStateException("unexpected packet " + header.templateId());
         }
     }
 
@@ -62,7 +62,7 @@ final class PlayAdapter implements MessageHandler
         final Instance instance = instances.byId(packet.instanceId());
         if (instance == null)
         {
-            refuse(packet.nodeId(), packet.instanceId(), packet.userId());
+            reject(packet.nodeId(), packet.instanceId(), packet.userId(), packet.eventSeq());
         }
         else
         {
@@ -86,7 +86,7 @@ final class PlayAdapter implements MessageHandler
         final Instance instance = instances.byId(packet.instanceId());
         if (instance == null)
         {
-            refuse(nodeId, packet.instanceId(), packet.userId());
+            reject(nodeId, packet.instanceId(), packet.userId(), packet.eventSeq());
         }
         else
         {
@@ -105,16 +105,16 @@ final class PlayAdapter implements MessageHandler
         }
     }
 
-    private void refuse(final int nodeId, final long instanceId, final long userId)
+    private void reject(final int nodeId, final long instanceId, final long userId, final long eventSeq)
     {
-        final boolean hasEnded = instances.hasEnded(instanceId);
-        players.seatRefused(
-            nodeId, instanceId, userId, hasEnded ? RefusalCode.INSTANCE_ENDED : RefusalCode.INSTANCE_UNKNOWN);
+        final RefusalCode code =
+            instances.hasEnded(instanceId) ? RefusalCode.INSTANCE_ENDED : RefusalCode.INSTANCE_UNKNOWN;
+        players.seatRefused(nodeId, instanceId, userId, eventSeq, code);
     }
 
     private void removeIfGone(final Instance instance)
     {
-        if (instance.isGone())
+        if (instance.isClosed())
         {
             instances.remove(instance);
         }

@@ -1,9 +1,10 @@
 package io.muster.game.worker;
 
 import io.muster.game.GameType;
-import io.muster.game.instance.InstanceDirectory;
+import io.muster.game.instance.InstanceRegistry;
 import io.muster.game.instance.InstanceHost;
 import io.muster.game.instance.MasterPublisher;
+import io.muster.game.output.BufferPool;
 import io.muster.game.progress.SlowestInstances;
 import io.muster.game.instance.TickWheel;
 import io.muster.game.progress.WorkerProgress;
@@ -16,30 +17,32 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The duty cycle of a worker: hears the master, hears the players, and moves every instance on by one tick when it
- * is due.
+ * The duty cycle of a worker: it polls the master's events and the players' packets, and runs the ticks that are due.
  * <p>
- * All instances of the worker are touched by this agent's thread alone.
+ * Only this agent's thread uses the worker's instances.
  */
 public final class WorkerAgent implements Agent
 {
     private static final long WINDOW_NS = TimeUnit.SECONDS.toNanos(5);
+    /** Delays ticks by half as much on average, and limits the duty cycles of a worker with few instances. */
+    private static final long TICK_DELAY_MAX_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
     private final int index;
     private final NanoClock clock;
     private final WorkerProgress progress;
     private final MasterPublisher toMaster;
+    private final BufferPool buffers;
     private final TickWheel[] wheels;
-    private final InstanceDirectory instances;
+    private final InstanceRegistry instances;
     private final MasterAdapter fromMaster;
     private final PlayAdapter fromPlayers;
-    private final Punctuality punctuality;
+    private final TickLateness tickLateness;
     private final SlowestInstances slowest = new SlowestInstances();
     private long windowEndNs;
 
     /**
-     * @param host   of all its instances; its ways out are the channel's.
-     * @param loader runs what games have to load.
+     * @param host   the context of all its instances, connected to the same channel.
+     * @param loader loads games.
      */
     public WorkerAgent(
         final int index,
@@ -54,26 +57,33 @@ public final class WorkerAgent implements Agent
         this.clock = clock;
         progress = channel.progress();
         toMaster = host.master();
+        buffers = host.pool();
         wheels = types.stream()
             .map((type) -> new TickWheel(type, clock, host.counters(), progress))
             .toArray(TickWheel[]::new);
-        instances = new InstanceDirectory(wheels, host, progress);
-        fromMaster = new MasterAdapter(channel.events(), instances, host, new InstanceStarts(instances, host, loader));
+        instances = new InstanceRegistry(wheels, host, progress);
+        fromMaster = new MasterAdapter(channel.events(), instances, host, new InstanceStarter(instances, host, loader));
         fromPlayers = new PlayAdapter(channel.fromPlayers(), instances, host.players());
         final long nowNs = clock.nanoTime();
-        punctuality = new Punctuality(counters, index, nowNs);
+        tickLateness = new TickLateness(counters, index, nowNs);
         windowEndNs = nowNs + WINDOW_NS;
     }
 
-    /** The instances whose ticks took the most time, for any thread to read. */
+    /** Returns the instances whose ticks took the most time. Any thread may read them. */
     public SlowestInstances slowest()
     {
         return slowest;
     }
 
+    /** Returns how long the worker may sleep without a message. Called by its own thread. */
+    public long timerNs()
+    {
+        return instances.isEmpty() && !fromMaster.isLoading() ? Long.MAX_VALUE : TICK_DELAY_MAX_NS;
+    }
+
     /**
-     * Commands that wait for the master go first: while some do, instances rest, so that no more come. The master's
-     * events decide which players and instances there are. Inputs come before their tick.
+     * First sends queued commands to the master. While some remain, instances do not run, so that they cause no more.
+     * Events come next, because they create and remove instances and seats. Inputs precede their tick.
      */
     @Override
     public int doWork()
@@ -88,18 +98,19 @@ public final class WorkerAgent implements Agent
         int ticked = 0;
         for (final TickWheel wheel : wheels)
         {
-            final int now = wheel.turn(nowNs, instances);
+            final int now = wheel.tickDueSlot(nowNs, instances);
             if (now > 0)
             {
-                punctuality.ticked(now, wheel.lateNs());
+                tickLateness.record(now, wheel.lateNs());
                 ticked += now;
             }
         }
-        punctuality.publish(nowNs);
+        tickLateness.publish(nowNs);
         if (nowNs - windowEndNs >= 0)
         {
             windowEndNs = nowNs + WINDOW_NS;
             publishSlowest();
+            buffers.trim();
         }
         return ticked;
     }

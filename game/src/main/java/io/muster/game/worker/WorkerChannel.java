@@ -10,29 +10,30 @@ import org.agrona.concurrent.ringbuffer.RingBuffer;
 import static org.agrona.concurrent.ringbuffer.RingBufferDescriptor.TRAILER_LENGTH;
 
 /**
- * Everything that the game agent and one worker share: four bounded rings with one thread at each end, and the worker's
- * progress.
+ * The objects that the game agent and one worker share: four bounded ring buffers, each with one thread at either end,
+ * and the worker's progress.
  *
- * @param events      master to worker. The type id of a message is {@link #EVENT}, {@link #NEW_INCARNATION} or
- *                    {@link #NODE_GONE}.
- * @param fromPlayers packets to the worker. The type id is the session node plus 1, or 1 when it is not known.
- * @param commands    worker to master. The type id is the worker's incarnation, or {@link
- *                    MasterPublisher#INSTANCE_FORGOTTEN}.
- * @param toPlayers   packets from the worker. The type id is the session node that they are for.
+ * @param events      from the master to the worker. The type id of a message is {@link #EVENT},
+ *                    {@link #NEW_INCARNATION} or {@link #NODE_GONE}.
+ * @param fromPlayers packets to the worker. The type id is the session node's id plus 1, or 1 if it is unknown.
+ * @param commands    from the worker to the master. The type id is the worker's incarnation, or {@link
+ *                    MasterPublisher#INSTANCE_REMOVED}.
+ * @param toPlayers   packets from the worker. The type id is the id of the destination session node.
+ * @param progress    of the worker.
  */
 public record WorkerChannel(
     RingBuffer events, RingBuffer fromPlayers, RingBuffer commands, RingBuffer toPlayers, WorkerProgress progress)
 {
-    /** A whole event of the master, header first. */
+    /** An event of the master, with its message header. */
     public static final int EVENT = 1;
 
-    /** The number of an incarnation, an int: the worker stops what it has and begins without instances. */
+    /** The number of a new incarnation, an int. The worker stops all instances and starts without any. */
     public static final int NEW_INCARNATION = 2;
 
-    /** The number of a session node that is lost, an int. */
+    /** The id of a lost session node, an int. */
     public static final int NODE_GONE = 3;
 
-    /** Makes a channel with rings of the given bytes, powers of two. */
+    /** Creates a channel with ring buffers of the given sizes, which must be powers of two. */
     public static WorkerChannel ofBytes(final int controlBytes, final int packetBytes)
     {
         return new WorkerChannel(

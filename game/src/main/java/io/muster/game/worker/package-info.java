@@ -4,8 +4,8 @@
  *   game agent ──events, packets──> WorkerChannel ──> MasterAdapter, PlayAdapter ──> instances, on their tick wheels
  *   game agent <──commands, packets── WorkerChannel <── MasterPublisher, PlayPublisher
  * </pre>
- * Hears StartInstance, StopInstance, OfferSeat and VacateSeat of the master, and AttachSeat, DetachSeat,
- * SeatInput and SeatAck of players, checked before by the game agent. A worker's thread owns its instances and
- * shares nothing but the channel. It never touches Aeron, and it never waits.
+ * Handles StartInstance, StopInstance, OfferSeat and VacateSeat from the master, and AttachSeat, DetachSeat, SeatInput
+ * and SeatAck from players, which the game agent has validated. A worker's thread owns its instances and shares only
+ * the channel with other threads. It never uses Aeron and never blocks.
  */
 package io.muster.game.worker;

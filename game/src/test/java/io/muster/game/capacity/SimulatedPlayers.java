@@ -9,7 +9,7 @@ import io.muster.codecs.samples.ArenaMoveEncoder;
 import io.muster.codecs.samples.MessageHeaderEncoder;
 import io.muster.game.host.MasterPort;
 import io.muster.game.host.PlayPort;
-import io.muster.game.worker.Messages;
+import io.muster.game.worker.TestMessages;
 import io.muster.node.link.LinkListener;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -17,8 +17,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A master that starts instances and seats players, and players who move and acknowledge what they saw 20 times a
- * second. All on the game agent's thread.
+ * Simulates a master that starts instances and seats players, and players who move and acknowledge outputs 20 times a
+ * second. Runs on the game agent's thread.
  */
 final class SimulatedPlayers implements PlayPort, MasterPort
 {
@@ -29,27 +29,27 @@ final class SimulatedPlayers implements PlayPort, MasterPort
     private final int arenas;
     private final int playersPerArena;
     private final int boards;
-    private final Messages messages = new Messages();
+    private final TestMessages messages = new TestMessages();
     private final Header header = new Header(0, 16);
     private final UnsafeBuffer frame = new UnsafeBuffer(new byte[DataHeaderFlyweight.HEADER_LENGTH]);
     private final MessageHeaderDecoder packetHeader = new MessageHeaderDecoder();
     private final SeatOutputDecoder output = new SeatOutputDecoder();
     private final byte[] move = new byte[MessageHeaderEncoder.ENCODED_LENGTH + ArenaMoveEncoder.BLOCK_LENGTH];
-    private final long[] seen;
+    private final long[] receivedSeq;
     private final long[] inputSeq;
     private LinkListener listener;
     private int started;
     private int attached;
     private int acked;
-    private long moved;
-    private long beganNs;
+    private long moves;
+    private long startNs;
 
     SimulatedPlayers(final int arenas, final int playersPerArena, final int boards)
     {
         this.arenas = arenas;
         this.playersPerArena = playersPerArena;
         this.boards = boards;
-        seen = new long[count() + 1];
+        receivedSeq = new long[count() + 1];
         inputSeq = new long[count() + 1];
         header.buffer(frame);
         header.offset(0);
@@ -68,7 +68,7 @@ final class SimulatedPlayers implements PlayPort, MasterPort
         return arenas * playersPerArena + boards * 2;
     }
 
-    /** As the master: boards first, so that the arenas' rounds begin last. */
+    /** Acts as the master. Starts boards first, so that the arenas' rounds begin last. */
     @Override
     public int poll(final long nowNs)
     {
@@ -77,10 +77,10 @@ final class SimulatedPlayers implements PlayPort, MasterPort
         {
             final boolean isBoard = started < boards;
             final long instanceId = ++started;
-            say(messages.startInstance(instanceId, isBoard ? "connect-four" : "arena", 0));
+            sendEvent(messages.startInstance(instanceId, isBoard ? "connect-four" : "arena", 0));
             for (int seat = 0; seat < (isBoard ? 2 : playersPerArena); seat++)
             {
-                say(messages.offerSeat(instanceId, userOf(instanceId, seat), seat, "player"));
+                sendEvent(messages.offerSeat(instanceId, userOf(instanceId, seat), seat, "player"));
             }
             seated++;
         }
@@ -93,7 +93,7 @@ final class SimulatedPlayers implements PlayPort, MasterPort
         return true;
     }
 
-    /** As session nodes: attach whoever was seated, and then move one player after another, evenly in time. */
+    /** Acts as the session nodes. Attaches all seated players, then sends their moves at an even rate. */
     @Override
     public int poll(final FragmentHandler packets, final int fragmentLimit)
     {
@@ -102,30 +102,31 @@ final class SimulatedPlayers implements PlayPort, MasterPort
             return 0;
         }
 
-        int said = 0;
-        while (attached < count() && said < fragmentLimit)
+        int sent = 0;
+        while (attached < count() && sent < fragmentLimit)
         {
             attached++;
-            say(packets, messages.attachSeat(NODE, instanceOf(attached), attached, 1, 0));
-            beganNs = System.nanoTime();
-            said++;
+            sendPacket(packets, messages.attachSeat(NODE, instanceOf(attached), attached, 1, 0));
+            startNs = System.nanoTime();
+            sent++;
         }
-        while (acked < boards * 2 && acked < attached && seen[acked + 1] >= 1 + (acked + 1) % 2 && said < fragmentLimit)
+        while (acked < boards * 2 && acked < attached && receivedSeq[acked + 1] >= 1 + (acked + 1) % 2 &&
+            sent < fragmentLimit)
         {
-            acked++; // Who sits at a board has nothing to say but this. The first has seen two boards, the second one.
-            say(packets, messages.seatAck(instanceOf(acked), acked, seen[acked]));
-            said++;
+            acked++; // Players at a board only acknowledge. The first has received two boards, the second one.
+            sendPacket(packets, messages.seatAck(instanceOf(acked), acked, receivedSeq[acked]));
+            sent++;
         }
-        final int movers = arenas * playersPerArena;
-        final long due = movers == 0 ? 0 : (System.nanoTime() - beganNs) * movers / MOVE_NS;
-        while (attached == count() && moved < due && said < fragmentLimit)
+        final int movingPlayers = arenas * playersPerArena;
+        final long due = movingPlayers == 0 ? 0 : (System.nanoTime() - startNs) * movingPlayers / MOVE_NS;
+        while (attached == count() && moves < due && sent < fragmentLimit)
         {
-            final int player = boards * 2 + 1 + (int)(moved++ % movers);
-            say(packets, messages.seatInput(
-                instanceOf(player), player, ++inputSeq[player], seen[player], move));
-            said++;
+            final int player = boards * 2 + 1 + (int)(moves++ % movingPlayers);
+            sendPacket(packets, messages.seatInput(
+                instanceOf(player), player, ++inputSeq[player], receivedSeq[player], move));
+            sent++;
         }
-        return said;
+        return sent;
     }
 
     @Override
@@ -134,7 +135,7 @@ final class SimulatedPlayers implements PlayPort, MasterPort
         if (packetHeader.wrap(buffer, offset).templateId() == SeatOutputDecoder.TEMPLATE_ID)
         {
             output.wrapAndApplyHeader(buffer, offset, packetHeader);
-            seen[(int)output.userId()] = output.outputSeq();
+            receivedSeq[(int)output.userId()] = output.outputSeq();
         }
         return true;
     }
@@ -142,13 +143,13 @@ final class SimulatedPlayers implements PlayPort, MasterPort
     @Override
     public void onNodeUp(final int nodeId, final String playEndpoint)
     {
-        throw new IllegalStateException("nobody comes up");
+        throw new IllegalStateException("no node starts");
     }
 
     @Override
     public void onNodeGone(final int nodeId)
     {
-        throw new IllegalStateException("nobody goes");
+        throw new IllegalStateException("no node stops");
     }
 
     @Override
@@ -157,13 +158,13 @@ final class SimulatedPlayers implements PlayPort, MasterPort
         started = 0;
     }
 
-    private void say(final int length)
+    private void sendEvent(final int length)
     {
         final int templateId = packetHeader.wrap(messages.buffer, 0).templateId();
         listener.onEvent(templateId, messages.buffer, 0, length);
     }
 
-    private void say(final FragmentHandler packets, final int length)
+    private void sendPacket(final FragmentHandler packets, final int length)
     {
         packets.onFragment(messages.buffer, 0, length, header);
     }

@@ -7,12 +7,13 @@ import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.NodeKind;
 import io.muster.codecs.SeatOutputDecoder;
 import io.muster.game.journal.Journal;
-import io.muster.game.worker.Messages;
-import io.muster.game.worker.Parrot;
-import io.muster.game.worker.Said;
-import io.muster.node.Drivers;
+import io.muster.game.worker.TestMessages;
+import io.muster.game.worker.ScriptedGame;
+import io.muster.game.worker.MessageSummary;
+import io.muster.node.AeronLauncher;
 import io.muster.node.NodeSettings;
 import io.muster.node.Preflight;
+import io.muster.node.peer.PeerAuthentication;
 import io.muster.node.play.PlayPeers;
 import io.muster.node.settings.Settings;
 import io.muster.node.status.Counters;
@@ -32,7 +33,7 @@ import java.util.function.IntSupplier;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-/** A host and a session node that play over real UDP streams, each with ways as nodes have them. */
+/** Tests a host and a session node that exchange packets over real UDP streams, as nodes do. */
 class AeronPlayTest
 {
     private static final String HOST = "127.0.0.1";
@@ -45,23 +46,25 @@ class AeronPlayTest
 
     private final NodeSettings settings = new NodeSettings(
         Settings.of(null, Map.of("node.aeronDir", CommonContext.generateRandomDirName(), "node.term", "64k")), "game");
-    private final MediaDriver driver = Drivers.launch(settings, AeronPlayTest::fail);
-    private final Aeron aeron = Drivers.connect(settings, AeronPlayTest::fail);
-    private final String gameEndpoint = HOST + ":" + Preflight.udpPort(HOST, 0);
-    private final String sessionEndpoint = HOST + ":" + Preflight.udpPort(HOST, 0);
+    private final MediaDriver driver = AeronLauncher.launchDriver(
+        settings, PeerAuthentication.DISABLED, AeronPlayTest::fail);
+    private final Aeron aeron = AeronLauncher.connect(settings, AeronPlayTest::fail);
+    private final String gameEndpoint = HOST + ":" + Preflight.resolveUdpPort(HOST, 0);
+    private final String sessionEndpoint = HOST + ":" + Preflight.resolveUdpPort(HOST, 0);
 
     private final FakeMaster master = new FakeMaster();
     private final Counters counters = new Counters();
     private final GameHost host = new GameHost(
         new GameSettings(Settings.of(null, Map.of("game.workers", "1", "game.resend", "200ms"))),
-        List.of(new Parrot.Type()), SystemNanoClock.INSTANCE, counters,
-        new GamePorts(master::join, PlayPort.of(new PlayPeers(settings, aeron, gameEndpoint, counters)), Runnable::run,
-            Journal::off, new RecordedReports()));
+        List.of(new ScriptedGame.Type()), SystemNanoClock.INSTANCE, counters,
+        new HostEnvironment(master::join, PlayPort.of(new PlayPeers(settings, aeron, gameEndpoint, counters)),
+            Runnable::run,
+            Journal::off, new RecordingHostListener()));
 
-    private final Messages messages = new Messages();
-    private final List<String> heard = new ArrayList<>();
+    private final TestMessages messages = new TestMessages();
+    private final List<String> received = new ArrayList<>();
     private PlayPeers session = sessionNode();
-    private long seenOutputSeq;
+    private long receivedOutputSeq;
 
     @AfterEach
     void close()
@@ -71,11 +74,11 @@ class AeronPlayTest
     }
 
     @Test
-    void shouldPlayOverRealStreamsAndGoOnWhenTheSessionNodeComesAgain()
+    void shouldPlayOverRealStreamsAndContinueAfterARestartOfTheSessionNode()
     {
-        master.say(master.messages.nodeUp(SESSION_NODE, NodeKind.SESSION, sessionEndpoint));
-        master.say(master.messages.startInstance(GAME, "parrot", 2));
-        master.say(master.messages.offerSeat(GAME, ANN, 0, "ann"));
+        master.sendEvent(master.messages.nodeUp(SESSION_NODE, NodeKind.SESSION, sessionEndpoint));
+        master.sendEvent(master.messages.startInstance(GAME, "parrot", 2));
+        master.sendEvent(master.messages.offerSeat(GAME, ANN, 0, "ann"));
         attach(1);
 
         for (int seq = 1; seq <= OUTPUTS; seq++)
@@ -83,50 +86,50 @@ class AeronPlayTest
             input(seq);
             if (seq == OUTPUTS / 2)
             {
-                beAwayFor(5);
+                crashSessionNodeFor(5);
                 for (int again = 1; again <= seq; again++)
                 {
                     input(again);
                 }
             }
-            final long wanted = seq - 20;
-            await("output " + wanted, () -> seenOutputSeq >= wanted);
+            final long expected = seq - 20;
+            await("output " + expected, () -> receivedOutputSeq >= expected);
         }
 
-        await("the last output", () -> seenOutputSeq == OUTPUTS);
+        await("the last output", () -> receivedOutputSeq == OUTPUTS);
         assertEquals(OUTPUTS, host.counted().inputsApplied.get());
-        say(() -> messages.seatInput(GAME, ANN, OUTPUTS + 1, OUTPUTS, new byte[]{ 'q' }));
-        await("the end", () -> master.heard.contains("ended 7"));
+        send(() -> messages.seatInput(GAME, ANN, OUTPUTS + 1, OUTPUTS, new byte[]{ 'q' }));
+        await("the end", () -> master.received.contains("ended 7"));
     }
 
     @Test
-    void shouldRefuseByTheStreamThatAPacketCameBy()
+    void shouldSendARefusalToTheSessionNodeOfTheStream()
     {
-        master.say(master.messages.nodeUp(SESSION_NODE, NodeKind.SESSION, sessionEndpoint));
+        master.sendEvent(master.messages.nodeUp(SESSION_NODE, NodeKind.SESSION, sessionEndpoint));
         await("refusal of an attachment", () ->
         {
-            say(() -> messages.attachSeat(SESSION_NODE, 99, ANN, 1, 0));
-            return heard.contains("refused INSTANCE_UNKNOWN");
+            send(() -> messages.attachSeat(SESSION_NODE, 99, ANN, 1, 0));
+            return received.contains("refused INSTANCE_UNKNOWN");
         });
-        heard.clear();
+        received.clear();
         await("refusal of an input", () ->
         {
-            say(() -> messages.seatInput(99, ANN, 1, 0, new byte[1]));
-            return heard.contains("refused INSTANCE_UNKNOWN");
+            send(() -> messages.seatInput(99, ANN, 1, 0, new byte[1]));
+            return received.contains("refused INSTANCE_UNKNOWN");
         });
     }
 
-    /** The session node dies with what is on its way, and another takes its place, with the player on it. */
-    private void beAwayFor(final int cycles)
+    /** Crashes the session node with the packets in flight, and attaches the player to a new one. */
+    private void crashSessionNodeFor(final int cycles)
     {
         session.close();
-        master.say(master.messages.nodeGone(SESSION_NODE));
+        master.sendEvent(master.messages.nodeGone(SESSION_NODE));
         for (int i = 0; i < cycles; i++)
         {
             work();
         }
         session = sessionNode();
-        master.say(master.messages.nodeUp(SESSION_NODE, NodeKind.SESSION, sessionEndpoint));
+        master.sendEvent(master.messages.nodeUp(SESSION_NODE, NodeKind.SESSION, sessionEndpoint));
         attach(2);
     }
 
@@ -139,36 +142,37 @@ class AeronPlayTest
 
     private void input(final int seq)
     {
-        final String word = seq % 10 == 0 ? "f" : "e" + seq;
-        say(() -> messages.seatInput(GAME, ANN, seq, seenOutputSeq, word.getBytes()));
+        final String text = seq % 10 == 0 ? "f" : "e" + seq;
+        send(() -> messages.seatInput(GAME, ANN, seq, receivedOutputSeq, text.getBytes()));
     }
 
-    /** Ask until an answer has come. */
+    /** Sends the packet until a reply has arrived. */
     private void attach(final int attachment)
     {
-        heard.clear();
+        received.clear();
         await("attachment " + attachment, () ->
         {
-            say(() -> messages.attachSeat(SESSION_NODE, GAME, ANN, attachment, seenOutputSeq));
-            return heard.stream().anyMatch((word) -> word.startsWith("attached"));
+            send(() -> messages.attachSeat(SESSION_NODE, GAME, ANN, attachment, receivedOutputSeq));
+            return received.stream().anyMatch((message) -> message.startsWith("attached"));
         });
     }
 
-    /** Send until the way takes it. */
-    private void say(final IntSupplier message)
+    /** Offers a packet until the publication accepts it. */
+    private void send(final IntSupplier message)
     {
-        await("a way to the game node", () -> session.offer(
+        await("a connection to the game node", () -> session.offer(
             GAME_NODE, messages.buffer, 0, message.getAsInt()));
     }
 
     private void await(final String what, final BooleanSupplier condition)
     {
-        final long beganNs = System.nanoTime();
+        final long startNs = System.nanoTime();
         while (!condition.getAsBoolean())
         {
-            if (System.nanoTime() - beganNs > DEADLINE_NS)
+            if (System.nanoTime() - startNs > DEADLINE_NS)
             {
-                throw new AssertionError("after 30 s still not: " + what + "; seen " + seenOutputSeq + " " + heard);
+                throw new AssertionError(
+                    "not within 30 s: " + what + "; received " + receivedOutputSeq + " " + received);
             }
             work();
             LockSupport.parkNanos(TimeUnit.MICROSECONDS.toNanos(100));
@@ -178,25 +182,25 @@ class AeronPlayTest
     private void work()
     {
         host.doWork();
-        session.poll((buffer, offset, length, header) -> hear(buffer, offset), 10);
+        session.poll((buffer, offset, length, header) -> onPacket(buffer, offset), 10);
     }
 
-    private void hear(final DirectBuffer buffer, final int offset)
+    private void onPacket(final DirectBuffer buffer, final int offset)
     {
         final MessageHeaderDecoder header = new MessageHeaderDecoder().wrap(buffer, offset);
         if (header.templateId() != SeatOutputDecoder.TEMPLATE_ID)
         {
-            heard.add(Said.of(buffer, offset));
+            received.add(MessageSummary.of(buffer, offset));
             return;
         }
 
         final SeatOutputDecoder output = new SeatOutputDecoder().wrapAndApplyHeader(buffer, offset, header);
-        if (output.outputSeq() == seenOutputSeq + 1)
+        if (output.outputSeq() == receivedOutputSeq + 1)
         {
             final int length = output.outputSeq() % 10 == 0 ? 4096 : ("e" + output.outputSeq()).length();
             assertEquals(length, output.payloadLength());
-            seenOutputSeq++;
-            session.offer(GAME_NODE, messages.buffer, 0, messages.seatAck(GAME, ANN, seenOutputSeq));
+            receivedOutputSeq++;
+            session.offer(GAME_NODE, messages.buffer, 0, messages.seatAck(GAME, ANN, receivedOutputSeq));
         }
     }
 

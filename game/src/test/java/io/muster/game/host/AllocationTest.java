@@ -24,7 +24,7 @@ import java.util.concurrent.TimeUnit;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** From packet in to packet out, all in one thread: the game agent, two workers, and arenas full of players. */
+/** Tests the whole path from incoming to outgoing packets: the game agent, two workers, and full arenas. */
 class AllocationTest
 {
     private static final int ARENAS = 4;
@@ -33,30 +33,30 @@ class AllocationTest
     @TempDir
     private Path dir;
 
-    private HostStand stand = new HostStand();
+    private HostFixture fixture = new HostFixture();
     private final byte[] move = move();
-    private final long[] seen = new long[ARENAS * SEATS];
+    private final long[] receivedSeq = new long[ARENAS * SEATS];
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final SeatOutputDecoder output = new SeatOutputDecoder();
     private long firstUserId;
     private long inputSeq;
     private long outputs;
 
-    /** The journal of every game goes to a real capture, which another thread writes. */
+    /** The journals are written to a real capture by another thread. */
     @Test
-    void shouldAllocateNothingMoreWhileItCaptures()
+    void shouldAllocateNothingForCapture()
     {
         final Counters counters = new Counters();
         final CaptureSettings settings = new CaptureSettings(
             Settings.of(null, Map.of("capture.dir", dir.toString(), "capture.diskMin", "0", "capture.ring", "64m")));
         try (CaptureThread capture = new CaptureThread(settings, NodeKind.GAME, 1, counters, (thrown) -> {}))
         {
-            stand = new HostStand(new Journal(capture.capture().ring(), TimeUnit.SECONDS.toNanos(1)));
+            fixture = new HostFixture(new Journal(capture.capture().createRing(), TimeUnit.SECONDS.toNanos(1)));
             shouldAllocateNothingPerPacketAndTick();
         }
-        assertTrue(counters.value("capture_messages_total") > 150 * ARENAS * SEATS, "every input, and more");
+        assertTrue(counters.value("capture_messages_total") > 150 * ARENAS * SEATS, "at least every input");
         assertEquals(0, counters.value("capture_dropped_total"));
-        assertEquals(0, stand.counted.statesFailed.get());
+        assertEquals(0, fixture.counted.statesFailed.get());
     }
 
     @Test
@@ -64,44 +64,44 @@ class AllocationTest
     {
         for (int round = 0; round < 20; round++)
         {
-            begin(round); // Warm up, so that the JIT and the class loader have had their share.
+            begin(round); // Warm-up: the JIT compiler and the class loader allocate, too.
             play(150);
         }
 
         begin(20);
         play(20);
-        stand.master.isForgetful = true;
+        fixture.master.discardsCommands = true;
         final long outputsBefore = outputs;
         final long bytes = bytesAllocatedBy(() -> play(150));
 
         assertEquals(150L * ARENAS * SEATS, outputs - outputsBefore, 2 * ARENAS * SEATS);
-        assertEquals(0, stand.counted.inputsOutOfOrder.get());
+        assertEquals(0, fixture.counted.inputsOutOfOrder.get());
         assertTrue(bytes < 1_000, bytes + " bytes for " + (outputs - outputsBefore) + " outputs");
     }
 
-    /** A new round of every arena, with every seat taken. */
+    /** Starts a new round of every arena, with all seats taken. */
     private void begin(final int round)
     {
-        stand.players.listener = this::onPacket;
+        fixture.players.listener = this::onPacket;
         firstUserId = 1_000L * (round + 1);
         inputSeq = 0;
         for (int arena = 0; arena < ARENAS; arena++)
         {
-            stand.master.say(stand.master.messages.stopInstance(instanceOf(arena) - 1_000));
-            stand.master.say(stand.master.messages.startInstance(instanceOf(arena), "arena", SEATS));
+            fixture.master.sendEvent(fixture.master.messages.stopInstance(instanceOf(arena) - 1_000));
+            fixture.master.sendEvent(fixture.master.messages.startInstance(instanceOf(arena), "arena", SEATS));
             for (int seat = 0; seat < SEATS; seat++)
             {
                 final int player = arena * SEATS + seat;
-                seen[player] = 0;
-                stand.master.say(stand.master.messages.offerSeat(
+                receivedSeq[player] = 0;
+                fixture.master.sendEvent(fixture.master.messages.offerSeat(
                     instanceOf(arena), firstUserId + player, seat, "player"));
-                stand.attach(1, instanceOf(arena), firstUserId + player);
+                fixture.attach(1, instanceOf(arena), firstUserId + player);
             }
         }
-        stand.pass(50);
+        fixture.advance(50);
     }
 
-    /** Everyone moves, sees and acknowledges at each tick. */
+    /** All players move and acknowledge at each tick. */
     private void play(final int ticks)
     {
         for (int tick = 0; tick < ticks; tick++)
@@ -111,10 +111,10 @@ class AllocationTest
             {
                 final long instanceId = instanceOf(player / SEATS);
                 final long userId = firstUserId + player;
-                stand.say(1, stand.messages.seatInput(instanceId, userId, inputSeq, seen[player], move));
-                stand.say(1, stand.messages.seatAck(instanceId, userId, seen[player]));
+                fixture.deliver(1, fixture.messages.seatInput(instanceId, userId, inputSeq, receivedSeq[player], move));
+                fixture.deliver(1, fixture.messages.seatAck(instanceId, userId, receivedSeq[player]));
             }
-            stand.pass(50);
+            fixture.advance(50);
         }
     }
 
@@ -129,9 +129,9 @@ class AllocationTest
         {
             output.wrapAndApplyHeader(buffer, index, header);
             final int player = (int)(output.userId() - firstUserId);
-            if (player >= 0 && player < seen.length)
+            if (player >= 0 && player < receivedSeq.length)
             {
-                seen[player] = output.outputSeq();
+                receivedSeq[player] = output.outputSeq();
                 outputs++;
             }
         }

@@ -1,22 +1,22 @@
 package io.muster.game.host;
 
 import io.muster.codecs.MessageHeaderDecoder;
-import io.muster.game.worker.Messages;
-import io.muster.game.worker.Said;
+import io.muster.game.worker.TestMessages;
+import io.muster.game.worker.MessageSummary;
 import io.muster.node.link.LinkListener;
 import org.agrona.DirectBuffer;
 
 import java.util.ArrayList;
 import java.util.List;
 
-/** A master written by hand: says what a test wants it to, and writes down what it hears. */
+/** A fake master that sends the events of a test and records commands. */
 final class FakeMaster implements MasterPort
 {
-    final Messages messages = new Messages();
-    final List<String> heard = new ArrayList<>();
+    final TestMessages messages = new TestMessages();
+    final List<String> received = new ArrayList<>();
     LinkListener listener;
     boolean isFull;
-    boolean isForgetful;
+    boolean discardsCommands;
     boolean isClosed;
 
     MasterPort join(final LinkListener newListener)
@@ -25,8 +25,8 @@ final class FakeMaster implements MasterPort
         return this;
     }
 
-    /** Say what was just written to {@link #messages}. */
-    void say(final int length)
+    /** Sends the event that was just written to {@link #messages}. */
+    void sendEvent(final int length)
     {
         final int templateId = new MessageHeaderDecoder().wrap(messages.buffer, 0).templateId();
         listener.onEvent(templateId, messages.buffer, 0, length);
@@ -41,9 +41,9 @@ final class FakeMaster implements MasterPort
     @Override
     public boolean send(final DirectBuffer buffer, final int offset, final int length)
     {
-        if (!isFull && !isForgetful)
+        if (!isFull && !discardsCommands)
         {
-            heard.add(Said.of(buffer, offset));
+            received.add(MessageSummary.of(buffer, offset));
         }
         return !isFull;
     }

@@ -2,7 +2,7 @@ package io.muster.game.host;
 
 import io.muster.codecs.NodeKind;
 import io.muster.codecs.RefusalCode;
-import io.muster.game.dispatch.Workers;
+import io.muster.game.dispatch.WorkerPool;
 import io.muster.game.worker.WorkerChannel;
 import org.junit.jupiter.api.Test;
 
@@ -16,172 +16,187 @@ class GameAgentTest
 {
     private static final int NODE = 1;
 
-    private final HostStand stand = new HostStand();
+    private final HostFixture fixture = new HostFixture();
 
     @Test
-    void shouldCarryAGameFromItsStartToItsEnd()
+    void shouldRunAGameFromItsStartToItsEnd()
     {
-        stand.seat(7, "parrot", 2, 11);
-        assertEquals(List.of("started 7", "accepted 11"), stand.master.heard);
-        assertEquals(List.of("1 attached 0"), stand.packets());
+        fixture.seat(7, "parrot", 2, 11);
+        assertEquals(List.of("started 7", "accepted 11"), fixture.master.received);
+        assertEquals(List.of("1 attached 0"), fixture.packets());
 
-        stand.input(NODE, 7, 11, 1, "e!");
-        stand.input(NODE, 7, 11, 2, "q");
-        stand.pass(100);
-        assertEquals(List.of("1 output 1/2 e!"), stand.packets());
+        fixture.input(NODE, 7, 11, 1, "e!");
+        fixture.input(NODE, 7, 11, 2, "q");
+        fixture.advance(100);
+        assertEquals(List.of("1 output 1/2 e!"), fixture.packets());
 
-        stand.say(NODE, stand.messages.seatAck(7, 11, 1));
-        stand.work();
-        assertEquals(List.of("started 7", "accepted 11", "ended 7"), stand.master.heard);
+        fixture.deliver(NODE, fixture.messages.seatAck(7, 11, 1));
+        fixture.work();
+        assertEquals(List.of("started 7", "accepted 11", "ended 7"), fixture.master.received);
     }
 
     @Test
-    void shouldDeclareWhatItsGamesCanBeFoundByInEachIncarnationBeforeAllElse()
+    void shouldDeclareAttributesAndTagsFirstInEachIncarnation()
     {
-        stand.master.isFull = true;
-        stand.master.listener.onRegistered(1_000);
-        stand.seat(7, "parrot", 2, 11);
-        assertEquals(List.of(), stand.master.heard);
+        fixture.master.isFull = true;
+        fixture.master.listener.onRegistered(1_000);
+        fixture.seat(7, "parrot", 2, 11);
+        assertEquals(List.of(), fixture.master.received);
 
-        stand.master.isFull = false;
-        stand.work();
+        fixture.master.isFull = false;
+        fixture.work();
         final List<String> expected = List.of(
             "declared parrot map:KEYWORD rating:INTEGER #ranked #open",
             "declared arena hall:KEYWORD ends-tick:INTEGER #fresh");
-        assertEquals(expected, stand.master.heard.subList(0, 2));
-        assertEquals(List.of("started 7", "accepted 11"), stand.master.heard.subList(2, 4));
+        assertEquals(expected, fixture.master.received.subList(0, 2));
+        assertEquals(List.of("started 7", "accepted 11"), fixture.master.received.subList(2, 4));
 
-        stand.master.heard.clear();
-        stand.master.listener.onDown(RefusalCode.LEASE_EXPIRED);
-        stand.master.listener.onRegistered(1_000);
-        stand.work();
-        assertEquals(expected, stand.master.heard);
+        fixture.master.received.clear();
+        fixture.master.listener.onDown(RefusalCode.LEASE_EXPIRED);
+        fixture.master.listener.onRegistered(1_000);
+        fixture.work();
+        assertEquals(expected, fixture.master.received);
     }
 
     @Test
-    void shouldSpreadInstancesOverItsWorkersWhateverTheirIds()
+    void shouldDistributeInstancesEvenlyOverWorkers()
     {
         for (int id = 2; id <= 400; id += 2)
         {
-            stand.master.say(stand.master.messages.startInstance(id, "parrot", 2));
+            fixture.master.sendEvent(fixture.master.messages.startInstance(id, "parrot", 2));
         }
-        final Workers workers = new Workers(
+        final WorkerPool workers = new WorkerPool(
             List.of(WorkerChannel.ofBytes(1024, 1024), WorkerChannel.ofBytes(1024, 1024)));
         for (int id = 2; id <= 400; id += 2)
         {
-            workers.place(id);
+            workers.assign(id);
         }
-        stand.work();
+        fixture.work();
 
-        assertEquals(200, stand.counted.instances.get());
+        assertEquals(200, fixture.counted.instances.get());
         assertEquals(100, workers.at(0).instanceCount(), 20);
     }
 
     @Test
-    void shouldKeepCommandsWhileTheLinkIsFull()
+    void shouldQueueCommandsWhileTheLinkIsFull()
     {
-        stand.master.isFull = true;
-        stand.seat(7, "parrot", 2, 11);
-        stand.pass(100);
-        assertEquals(List.of(), stand.master.heard);
+        fixture.master.isFull = true;
+        fixture.seat(7, "parrot", 2, 11);
+        fixture.advance(100);
+        assertEquals(List.of(), fixture.master.received);
 
-        stand.master.isFull = false;
-        stand.work();
-        assertEquals(List.of("started 7", "accepted 11"), stand.master.heard);
+        fixture.master.isFull = false;
+        fixture.work();
+        assertEquals(List.of("started 7", "accepted 11"), fixture.master.received);
     }
 
     @Test
-    void shouldSayNothingOfAnEarlierIncarnation()
+    void shouldSendNoCommandsOfAnEarlierIncarnation()
     {
-        stand.master.listener.onRegistered(3_000);
-        assertTrue(stand.agent.isRegistered());
-        stand.master.isFull = true;
-        stand.seat(7, "parrot", 2, 11);
+        fixture.master.listener.onRegistered(3_000);
+        assertTrue(fixture.agent.isRegistered());
+        fixture.master.isFull = true;
+        fixture.seat(7, "parrot", 2, 11);
 
-        stand.master.listener.onDown(RefusalCode.LEASE_EXPIRED);
-        assertFalse(stand.agent.isRegistered());
-        stand.master.isFull = false;
-        stand.work();
-        assertEquals(List.of(), stand.master.heard);
-        assertEquals(0, stand.counted.instances.get());
+        fixture.master.listener.onDown(RefusalCode.LEASE_EXPIRED);
+        assertFalse(fixture.agent.isRegistered());
+        fixture.master.isFull = false;
+        fixture.work();
+        assertEquals(List.of(), fixture.master.received);
+        assertEquals(0, fixture.counted.instances.get());
 
-        stand.seat(8, "parrot", 2, 11);
-        assertEquals(List.of("started 8", "accepted 11"), stand.master.heard);
-        stand.input(NODE, 7, 11, 1, "e");
-        stand.work();
-        assertTrue(stand.packets().contains("1 refused INSTANCE_ENDED"));
+        fixture.seat(8, "parrot", 2, 11);
+        assertEquals(List.of("started 8", "accepted 11"), fixture.master.received);
+        fixture.input(NODE, 7, 11, 1, "e");
+        fixture.work();
+        assertTrue(fixture.packets().contains("1 refused INSTANCE_ENDED"));
     }
 
     @Test
-    void shouldKnowTheNodesThatTheMasterTellsItOf()
+    void shouldConnectToTheNodesThatTheMasterReports()
     {
-        stand.master.say(stand.master.messages.nodeUp(1, NodeKind.SESSION, "host:1"));
-        stand.master.say(stand.master.messages.nodeUp(2, NodeKind.SESSION, "host:2"));
-        stand.master.say(stand.master.messages.nodeGone(1));
+        fixture.master.sendEvent(fixture.master.messages.nodeUp(1, NodeKind.SESSION, "host:1"));
+        fixture.master.sendEvent(fixture.master.messages.nodeUp(2, NodeKind.SESSION, "host:2"));
+        fixture.master.sendEvent(fixture.master.messages.nodeGone(1));
 
-        assertEquals(List.of("1=host:1", "2=host:2", "1 gone"), stand.players.ways);
+        assertEquals(List.of("1=host:1", "2=host:2", "1 gone"), fixture.players.connections);
     }
 
     @Test
-    void shouldRefuseWhatComesForAnUnknownInstanceByAStreamThatItKnows()
+    void shouldRejectPacketsForUnknownInstancesOnKnownStreams()
     {
-        stand.input(5, 7, 11, 1, "e");
-        stand.work();
-        assertEquals(List.of(), stand.packets());
+        fixture.input(5, 7, 11, 1, "e");
+        fixture.work();
+        assertEquals(List.of(), fixture.packets());
 
-        stand.attach(5, 7, 11);
-        stand.input(5, 7, 11, 1, "e");
-        stand.work();
-        assertEquals(List.of("5 refused INSTANCE_UNKNOWN", "5 refused INSTANCE_UNKNOWN"), stand.packets());
+        fixture.attach(5, 7, 11);
+        fixture.input(5, 7, 11, 1, "e");
+        fixture.work();
+        assertEquals(List.of("5 refused INSTANCE_UNKNOWN", "5 refused INSTANCE_UNKNOWN"), fixture.packets());
     }
 
     @Test
-    void shouldForgetStreamsRatherThanRememberWithoutEnd()
+    void shouldLimitTheNumberOfKnownStreams()
     {
         for (int stream = 1; stream <= 3 * PacketRouter.STREAMS_MAX; stream++)
         {
-            stand.say(stream, stand.messages.attachSeat(stream, 7, 11, 1, 0));
-            stand.work();
-            assertEquals(List.of(stream + " refused INSTANCE_UNKNOWN"), stand.packets());
+            fixture.deliver(stream, fixture.messages.attachSeat(stream, 7, 11, 1, 0));
+            fixture.work();
+            assertEquals(List.of(stream + " refused INSTANCE_UNKNOWN"), fixture.packets());
         }
-        stand.input(3 * PacketRouter.STREAMS_MAX, 7, 11, 1, "e");
-        stand.work();
-        assertEquals(1, stand.packets().size());
+        fixture.input(3 * PacketRouter.STREAMS_MAX, 7, 11, 1, "e");
+        fixture.work();
+        assertEquals(1, fixture.packets().size());
     }
 
     @Test
-    void shouldKeepEventsThatFindTheirWorkersRingFull()
+    void shouldQueueEventsWhileAWorkersRingBufferIsFull()
     {
         for (int id = 1; id <= 1_000; id++)
         {
-            stand.master.say(stand.master.messages.startInstance(id, "parrot", 2));
-            stand.master.say(stand.master.messages.offerSeat(id, 10_000 + id, 0, "player " + id));
+            fixture.master.sendEvent(fixture.master.messages.startInstance(id, "parrot", 2));
+            fixture.master.sendEvent(fixture.master.messages.offerSeat(id, 10_000 + id, 0, "player " + id));
         }
-        stand.work();
+        fixture.work();
 
-        assertEquals(1_000, stand.counted.seatsTaken.get());
+        assertEquals(1_000, fixture.counted.seatsTaken.get());
     }
 
     @Test
-    void shouldDropPacketsThatFindTheirWorkerBusyAndGoOn()
+    void shouldAcceptNoNewInstancesWhileMemoryIsShort()
     {
-        stand.seat(7, "parrot", 2, 11);
+        fixture.master.listener.onRegistered(1_000);
+        fixture.work();
+        fixture.master.received.clear();
+        fixture.counted.bufferBytes.set(Runtime.getRuntime().maxMemory() / 4);
+        fixture.advance(200);
+        assertEquals(List.of("capacity 0"), fixture.master.received);
+
+        fixture.counted.bufferBytes.set(0);
+        fixture.advance(200);
+        assertEquals(List.of("capacity 0", "capacity 1000"), fixture.master.received);
+    }
+
+    @Test
+    void shouldDropPacketsWhileAWorkersRingBufferIsFull()
+    {
+        fixture.seat(7, "parrot", 2, 11);
         for (int i = 0; i < 100_000; i++)
         {
-            stand.input(NODE, 7, 11, 2, "e");
+            fixture.input(NODE, 7, 11, 2, "e");
         }
-        stand.work();
-        stand.input(NODE, 7, 11, 1, "e");
-        stand.pass(200);
+        fixture.work();
+        fixture.input(NODE, 7, 11, 1, "e");
+        fixture.advance(200);
 
-        assertTrue(stand.packets().contains("1 output 1/1 e"));
+        assertTrue(fixture.packets().contains("1 output 1/1 e"));
     }
 
     @Test
-    void shouldCloseItsWays()
+    void shouldCloseItsConnections()
     {
-        stand.agent.onClose();
+        fixture.agent.onClose();
 
-        assertTrue(stand.master.isClosed && stand.players.isClosed);
+        assertTrue(fixture.master.isClosed && fixture.players.isClosed);
     }
 }

@@ -26,7 +26,7 @@ class GameNodeTest
     private final AtomicReference<Throwable> failure = new AtomicReference<>();
 
     @Test
-    void shouldStartWithoutAMasterShowItsPageAndClose() throws Exception
+    void shouldStartWithoutAMasterAndServeItsStatusPage() throws Exception
     {
         final int statusPort = freeTcpPort();
         final GameNode node = new GameNode(settings(Map.of("node.statusPort", Integer.toString(statusPort))));
@@ -34,7 +34,9 @@ class GameNodeTest
         {
             final String ready = node.start(failure::set);
             assertTrue(ready.matches("game 3 play=127.0.0.1:\\d+ types=arena,connect-four,lobby"), ready);
-            assertEquals(503, get(statusPort, "/health").statusCode());
+            assertEquals("not ready: not registered at the master yet\n", get(statusPort, "/readyz").body());
+            assertEquals("live\n", get(statusPort, "/livez").body());
+            assertEquals("safe\n", get(statusPort, "/stopsafe").body());
 
             final String status = get(statusPort, "/status").body();
             for (final String name : new String[]{ "\"game_types\":\"arena,connect-four,lobby\"", "\"instances\":0",
@@ -51,31 +53,31 @@ class GameNodeTest
     }
 
     @Test
-    void shouldRefuseSettingsThatCannotBe()
+    void shouldRejectInvalidSettings()
     {
-        final List<Map<String, String>> wrongs = List.of(
+        final List<Map<String, String>> invalid = List.of(
             Map.of("game.types", "chess"),
             Map.of("game.workers", "0"),
             Map.of("game.packetRing", "100000"),
             Map.of("game.outputsMax", "1k"),
             Map.of("game.linger", "soon"));
-        for (final Map<String, String> wrong : wrongs)
+        for (final Map<String, String> values : invalid)
         {
-            assertThrows(CodedException.class, () -> new GameNode(settings(wrong)), wrong.toString());
+            assertThrows(CodedException.class, () -> new GameNode(settings(values)), values.toString());
         }
     }
 
     @Test
-    void shouldDescribeEverySettingAndKnowNoOther()
+    void shouldDescribeAllSettingsAndRejectUnknownOnes()
     {
         final Settings settings = settings(Map.of());
         new GameNode(settings);
-        settings.finish();
-        assertTrue(settings.page().contains("game.linger = 20s"));
+        settings.validate();
+        assertTrue(settings.toText().contains("game.linger = 20s"));
 
         final Settings misspelt = settings(Map.of("game.worker", "1"));
         new GameNode(misspelt);
-        assertTrue(assertThrows(CodedException.class, misspelt::finish).getMessage().contains("game.workers"));
+        assertTrue(assertThrows(CodedException.class, misspelt::validate).getMessage().contains("game.workers"));
     }
 
     private static Settings settings(final Map<String, String> overrides)
@@ -83,7 +85,7 @@ class GameNodeTest
         final Map<String, String> all = new HashMap<>(overrides);
         all.put("node.id", "3");
         all.put("node.aeronDir", CommonContext.generateRandomDirName());
-        all.put("master.members", "0=127.0.0.1:" + Preflight.udpPort("127.0.0.1", 0));
+        all.put("master.members", "0=127.0.0.1:" + Preflight.resolveUdpPort("127.0.0.1", 0));
         return Settings.of(null, all);
     }
 

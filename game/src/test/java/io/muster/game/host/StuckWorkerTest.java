@@ -8,81 +8,119 @@ import java.util.List;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** A worker that does not return from a game, among others that do. */
+/** Tests a node of which one worker is blocked in a game. */
 class StuckWorkerTest
 {
     private static final int INSTANCES = 20;
 
-    private final HostStand stand = new HostStand();
+    private final HostFixture fixture = new HostFixture();
 
     @BeforeEach
-    void shouldRunInstancesOnBothWorkers()
+    void runInstancesOnBothWorkers()
     {
-        stand.master.listener.onRegistered(1_000);
+        fixture.master.listener.onRegistered(1_000);
         start(1);
-        stand.master.heard.clear();
+        fixture.master.received.clear();
     }
 
     @Test
-    void shouldTakeNoNewInstancesAndSendThoseOnTheirWayToTheOtherWorker()
+    void shouldAcceptNoNewInstancesAndStartThoseInFlightOnTheOtherWorker()
     {
-        stand.stuckWorker = 0;
-        stand.pass(1_900);
-        assertEquals(List.of(), stand.master.heard);
+        fixture.stuckWorker = 0;
+        fixture.advance(1_900);
+        assertEquals(List.of(), fixture.master.received);
 
-        stand.pass(300);
-        assertEquals(List.of("capacity 0"), stand.master.heard);
-        assertEquals(1, stand.reports.workers.size());
-        assertTrue(stand.reports.workers.get(0).startsWith("stuck in "));
+        fixture.advance(300);
+        assertEquals(List.of("capacity 0"), fixture.master.received);
+        assertEquals(1, fixture.reports.workers.size());
+        assertTrue(fixture.reports.workers.get(0).startsWith("stuck in "));
 
         start(1 + INSTANCES);
         assertEquals(INSTANCES, count("started "));
     }
 
     @Test
-    void shouldGiveItsInstancesUpAndBeginAnewWhenItReturns()
+    void shouldAbandonItsInstancesAndRestartWhenTheGameReturns()
     {
-        stand.stuckWorker = 0;
-        stand.pass(29_000);
+        fixture.stuckWorker = 0;
+        fixture.advance(29_000);
         assertEquals(0, count("ended "));
 
-        stand.pass(2_000);
+        fixture.advance(2_000);
         final long ended = count("ended ");
         assertTrue(ended > 0 && ended < INSTANCES, ended + " of " + INSTANCES);
-        assertEquals("gave up " + ended, stand.reports.workers.get(1));
+        assertEquals("abandoned " + ended, fixture.reports.workers.get(1));
 
-        stand.master.heard.clear();
-        stand.stuckWorker = -1;
-        stand.pass(200);
-        assertEquals(List.of("capacity 1000"), stand.master.heard, "and nothing of the instances that were given up");
-        assertEquals("returned", stand.reports.workers.get(2));
-        assertEquals(INSTANCES - ended, stand.counted.instances.get());
+        fixture.master.received.clear();
+        fixture.stuckWorker = -1;
+        fixture.advance(200);
+        assertEquals(List.of("capacity 1000"), fixture.master.received, "and no command of the abandoned instances");
+        assertEquals("returned", fixture.reports.workers.get(2));
+        assertEquals(INSTANCES - ended, fixture.counted.instances.get());
 
         start(1 + INSTANCES);
-        assertEquals(2 * INSTANCES - ended, stand.counted.instances.get());
+        assertEquals(2 * INSTANCES - ended, fixture.counted.instances.get());
     }
 
     @Test
-    void shouldTellEachNewRegistrationThatItTakesNoInstances()
+    void shouldReportZeroCapacityAfterEachRegistration()
     {
-        stand.stuckWorker = 1;
-        stand.pass(2_200);
-        stand.master.listener.onRegistered(1_000);
-        stand.work();
+        fixture.stuckWorker = 1;
+        fixture.advance(2_200);
+        fixture.master.listener.onRegistered(1_000);
+        fixture.work();
         assertEquals(2, count("capacity 0"));
+    }
+
+    /** A slow worker delays the events of the master; nothing is lost, and the node keeps its instances. */
+    @Test
+    void shouldAcceptNoMoreEventsWhileAWorkerHasManyWaiting()
+    {
+        fixture.stuckWorker = 0;
+        int offers = 0;
+        while (fixture.master.listener.hasRoom())
+        {
+            offers++;
+            for (int id = 1; id <= INSTANCES; id++)
+            {
+                fixture.master.sendEvent(fixture.master.messages.offerSeat(id, offers, 0, "player"));
+                fixture.master.sendEvent(fixture.master.messages.vacateSeat(id, offers));
+            }
+        }
+        assertTrue(offers > 100, offers + " offers for each instance");
+
+        fixture.stuckWorker = -1;
+        fixture.work();
+        assertTrue(fixture.master.listener.hasRoom());
+        assertEquals(INSTANCES * (long)offers, count("accepted "));
+        assertEquals(INSTANCES, fixture.counted.instances.get());
+        assertEquals(List.of(), fixture.reports.workers);
+    }
+
+    /** The other workers continue until the stuck one is abandoned. */
+    @Test
+    void shouldAcceptEventsWhileAWorkerIsStuck()
+    {
+        fixture.stuckWorker = 0;
+        fixture.advance(2_200);
+        for (int i = 1; i <= 10_000; i++)
+        {
+            fixture.master.sendEvent(fixture.master.messages.offerSeat(1 + i % INSTANCES, i, 0, "player"));
+        }
+        assertTrue(fixture.master.listener.hasRoom());
     }
 
     private void start(final long firstId)
     {
         for (long id = firstId; id < firstId + INSTANCES; id++)
         {
-            stand.master.say(stand.master.messages.startInstance(id, "parrot", 2));
+            fixture.master.sendEvent(fixture.master.messages.startInstance(id, "parrot", 2));
         }
-        stand.work();
+        fixture.work();
     }
 
-    private long count(final String begin)
+    private long count(final String prefix)
     {
-        return stand.master.heard.stream().filter((command) -> command.startsWith(begin)).count();
+        return fixture.master.received.stream().filter((command) -> command.startsWith(prefix)).count();
     }
 }

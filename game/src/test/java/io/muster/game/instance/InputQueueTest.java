@@ -1,6 +1,7 @@
 package io.muster.game.instance;
 
 import io.muster.game.output.BufferPool;
+import io.muster.game.output.TestBuffers;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 
@@ -12,11 +13,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 class InputQueueTest
 {
-    private final BufferPool pool = new BufferPool();
+    private final BufferPool pool = TestBuffers.pool(Long.MAX_VALUE);
     private final InputQueue inputs = new InputQueue(pool);
 
     @Test
-    void shouldGiveInputsInTheOrderInWhichTheyCame()
+    void shouldReturnInputsInOrderOfArrival()
     {
         for (int i = 0; i < 500; i++)
         {
@@ -31,31 +32,31 @@ class InputQueueTest
     }
 
     @Test
-    void shouldForgetTheInputsOfASeat()
+    void shouldDiscardTheInputsOfASeat()
     {
         add(1, "a");
         add(2, "b");
         add(1, "c");
         add(3, "d");
-        inputs.forget(1);
+        inputs.discard(1);
         add(1, "e");
-        inputs.forget(3);
+        inputs.discard(3);
 
         assertEquals(List.of("2 b", "1 e"), takeAll());
     }
 
     @Test
-    void shouldHoldABufferOnlyWhileSomethingIsQueued()
+    void shouldHoldABufferOnlyWhileItIsNotEmpty()
     {
         assertFalse(inputs.hasNext());
-        inputs.forget(1);
+        inputs.discard(1);
         inputs.clear();
         add(1, "");
-        assertEquals(1, pool.lent());
+        assertEquals(1, pool.acquiredCount());
 
         assertEquals(List.of("1 "), takeAll());
         inputs.clear();
-        assertEquals(0, pool.lent());
+        assertEquals(0, pool.acquiredCount());
     }
 
     private void add(final int seat, final String text)
@@ -70,7 +71,7 @@ class InputQueueTest
         {
             taken.add(inputs.seat() + " " + inputs.buffer().getStringWithoutLengthAscii(
                 inputs.offset(), inputs.length()));
-            inputs.taken();
+            inputs.removeNext();
         }
         return taken;
     }

@@ -33,7 +33,7 @@ class GameJarTest
                 public io.muster.game.Game newGame() { return new Toy(); }
             }
             public void init(final io.muster.game.Stage stage) { }
-            public String toString() { return "WORDS"; }
+            public String toString() { return "TEXT"; }
         }
         """;
 
@@ -43,12 +43,12 @@ class GameJarTest
     private Path folder;
     private int builds;
 
-    /** Builds the jar, with a time of its own: two builds within a millisecond would look alike. */
-    private Path build(final String words, final int seats) throws IOException
+    /** Builds the jar and sets a unique time, since two builds within a millisecond would look the same. */
+    private Path build(final String text, final int seats) throws IOException
     {
         final Path classes = Files.createDirectories(folder.resolve("classes"));
         final Path source = Files.writeString(folder.resolve("Toy.java"),
-            SOURCE.replace("WORDS", words).replace("SEATS", Integer.toString(seats)));
+            SOURCE.replace("TEXT", text).replace("SEATS", Integer.toString(seats)));
         run("javac", "-proc:none", "-d", classes.toString(), "-cp", System.getProperty("java.class.path"),
             source.toString());
         final Path services = Files.createDirectories(classes.resolve("META-INF/services"));
@@ -64,21 +64,21 @@ class GameJarTest
         assertEquals(0, ToolProvider.findFirst(tool).orElseThrow().run(System.out, System.err, arguments));
     }
 
-    private void look(final GameJar jar)
+    private void reload(final GameJar jar)
     {
-        jar.look(reports::add);
-        jar.look(reports::add);
+        jar.reloadIfChanged(reports::add);
+        jar.reloadIfChanged(reports::add);
     }
 
     @Test
-    void shouldGiveNewInstancesTheRebuiltGameAndLeaveRunningOnesTheirs() throws IOException
+    void shouldUseTheRebuiltGameForNewInstancesOnly() throws IOException
     {
         final GameJar jar = new GameJar(build("first", 4));
         final GameType type = jar.types().get(0);
         final Object running = type.newGame();
 
         build("second", 4);
-        look(jar);
+        reload(jar);
 
         assertEquals("first", running.toString());
         assertEquals("second", type.newGame().toString());
@@ -88,15 +88,15 @@ class GameJarTest
     }
 
     @Test
-    void shouldKeepTheVersionBeforeWhenTheNewOneIsBrokenOrDeclaresSomethingElse() throws IOException
+    void shouldKeepThePreviousVersionWhenTheNewOneIsBrokenOrChangesADeclaration() throws IOException
     {
         final Path file = build("first", 4);
         final GameJar jar = new GameJar(file);
 
         Files.writeString(file, "no jar");
-        look(jar);
+        reload(jar);
         build("second", 5);
-        look(jar);
+        reload(jar);
 
         assertEquals("first", jar.types().get(0).newGame().toString());
         assertEquals(2, reports.size(), reports::toString);
@@ -105,7 +105,7 @@ class GameJarTest
     }
 
     @Test
-    void shouldRefuseToStartWithAJarThatHasNoGame() throws IOException
+    void shouldRejectAJarWithoutAGame() throws IOException
     {
         final Path file = Files.writeString(folder.resolve("empty.jar"), "");
 

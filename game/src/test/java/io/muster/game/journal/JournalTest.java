@@ -1,10 +1,10 @@
 package io.muster.game.journal;
 
 import io.muster.codecs.NodeKind;
-import io.muster.game.Parameters;
+import io.muster.game.GameParameters;
 import io.muster.game.Player;
-import io.muster.game.SeatReason;
-import io.muster.game.Vocabulary;
+import io.muster.game.LeaveReason;
+import io.muster.game.AttributeSchema;
 import io.muster.game.runner.GameSetup;
 import io.muster.game.samples.Arena;
 import io.muster.node.capture.Capture;
@@ -30,28 +30,28 @@ class JournalTest
     @TempDir
     private Path dir;
 
-    /** A tick and all that is said in it; what comes between ticks has a time of its own. */
+    /** All steps of a tick share one timestamp, while each call between two ticks has its own. */
     @Test
-    void shouldGiveWhatHappensInOneGoOneTime()
+    void shouldGiveAllStepsOfATickTheSameTimestamp()
     {
         final UnsafeBuffer payload = new UnsafeBuffer(new byte[8]);
-        final JournalPlace place = new JournalPlace(
-            7, new GameSetup(new Arena.Type(), new Vocabulary(new Arena.Type()), 2, 1, Parameters.NONE), 0);
+        final JournalCursor cursor = new JournalCursor(
+            7, new GameSetup(new Arena.Type(), new AttributeSchema(new Arena.Type()), 2, 1, GameParameters.NONE), 0);
         final CaptureSettings settings = new CaptureSettings(
             Settings.of(null, Map.of("capture.dir", dir.toString(), "capture.diskMin", "0")));
         final Capture capture = Capture.of(settings, new Counters());
         final CaptureWriter writer = new CaptureWriter(
             capture, settings, NodeKind.GAME, 1, System::currentTimeMillis, System.err);
-        final Journal journal = new Journal(capture.ring(), 1);
+        final Journal journal = new Journal(capture.createRing(), 1);
 
-        journal.calls.joined(place, 0, new Player(1, "Ada"));
-        journal.tick(place, 1);
-        journal.calls.input(place, 0, payload, 0, 8);
-        journal.calls.ticked(place);
-        journal.outputs.said(place, 0, payload, 0, 8);
-        journal.tick(place, 2);
-        journal.calls.ticked(place);
-        journal.calls.left(place, 0, SeatReason.LEFT);
+        journal.calls.join(cursor, 0, new Player(1, "Ada"));
+        journal.tick(cursor, 1);
+        journal.calls.input(cursor, 0, payload, 0, 8);
+        journal.calls.tick(cursor);
+        journal.outputs.eventSent(cursor, 0, payload, 0, 8);
+        journal.tick(cursor, 2);
+        journal.calls.tick(cursor);
+        journal.calls.leave(cursor, 0, LeaveReason.LEFT);
         writer.doWork();
         writer.onClose();
 

@@ -16,13 +16,13 @@ class SlowestInstancesTest
     private final SlowestInstances slowest = new SlowestInstances();
 
     @Test
-    void shouldTellTheTenSlowestOfAWindowInOrder()
+    void shouldReturnTheTenSlowestInstancesOfAWindowInOrder()
     {
         for (int id = 1; id <= 100; id++)
         {
-            final TickTimes times = new TickTimes();
+            final TickHistogram times = new TickHistogram();
             times.record(id * 37 % 101 * US);
-            slowest.consider(id, "parrot", times);
+            slowest.offer(id, "parrot", times);
         }
         assertEquals(List.of(), slowest.read(), "the window is not over");
         slowest.publish();
@@ -34,15 +34,15 @@ class SlowestInstancesTest
     }
 
     @Test
-    void shouldTellHowLongTicksTook()
+    void shouldReturnPercentilesOfTickDurations()
     {
-        final TickTimes times = new TickTimes();
+        final TickHistogram times = new TickHistogram();
         for (int i = 1; i <= 1_000; i++)
         {
             times.record(i <= 990 ? 100 * US : 5_000 * US);
         }
         times.record(60_000_000 * (long)US);
-        slowest.consider(1, "parrot", times);
+        slowest.offer(1, "parrot", times);
         slowest.publish();
 
         final SlowInstance slow = slowest.read().get(0);

@@ -21,7 +21,7 @@ class ArenaTest
     private final Rehearsal rehearsal = new Rehearsal(new Arena.Type(), 42);
 
     @Test
-    void shouldWaitForItsFirstPlayer()
+    void shouldSendNothingBeforeItsFirstPlayerJoins()
     {
         rehearsal.ticks(1_000);
 
@@ -30,7 +30,7 @@ class ArenaTest
     }
 
     @Test
-    void shouldBeFoundByItsHallItsEndAndItsFreshness()
+    void shouldDescribeItsHallItsEndAndItsFreshness()
     {
         assertEquals("large", rehearsal.description().word("hall"));
         assertEquals("small", new Rehearsal(new Arena.Type(), 42, 8).description().word("hall"));
@@ -48,7 +48,7 @@ class ArenaTest
     }
 
     @Test
-    void shouldShowEveryoneWhereEveryoneIsAtEachTick()
+    void shouldSendAllPositionsToAllPlayersAtEachTick()
     {
         rehearsal.join(0, "ann");
         rehearsal.join(5, "bob");
@@ -62,7 +62,7 @@ class ArenaTest
     }
 
     @Test
-    void shouldCountEveryMoveOfASeatOnceAndSumThemUp()
+    void shouldCountEachMoveOfASeatOnceAndAddThemUp()
     {
         final Random random = new Random(7);
         rehearsal.join(3, "ann");
@@ -81,7 +81,7 @@ class ArenaTest
     }
 
     @Test
-    void shouldNotCountWhatIsNotAMove()
+    void shouldIgnoreInvalidMoves()
     {
         rehearsal.join(0, "ann");
         rehearsal.input(0, move(2, 0));
@@ -108,10 +108,10 @@ class ArenaTest
     }
 
     @Test
-    void shouldEndInTimeWhenTheHostSkipsTicks()
+    void shouldEndOnTimeWhenTheHostSkipsTicks()
     {
         rehearsal.join(0, "ann");
-        rehearsal.skip(500);
+        rehearsal.skipTicks(500);
         rehearsal.tick();
 
         assertEquals(0, state().ticksLeft());
@@ -119,7 +119,7 @@ class ArenaTest
     }
 
     @Test
-    void shouldForgetAnAvatarWhenItsPlayerLeavesAndBeginAnewForTheNext()
+    void shouldRemoveAnAvatarWithItsPlayerAndStartAtTheOriginForTheNext()
     {
         rehearsal.join(0, "ann");
         rehearsal.join(1, "bob");
@@ -135,7 +135,7 @@ class ArenaTest
     }
 
     @Test
-    void shouldGoOnFromASnapshotAsIfNothingHadBeen()
+    void shouldContinueFromASnapshotWithoutADifference()
     {
         playAtRandom(rehearsal, new Random(1), 50);
         final Rehearsal restored = rehearsal.restored();
@@ -149,7 +149,7 @@ class ArenaTest
     }
 
     @Test
-    void shouldSayTheSameForTheSameSeedAndInputs()
+    void shouldSendTheSameOutputsForTheSameSeedAndInputs()
     {
         final Rehearsal other = new Rehearsal(new Arena.Type(), 42);
         playAtRandom(rehearsal, new Random(3), 200);
@@ -159,7 +159,7 @@ class ArenaTest
         assertArrayEquals(rehearsal.snapshot(), other.snapshot());
     }
 
-    /** Players come, move and go. */
+    /** Runs a game in which players join, move and leave at random. */
     private static void playAtRandom(final Rehearsal game, final Random random, final int ticks)
     {
         for (int i = 0; i < ticks && !game.isOver(); i++)

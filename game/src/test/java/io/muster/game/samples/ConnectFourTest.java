@@ -28,7 +28,7 @@ class ConnectFourTest
     private int second;
 
     @BeforeEach
-    void shouldBeginWithTwoPlayers()
+    void startWithTwoPlayers()
     {
         assertTrue(rehearsal.join(0, "ann"));
         assertEquals(GameOutcome.WAITING, boardOf(0).outcome());
@@ -39,7 +39,7 @@ class ConnectFourTest
     }
 
     @Test
-    void shouldShowBothTheSameBoardAfterAMove()
+    void shouldSendTheSameBoardToBothPlayersAfterAMove()
     {
         play(first, 3);
 
@@ -50,7 +50,7 @@ class ConnectFourTest
     }
 
     @Test
-    void shouldTellBothWhoHasWon()
+    void shouldSendTheWinnerToBothPlayers()
     {
         for (int i = 0; i < 3; i++)
         {
@@ -66,7 +66,7 @@ class ConnectFourTest
     }
 
     @Test
-    void shouldSeeFourAcrossAndAlongBothDiagonalsButNotOverTheEdge()
+    void shouldDetectHorizontalAndDiagonalLinesButNotAcrossTheEdge()
     {
         assertEquals(GameOutcome.PLAYING, outcomeOf(0, 6, 1, 6, 2, 6));
         assertNotEquals(GameOutcome.PLAYING, outcomeOf(0, 6, 1, 6, 2, 6, 3));
@@ -76,7 +76,7 @@ class ConnectFourTest
     }
 
     @Test
-    void shouldEndDrawnWhenTheBoardIsFull()
+    void shouldEndInADrawWhenTheBoardIsFull()
     {
         assertEquals(GameOutcome.DRAWN, outcomeOf(
             0, 1, 0, 1, 0, 1, 1, 0, 1, 0, 1, 0, 2, 3, 2, 3, 2, 3, 3, 2, 3, 2, 3, 2,
@@ -84,11 +84,11 @@ class ConnectFourTest
     }
 
     @Test
-    void shouldIgnoreWhatIsNotAMoveAndShowTheBoardAgain()
+    void shouldIgnoreInvalidMovesAndSendTheBoardAgain()
     {
         play(first, 0);
         final DirectBuffer before = rehearsal.lastOutputTo(first);
-        final int shown = rehearsal.outputsTo(first).size();
+        final int outputCount = rehearsal.outputsTo(first).size();
 
         play(first, 0);
         rehearsal.input(first, new UnsafeBuffer(new byte[3]));
@@ -96,11 +96,11 @@ class ConnectFourTest
         rehearsal.tick();
 
         assertEquals(before, rehearsal.lastOutputTo(first));
-        assertEquals(shown + 3, rehearsal.outputsTo(first).size());
+        assertEquals(outputCount + 3, rehearsal.outputsTo(first).size());
     }
 
     @Test
-    void shouldIgnoreAMoveIntoAFullOrAbsentColumn()
+    void shouldIgnoreAMoveIntoAFullOrNonexistentColumn()
     {
         for (int i = 0; i < 6; i++)
         {
@@ -115,7 +115,7 @@ class ConnectFourTest
     }
 
     @Test
-    void shouldBeAbandonedWhenAPlayerLeaves()
+    void shouldEndAsAbandonedWhenAPlayerLeaves()
     {
         rehearsal.leave(first);
 
@@ -124,7 +124,7 @@ class ConnectFourTest
     }
 
     @Test
-    void shouldWaitForAnotherWhenTheOnlyPlayerLeaves()
+    void shouldWaitForAnotherPlayerWhenTheOnlyOneLeaves()
     {
         final Rehearsal other = new Rehearsal(new ConnectFour.Type(), SEED);
         other.join(0, "ann");
@@ -136,7 +136,7 @@ class ConnectFourTest
     }
 
     @Test
-    void shouldGoOnFromASnapshotAsIfNothingHadBeen()
+    void shouldContinueFromASnapshotWithoutADifference()
     {
         play(first, 3);
         final Rehearsal restored = rehearsal.restored();
@@ -153,7 +153,7 @@ class ConnectFourTest
     }
 
     @Test
-    void shouldSayTheSameForTheSameSeedAndInputs()
+    void shouldSendTheSameOutputsForTheSameSeedAndInputs()
     {
         for (long seed = 0; seed < 100; seed++)
         {

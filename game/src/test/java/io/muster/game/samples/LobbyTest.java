@@ -1,9 +1,9 @@
 package io.muster.game.samples;
 
-import io.muster.game.Parameters;
+import io.muster.game.GameParameters;
 import io.muster.game.Player;
 import io.muster.game.Rehearsal;
-import io.muster.game.SeatReason;
+import io.muster.game.LeaveReason;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
@@ -21,10 +21,10 @@ class LobbyTest
 {
     private static final int SECOND = 10;
 
-    private Rehearsal lobby = lobby(Parameters.NONE.with("players", 3));
+    private Rehearsal lobby = lobby(GameParameters.NONE.with("players", 3));
 
     @Test
-    void shouldShowALineToEveryone()
+    void shouldSendALineToAllPlayers()
     {
         join(0, "ann", 0, "tank");
         join(1, "bob", 0, "healer");
@@ -35,7 +35,7 @@ class LobbyTest
     }
 
     @Test
-    void shouldShowALineForTheTeamToTheTeamOnly()
+    void shouldSendATeamLineToTheTeamOnly()
     {
         join(0, "ann", 1, "");
         join(1, "bob", 2, "");
@@ -47,7 +47,7 @@ class LobbyTest
     }
 
     @Test
-    void shouldTakeOneLineASecondOfEachPlayer()
+    void shouldAcceptOneLinePerSecondAndPlayer()
     {
         join(0, "ann", 0, "");
         join(1, "bob", 0, "");
@@ -61,22 +61,22 @@ class LobbyTest
     }
 
     @Test
-    void shouldListThePlayersAndWhoIsAway()
+    void shouldListThePlayersAndMarkDisconnectedOnes()
     {
         join(0, "ann", 0, "tank");
         join(1, "bob", 0, "healer");
-        lobby.away(0);
+        lobby.disconnect(0);
         assertEquals("ann tank (away)\nbob healer\n", state(1, Lobby.PLAYERS_KEY));
 
-        lobby.back(0);
+        lobby.reconnect(0);
         assertEquals("ann tank\nbob healer\n", state(1, Lobby.PLAYERS_KEY));
-        lobby.leave(0, SeatReason.USER_GONE);
+        lobby.leave(0, LeaveReason.USER_GONE);
         assertEquals("bob healer\n", state(1, Lobby.PLAYERS_KEY));
         assertEquals(List.of("ann was away too long"), linesTo(1));
     }
 
     @Test
-    void shouldCountDownWhileEnoughPlayersArePresentThenClose()
+    void shouldCloseAfterACountdownWhileEnoughPlayersArePresent()
     {
         join(0, "ann", 0, "");
         join(1, "bob", 0, "");
@@ -85,9 +85,9 @@ class LobbyTest
         lobby.ticks(3 * SECOND);
         assertEquals("7", state(0, Lobby.COUNTDOWN_KEY));
 
-        lobby.away(1);
+        lobby.disconnect(1);
         assertEquals("", state(0, Lobby.COUNTDOWN_KEY));
-        lobby.back(1);
+        lobby.reconnect(1);
         lobby.ticks(10 * SECOND - 1);
         assertFalse(lobby.isOver());
         lobby.tick();
@@ -96,30 +96,30 @@ class LobbyTest
     }
 
     @Test
-    void shouldStrikeOutRudeWordsOfTheLanguageThatWasAskedFor()
+    void shouldMaskRudeWordsOfTheRequestedLanguage()
     {
-        lobby = lobby(Parameters.NONE.with("language", "de"));
+        lobby = lobby(GameParameters.NONE.with("language", "de"));
         join(0, "ann", 0, "");
         write(0, "so ein MIST, heck");
 
         assertEquals(List.of("ann: so ein ***, heck"), linesTo(0));
-        assertThrows(IllegalArgumentException.class, () -> lobby(Parameters.NONE.with("language", "xx")));
+        assertThrows(IllegalArgumentException.class, () -> lobby(GameParameters.NONE.with("language", "xx")));
     }
 
     @Test
-    void shouldWelcomeWhoJoinsAndDeclineTooLongARole()
+    void shouldSendTheWelcomeMessageAndDeclineATooLongRole()
     {
         final DirectBuffer welcome = text("be kind");
-        lobby = lobby(Parameters.NONE.withBytes(welcome, 0, welcome.capacity()));
+        lobby = lobby(GameParameters.NONE.withBytes(welcome, 0, welcome.capacity()));
 
         assertFalse(lobby.join(0, new Player(1, "ann", 0, 0, text("seventeen letters"))));
         assertTrue(lobby.join(0, new Player(1, "ann", 0, 0, text("sixteen letters!"))));
         assertEquals(List.of("be kind"), linesTo(0));
     }
 
-    /** Seats, lost connections and timers come back with the snapshot, though the game does not write them. */
+    /** The host restores seats, lost connections and timers; the game does not write them. */
     @Test
-    void shouldContinueFromASnapshotAsIfNothingHadHappened()
+    void shouldContinueFromASnapshotWithoutADifference()
     {
         join(0, "ann", 0, "");
         join(1, "bob", 0, "");
@@ -141,7 +141,7 @@ class LobbyTest
         assertArrayEquals(lobby.snapshot(), restored.snapshot());
     }
 
-    private static Rehearsal lobby(final Parameters parameters)
+    private static Rehearsal lobby(final GameParameters parameters)
     {
         return new Rehearsal(new Lobby.Type(), 1, 200, parameters);
     }

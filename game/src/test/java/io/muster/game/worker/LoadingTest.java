@@ -3,23 +3,24 @@ package io.muster.game.worker;
 import io.muster.game.Game;
 import io.muster.game.GameType;
 import io.muster.game.LoadingGame;
-import io.muster.game.Parameters;
+import io.muster.game.GameParameters;
 import io.muster.game.Stage;
 import org.junit.jupiter.api.Test;
 
 import java.util.List;
 
-import static io.muster.game.worker.WorkerStand.LIMITS;
+import static io.muster.game.worker.WorkerFixture.LIMITS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-/** Games that load on another thread, which this test is: it runs what the worker has given to the loader. */
+/** Tests games that load on another thread. The test itself runs the tasks of the loader. */
 class LoadingTest
 {
     private static final int GAME = 7;
     private static final int ANN = 11;
+    private static final int BOB = 5;
 
-    /** A game that has to load, and that cannot when it is told so. */
-    private static final class Preparer implements LoadingGame
+    /** A game that has to load. Loading fails on request. */
+    private static final class PreloadedGame implements LoadingGame
     {
         private static final class Type implements GameType
         {
@@ -40,20 +41,20 @@ class LoadingTest
             @Override
             public Game newGame()
             {
-                return new Preparer(fails);
+                return new PreloadedGame(fails);
             }
         }
 
         private final boolean fails;
         private boolean hasLoaded;
 
-        private Preparer(final boolean fails)
+        private PreloadedGame(final boolean fails)
         {
             this.fails = fails;
         }
 
         @Override
-        public long load(final Parameters parameters)
+        public long load(final GameParameters parameters)
         {
             if (fails)
             {
@@ -68,66 +69,86 @@ class LoadingTest
         {
             if (!hasLoaded)
             {
-                throw new IllegalStateException("begun before it had loaded");
+                throw new IllegalStateException("started before it has loaded");
             }
         }
     }
 
-    private final Preparer.Type preparers = new Preparer.Type();
-    private final WorkerStand stand = new WorkerStand(LIMITS, preparers);
+    private final PreloadedGame.Type gameType = new PreloadedGame.Type();
+    private final WorkerFixture fixture = new WorkerFixture(LIMITS, gameType);
 
     @Test
-    void shouldStartWhenTheGameHasLoadedAndThenOfferItsSeats()
+    void shouldStartAfterLoadingAndThenHandleQueuedOffers()
     {
-        stand.start(GAME, "preparer", 2);
-        stand.offer(GAME, ANN, 0, "ann");
-        stand.start(8, "parrot", 2);
-        stand.work();
-        assertEquals(List.of("started 8"), stand.commands(), "no other instance waits");
+        fixture.start(GAME, "preparer", 2);
+        fixture.offer(GAME, ANN, 0, "ann");
+        fixture.start(8, "parrot", 2);
+        fixture.work();
+        assertEquals(List.of("started 8"), fixture.commands(), "other instances are not delayed");
 
-        stand.loading.get(0).run();
-        stand.work();
-        assertEquals(List.of("started 7", "accepted 11"), stand.commands());
+        fixture.loading.get(0).run();
+        fixture.work();
+        assertEquals(List.of("started 7", "accepted 11"), fixture.commands());
+    }
+
+    /** Otherwise players that come and go while a game loads could fill the memory of its node. */
+    @Test
+    void shouldForgetPlayersThatLeaveBeforeTheStart()
+    {
+        fixture.start(GAME, "preparer", 2);
+        fixture.work();
+        for (int i = 0; i < 1_000; i++)
+        {
+            fixture.offer(GAME, ANN + i, 0, "ann");
+            fixture.vacate(GAME, ANN + i);
+            fixture.work();
+        }
+        fixture.offer(GAME, BOB, 0, "bob");
+        fixture.offer(GAME, ANN, 1, "ann");
+        fixture.work();
+        fixture.loading.get(0).run();
+        fixture.work();
+        assertEquals(List.of("started 7", "accepted 5", "accepted 11"), fixture.commands());
     }
 
     @Test
-    void shouldSayThatAGameThatCannotLoadIsNotStarted()
+    void shouldReportAGameThatFailsToLoad()
     {
-        preparers.fails = true;
-        stand.start(GAME, "preparer", 2);
-        stand.offer(GAME, ANN, 0, "ann");
-        stand.work();
-        stand.loading.get(0).run();
-        stand.work();
+        gameType.fails = true;
+        fixture.start(GAME, "preparer", 2);
+        fixture.offer(GAME, ANN, 0, "ann");
+        fixture.work();
+        fixture.loading.get(0).run();
+        fixture.work();
 
-        assertEquals(List.of("not started INSTANCE_NOT_STARTED"), stand.commands());
-        assertEquals("there is no such map", stand.failures.get(0).getCause().getMessage());
+        assertEquals(List.of("not started INSTANCE_NOT_STARTED"), fixture.commands());
+        assertEquals("there is no such map", fixture.failures.get(0).getCause().getMessage());
     }
 
     @Test
-    void shouldForgetAGameThatIsStoppedWhileItLoads()
+    void shouldCancelAGameThatIsStoppedWhileItLoads()
     {
-        stand.start(GAME, "preparer", 2);
-        stand.work();
-        stand.stop(GAME);
-        stand.work();
-        stand.loading.get(0).run();
-        stand.work();
+        fixture.start(GAME, "preparer", 2);
+        fixture.work();
+        fixture.stop(GAME);
+        fixture.work();
+        fixture.loading.get(0).run();
+        fixture.work();
 
-        assertEquals(List.of(), stand.commands());
-        assertEquals(0, stand.counted.instances.get());
+        assertEquals(List.of(), fixture.commands());
+        assertEquals(0, fixture.counted.instances.get());
     }
 
     @Test
-    void shouldForgetWhatLoadsInANewIncarnation()
+    void shouldCancelLoadingGamesInANewIncarnation()
     {
-        stand.start(GAME, "preparer", 2);
-        stand.newIncarnation(2);
-        stand.start(GAME, "preparer", 2);
-        stand.work();
-        stand.loading.forEach(Runnable::run);
-        stand.work();
+        fixture.start(GAME, "preparer", 2);
+        fixture.newIncarnation(2);
+        fixture.start(GAME, "preparer", 2);
+        fixture.work();
+        fixture.loading.forEach(Runnable::run);
+        fixture.work();
 
-        assertEquals(List.of("started 7"), stand.commands());
+        assertEquals(List.of("started 7"), fixture.commands());
     }
 }

@@ -1,6 +1,7 @@
 package io.muster.game.worker;
 
 import io.muster.game.instance.InstanceLimits;
+import io.muster.game.output.OutputLimits;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -8,12 +9,12 @@ import org.junit.jupiter.api.Test;
 import java.util.List;
 import java.util.Random;
 
-import static io.muster.game.worker.WorkerStand.LIMITS;
+import static io.muster.game.worker.WorkerFixture.LIMITS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** What travels between an instance and its players: numbered, kept, sent again, once and in order. */
+/** Tests the delivery of inputs and outputs between an instance and its players: once and in order. */
 class PlayTest
 {
     private static final int GAME = 7;
@@ -21,284 +22,310 @@ class PlayTest
     private static final int NODE = 3;
     private static final int OTHER_NODE = 4;
 
-    private final WorkerStand stand = new WorkerStand(LIMITS);
+    private final WorkerFixture fixture = new WorkerFixture(LIMITS);
 
     @BeforeEach
-    void shouldSeatAndAttachAPlayer()
+    void seatAndAttachAPlayer()
     {
-        stand.start(GAME, "parrot", 2);
-        stand.offer(GAME, ANN, 0, "ann");
-        stand.attach(NODE, GAME, ANN, 1, 0);
-        stand.work();
-        assertEquals(List.of("started 7", "accepted 11"), stand.commands());
-        assertEquals(List.of("3 attached 0"), stand.packets());
+        fixture.start(GAME, "parrot", 2);
+        fixture.offer(GAME, ANN, 0, "ann");
+        fixture.attach(NODE, GAME, ANN, 1, 0);
+        fixture.work();
+        assertEquals(List.of("started 7", "accepted 11"), fixture.commands());
+        assertEquals(List.of("3 attached 0"), fixture.packets());
     }
 
     @Test
-    void shouldGiveInputsAtTheNextTickAndAcknowledgeThemWithTheOutputs()
+    void shouldApplyInputsAtTheNextTickAndAcknowledgeThemWithOutputs()
     {
-        stand.input(GAME, ANN, 1, "e1");
-        stand.input(GAME, ANN, 2, "e2");
-        stand.work();
-        assertEquals(List.of(), stand.packets());
+        fixture.input(GAME, ANN, 1, "e1");
+        fixture.input(GAME, ANN, 2, "e2");
+        fixture.work();
+        assertEquals(List.of(), fixture.packets());
 
-        stand.pass(100);
-        assertEquals(List.of("3 output 1/2 e1", "3 output 2/2 e2"), stand.packets());
-        assertEquals(List.of("join 0 ann", "input 0 e1", "input 0 e2"), stand.parrot().heard);
+        fixture.advance(100);
+        assertEquals(List.of("3 output 1/2 e1", "3 output 2/2 e2"), fixture.packets());
+        assertEquals(List.of("join 0 ann", "input 0 e1", "input 0 e2"), fixture.scriptedGame().received);
     }
 
     @Test
-    void shouldDropWhatItHasHadAndSayWhatItHas()
+    void shouldDropDuplicateInputsAndReplyWithTheLastNumber()
     {
-        stand.input(GAME, ANN, 1, "n");
-        stand.input(GAME, ANN, 1, "n");
-        stand.pass(100);
-        stand.input(GAME, ANN, 1, "n");
-        stand.pass(100);
+        fixture.input(GAME, ANN, 1, "n");
+        fixture.input(GAME, ANN, 1, "n");
+        fixture.advance(100);
+        fixture.input(GAME, ANN, 1, "n");
+        fixture.advance(100);
 
-        assertEquals(List.of("join 0 ann", "input 0 n", "nothing"), stand.parrot().heard);
-        assertEquals(List.of("3 attached 1", "3 attached 1"), stand.packets());
-        assertEquals(2, stand.counted.inputsRepeated.get());
+        assertEquals(List.of("join 0 ann", "input 0 n", "nothing"), fixture.scriptedGame().received);
+        assertEquals(List.of("3 attached 1", "3 attached 1"), fixture.packets());
+        assertEquals(2, fixture.counted.inputsRepeated.get());
     }
 
     @Test
-    void shouldAnswerWhatIsOutOfOrderButNotEachTime()
+    void shouldDropLatePacketsOfAnEarlierSeatOfThePlayer()
+    {
+        fixture.vacate(GAME, ANN);
+        fixture.messages.eventSeq = 3;
+        fixture.offer(GAME, ANN, 0, "ann");
+        fixture.messages.eventSeq = 4;
+        fixture.attach(NODE, GAME, ANN, 1, 0);
+        fixture.input(GAME, ANN, 1, "e-new");
+        fixture.advance(100);
+        assertEquals(List.of("3 attached 0", "3 output 1/1 e-new"), fixture.packets());
+
+        fixture.messages.eventSeq = 2;
+        fixture.input(GAME, ANN, 2, "e-old");
+        fixture.ack(GAME, ANN, 1);
+        fixture.attach(OTHER_NODE, GAME, ANN, 1, 1);
+        fixture.advance(1_200);
+
+        assertEquals(3, fixture.counted.packetsLate.get());
+        assertEquals("input 0 e-new", fixture.scriptedGame().received.get(fixture.scriptedGame().received.size() - 1));
+        assertEquals(List.of("3 output 1/1 e-new"), fixture.packets(), "the output is not acknowledged yet");
+    }
+
+    @Test
+    void shouldReplyToInputsOutOfOrderAtALimitedRate()
     {
         for (int seq = 5; seq < 100; seq++)
         {
-            stand.input(GAME, ANN, seq, "n");
+            fixture.input(GAME, ANN, seq, "n");
         }
-        stand.work();
-        assertEquals(List.of("3 attached 0"), stand.packets());
+        fixture.work();
+        assertEquals(List.of("3 attached 0"), fixture.packets());
 
-        stand.pass(60);
-        stand.input(GAME, ANN, 5, "n");
-        stand.work();
-        assertEquals(List.of("3 attached 0"), stand.packets());
-        assertEquals(List.of("join 0 ann"), stand.parrot().heard);
-        assertEquals(96, stand.counted.inputsOutOfOrder.get());
+        fixture.advance(60);
+        fixture.input(GAME, ANN, 5, "n");
+        fixture.work();
+        assertEquals(List.of("3 attached 0"), fixture.packets());
+        assertEquals(List.of("join 0 ann"), fixture.scriptedGame().received);
+        assertEquals(96, fixture.counted.inputsOutOfOrder.get());
     }
 
     @Test
-    void shouldRefuseMoreInputsThanMayWaitForATick()
+    void shouldRejectInputsBeyondTheLimitPerTick()
     {
         for (int seq = 1; seq <= 6; seq++)
         {
-            stand.input(GAME, ANN, seq, "n" + seq);
+            fixture.input(GAME, ANN, seq, "n" + seq);
         }
-        stand.work();
-        assertEquals(List.of("1 refused INPUTS_TOO_MANY"), stand.packets());
+        fixture.work();
+        assertEquals(List.of("1 refused INPUTS_TOO_MANY"), fixture.packets());
 
-        stand.pass(100);
-        stand.input(GAME, ANN, 5, "n5");
-        stand.pass(100);
-        assertEquals("input 0 n5", stand.parrot().heard.get(9));
+        fixture.advance(100);
+        fixture.input(GAME, ANN, 5, "n5");
+        fixture.advance(100);
+        assertEquals("input 0 n5", fixture.scriptedGame().received.get(9));
     }
 
     @Test
-    void shouldRefuseAnInputThatIsTooLong()
+    void shouldRejectAnInputThatIsTooLong()
     {
-        stand.input(GAME, ANN, 1, 0, new byte[1025]);
-        stand.work();
+        fixture.input(GAME, ANN, 1, 0, new byte[1025]);
+        fixture.work();
 
-        assertEquals(List.of("1 refused PAYLOAD_TOO_LARGE"), stand.packets());
+        assertEquals(List.of("1 refused PAYLOAD_TOO_LARGE"), fixture.packets());
     }
 
     @Test
-    void shouldRefuseWhoDoesNotSitThereAndWhatIsNotThere()
+    void shouldRejectPacketsOfUnseatedUsersAndForUnknownInstances()
     {
-        stand.input(GAME, 99, 1, "n");
-        stand.attach(NODE, GAME, 99, 1, 0);
-        stand.input(GAME, 0, 1, "n");
-        stand.attach(NODE, 98, ANN, 1, 0);
-        stand.input(98, ANN, 1, "n");
-        stand.work();
+        fixture.input(GAME, 99, 1, "n");
+        fixture.attach(NODE, GAME, 99, 1, 0);
+        fixture.input(GAME, 0, 1, "n");
+        fixture.attach(NODE, 98, ANN, 1, 0);
+        fixture.input(98, ANN, 1, "n");
+        fixture.work();
         assertEquals(List.of("1 refused NOT_SEATED", "3 refused NOT_SEATED", "1 refused NOT_SEATED",
-            "3 refused INSTANCE_UNKNOWN", "1 refused INSTANCE_UNKNOWN"), stand.packets());
+            "3 refused INSTANCE_UNKNOWN", "1 refused INSTANCE_UNKNOWN"), fixture.packets());
 
-        stand.stop(GAME);
-        stand.work();
-        stand.attach(NODE, GAME, ANN, 2, 0);
-        stand.ack(GAME, ANN, 1);
-        stand.detach(GAME, ANN, 2);
-        stand.work();
-        assertEquals(List.of("3 refused INSTANCE_ENDED"), stand.packets());
+        fixture.stop(GAME);
+        fixture.work();
+        fixture.attach(NODE, GAME, ANN, 2, 0);
+        fixture.ack(GAME, ANN, 1);
+        fixture.detach(GAME, ANN, 2);
+        fixture.work();
+        assertEquals(List.of("3 refused INSTANCE_ENDED"), fixture.packets());
     }
 
     @Test
-    void shouldSendAgainFromTheAcknowledgedPointAfterASecondOfSilence()
+    void shouldSendUnacknowledgedOutputsAgainAfterASecond()
     {
-        stand.input(GAME, ANN, 1, "e1");
-        stand.input(GAME, ANN, 2, "e2");
-        stand.pass(100);
-        stand.ack(GAME, ANN, 1);
-        stand.packets();
+        fixture.input(GAME, ANN, 1, "e1");
+        fixture.input(GAME, ANN, 2, "e2");
+        fixture.advance(100);
+        fixture.ack(GAME, ANN, 1);
+        fixture.packets();
 
-        stand.pass(980);
-        assertEquals(List.of(), stand.packets());
-        stand.pass(120);
-        assertEquals(List.of("3 output 2/2 e2"), stand.packets());
+        fixture.advance(980);
+        assertEquals(List.of(), fixture.packets());
+        fixture.advance(120);
+        assertEquals(List.of("3 output 2/2 e2"), fixture.packets());
 
-        stand.ack(GAME, ANN, 2);
-        stand.pass(3_000);
-        assertEquals(List.of(), stand.packets());
-        assertEquals(1, stand.counted.outputResends.get());
+        fixture.ack(GAME, ANN, 2);
+        fixture.advance(3_000);
+        assertEquals(List.of(), fixture.packets());
+        assertEquals(1, fixture.counted.outputResends.get());
     }
 
     @Test
-    void shouldKeepOutputsOfADetachedPlayerAndSendThemWhereItComesBack()
+    void shouldBufferOutputsOfADetachedPlayerUntilItIsAttachedAgain()
     {
-        stand.detach(GAME, ANN, 1);
-        stand.input(GAME, ANN, 1, "e1");
-        stand.input(GAME, ANN, 2, "e2");
-        stand.pass(2_000);
-        assertEquals(List.of(), stand.packets());
+        fixture.detach(GAME, ANN, 1);
+        fixture.input(GAME, ANN, 1, "e1");
+        fixture.input(GAME, ANN, 2, "e2");
+        fixture.advance(2_000);
+        assertEquals(List.of(), fixture.packets());
 
-        stand.attach(OTHER_NODE, GAME, ANN, 2, 1);
-        stand.work();
-        assertEquals(List.of("4 attached 2", "4 output 2/2 e2"), stand.packets());
+        fixture.attach(OTHER_NODE, GAME, ANN, 2, 1);
+        fixture.work();
+        assertEquals(List.of("4 attached 2", "4 output 2/2 e2"), fixture.packets());
     }
 
     @Test
-    void shouldHeedTheHighestAttachmentOnly()
+    void shouldIgnoreAttachmentsWithALowerNumber()
     {
-        stand.attach(OTHER_NODE, GAME, ANN, 2, 0);
-        stand.attach(NODE, GAME, ANN, 1, 0);
-        stand.detach(GAME, ANN, 1);
-        stand.input(GAME, ANN, 1, "e1");
-        stand.pass(100);
-        assertEquals(List.of("4 attached 0", "4 output 1/1 e1"), stand.packets());
+        fixture.attach(OTHER_NODE, GAME, ANN, 2, 0);
+        fixture.attach(NODE, GAME, ANN, 1, 0);
+        fixture.detach(GAME, ANN, 1);
+        fixture.input(GAME, ANN, 1, "e1");
+        fixture.advance(100);
+        assertEquals(List.of("4 attached 0", "4 output 1/1 e1"), fixture.packets());
 
-        stand.detach(GAME, ANN, 3);
-        stand.attach(OTHER_NODE, GAME, ANN, 2, 0);
-        stand.input(GAME, ANN, 2, "e2");
-        stand.pass(100);
-        assertEquals(List.of(), stand.packets());
+        fixture.detach(GAME, ANN, 3);
+        fixture.attach(OTHER_NODE, GAME, ANN, 2, 0);
+        fixture.input(GAME, ANN, 2, "e2");
+        fixture.advance(100);
+        assertEquals(List.of(), fixture.packets());
     }
 
     @Test
-    void shouldSendLaterWhatFindsTheRingToPlayersFull()
+    void shouldRetryOutputsWhileTheRingBufferIsFull()
     {
         final UnsafeBuffer junk = new UnsafeBuffer(new byte[8]);
-        while (stand.channel.toPlayers().write(9, junk, 0, junk.capacity()))
+        while (fixture.channel.toPlayers().write(9, junk, 0, junk.capacity()))
         {
             Thread.onSpinWait();
         }
-        stand.input(GAME, ANN, 1, "e1");
-        stand.pass(100);
-        assertTrue(stand.counted.outputsPressed.get() > 0);
+        fixture.input(GAME, ANN, 1, "e1");
+        fixture.advance(100);
+        assertTrue(fixture.counted.outputsBackPressured.get() > 0);
 
-        stand.packets();
-        stand.pass(100);
-        assertEquals(List.of("3 output 1/1 e1"), stand.packets());
+        fixture.packets();
+        fixture.advance(100);
+        assertEquals(List.of("3 output 1/1 e1"), fixture.packets());
     }
 
     @Test
-    void shouldSendAComebackOverSeveralTicks()
+    void shouldSpreadBufferedOutputsOverSeveralTicksAfterAReconnect()
     {
-        final WorkerStand roomy = new WorkerStand(new InstanceLimits(
-            8, 64, 256 * 1024, LIMITS.resendNs(), LIMITS.lingerNs(), LIMITS.answerNs()));
-        roomy.start(GAME, "parrot", 2);
-        roomy.offer(GAME, ANN, 0, "ann");
+        final WorkerFixture highLimit = new WorkerFixture(new InstanceLimits(
+            8, 64, new OutputLimits(256 * 1024, 256 * 1024, 1 << 30),
+            LIMITS.resendNs(), LIMITS.lingerNs(), LIMITS.replyIntervalNs()));
+        highLimit.start(GAME, "parrot", 2);
+        highLimit.offer(GAME, ANN, 0, "ann");
         for (int seq = 1; seq <= 40; seq++)
         {
-            roomy.input(GAME, ANN, seq, "f");
+            highLimit.input(GAME, ANN, seq, "f");
         }
-        roomy.pass(200);
-        roomy.attach(NODE, GAME, ANN, 1, 0);
-        roomy.work();
-        assertEquals(5, roomy.packets().size(), 1);
+        highLimit.advance(200);
+        highLimit.attach(NODE, GAME, ANN, 1, 0);
+        highLimit.work();
+        assertEquals(5, highLimit.packets().size(), 1);
 
-        roomy.pass(100);
-        assertEquals(4, roomy.packets().size(), 1);
-        roomy.pass(800);
-        assertEquals(32, roomy.packets().size(), 2);
+        highLimit.advance(100);
+        assertEquals(4, highLimit.packets().size(), 1);
+        highLimit.advance(800);
+        assertEquals(32, highLimit.packets().size(), 2);
     }
 
     @Test
-    void shouldPutOutAPlayerForWhomTooMuchIsKept()
+    void shouldRemoveAPlayerWithTooManyUnacknowledgedOutputs()
     {
         for (int seq = 1; seq <= 4; seq++)
         {
-            stand.input(GAME, ANN, seq, "f");
+            fixture.input(GAME, ANN, seq, "f");
         }
-        stand.pass(100);
+        fixture.advance(100);
 
-        assertEquals(List.of("released 11"), stand.commands());
-        assertEquals("leave 0 USER_GONE", stand.parrot().heard.get(stand.parrot().heard.size() - 1));
-        assertTrue(stand.packets().contains("3 refused OUTPUTS_OVERRUN"));
-        assertEquals(1, stand.counted.seatsOverrun.get());
-        assertEquals(0, stand.counted.seatsTaken.get());
-        assertEquals(1, stand.counted.instances.get());
+        assertEquals(List.of("released 11"), fixture.commands());
+        assertEquals("leave 0 USER_GONE", fixture.scriptedGame().received.get(
+            fixture.scriptedGame().received.size() - 1));
+        assertTrue(fixture.packets().contains("3 refused OUTPUTS_OVERRUN"));
+        assertEquals(1, fixture.counted.seatsOverrun.get());
+        assertEquals(0, fixture.counted.seatsTaken.get());
+        assertEquals(1, fixture.counted.instances.get());
     }
 
     @Test
-    void shouldReleaseAPlayerWhomTheGamePutsOut()
+    void shouldFreeTheSeatOfAPlayerThatTheGameReleases()
     {
-        stand.input(GAME, ANN, 1, "r");
-        stand.input(GAME, ANN, 2, "e");
-        stand.pass(100);
-        stand.input(GAME, ANN, 3, "e");
-        stand.work();
+        fixture.input(GAME, ANN, 1, "r");
+        fixture.input(GAME, ANN, 2, "e");
+        fixture.advance(100);
+        fixture.input(GAME, ANN, 3, "e");
+        fixture.work();
 
-        assertEquals(List.of("released 11"), stand.commands());
-        assertEquals(List.of("join 0 ann", "input 0 r"), stand.parrot().heard);
-        assertEquals(List.of("1 refused NOT_SEATED"), stand.packets());
+        assertEquals(List.of("released 11"), fixture.commands());
+        assertEquals(List.of("join 0 ann", "input 0 r"), fixture.scriptedGame().received);
+        assertEquals(List.of("1 refused NOT_SEATED"), fixture.packets());
     }
 
     @Test
-    void shouldBeginAnewForTheNextPlayerOfASeat()
+    void shouldRestartNumbersForTheNextPlayerOfASeat()
     {
-        stand.input(GAME, ANN, 1, "e1");
-        stand.pass(100);
-        stand.input(GAME, ANN, 2, "e2");
-        stand.vacate(GAME, ANN);
-        stand.offer(GAME, 12, 0, "bob");
-        stand.attach(NODE, GAME, 12, 1, 0);
-        stand.work();
-        stand.packets();
+        fixture.input(GAME, ANN, 1, "e1");
+        fixture.advance(100);
+        fixture.input(GAME, ANN, 2, "e2");
+        fixture.vacate(GAME, ANN);
+        fixture.offer(GAME, 12, 0, "bob");
+        fixture.attach(NODE, GAME, 12, 1, 0);
+        fixture.work();
+        fixture.packets();
 
-        stand.input(GAME, 12, 1, "eb");
-        stand.pass(100);
-        assertEquals(List.of("3 output 1/1 eb"), stand.packets());
-        assertFalse(stand.parrot().heard.contains("input 0 e2"));
+        fixture.input(GAME, 12, 1, "eb");
+        fixture.advance(100);
+        assertEquals(List.of("3 output 1/1 eb"), fixture.packets());
+        assertFalse(fixture.scriptedGame().received.contains("input 0 e2"));
     }
 
     @Test
-    void shouldCountAcknowledgementsOfWhatWasNeverSaid()
+    void shouldCountAcknowledgementsOfOutputsThatWereNeverSent()
     {
-        stand.ack(GAME, ANN, 1);
-        stand.ack(GAME, ANN, Long.MAX_VALUE);
-        stand.ack(GAME, ANN, -1);
-        stand.ack(GAME, ANN, Long.MIN_VALUE);
-        stand.input(GAME, ANN, 1, "e1");
-        stand.pass(100);
+        fixture.ack(GAME, ANN, 1);
+        fixture.ack(GAME, ANN, Long.MAX_VALUE);
+        fixture.ack(GAME, ANN, -1);
+        fixture.ack(GAME, ANN, Long.MIN_VALUE);
+        fixture.input(GAME, ANN, 1, "e1");
+        fixture.advance(100);
 
-        assertEquals(2, stand.counted.acksMalformed.get());
-        assertEquals(List.of("3 output 1/1 e1"), stand.packets());
+        assertEquals(2, fixture.counted.acksMalformed.get());
+        assertEquals(List.of("3 output 1/1 e1"), fixture.packets());
     }
 
     /**
-     * A player on a network that loses, doubles and reorders, and that moves about, sees everything once and in order.
+     * The network loses, duplicates and reorders packets, and the player reconnects. Every output arrives once and in
+     * order.
      */
     @Test
-    void shouldLoseAndDoubleNothingWhateverTheNetworkDoes()
+    void shouldDeliverOnceAndInOrderOverAnUnreliableNetwork()
     {
         for (long seed = 1; seed <= 30; seed++)
         {
             final Random random = new Random(seed);
-            final ForgetfulPlayer player = new ForgetfulPlayer(GAME, ANN + seed, random);
-            final WorkerStand other = new WorkerStand(LIMITS);
+            final LossyNetworkPlayer player = new LossyNetworkPlayer(GAME, ANN + seed, random);
+            final WorkerFixture other = new WorkerFixture(LIMITS);
             other.start(GAME, "parrot", 2);
             other.offer(GAME, ANN + seed, 1, "ann");
             for (int step = 0; step < 4_000 && !player.isDone(); step++)
             {
                 player.step(other);
-                other.pass(10);
+                other.advance(10);
             }
             assertTrue(player.isDone(), "seed " + seed + ": " + player);
-            assertEquals(List.of(), player.wrong(), "seed " + seed);
-            assertEquals(ForgetfulPlayer.INPUTS + 1, other.parrot().heard.size(), "seed " + seed);
+            assertEquals(List.of(), player.failures(), "seed " + seed);
+            assertEquals(LossyNetworkPlayer.INPUTS + 1, other.scriptedGame().received.size(), "seed " + seed);
         }
     }
 }

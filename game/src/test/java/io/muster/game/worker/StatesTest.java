@@ -5,11 +5,11 @@ import org.junit.jupiter.api.Test;
 
 import java.util.List;
 
-import static io.muster.game.worker.WorkerStand.LIMITS;
+import static io.muster.game.worker.WorkerFixture.LIMITS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** States: only the newest value under a key reaches a player, and being away costs neither the seat nor a flood. */
+/** Tests the delivery of states: a player receives the newest value of each key, and never loses its seat by them. */
 class StatesTest
 {
     private static final int GAME = 7;
@@ -17,87 +17,87 @@ class StatesTest
     private static final int NODE = 3;
     private static final int GRACE_MS = 15_000;
 
-    private final WorkerStand stand = new WorkerStand(LIMITS, new Showcase.Type());
+    private final WorkerFixture fixture = new WorkerFixture(LIMITS, new StateSendingGame.Type());
 
     @BeforeEach
-    void shouldSeatAPlayer()
+    void seatAPlayer()
     {
-        stand.start(GAME, "showcase", 2);
-        stand.offer(GAME, ANN, 0, "ann");
-        stand.work();
-        stand.commands();
+        fixture.start(GAME, "showcase", 2);
+        fixture.offer(GAME, ANN, 0, "ann");
+        fixture.work();
+        fixture.commands();
     }
 
     @Test
-    void shouldSendOnlyTheNewestStateToAPlayerThatWasAwayForTheWholeGraceTime()
+    void shouldSendOnlyTheNewestStateAfterALongDisconnect()
     {
-        stand.attach(NODE, GAME, ANN, 1, 0);
-        stand.pass(100);
-        stand.packets();
-        stand.detach(GAME, ANN, 1);
-        stand.pass(GRACE_MS);
-        assertEquals(List.of(), stand.packets());
-        assertEquals(List.of(), stand.commands(), "the seat is kept");
+        fixture.attach(NODE, GAME, ANN, 1, 0);
+        fixture.advance(100);
+        fixture.packets();
+        fixture.detach(GAME, ANN, 1);
+        fixture.advance(GRACE_MS);
+        assertEquals(List.of(), fixture.packets());
+        assertEquals(List.of(), fixture.commands(), "the player keeps its seat");
 
-        stand.attach(NODE, GAME, ANN, 2, 0);
-        stand.work();
-        assertEquals(List.of("3 attached 0", "3 state 453/0 key 5 tick 453 inputs 0"), stand.packets());
+        fixture.attach(NODE, GAME, ANN, 2, 0);
+        fixture.work();
+        assertEquals(List.of("3 attached 0", "3 state 453/0 key 5 tick 453 inputs 0"), fixture.packets());
     }
 
     @Test
-    void shouldTakeTheSeatOfAPlayerThatIsAwayForAsLongWhenTheSameComesAsEvents()
+    void shouldRemoveADisconnectedPlayerWhenTheSameDataAreSentAsEvents()
     {
-        stand.attach(NODE, GAME, ANN, 1, 0);
-        stand.input(GAME, ANN, 1, "events");
-        stand.pass(100);
-        stand.detach(GAME, ANN, 1);
-        stand.pass(GRACE_MS);
-        assertEquals(List.of("released 11"), stand.commands());
+        fixture.attach(NODE, GAME, ANN, 1, 0);
+        fixture.input(GAME, ANN, 1, "events");
+        fixture.advance(100);
+        fixture.detach(GAME, ANN, 1);
+        fixture.advance(GRACE_MS);
+        assertEquals(List.of("released 11"), fixture.commands());
     }
 
     @Test
     void shouldSendAStateAgainUntilItIsAcknowledged()
     {
-        stand.attach(NODE, GAME, ANN, 1, 0);
-        stand.pass(30);
-        stand.input(GAME, ANN, 1, "nothing");
-        stand.pass(70);
-        assertEquals("3 state 1/0 key 5 tick 1 inputs 0", stand.packets().get(1));
+        fixture.attach(NODE, GAME, ANN, 1, 0);
+        fixture.advance(30);
+        fixture.input(GAME, ANN, 1, "nothing");
+        fixture.advance(70);
+        assertEquals("3 state 1/0 key 5 tick 1 inputs 0", fixture.packets().get(1));
 
-        stand.pass(1_000);
-        assertTrue(stand.packets().contains("3 state 1/0 key 5 tick 1 inputs 0"));
-        stand.ackState(GAME, ANN, 1);
-        stand.pass(2_000);
-        assertTrue(stand.packets().stream().noneMatch((packet) -> packet.contains("state")));
+        fixture.advance(1_000);
+        assertTrue(fixture.packets().contains("3 state 1/0 key 5 tick 1 inputs 0"));
+        fixture.ackState(GAME, ANN, 1);
+        fixture.advance(2_000);
+        assertTrue(fixture.packets().stream().noneMatch((packet) -> packet.contains("state")));
     }
 
     @Test
-    void shouldSendStatesAsOutputsToPlayersOfEarlierVersionsAndNeverTakeTheirSeats()
+    void shouldSendStatesAsOutputsToPlayersOfEarlierVersionsWithoutRemovingThem()
     {
-        stand.messages.playerVersion = 1;
-        stand.attach(NODE, GAME, ANN, 1, 0);
-        stand.pass(100);
+        fixture.messages.playerVersion = 1;
+        fixture.attach(NODE, GAME, ANN, 1, 0);
+        fixture.advance(100);
         assertEquals(
             List.of("3 attached 0", "3 output 1/0 600 bytes", "3 output 2/0 600 bytes", "3 output 3/0 600 bytes"),
-            stand.packets());
+            fixture.packets());
 
-        stand.pass(GRACE_MS);
-        assertEquals(List.of(), stand.commands(), "the seat is kept");
-        final long lastSeq = stand.packets().stream()
+        fixture.advance(GRACE_MS);
+        assertEquals(List.of(), fixture.commands(), "the player keeps its seat");
+        final long lastSeq = fixture.packets().stream()
             .mapToLong((packet) -> Long.parseLong(packet.split("[ /]")[2])).max().orElseThrow();
-        assertTrue(lastSeq < 40, "outputs wait for acknowledgements: " + lastSeq);
+        assertTrue(lastSeq < 40, "outputs are limited by acknowledgements: " + lastSeq);
 
-        stand.ack(GAME, ANN, lastSeq);
-        stand.pass(34);
-        assertTrue(stand.packets().size() <= 3, "the newest state, and no old ones");
+        fixture.ack(GAME, ANN, lastSeq);
+        fixture.advance(34);
+        assertTrue(fixture.packets().size() <= 3, "the newest state, and no old ones");
     }
 
     @Test
-    void shouldTakeLongInputsWhereTheGameTypeAllowsThem()
+    void shouldAcceptLongInputsIfTheGameTypeAllowsThem()
     {
-        stand.attach(NODE, GAME, ANN, 1, 0);
-        stand.input(GAME, ANN, 1, 0, new byte[4096]);
-        stand.pass(100);
-        assertTrue(stand.packets().contains("3 state 1/0 key 5 tick 1 inputs 4096"));
+        fixture.attach(NODE, GAME, ANN, 1, 0);
+        fixture.input(GAME, ANN, 1, 0, new byte[4096]);
+        fixture.advance(100);
+        assertTrue(fixture.packets().contains("3 state 1/0 key 5 tick 1 inputs 4096"));
     }
 }

@@ -5,15 +5,15 @@ import io.muster.game.GameType;
 import io.muster.game.Stage;
 import org.junit.jupiter.api.Test;
 
-import static io.muster.game.worker.WorkerStand.LIMITS;
+import static io.muster.game.worker.WorkerFixture.LIMITS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 class TickTest
 {
     private static final int AGE_S = 1_000;
 
-    /** Remembers the last tick of its only game. */
-    private static final class Metronome implements GameType, Game
+    /** Records the last tick of its only game. */
+    private static final class TickRecordingGame implements GameType, Game
     {
         private long last;
 
@@ -54,20 +54,20 @@ class TickTest
         }
     }
 
-    /** An error of ten parts in a million shows after this time: a tick interval has no whole number of nanoseconds. */
+    /** A tick interval is not a whole number of nanoseconds. After this time an error of 10 ppm is visible. */
     @Test
-    void shouldTellTheAgeOfAnInstanceByItsTickForever()
+    void shouldKeepTicksProportionalToTheAgeOfAnInstance()
     {
-        final Metronome metronome = new Metronome();
-        final WorkerStand stand = new WorkerStand(LIMITS, metronome);
-        stand.start(1, "metronome", 1);
-        stand.work();
+        final TickRecordingGame game = new TickRecordingGame();
+        final WorkerFixture fixture = new WorkerFixture(LIMITS, game);
+        fixture.start(1, "metronome", 1);
+        fixture.work();
 
-        stand.pass(AGE_S * 1_000);
-        assertEquals((long)AGE_S * GameType.TICKS_PER_SECOND_MAX, metronome.last, 1);
+        fixture.advance(AGE_S * 1_000);
+        assertEquals((long)AGE_S * GameType.TICKS_PER_SECOND_MAX, game.last, 1);
 
-        stand.stall(AGE_S * 1_000);
-        stand.pass(10);
-        assertEquals(2L * AGE_S * GameType.TICKS_PER_SECOND_MAX, metronome.last, 2);
+        fixture.stall(AGE_S * 1_000);
+        fixture.advance(10);
+        assertEquals(2L * AGE_S * GameType.TICKS_PER_SECOND_MAX, game.last, 2);
     }
 }

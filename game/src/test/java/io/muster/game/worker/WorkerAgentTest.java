@@ -10,113 +10,133 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
-import static io.muster.game.worker.WorkerStand.LIMITS;
+import static io.muster.game.worker.WorkerFixture.LIMITS;
+import static io.muster.game.worker.WorkerFixture.OUTPUTS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** What the master asks of a worker. */
+/** Tests how a worker handles events of the master. */
 class WorkerAgentTest
 {
     private static final int GAME = 7;
     private static final int ANN = 11;
     private static final int BOB = 12;
 
-    private final WorkerStand stand = new WorkerStand(LIMITS);
+    private final WorkerFixture fixture = new WorkerFixture(LIMITS);
 
     @BeforeEach
-    void shouldStartAnInstance()
+    void startAnInstance()
     {
-        stand.start(GAME, "parrot", 2);
-        stand.work();
-        assertEquals(List.of("started " + GAME), stand.commands());
+        fixture.start(GAME, "parrot", 2);
+        fixture.work();
+        assertEquals(List.of("started " + GAME), fixture.commands());
     }
 
     @Test
-    void shouldRefuseToStartWhatItDoesNotRunOrHasNoRoomFor()
+    void shouldRejectInstancesOfUnknownTypesAndBeyondItsLimits()
     {
-        stand.start(1, "chess", 2);
-        stand.start(2, "parrot", 5);
-        stand.start(3, "parrot", 3);
-        stand.work();
+        fixture.start(1, "chess", 2);
+        fixture.start(2, "parrot", 5);
+        fixture.start(3, "parrot", 3);
+        fixture.work();
 
         assertEquals(List.of("not started GAME_TYPE_UNKNOWN", "not started SEATS_OUT_OF_RANGE",
-            "not started INSTANCE_NOT_STARTED"), stand.commands());
-        assertEquals(1, stand.counted.instances.get());
-        assertEquals("never with three", stand.failures.get(0).getCause().getMessage());
+            "not started INSTANCE_NOT_STARTED"), fixture.commands());
+        assertEquals(1, fixture.counted.instances.get());
+        assertEquals("three seats are not supported", fixture.failures.get(0).getCause().getMessage());
 
-        IntStream.range(20, 28).forEach((id) -> stand.start(id, "parrot", 0));
-        stand.work();
-        assertEquals("not started GAME_NODES_FULL", stand.commands().get(7));
+        IntStream.range(20, 28).forEach((id) -> fixture.start(id, "parrot", 0));
+        fixture.work();
+        assertEquals("not started GAME_NODES_FULL", fixture.commands().get(7));
     }
 
     @Test
-    void shouldSeatWhomTheGameLetsIn()
+    void shouldSeatPlayersThatTheGameAccepts()
     {
-        stand.offer(GAME, ANN, 0, "ann");
-        stand.offer(GAME, BOB, 1, "nobody");
-        stand.offer(GAME, BOB, 0, "bob");
-        stand.offer(GAME, BOB, 2, "bob");
-        stand.offer(GAME, ANN, 1, "ann");
-        stand.offer(GAME, ANN, 0, "ann");
-        stand.offer(99, ANN, 0, "ann");
-        stand.work();
+        fixture.offer(GAME, ANN, 0, "ann");
+        fixture.offer(GAME, BOB, 1, "nobody");
+        fixture.offer(GAME, BOB, 0, "bob");
+        fixture.offer(GAME, BOB, 2, "bob");
+        fixture.offer(GAME, ANN, 1, "ann");
+        fixture.offer(GAME, ANN, 0, "ann");
+        fixture.offer(99, ANN, 0, "ann");
+        fixture.work();
 
         assertEquals(List.of("accepted 11", "declined 12", "declined 12", "declined 12", "declined 11", "accepted 11",
-            "declined 11"), stand.commands());
-        assertEquals(List.of("join 0 ann"), stand.parrot().heard);
-        assertEquals(1, stand.counted.seatsTaken.get());
+            "declined 11"), fixture.commands());
+        assertEquals(List.of("join 0 ann"), fixture.scriptedGame().received);
+        assertEquals(1, fixture.counted.seatsTaken.get());
     }
 
     @Test
     void shouldFreeASeatThatTheMasterVacates()
     {
-        stand.offer(GAME, ANN, 0, "ann");
-        stand.vacate(GAME, ANN);
-        stand.vacate(GAME, ANN);
-        stand.offer(GAME, BOB, 0, "bob");
-        stand.work();
+        fixture.offer(GAME, ANN, 0, "ann");
+        fixture.vacate(GAME, ANN);
+        fixture.vacate(GAME, ANN);
+        fixture.offer(GAME, BOB, 0, "bob");
+        fixture.work();
 
-        assertEquals(List.of("join 0 ann", "leave 0 LEFT", "join 0 bob"), stand.parrot().heard);
-        assertEquals(1, stand.counted.seatsTaken.get());
+        assertEquals(List.of("join 0 ann", "leave 0 LEFT", "join 0 bob"), fixture.scriptedGame().received);
+        assertEquals(1, fixture.counted.seatsTaken.get());
     }
 
     @Test
-    void shouldTerminateAndForgetAnInstanceThatIsStopped()
+    void shouldTerminateAndRemoveAStoppedInstance()
     {
-        stand.offer(GAME, ANN, 0, "ann");
-        stand.stop(GAME);
-        stand.stop(GAME);
-        stand.offer(GAME, BOB, 1, "bob");
-        stand.pass(200);
+        fixture.offer(GAME, ANN, 0, "ann");
+        fixture.stop(GAME);
+        fixture.stop(GAME);
+        fixture.offer(GAME, BOB, 1, "bob");
+        fixture.advance(200);
 
-        assertEquals(List.of("join 0 ann", "terminate"), stand.parrot().heard);
-        assertEquals(List.of("accepted 11", "declined 12"), stand.commands());
-        assertEquals(0, stand.counted.instances.get());
-        assertEquals(0, stand.counted.seatsTaken.get());
-        assertTrue(stand.parrot().ticks.isEmpty());
+        assertEquals(List.of("join 0 ann", "terminate"), fixture.scriptedGame().received);
+        assertEquals(List.of("accepted 11", "declined 12"), fixture.commands());
+        assertEquals(0, fixture.counted.instances.get());
+        assertEquals(0, fixture.counted.seatsTaken.get());
+        assertTrue(fixture.scriptedGame().ticks.isEmpty());
+    }
+
+    @Test
+    void shouldNotifyEachGameOnceThatItsNodeStops()
+    {
+        fixture.offer(GAME, ANN, 0, "ann");
+        fixture.start(8, "parrot", 4);
+        fixture.draining(true);
+        fixture.draining(true);
+        fixture.start(9, "parrot", 4);
+        fixture.advance(200);
+
+        assertEquals(List.of("join 0 ann", "node stopping", "terminate"), fixture.scriptedGame().received);
+        assertEquals(List.of("node stopping"), fixture.scriptedGames.created.get(1).received);
+
+        fixture.draining(false);
+        fixture.draining(true);
+        fixture.work();
+        assertEquals(List.of("node stopping", "node stopping"), fixture.scriptedGames.created.get(1).received);
     }
 
     @Test
     void shouldTickAtAFixedRate()
     {
-        stand.pass(1_000);
+        fixture.advance(1_000);
 
-        final List<Long> ticks = stand.parrot().ticks;
+        final List<Long> ticks = fixture.scriptedGame().ticks;
         assertEquals(10, ticks.size(), 1);
         assertEquals(1, ticks.get(0));
         assertEquals(ticks.size(), ticks.get(ticks.size() - 1));
     }
 
     @Test
-    void shouldSkipAndCountTicksWhenItFallsBehind()
+    void shouldSkipAndCountTicksAfterADelay()
     {
-        stand.pass(500);
-        final int before = stand.parrot().ticks.size();
-        stand.stall(1_000);
-        stand.pass(100);
+        fixture.advance(500);
+        final int before = fixture.scriptedGame().ticks.size();
+        fixture.stall(1_000);
+        fixture.advance(100);
 
-        final List<Long> ticks = stand.parrot().ticks;
-        final long skipped = stand.counted.ticksSkipped.get();
+        final List<Long> ticks = fixture.scriptedGame().ticks;
+        final long skipped = fixture.counted.ticksSkipped.get();
         assertEquals(9, skipped, 1);
         assertEquals(before + 2, ticks.size(), 1);
         assertEquals(ticks.size() + skipped, ticks.get(ticks.size() - 1));
@@ -125,8 +145,8 @@ class WorkerAgentTest
     @Test
     void shouldSpreadTheTicksOfItsInstancesOverTheInterval()
     {
-        final WorkerStand many = new WorkerStand(new InstanceLimits(
-            1_000, 4, 16 * 1024, LIMITS.resendNs(), LIMITS.lingerNs(), LIMITS.answerNs()));
+        final WorkerFixture many = new WorkerFixture(new InstanceLimits(
+            1_000, 4, OUTPUTS, LIMITS.resendNs(), LIMITS.lingerNs(), LIMITS.replyIntervalNs()));
         IntStream.range(1, 1_001).forEach((id) ->
         {
             many.start(id, "parrot", 2);
@@ -134,12 +154,12 @@ class WorkerAgentTest
             many.commands();
         });
 
-        many.pass(100);
+        many.advance(100);
         long before = many.counted.ticks.get();
         final List<Long> perMs = new ArrayList<>();
         for (int i = 0; i < 100; i++)
         {
-            many.pass(1);
+            many.advance(1);
             perMs.add(many.counted.ticks.get() - before);
             before = many.counted.ticks.get();
         }
@@ -150,110 +170,110 @@ class WorkerAgentTest
     @Test
     void shouldEndOnlyTheInstanceWhoseGameThrows()
     {
-        stand.start(8, "parrot", 2);
-        stand.offer(GAME, ANN, 0, "ann");
-        stand.offer(8, BOB, 0, "bob");
-        stand.work();
-        stand.commands();
+        fixture.start(8, "parrot", 2);
+        fixture.offer(GAME, ANN, 0, "ann");
+        fixture.offer(8, BOB, 0, "bob");
+        fixture.work();
+        fixture.commands();
 
-        stand.input(GAME, ANN, 1, "x");
-        stand.input(8, BOB, 1, "e");
-        stand.pass(300);
+        fixture.input(GAME, ANN, 1, "x");
+        fixture.input(8, BOB, 1, "e");
+        fixture.advance(300);
 
-        assertEquals(List.of("ended " + GAME), stand.commands());
-        assertEquals(1, stand.counted.instances.get());
-        assertEquals(List.of("join 0 bob", "input 0 e"), stand.parrots.made.get(1).heard);
-        assertTrue(stand.failures.get(0).getMessage().startsWith("instance 7 of parrot ended at tick 1"));
+        assertEquals(List.of("ended " + GAME), fixture.commands());
+        assertEquals(1, fixture.counted.instances.get());
+        assertEquals(List.of("join 0 bob", "input 0 e"), fixture.scriptedGames.created.get(1).received);
+        assertTrue(fixture.failures.get(0).getMessage().startsWith("instance 7 of parrot ended at tick 1"));
     }
 
     @Test
-    void shouldEndAnInstanceWhoseGameOverflowsBreaksALimitOrThrowsWhenAsked()
+    void shouldEndAnInstanceWhoseGameOverflowsTheStackExceedsALimitOrThrows()
     {
-        for (final String word : List.of("o", "l", "s", "x"))
+        for (final String input : List.of("o", "l", "s", "x"))
         {
-            final WorkerStand one = new WorkerStand(LIMITS);
+            final WorkerFixture one = new WorkerFixture(LIMITS);
             one.start(GAME, "parrot", 2);
             one.offer(GAME, ANN, 0, "ann");
-            one.input(GAME, ANN, 1, word);
-            one.pass(200);
-            assertEquals(List.of("started 7", "accepted 11", "ended 7"), one.commands(), word);
+            one.input(GAME, ANN, 1, input);
+            one.advance(200);
+            assertEquals(List.of("started 7", "accepted 11", "ended 7"), one.commands(), input);
             assertEquals(1, one.counted.gamesFailed.get());
         }
 
-        stand.offer(GAME, ANN, 0, "thrower");
-        stand.work();
-        assertEquals(List.of("declined 11", "ended 7"), stand.commands());
+        fixture.offer(GAME, ANN, 0, "thrower");
+        fixture.work();
+        assertEquals(List.of("declined 11", "ended 7"), fixture.commands());
     }
 
     @Test
-    void shouldBeginWithNothingInANewIncarnation()
+    void shouldStartANewIncarnationWithoutInstances()
     {
-        stand.offer(GAME, ANN, 0, "ann");
-        stand.newIncarnation(2);
-        stand.start(8, "parrot", 2);
-        stand.work();
+        fixture.offer(GAME, ANN, 0, "ann");
+        fixture.newIncarnation(2);
+        fixture.start(8, "parrot", 2);
+        fixture.work();
 
-        assertEquals(1, stand.counted.instances.get());
-        assertEquals(0, stand.counted.seatsTaken.get());
-        assertEquals("terminate", stand.parrot().heard.get(1));
+        assertEquals(1, fixture.counted.instances.get());
+        assertEquals(0, fixture.counted.seatsTaken.get());
+        assertEquals("terminate", fixture.scriptedGame().received.get(1));
         final List<Integer> incarnations = new ArrayList<>();
-        stand.channel.commands().read((typeId, buffer, index, length) -> incarnations.add(typeId));
-        assertEquals(List.of(1, MasterPublisher.INSTANCE_FORGOTTEN, 2), incarnations);
+        fixture.channel.commands().read((typeId, buffer, index, length) -> incarnations.add(typeId));
+        assertEquals(List.of(1, MasterPublisher.INSTANCE_REMOVED, 2), incarnations);
     }
 
     @Test
-    void shouldTakeNoEventsWhileTheMasterTakesNoCommands()
+    void shouldReadNoEventsWhileCommandsCannotBeSent()
     {
-        final WorkerStand pressed = new WorkerStand(new InstanceLimits(
-            100_000, 4, 16 * 1024, LIMITS.resendNs(), LIMITS.lingerNs(), LIMITS.answerNs()));
+        final WorkerFixture backPressured = new WorkerFixture(new InstanceLimits(
+            100_000, 4, OUTPUTS, LIMITS.resendNs(), LIMITS.lingerNs(), LIMITS.replyIntervalNs()));
         for (int id = 1; id < 5_000; id++)
         {
-            pressed.start(id, "chess", 2);
-            pressed.work();
+            backPressured.start(id, "chess", 2);
+            backPressured.work();
         }
-        final long waiting = pressed.channel.events().size();
-        final int said = pressed.commands().size();
-        pressed.work();
+        final long waiting = backPressured.channel.events().size();
+        final int sent = backPressured.commands().size();
+        backPressured.work();
 
-        assertTrue(waiting > 0 && said < 5_000);
-        assertTrue(pressed.channel.events().size() < waiting);
+        assertTrue(waiting > 0 && sent < 5_000);
+        assertTrue(backPressured.channel.events().size() < waiting);
     }
 
     @Test
-    void shouldTellTheEndOnceEveryoneHasSeenItsLastOutputs()
+    void shouldReportTheEndAfterAllPlayersHaveAcknowledgedTheLastOutputs()
     {
-        stand.offer(GAME, ANN, 0, "ann");
-        stand.offer(GAME, BOB, 1, "bob");
-        stand.work();
-        stand.commands();
-        stand.attach(3, GAME, ANN, 1, 0);
-        stand.input(GAME, ANN, 1, "b!");
-        stand.input(GAME, ANN, 2, "q");
-        stand.pass(500);
-        assertEquals(List.of(), stand.commands());
+        fixture.offer(GAME, ANN, 0, "ann");
+        fixture.offer(GAME, BOB, 1, "bob");
+        fixture.work();
+        fixture.commands();
+        fixture.attach(3, GAME, ANN, 1, 0);
+        fixture.input(GAME, ANN, 1, "b!");
+        fixture.input(GAME, ANN, 2, "q");
+        fixture.advance(500);
+        assertEquals(List.of(), fixture.commands());
 
-        stand.ack(GAME, ANN, 1);
-        stand.pass(500);
-        assertEquals(List.of(), stand.commands());
+        fixture.ack(GAME, ANN, 1);
+        fixture.advance(500);
+        assertEquals(List.of(), fixture.commands());
 
-        stand.attach(4, GAME, BOB, 1, 0);
-        stand.ack(GAME, BOB, 1);
-        stand.work();
-        assertEquals(List.of("ended 7"), stand.commands());
-        assertEquals(0, stand.counted.instances.get());
+        fixture.attach(4, GAME, BOB, 1, 0);
+        fixture.ack(GAME, BOB, 1);
+        fixture.work();
+        assertEquals(List.of("ended 7"), fixture.commands());
+        assertEquals(0, fixture.counted.instances.get());
     }
 
     @Test
-    void shouldTellTheEndAfterTheLingerTimeWhoeverIsAway()
+    void shouldReportTheEndAfterTheLingerTimeWithoutAcknowledgements()
     {
-        stand.offer(GAME, ANN, 0, "ann");
-        stand.input(GAME, ANN, 1, "b!");
-        stand.input(GAME, ANN, 2, "q");
-        stand.pass(200);
-        stand.commands();
+        fixture.offer(GAME, ANN, 0, "ann");
+        fixture.input(GAME, ANN, 1, "b!");
+        fixture.input(GAME, ANN, 2, "q");
+        fixture.advance(200);
+        fixture.commands();
 
-        stand.stall((int)TimeUnit.NANOSECONDS.toMillis(LIMITS.lingerNs()));
-        stand.pass(200);
-        assertEquals(List.of("ended 7"), stand.commands());
+        fixture.stall((int)TimeUnit.NANOSECONDS.toMillis(LIMITS.lingerNs()));
+        fixture.advance(200);
+        assertEquals(List.of("ended 7"), fixture.commands());
     }
 }

@@ -1,11 +1,11 @@
 package io.muster.master.disk;
 
 /**
- * What a replica bears of its disk.
+ * The limits of a replica's disk.
  *
- * @param lowBytes      free room with which recordings are still begun.
- * @param stallNs       how long a leader may be behind the others.
- * @param snapshotsKept newest whole snapshots that are kept, and the log since the oldest of them; 0: everything.
+ * @param lowBytes      free space below which no recording is started.
+ * @param stallNs       time that a leader's disk may lag behind the others.
+ * @param snapshotsKept snapshots that are retained, with the log since the oldest of them; 0: everything.
  */
 public record DiskSettings(long lowBytes, long stallNs, int snapshotsKept)
 {

@@ -4,7 +4,7 @@ import io.aeron.Aeron;
 import io.aeron.archive.status.RecordingPos;
 import org.agrona.concurrent.status.CountersReader;
 
-/** How far the archive of this replica has the log of a term on its disk. Owned by the service's thread. */
+/** The position up to which the archive has recorded the current term's log. The service's thread owns it. */
 final class RecordedPosition
 {
     private final CountersReader counters;
@@ -12,20 +12,20 @@ final class RecordedPosition
     private int counterId = Aeron.NULL_VALUE;
     private long recordingId;
 
-    /** @param counters of a media driver that has one archive. */
+    /** @param counters of a media driver with one archive. */
     RecordedPosition(final CountersReader counters)
     {
         this.counters = counters;
     }
 
-    /** Another log is recorded from now on. */
-    void follow(final int sessionId)
+    /** Switches to the log of another term, which is a recording of its own. */
+    void switchTo(final int sessionId)
     {
         logSessionId = sessionId;
         counterId = Aeron.NULL_VALUE;
     }
 
-    /** @return the position, or -1 while the log is not being recorded. */
+    /** Returns the recorded position, or -1 if the log is not being recorded. */
     long read()
     {
         if (counterId == Aeron.NULL_VALUE || !RecordingPos.isActive(counters, counterId, recordingId))

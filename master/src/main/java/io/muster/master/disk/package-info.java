@@ -1,8 +1,8 @@
 /**
- * Whether this replica's disk keeps up with those of the others. Each tells the others how far it has recorded the log;
- * a leader that they have left behind for too long ends itself (decision 0008).
+ * Detection of disk failures. The replicas exchange their recorded positions. A leader whose disk lags behind a quorum
+ * stops itself (decision 0008).
  * <p>
- * Hears and says Recorded, by way of the witness channel. Owned by the service's thread, which no disk can hold up.
- * Never ends a follower, nor a leader whose followers are no better off.
+ * Sends and receives {@code Recorded} through the witness channel. The service's thread owns this package, and no
+ * disk can block it. Followers never stop because of a slow disk, nor does a leader whose followers are as slow.
  */
 package io.muster.master.disk;

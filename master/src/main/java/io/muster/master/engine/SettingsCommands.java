@@ -1,6 +1,7 @@
 package io.muster.master.engine;
 
 import io.muster.codecs.ChangeSettingsDecoder;
+import io.muster.codecs.ClusterSetting;
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.frame.Flow;
@@ -9,6 +10,7 @@ import io.muster.master.engine.directory.Directories;
 import io.muster.master.engine.log.LogClock;
 import io.muster.master.engine.settings.ClusterSettings;
 import io.muster.master.engine.settings.EngineSettings;
+import io.muster.master.engine.settings.FeatureLevel;
 import org.agrona.DirectBuffer;
 
 import static io.muster.codecs.frame.MusterFrames.FRAMES;
@@ -34,7 +36,7 @@ final class SettingsCommands
         this.clock = clock;
     }
 
-    /** Returns true if the message is a ChangeSettings; only then the other methods may be called with it. */
+    /** True if the message is a ChangeSettings. The other methods require one. */
     boolean isFor(final DirectBuffer buffer, final int offset, final int length)
     {
         if (length < MessageHeaderDecoder.ENCODED_LENGTH)
@@ -47,9 +49,9 @@ final class SettingsCommands
     }
 
     /**
-     * Checks a ChangeSettings, and changes nothing.
+     * Checks a ChangeSettings without changing anything.
      *
-     * @return why it is refused, or NONE: then {@link #apply} must follow.
+     * @return the reason for a refusal, or NONE: then {@link #apply} must follow.
      */
     RefusalCode refusalOf(final DirectBuffer buffer, final int offset, final int length)
     {
@@ -62,12 +64,17 @@ final class SettingsCommands
         {
             return RefusalCode.SETTINGS_STALE;
         }
-        return readValues() ? RefusalCode.NONE : RefusalCode.FRAME_MALFORMED;
+        if (!readValues())
+        {
+            return RefusalCode.FRAME_MALFORMED;
+        }
+        settings.requireSupported(values[ClusterSetting.FEATURE_LEVEL.value()]);
+        return RefusalCode.NONE;
     }
 
     private boolean readValues()
     {
-        values = ClusterSettings.valuesOf(settings.inForce());
+        values = settings.values();
         for (final ChangeSettingsDecoder.SettingsDecoder change : command.settings())
         {
             final int setting = change.settingRaw();
@@ -76,6 +83,12 @@ final class SettingsCommands
                 return false;
             }
             values[setting] = change.value();
+        }
+        // The first leader of a new log sets the newest level. Later only RaiseFeatureLevel changes it.
+        final long level = values[ClusterSetting.FEATURE_LEVEL.value()];
+        if (settings.changes() == 0 ? level < FeatureLevel.FIRST : level != settings.level().inForce())
+        {
+            return false;
         }
         try
         {
@@ -95,11 +108,12 @@ final class SettingsCommands
         enforce();
     }
 
-    /** Applies the settings in force to what has its own copy of them. */
+    /** Applies the settings in force to the components that have a copy of them. */
     void enforce()
     {
         final EngineSettings inForce = settings.inForce();
         directories.applyLimits();
+        directories.tables().raiseLevel(settings.level().inForce());
         stateMachine.applyLimits();
         clock.silenceMax(inForce.silenceMaxMs());
     }

@@ -1,14 +1,15 @@
 /**
- * The master's state machine, without the cluster around it: {@link io.muster.master.engine.Engine} is its only door.
+ * The master's state machine without the cluster. {@link io.muster.master.engine.Engine} is its only entry point.
  * <pre>
  *   log ──> Engine ──> command: one switch, handlers by noun ──> directory: nodes, users, instances
- *              │                     └──> outbox: what each node is to be told ──> (the replica sends it)
- *              ├──> snapshot: all of it, in slot order
- *              └──> Answers: reads
+ *              │                     └──> outbox: events for each node ──> (sent by the replica)
+ *              ├──> snapshot: the whole state, in slot order
+ *              └──> queries: read-only
  * </pre>
- * Hears CommandBatch and ticks from the log, and queries. Says events, into the outboxes, and answers.
- * One thread, the clustered service's, owns everything here. Given the same log every replica holds the same state and
- * says the same things in the same order. So code in this package never reads a clock, never iterates a hash map, never
+ * Receives CommandBatch and ticks from the log, and queries. Sends events into the outboxes, and results.
+ * <p>
+ * The clustered service's thread owns everything here. With the same log every replica has the same state and sends the
+ * same events in the same order. Code in this package therefore never reads a clock, never iterates a hash map, never
  * does I/O, and allocates nothing in steady state.
  */
 package io.muster.master.engine;

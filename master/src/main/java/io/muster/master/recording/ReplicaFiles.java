@@ -6,14 +6,14 @@ import io.aeron.archive.checksum.Checksum;
 import io.aeron.archive.checksum.Checksums;
 import io.aeron.archive.client.AeronArchive;
 import io.aeron.archive.client.ArchiveException;
-import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.RecordingLog;
 import io.aeron.exceptions.AeronException;
 import io.aeron.protocol.DataHeaderFlyweight;
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.SnapshotBeginDecoder;
+import io.muster.codecs.SnapshotEndDecoder;
 import io.muster.master.engine.Engine;
-import io.muster.master.recording.TakenSnapshots.Taken;
+import io.muster.master.recording.ValidSnapshots.SnapshotPair;
 import org.agrona.BitUtil;
 import org.agrona.IoUtil;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -32,73 +32,99 @@ import java.util.function.Function;
 import static io.aeron.protocol.DataHeaderFlyweight.HEADER_LENGTH;
 
 /**
- * The log and the snapshots of one replica, as its directory has them: of one that is stopped, was killed, or still
- * runs. Nothing is changed: what Aeron opens for writing is copied first.
+ * The log and the snapshots in the directory of one replica, which may be stopped, killed or running. Nothing is
+ * changed: files that Aeron opens for writing are copied first.
  */
 public final class ReplicaFiles
 {
-    private static final String CATALOG = "archive.catalog";
+    private static final String CATALOG = RecordingLayout.CATALOG;
     private static final String SUFFIX = ".rec";
 
     private final Path dir;
     private final File archiveDir;
-    private final Extent log;
-    private final List<Taken> snapshots;
-    private final boolean isEndedInOrder;
+    private final RecordingLayout log;
+    private final List<SnapshotPair> snapshots;
+    private final boolean isStoppedCleanly;
 
     private ReplicaFiles(
-        final Path dir, final File archiveDir, final Extent recorded, final List<Taken> snapshots)
+        final Path dir, final File archiveDir, final RecordingLayout recorded, final List<SnapshotPair> snapshots)
     {
         this.dir = dir;
         this.archiveDir = archiveDir;
-        this.snapshots = snapshots;
-        isEndedInOrder = recorded.stopPosition() != AeronArchive.NULL_POSITION;
-        log = isEndedInOrder ? recorded : recorded.until(endOf(recorded));
+        isStoppedCleanly = recorded.stopPosition() != AeronArchive.NULL_POSITION;
+        log = isStoppedCleanly ? recorded : recorded.until(endOf(recorded));
+        this.snapshots = snapshots.stream().filter(this::isComplete).toList();
+    }
+
+    /** True unless the replica was stopped while it wrote the snapshot. Corruption is reported where it is read. */
+    private boolean isComplete(final SnapshotPair snapshot)
+    {
+        try
+        {
+            final RecordingLayout recorded = recordingOf(snapshot);
+            final RecordedMessageReader messages = messages(recorded);
+            final MessageHeaderDecoder header = new MessageHeaderDecoder();
+            final long last = Math.max(recorded.startPosition(), recorded.stopPosition() - 1);
+            boolean isEnd = false;
+            messages.begin(recorded, last - recorded.termOffset(last));
+            while (messages.next())
+            {
+                header.wrap(messages.buffer(), messages.offset());
+                isEnd = header.schemaId() == SnapshotEndDecoder.SCHEMA_ID &&
+                    header.templateId() == SnapshotEndDecoder.TEMPLATE_ID;
+            }
+            return isEnd;
+        }
+        catch (final CorruptionException ex)
+        {
+            return true;
+        }
     }
 
     /**
-     * Look at a directory of a replica, {@code master.dir} of its settings.
+     * Opens the directory of a replica, {@code master.dir} of its settings.
      *
-     * @throws DamageException when it is not one, or a file that tells what is in it is gone or altered.
+     * @throws CorruptionException if it is not such a directory, or a file that lists its contents is missing or
+     * corrupt.
      */
     public static ReplicaFiles open(final Path dir)
     {
         final File archiveDir = dir.resolve("archive").toFile();
         final File recordingLog = dir.resolve("cluster").resolve(RecordingLog.RECORDING_LOG_FILE_NAME).toFile();
-        require(Files.isDirectory(dir), dir + " is no directory");
+        require(Files.isDirectory(dir), dir + " is not a directory");
         require(new File(archiveDir, CATALOG).exists(), dir + " has no archive/" + CATALOG);
         require(recordingLog.exists(), dir + " has no cluster/" + RecordingLog.RECORDING_LOG_FILE_NAME);
         try
         {
-            final TakenSnapshots taken = copyAndRead(recordingLog);
-            require(taken.logRecordingId() != Aeron.NULL_VALUE, recordingLog + " knows of no log");
-            final Extent log = recording(archiveDir, taken.logRecordingId());
-            require(log.streamId() == ConsensusModule.Configuration.LOG_STREAM_ID_DEFAULT,
-                recordingLog + " says that recording " + log.recordingId() + " is the log, and it is another");
-            // The recording log goes on naming what was purged.
-            final List<Taken> left = taken.snapshots().stream()
-                .filter((it) -> !recordings(archiveDir, it.ofService().recordingId()).isEmpty()).toList();
+            final ValidSnapshots snapshots = readCopy(recordingLog);
+            require(snapshots.logRecordingId() != Aeron.NULL_VALUE, recordingLog + " has no log");
+            final RecordingLayout log = recording(archiveDir, snapshots.logRecordingId());
+            require(log.streamId() == RecordingLayout.LOG_STREAM,
+                recordingLog + " names recording " + log.recordingId() + " as the log, but it is another stream");
+            // The recording log still lists snapshots that were purged.
+            final List<SnapshotPair> left = snapshots.snapshots().stream()
+                .filter((it) -> !recordings(archiveDir, it.service().recordingId()).isEmpty()).toList();
             return new ReplicaFiles(dir, archiveDir, log, left);
         }
         catch (final IOException | UncheckedIOException ex)
         {
-            throw new DamageException(dir + " cannot be read: " + ex, ex);
+            throw new CorruptionException(dir + " cannot be read: " + ex, ex);
         }
     }
 
-    /** Aeron opens this file for writing, whatever is done with it. */
-    private static TakenSnapshots copyAndRead(final File recordingLog) throws IOException
+    /** Reads a copy, because Aeron always opens this file for writing. */
+    private static ValidSnapshots readCopy(final File recordingLog) throws IOException
     {
         final Path copy = Files.createTempDirectory("muster-recording-log");
         try
         {
             Files.write(copy.resolve(recordingLog.getName()), Files.readAllBytes(recordingLog.toPath()));
-            return TakenSnapshots.of(copy.toFile());
+            return ValidSnapshots.of(copy.toFile());
         }
         catch (final IllegalArgumentException | IllegalStateException | IndexOutOfBoundsException |
             AeronException ex)
         {
-            throw new DamageException(recordingLog + " is damaged: " + ex.getMessage(), ex);
+            throw new CorruptionException(recordingLog + " is corrupt: " + ex.getMessage(), ex);
         }
         finally
         {
@@ -106,32 +132,32 @@ public final class ReplicaFiles
         }
     }
 
-    private static Extent recording(final File archiveDir, final long recordingId)
+    private static RecordingLayout recording(final File archiveDir, final long recordingId)
     {
-        final List<Extent> found = recordings(archiveDir, recordingId);
-        require(!found.isEmpty(), new File(archiveDir, CATALOG) + " does not have recording " + recordingId);
-        require(found.get(0).isPossible(), new File(archiveDir, CATALOG) + " has an impossible " + found.get(0));
+        final List<RecordingLayout> found = recordings(archiveDir, recordingId);
+        require(!found.isEmpty(), new File(archiveDir, CATALOG) + " has no recording " + recordingId);
+        require(found.get(0).isPossible(), new File(archiveDir, CATALOG) + " has the invalid entry " + found.get(0));
         return found.get(0);
     }
 
-    /** None or one. Aeron maps the catalog for reading only. */
-    private static List<Extent> recordings(final File archiveDir, final long recordingId)
+    /** Returns one recording or none. Aeron maps the catalog read-only. */
+    private static List<RecordingLayout> recordings(final File archiveDir, final long recordingId)
     {
-        final List<Extent> found = new ArrayList<>();
+        final List<RecordingLayout> found = new ArrayList<>();
         try
         {
-            CatalogView.listRecording(archiveDir, recordingId, Extent.listener(found::add));
+            CatalogView.listRecording(archiveDir, recordingId, RecordingLayout.listener(found::add));
             return found;
         }
         catch (final IllegalArgumentException | IllegalStateException | IndexOutOfBoundsException |
             ArchiveException ex)
         {
-            throw new DamageException(new File(archiveDir, CATALOG) + " is damaged: " + ex.getMessage(), ex);
+            throw new CorruptionException(new File(archiveDir, CATALOG) + " is corrupt: " + ex.getMessage(), ex);
         }
     }
 
-    /** Where the frames end of a recording that was not ended in order. */
-    private long endOf(final Extent recorded)
+    /** Returns the end of the last frame of a recording that was not stopped cleanly. */
+    private long endOf(final RecordingLayout recorded)
     {
         long position = recorded.startPosition();
         for (final String name : namesOf(recorded))
@@ -140,11 +166,11 @@ public final class ReplicaFiles
             position = Math.max(position, Long.parseLong(base));
         }
         final File file = recorded.fileOf(archiveDir, position);
-        require(file.exists(), "the file " + file + " is gone");
+        require(file.exists(), "the file " + file + " is missing");
         return position - recorded.fileOffset(position) + endOf(file, (int)recorded.fileOffset(position));
     }
 
-    private List<String> namesOf(final Extent recorded)
+    private List<String> namesOf(final RecordingLayout recorded)
     {
         final String[] names = archiveDir.list(
             (folder, name) -> name.matches(recorded.recordingId() + "-\\d{1,18}" + SUFFIX));
@@ -166,7 +192,7 @@ public final class ReplicaFiles
         });
     }
 
-    /** Of a frame, aligned; 0 when none begins there that ends in the file. */
+    /** Returns the aligned length of a frame, or 0 if no whole frame begins there. */
     private static int lengthAt(final UnsafeBuffer bytes, final int offset)
     {
         if (offset > bytes.capacity() - HEADER_LENGTH)
@@ -191,10 +217,10 @@ public final class ReplicaFiles
     }
 
     /**
-     * The archive keeps the CRC of a frame where the frame has its session on the wire, and does not note whether it
-     * does. One of the first two frames may be damaged.
+     * Detects whether a recording has checksums, which the archive does not note. It stores the CRC of a frame in place
+     * of the session id. One of the first two frames may be corrupt.
      */
-    private Checksum checksumOf(final Extent recording)
+    private Checksum checksumOf(final RecordingLayout recording)
     {
         final File file = recording.fileOf(archiveDir, recording.startPosition());
         if (recording.stopPosition() <= recording.startPosition() || !file.exists())
@@ -223,65 +249,65 @@ public final class ReplicaFiles
         return lengthAt(bytes, frame) == 0 ? 0 : bytes.getInt(frame + DataHeaderFlyweight.SESSION_ID_FIELD_OFFSET);
     }
 
-    /** As it was opened. */
+    /** Returns the directory as it was opened. */
     public Path dir()
     {
         return dir;
     }
 
-    /** The log, from the position on that was not purged, to its last whole frame. */
-    public Extent log()
+    /** Returns the log, from the first position that was not purged to its last whole frame. */
+    public RecordingLayout log()
     {
         return log;
     }
 
-    /** Snapshots that were not marked invalid, newest first. */
-    public List<Taken> snapshots()
+    /** Returns the complete snapshots that are not marked invalid, newest first. */
+    public List<SnapshotPair> snapshots()
     {
         return snapshots;
     }
 
-    /** Whether the replica was stopped, and neither killed nor still runs. */
-    public boolean isEndedInOrder()
+    /** True if the replica was stopped; false if it was killed or still runs. */
+    public boolean isStoppedCleanly()
     {
-        return isEndedInOrder;
+        return isStoppedCleanly;
     }
 
-    /** What reads a recording of this replica, checksums and all. */
-    public RecordedMessages messages(final Extent recording)
+    /** Returns a reader for one of this replica's recordings, with the right checksum. */
+    public RecordedMessageReader messages(final RecordingLayout recording)
     {
-        return new RecordedMessages(archiveDir, checksumOf(recording));
+        return new RecordedMessageReader(archiveDir, checksumOf(recording));
     }
 
     /**
-     * Put a snapshot into an engine that has nothing yet.
+     * Loads a snapshot into an empty engine.
      *
-     * @throws DamageException when the files are not what was recorded.
-     * @throws io.muster.master.engine.snapshot.SnapshotException when the engine cannot take it.
+     * @throws CorruptionException if the files are corrupt.
+     * @throws io.muster.master.engine.snapshot.SnapshotException if the engine cannot load the snapshot.
      */
-    public void restore(final Taken snapshot, final Engine engine)
+    public void restore(final SnapshotPair snapshot, final Engine engine)
     {
-        final EngineSection section = new EngineSection(snapshot.ofService(), engine);
-        final Extent recorded = recordingOf(snapshot);
+        final EngineSnapshotLoader section = new EngineSnapshotLoader(snapshot.service(), engine);
+        final RecordingLayout recorded = recordingOf(snapshot);
         messages(recorded).read(recorded, section);
         section.finish();
     }
 
-    private Extent recordingOf(final Taken snapshot)
+    private RecordingLayout recordingOf(final SnapshotPair snapshot)
     {
-        final Extent recorded = recording(archiveDir, snapshot.ofService().recordingId());
+        final RecordingLayout recorded = recording(archiveDir, snapshot.service().recordingId());
         return recorded.stopPosition() == AeronArchive.NULL_POSITION ? recorded.until(endOf(recorded)) : recorded;
     }
 
     /**
-     * The digest that the engine had when a snapshot was taken, as it is written at its beginning.
+     * Returns the engine's digest at a snapshot, which is in the snapshot's first record.
      *
-     * @throws DamageException when the files are not what was recorded up to there.
+     * @throws CorruptionException if the files are corrupt up to there.
      */
-    public long digestOf(final Taken snapshot)
+    public long digestOf(final SnapshotPair snapshot)
     {
-        final Extent recorded = recordingOf(snapshot);
-        final RecordedMessages messages = messages(recorded);
+        final RecordingLayout recorded = recordingOf(snapshot);
+        final RecordedMessageReader messages = messages(recorded);
         final MessageHeaderDecoder header = new MessageHeaderDecoder();
         messages.begin(recorded, recorded.startPosition());
         while (messages.next())
@@ -294,14 +320,14 @@ public final class ReplicaFiles
                     .wrapAndApplyHeader(messages.buffer(), messages.offset(), header).digest();
             }
         }
-        throw new DamageException("recording " + recorded.recordingId() + " has nothing of the engine");
+        throw new CorruptionException("recording " + recorded.recordingId() + " has no engine records");
     }
 
-    private static void require(final boolean holds, final String otherwise)
+    private static void require(final boolean isValid, final String error)
     {
-        if (!holds)
+        if (!isValid)
         {
-            throw new DamageException(otherwise);
+            throw new CorruptionException(error);
         }
     }
 }

@@ -1,6 +1,6 @@
 /**
- * What a replica has on its disk, read from the files themselves and checked: recordings of the archive, and of the
- * consensus module which of them is the log and which are snapshots. Nothing here needs an archive that runs, and
- * nothing here writes. Owned by the thread that reads.
+ * Readers for the files of a replica: the archive's recordings, and the recording log, which distinguishes the
+ * log from the snapshots. Every frame is checked. Nothing here needs a running archive, and nothing here writes. The
+ * calling thread owns each object.
  */
 package io.muster.master.recording;

@@ -10,12 +10,12 @@ import io.aeron.cluster.RecordingLog.RecoveryPlan;
 import io.aeron.cluster.RecordingLog.Snapshot;
 import io.muster.master.engine.Engine;
 import io.muster.master.engine.snapshot.SnapshotException;
-import io.muster.master.recording.AeronSection;
-import io.muster.master.recording.DamageException;
-import io.muster.master.recording.EngineSection;
-import io.muster.master.recording.Extent;
-import io.muster.master.recording.RecordedMessages;
-import io.muster.master.recording.TakenSnapshots;
+import io.muster.master.recording.AeronSnapshotVerifier;
+import io.muster.master.recording.CorruptionException;
+import io.muster.master.recording.EngineSnapshotLoader;
+import io.muster.master.recording.RecordingLayout;
+import io.muster.master.recording.RecordedMessageReader;
+import io.muster.master.recording.ValidSnapshots;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 
@@ -25,184 +25,205 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Restores the engine from the newest snapshot that is whole. A damaged one is marked invalid in Aeron's recording log,
- * the consensus module's part and the service's together, so that Aeron begins where the engine does.
+ * Restores the engine from the newest valid snapshot. A corrupt one is marked invalid in Aeron's recording log, the
+ * consensus module's part together with the service's, so that Aeron starts from the same position as the engine.
  */
 public final class Recovery
 {
     private static final int SERVICES = 1;
     /** Entries of Aeron's recording log are aligned to this. */
     private static final int RECORD_BYTES = 64;
-    /** Marks are few, and must outlive a power cut as the votes do. */
+    /** These marks are rare and must survive a power failure, like votes. */
     private static final int SYNC_LEVEL = 1;
 
     private final File clusterDir;
+    private final File archiveDir;
     private final Supplier<Engine> newEngine;
-    private final Consumer<String> onRefused;
-    private final RecordedMessages messages;
-    private final LogCheck logCheck;
+    private final Consumer<String> warnings;
+    private final RecordedMessageReader messages;
+    private final RecordingLogRepair recordingLogRepair;
 
     /**
-     * @param checksum  that the archive records with; null: none.
-     * @param newEngine makes one that has nothing yet.
-     * @param onRefused is told of each snapshot that was refused: a code and a sentence.
+     * @param checksum  with which the archive records; null: none.
+     * @param newEngine creates an empty engine.
+     * @param warnings  receives an error code and a sentence for each rejected snapshot or repaired file.
      */
     public Recovery(
         final File clusterDir,
         final File archiveDir,
         final Checksum checksum,
         final Supplier<Engine> newEngine,
-        final Consumer<String> onRefused)
+        final Consumer<String> warnings)
     {
         this.clusterDir = clusterDir;
+        this.archiveDir = archiveDir;
         this.newEngine = newEngine;
-        this.onRefused = onRefused;
-        messages = new RecordedMessages(archiveDir, checksum);
-        logCheck = new LogCheck(archiveDir, checksum);
+        this.warnings = warnings;
+        messages = new RecordedMessageReader(archiveDir, checksum);
+        recordingLogRepair = new RecordingLogRepair(clusterDir, new LogVerifier(archiveDir, checksum), warnings);
     }
 
     /**
-     * Restore what there is. Nothing else may use the cluster's directory meanwhile.
+     * Restores the engine. Nothing else may use the cluster's directory during the call.
      *
-     * @param trustedPosition snapshots of later are treated like damaged ones.
-     * @throws CodedException SNAPSHOT_LATER when a later build has written the newest snapshot, or SNAPSHOT_MISFIT
-     *                          when it was written without checksums: it stays valid;
-     *                          STATE_LOST when neither a snapshot nor the whole log is left;
-     *                          FILES_DAMAGED when the log since the snapshot is not what was recorded.
+     * @param trustedPosition position after which snapshots are rejected as corrupt.
+     * @throws CodedException SNAPSHOT_TOO_NEW if a later build wrote the newest snapshot, or SNAPSHOT_INCOMPATIBLE if
+     *                        it was written without checksums: it stays valid; STATE_LOST if neither a snapshot nor
+     *                        the whole log is left; FILES_CORRUPT if the log since the snapshot is corrupt.
      */
-    public Restored restore(final AeronArchive archive, final long trustedPosition)
+    public RestoredState restore(final AeronArchive archive, final long trustedPosition)
     {
         final File file = new File(clusterDir, RecordingLog.RECORDING_LOG_FILE_NAME);
         if (!file.exists())
         {
-            return new Restored(newEngine.get(), 0);
+            return new RestoredState(newEngine.get(), 0);
         }
-        refuseCutOff(file);
+        refuseTruncated(file);
         try (RecordingLog log = new RecordingLog(clusterDir, false))
         {
-            refuseForeign(archive, log);
+            refuseUnknownLog(archive, log);
             while (true)
             {
                 final RecoveryPlan plan = log.createRecoveryPlan(archive, SERVICES, Aeron.NULL_VALUE);
                 refuseGap(archive, plan);
                 try
                 {
-                    refuseDistrusted(plan.snapshots(), trustedPosition);
+                    refuseInvalidated(plan.snapshots(), trustedPosition);
                     return checked(restore(archive, plan.snapshots()), archive, log, plan.snapshots());
                 }
                 catch (final SnapshotException.LaterVersion later)
                 {
-                    throw refusal(ErrorCode.SNAPSHOT_LATER, plan.snapshots(), later,
+                    throw refusal(ErrorCode.SNAPSHOT_TOO_NEW, plan.snapshots(), later,
                         "start the build that wrote it, or a later one");
                 }
-                catch (final DamageException | SnapshotException damage)
+                catch (final SnapshotException.Incomplete interrupted)
                 {
-                    log.invalidateLatestSnapshot();
-                    log.force(SYNC_LEVEL);
-                    onRefused.accept(ErrorCode.SNAPSHOT_DAMAGED.code() + " " + sentence(plan.snapshots(), damage) +
-                        "; it is marked invalid, and the one before it, or the log, is used");
+                    // The replica stopped while it wrote this snapshot, which is no error.
+                    invalidateLatest(log);
+                }
+                catch (final CorruptionException | SnapshotException corruption)
+                {
+                    invalidateLatest(log);
+                    warnings.accept(ErrorCode.SNAPSHOT_CORRUPT.code() + " " + sentence(plan.snapshots(), corruption) +
+                        "; it is marked invalid, and an older snapshot or the whole log is used instead");
                 }
             }
         }
     }
 
-    /** Where the log on this disk ends; {@link Long#MAX_VALUE} when the archive does not have it. */
+    private static void invalidateLatest(final RecordingLog log)
+    {
+        log.invalidateLatestSnapshot();
+        log.force(SYNC_LEVEL);
+    }
+
+    /** Returns the end position of the log on this disk, or {@link Long#MAX_VALUE} if the archive does not have it. */
     public static long logEnd(final File clusterDir, final AeronArchive archive)
     {
         final long[] end = new long[]{ Long.MAX_VALUE };
-        final long recordingId = TakenSnapshots.of(clusterDir).logRecordingId();
+        final long recordingId = ValidSnapshots.of(clusterDir).logRecordingId();
         if (recordingId != Aeron.NULL_VALUE)
         {
-            archive.listRecording(recordingId, Extent.listener((extent) -> end[0] = extent.stopPosition()));
+            archive.listRecording(
+                recordingId, RecordingLayout.listener((recording) -> end[0] = recording.stopPosition()));
         }
         return end[0] < 0 ? Long.MAX_VALUE : end[0];
     }
 
-    private Restored checked(
-        final Restored restored, final AeronArchive archive, final RecordingLog log, final List<Snapshot> snapshots)
+    private RestoredState checked(
+        final RestoredState restored, final AeronArchive archive, final RecordingLog log,
+            final List<Snapshot> snapshots)
     {
         try
         {
-            final long termId = snapshots.isEmpty() ? -1 : snapshots.get(0).leadershipTermId();
-            logCheck.check(archive, log, restored.position(), termId);
+            final long listedId = log.findLastTermRecordingId();
+            final RecordingLayout last = listedId == Aeron.NULL_VALUE ? RecordingLayout.lastLog(archiveDir) : null;
+            if (listedId != Aeron.NULL_VALUE || last != null)
+            {
+                recordingLogRepair.repair(
+                    log,
+                    RecordingLayout.of(archive, last == null ? listedId : last.recordingId()),
+                    snapshots.isEmpty() ? null : snapshots.get(0));
+            }
             return restored;
         }
-        catch (final DamageException damage)
+        catch (final CorruptionException corruption)
         {
             throw new CodedException(
-                ErrorCode.FILES_DAMAGED, "the log cannot be gone on with: " + damage.getMessage(), damage);
+                ErrorCode.FILES_CORRUPT, "the log cannot be continued: " + corruption.getMessage(), corruption);
         }
     }
 
-    /** What would be added to the end of a part of an entry could not be found again. */
-    private static void refuseCutOff(final File file)
+    /** An entry that Aeron appended after a partial one could not be read again. */
+    private static void refuseTruncated(final File file)
     {
         if (file.length() % RECORD_BYTES != 0)
         {
             throw new CodedException(
-                ErrorCode.FILES_DAMAGED, file + " is cut off in the middle of an entry, at " + file.length());
+                ErrorCode.FILES_CORRUPT, file + " is truncated in the middle of an entry, at " + file.length());
         }
     }
 
-    /** A cluster's directory belongs to an archive that has its log. */
-    private void refuseForeign(final AeronArchive archive, final RecordingLog log)
+    /** Refuses a cluster directory whose log is in another archive. */
+    private void refuseUnknownLog(final AeronArchive archive, final RecordingLog log)
     {
         final long recordingId = log.findLastTermRecordingId();
-        final RecordingDescriptorConsumer ignored = Extent.listener((extent) -> {});
+        final RecordingDescriptorConsumer ignored = RecordingLayout.listener((recording) -> {});
         if (recordingId != Aeron.NULL_VALUE && archive.listRecording(recordingId, ignored) == 0)
         {
-            throw lost("the archive does not have the log of " + clusterDir + ", recording " + recordingId);
+            throw stateLost("the archive does not have the log of " + clusterDir + ", recording " + recordingId);
         }
     }
 
-    private static void refuseDistrusted(final List<Snapshot> snapshots, final long trustedPosition)
+    private static void refuseInvalidated(final List<Snapshot> snapshots, final long trustedPosition)
     {
         if (!snapshots.isEmpty() && snapshots.get(0).logPosition() > trustedPosition)
         {
-            throw new DamageException("two other replicas have contradicted this one since, and it is known to have" +
-                " been right up to position " + trustedPosition + " only");
+            throw new CorruptionException("two other replicas have contradicted this one since; its results are known" +
+                " to be correct only up to position " + trustedPosition);
         }
     }
 
-    /** A log that begins later than the state does leaves a gap, which nothing can fill. */
+    /** Refuses a log that begins after the restored position, because the entries in between are lost. */
     private void refuseGap(final AeronArchive archive, final RecoveryPlan plan)
     {
         final long position = plan.snapshots().isEmpty() ? 0 : plan.snapshots().get(0).logPosition();
-        if (plan.log() != null && Extent.of(archive, plan.log().recordingId()).startPosition() > position)
+        if (plan.log() != null && RecordingLayout.of(archive, plan.log().recordingId()).startPosition() > position)
         {
-            throw lost("no snapshot is left in " + clusterDir + " that its log continues");
+            throw stateLost("no snapshot in " + clusterDir + " reaches the beginning of the log");
         }
     }
 
-    /** A replica without a log may vote for one that lacks what was acknowledged: hence the word about the leader. */
-    private static CodedException lost(final String what)
+    /** The remedy mentions the leader because a replica without a log may vote for one that lacks committed entries. */
+    private static CodedException stateLost(final String what)
     {
-        return new CodedException(ErrorCode.STATE_LOST, what + "; stop another standby in order, copy its" +
-            " directories archive and cluster over those of this one, and start both; or empty those of this one, if" +
-            " the logs of the others go back to their beginning; the leader must live until this one has caught up");
+        return new CodedException(ErrorCode.STATE_LOST, what + "; stop another follower, copy its directories archive" +
+            " and cluster over those of this replica, and start both; or empty this replica's directories, if the" +
+            " logs of the others go back to position 0; the leader must keep running until this replica has caught up");
     }
 
-    private Restored restore(final AeronArchive archive, final List<Snapshot> snapshots)
+    private RestoredState restore(final AeronArchive archive, final List<Snapshot> snapshots)
     {
         final Engine engine = newEngine.get();
         if (snapshots.isEmpty())
         {
-            return new Restored(engine, 0);
+            return new RestoredState(engine, 0);
         }
         if (snapshots.size() != 1 + SERVICES)
         {
-            throw new DamageException("the recording log has " + snapshots.size() + " parts of it");
+            throw new CorruptionException("the recording log has " + snapshots.size() + " parts of it instead of two");
         }
 
-        final Snapshot ofModule = snapshots.get(0);
-        final AeronSection module = new AeronSection(ofModule, ConsensusModule.Configuration.SNAPSHOT_TYPE_ID);
-        messages.read(Extent.of(archive, ofModule.recordingId()), module);
+        final Snapshot moduleSnapshot = snapshots.get(0);
+        final AeronSnapshotVerifier module = new AeronSnapshotVerifier(moduleSnapshot,
+            ConsensusModule.Configuration.SNAPSHOT_TYPE_ID);
+        messages.read(RecordingLayout.of(archive, moduleSnapshot.recordingId()), module);
         module.finish();
 
-        final EngineSection service = new EngineSection(snapshots.get(1), engine);
-        messages.read(Extent.of(archive, snapshots.get(1).recordingId()), service);
+        final EngineSnapshotLoader service = new EngineSnapshotLoader(snapshots.get(1), engine);
+        messages.read(RecordingLayout.of(archive, snapshots.get(1).recordingId()), service);
         service.finish();
-        return new Restored(engine, ofModule.logPosition());
+        return new RestoredState(engine, moduleSnapshot.logPosition());
     }
 
     private static CodedException refusal(

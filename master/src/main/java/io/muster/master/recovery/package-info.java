@@ -1,7 +1,8 @@
 /**
- * What a replica begins with: the newest snapshot that is whole, read from the archive's files before the replica joins
- * the cluster. A damaged one is marked invalid, and the one before it is taken (decision 0006).
- * Owned by the thread that starts the process, and gone after the start; but {@code Purge}, which runs on a thread of
- * its own for as long as the replica does.
+ * Recovery of a replica's state before it joins the cluster: the newest valid snapshot, read from the archive's files.
+ * A corrupt snapshot is marked invalid and an older one is used (decision 0006).
+ * <p>
+ * The startup thread owns everything here, except {@link io.muster.master.recovery.PurgeAgent}, which has its own
+ * thread and runs as long as the replica.
  */
 package io.muster.master.recovery;

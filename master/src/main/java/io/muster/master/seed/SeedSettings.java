@@ -1,21 +1,21 @@
 package io.muster.master.seed;
 
-import io.muster.node.Members;
-import io.muster.node.Members.Member;
+import io.muster.node.MasterMembers;
+import io.muster.node.MasterMembers.Member;
 
 import java.io.File;
 import java.nio.file.Path;
 import java.util.List;
 
 /**
- * Where the files are, and who may have what is missing.
+ * The location of the files, and the replicas from which a log can be copied.
  *
- * @param isPossible whether the others can be asked.
- * @param canvassNs  how long a new cluster waits for a replica that does not answer.
- * @param quietNs    how long a leader must have gone on without this replica.
+ * @param isPossible     true if the other replicas have status pages at their default ports.
+ * @param canvassNs      time that a new cluster waits for a replica that does not respond.
+ * @param leaderCommitNs time for which a leader must have committed without this replica.
  */
 public record SeedSettings(
-    Members members, int memberId, Path dir, boolean isPossible, long canvassNs, long quietNs)
+    MasterMembers members, int memberId, Path dir, boolean isPossible, long canvassNs, long leaderCommitNs)
 {
     File archiveDir()
     {

@@ -1,9 +1,9 @@
 /**
- * How a replica with nothing on its disk, or a log that the others cannot continue any more, comes to a log before it
- * joins: it waits until the others have moved on without it, copies the newest snapshot and the log since from the
- * leader, and gives up the votes that it may have cast before (decision 0009).
+ * Seeding of a replica that has no log, or a log that the others can no longer continue. Before it joins, the replica
+ * waits until the others commit without it, and copies the leader's newest snapshot and the log since. It gives up the
+ * votes that it may have cast before (decision 0009).
  * <p>
- * Hears the status pages of the other replicas, and what Aeron's backup copies. Owned by the thread that starts the
- * process; nothing here lives on after the start. Never joins while the log may be anywhere but here.
+ * Receives the status pages of the other replicas and the copied files. The startup thread owns everything here, and
+ * nothing here runs after startup. A replica never joins while its log may be incomplete.
  */
 package io.muster.master.seed;

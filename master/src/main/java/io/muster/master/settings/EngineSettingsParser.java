@@ -1,13 +1,16 @@
 package io.muster.master.settings;
 
 import io.muster.master.engine.settings.EngineSettings;
+import io.muster.node.settings.SettingDescription;
 import io.muster.node.settings.Settings;
 
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 
-/** The engine's limits and times by their names in settings. They matter to the first leader of a new log alone. */
+/** Reads the engine's limits and times from the settings. Only the first leader of a new log uses them. */
 public final class EngineSettingsParser
 {
     private EngineSettingsParser()
@@ -17,27 +20,31 @@ public final class EngineSettingsParser
     /**
      * Reads the limits and times from the settings of a process.
      *
-     * @param by what a setting has that is not given.
-     * @throws io.muster.node.error.CodedException when a value is malformed or out of range.
+     * @param base supplies the values of settings that are not given.
+     * @throws io.muster.node.error.CodedException if a value is malformed or out of range.
      */
-    public static EngineSettings parse(final Settings settings, final EngineSettings by)
+    public static EngineSettings parse(final Settings settings, final EngineSettings base)
     {
-        final int nodesMax = settings.count("master.nodesMax", by.nodesMax(), 2, 4_096, "nodes; one more is refused");
+        final int nodesMax = settings.count("master.nodesMax", base.nodesMax(), 2, 4_096, "nodes; more are refused");
         final int outboxBytesMax = (int)settings.bytes(
-            "master.outboxMax", by.outboxBytesMax() / 1024 + "k", "64k", "1g", "unacknowledged events of a node");
-        settings.require(outboxBytesMax >= nodesMax * EngineSettings.GREETING_BYTES,
-            "master.outboxMax holds 600 bytes for each of master.nodesMax, whom a new node hears of at once");
+            "master.outboxMax", base.outboxBytesMax() / 1024 + "k", "64k", "1g", "unacknowledged events of a node");
+        settings.require(outboxBytesMax >= nodesMax * EngineSettings.NODE_UP_BYTES_MAX,
+            "master.outboxMax must have 600 bytes for each of master.nodesMax, to announce all nodes to a new one");
         return new EngineSettings(
             nodesMax,
-            settings.count("master.usersMax", by.usersMax(), 1, 1 << 26, "users; one more is refused"),
-            settings.count("master.instancesMax", by.instancesMax(), 1, 1 << 26, "instances; one more is refused"),
+            settings.count("master.usersMax", base.usersMax(), 1, 1 << 26, "users; more are refused"),
+            settings.count("master.instancesMax", base.instancesMax(), 1, 1 << 26, "instances; more are refused"),
             outboxBytesMax,
-            ms(settings.durationNs("master.lease", by.leaseMs() + "ms", "1s", "600s", "silence that ends a node")),
-            ms(settings.durationNs("master.grace", by.graceMs() + "ms", "1s", "24h", "how long a user may be away")),
             ms(settings.durationNs(
-                "master.startTimeout", by.startTimeoutMs() + "ms", "1s", "600s", "a game node's, for an instance")),
+                "master.lease", text(base.leaseMs()), "1s", "600s", "silence after which a node is declared down")),
             ms(settings.durationNs(
-                "master.silenceMax", by.silenceMaxMs() + "ms", "100ms", "60s", "the master's own, blamed on no node")));
+                "master.grace", text(base.graceMs()), "1s", "24h", "how long a disconnected user keeps its seat")),
+            ms(settings.durationNs(
+                "master.startTimeout", text(base.startTimeoutMs()), "1s", "600s", "time to start an instance")),
+            ms(settings.durationNs("master.silenceMax",
+                text(base.silenceMaxMs()), "100ms", "60s", "longer outages of the master do not expire leases")),
+            ms(settings.durationNs("master.createInterval", text(base.createIntervalMs()), "0s", "1h",
+                "mean time between two instances of one creator; ten may follow at once; 0s: no limit")));
     }
 
     private static long ms(final long durationNs)
@@ -46,21 +53,58 @@ public final class EngineSettingsParser
     }
 
     /**
-     * Returns what replaces some of the limits and times of a log that is replayed.
+     * Returns an override for some of the limits and times of a log that is replayed.
      *
      * @param overrides values by the names of their settings, such as {@code master.usersMax}.
-     * @throws io.muster.node.error.CodedException when a name is unknown, or a value is malformed or out of range.
+     * @throws io.muster.node.error.CodedException if a name is unknown, or a value is malformed or out of range.
      */
     public static UnaryOperator<EngineSettings> override(final Map<String, String> overrides)
     {
         final UnaryOperator<EngineSettings> override = (inForce) ->
         {
-            final Settings settings = Settings.of(null, overrides);
-            final EngineSettings replaced = parse(settings, inForce);
-            settings.finish();
-            return replaced;
+            return replace(inForce, overrides);
         };
         override.apply(EngineSettings.DEFAULT);
         return override;
+    }
+
+    /**
+     * Returns limits and times with other values for some of them.
+     *
+     * @param overrides values by the names of their settings.
+     * @throws io.muster.node.error.CodedException if a name is unknown, or a value is malformed or out of range.
+     */
+    public static EngineSettings replace(final EngineSettings base, final Map<String, String> overrides)
+    {
+        final Settings settings = Settings.of(null, overrides);
+        final EngineSettings replaced = parse(settings, base);
+        settings.validate();
+        return replaced;
+    }
+
+    /**
+     * Describes the settings of this process. Limits and times have the values that the log has.
+     *
+     * @param own     settings of this process, which {@link #parse} has read.
+     * @param inForce null before the log has any.
+     */
+    public static List<SettingDescription> describe(final Settings own, final SettingsInForce inForce)
+    {
+        if (inForce == null)
+        {
+            return own.describe();
+        }
+        final Settings ofCluster = Settings.of(null, Map.of());
+        parse(ofCluster, inForce.values());
+        final Map<String, String> values = ofCluster.describe().stream()
+            .collect(Collectors.toMap(SettingDescription::name, SettingDescription::value));
+        return own.describe().stream().map((setting) -> values.containsKey(setting.name()) ?
+            new SettingDescription(setting.name(), values.get(setting.name()), setting.range(), setting.sentence(),
+                "cluster") : setting).toList();
+    }
+
+    private static String text(final long durationMs)
+    {
+        return durationMs % 1_000 == 0 ? durationMs / 1_000 + "s" : durationMs + "ms";
     }
 }

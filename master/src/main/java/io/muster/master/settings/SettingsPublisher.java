@@ -1,69 +1,58 @@
 package io.muster.master.settings;
 
-import io.aeron.Aeron;
-import io.aeron.cluster.client.AeronCluster;
-import io.aeron.exceptions.AeronException;
 import io.muster.codecs.ChangeSettingsEncoder;
 import io.muster.codecs.ClusterSetting;
 import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.master.engine.settings.ClusterSettings;
 import io.muster.master.engine.settings.EngineSettings;
-import io.muster.node.Members;
-import io.muster.node.Members.Member;
-import io.muster.node.SteadyEpochClock;
+import io.muster.master.engine.settings.FeatureLevel;
+import io.muster.master.operator.LogClient;
 import io.muster.node.error.ErrorCode;
 import org.agrona.concurrent.UnsafeBuffer;
 
-import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * Puts the limits and times of this replica's settings file into a log that has none: the first leader sends them as a
- * client of its own cluster, since only an entry of the log reaches all replicas alike.
+ * Writes the limits and times of this replica's settings file into a new log. The first leader sends them as a client
+ * of its own cluster, because only an entry of the log reaches all replicas alike. It adds the id of the new cluster,
+ * and the newest feature level that this build knows.
  * <p>
- * Polled by the thread of the service. The client blocks while it connects, so it has a thread for that moment.
+ * The service's thread polls this class. The client blocks while it connects, so it runs on a thread of its own.
  */
 public final class SettingsPublisher
 {
     private static final long RETRY_NS = TimeUnit.SECONDS.toNanos(1);
-    private static final long OFFER_MAX_NS = TimeUnit.SECONDS.toNanos(5);
     private static final int BUFFER_BYTES = 256;
 
+    private final long clusterId = new SecureRandom().nextLong();
     private final EngineSettings configured;
-    private final Path aeronDir;
-    private final Members members;
-    private final Member member;
+    private final LogClient log;
     private final Consumer<String> warnings;
     private Thread sender;
     private long nextTryNs;
     private boolean isCompared;
 
     /**
-     * A publisher that has nothing sent.
+     * Creates a publisher that has not sent anything.
      *
      * @param configured limits and times of this replica's settings file.
-     * @param aeronDir   of the media driver of this replica.
-     * @param warnings   receives a code and a sentence for the operator.
+     * @param log        sends the settings.
+     * @param warnings   receives an error code and a sentence for the operator.
      */
     public SettingsPublisher(
-        final EngineSettings configured,
-        final Path aeronDir,
-        final Members members,
-        final Member member,
-        final Consumer<String> warnings)
+        final EngineSettings configured, final LogClient log, final Consumer<String> warnings)
     {
         this.configured = configured;
-        this.aeronDir = aeronDir;
-        this.members = members;
-        this.member = member;
+        this.log = log;
         this.warnings = warnings;
     }
 
     /**
-     * Sends the settings if this replica leads and the log has none; warns once if the log has others.
+     * Sends the settings if this replica leads and the log has none. Warns once if the log has other values.
      *
-     * @param hasApplied true once an entry of the log was applied since the start of this process.
+     * @param hasApplied true after the first entry of the log that this process has applied.
      */
     public int poll(final boolean isLeader, final boolean hasApplied, final ClusterSettings inForce, final long nowNs)
     {
@@ -87,44 +76,22 @@ public final class SettingsPublisher
         isCompared = true;
         if (!inForce.equals(configured))
         {
-            warnings.accept(ErrorCode.SETTINGS_DIFFER.code() + " the settings of this replica say " + configured +
-                ", and the log of the cluster " + inForce + "; those of the log are in force");
+            warnings.accept(ErrorCode.SETTINGS_DIFFER.code() + " the settings file of this replica has " + configured +
+                ", but the cluster's log has " + inForce + "; the values of the log are in force");
         }
         return 1;
     }
 
-    /** A failure is no harm: the next poll tries again. */
+    /** Sends the settings once. After a failure the next poll tries again. */
     private void send()
     {
-        final Aeron.Context client = new Aeron.Context()
-            .aeronDirectoryName(aeronDir.toString())
-            .epochClock(SteadyEpochClock.INSTANCE)
-            .errorHandler((ignored) -> {});
-        try (Aeron aeron = Aeron.connect(client);
-            AeronCluster cluster = AeronCluster.connect(new AeronCluster.Context()
-                .aeron(aeron)
-                .ownsAeronClient(false)
-                .ingressChannel("aeron:udp?term-length=64k")
-                .ingressEndpoints(members.ingressEndpoints())
-                .egressChannel("aeron:udp?endpoint=" + member.host() + ":0|term-length=64k")))
-        {
-            final UnsafeBuffer message = new UnsafeBuffer(new byte[BUFFER_BYTES]);
-            final int length = encode(message);
-            final long deadlineNs = System.nanoTime() + OFFER_MAX_NS;
-            while (cluster.offer(message, 0, length) < 0 && System.nanoTime() - deadlineNs < 0)
-            {
-                Thread.onSpinWait();
-            }
-        }
-        catch (final AeronException | IllegalStateException ignored)
-        {
-            // Leadership may have changed, or this process is being closed.
-        }
+        final UnsafeBuffer message = new UnsafeBuffer(new byte[BUFFER_BYTES]);
+        log.send(message, encode(message), (session, timestamp, buffer, offset, length, header) -> {}, () -> true);
     }
 
     private int encode(final UnsafeBuffer message)
     {
-        final long[] values = ClusterSettings.valuesOf(configured);
+        final long[] values = ClusterSettings.valuesOf(configured, clusterId, FeatureLevel.NEWEST);
         final ChangeSettingsEncoder encoder = new ChangeSettingsEncoder();
         final ChangeSettingsEncoder.SettingsEncoder group =
             encoder.wrapAndApplyHeader(message, 0, new MessageHeaderEncoder())

@@ -1,6 +1,7 @@
 /**
- * The way of limits and times from a settings file into the log, which happens once in the life of a cluster.
+ * Transfer of limits and times from a settings file into the log, once for each cluster.
  * <p>
- * Sends ChangeSettings. {@link io.muster.master.settings.SettingsPublisher} is polled by the thread of the service.
+ * Later changes come from operators. The service's thread polls {@link io.muster.master.settings.SettingsPublisher}.
+ * The threads of the status page own {@link io.muster.master.settings.SettingRequests}.
  */
 package io.muster.master.settings;

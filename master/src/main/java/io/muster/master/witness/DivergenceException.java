@@ -1,6 +1,6 @@
 package io.muster.master.witness;
 
-/** Two other replicas agree with each other and not with this one: its state is wrong, and it has to stop. */
+/** Two other replicas agree on a result that differs from this replica's. Its state is wrong, and it must stop. */
 public final class DivergenceException extends IllegalStateException
 {
     private static final long serialVersionUID = 1;
@@ -15,11 +15,11 @@ public final class DivergenceException extends IllegalStateException
         final long agreedPosition)
     {
         super("at position " + position + " members " + memberId + " and " + otherMemberId + " agree on digest " +
-            Long.toHexString(digest) + ", and this replica has another: it stops, to come back from snapshot and log");
+            Long.toHexString(digest) + ", but this replica has another; it stops to recover from snapshot and log");
         this.agreedPosition = agreedPosition;
     }
 
-    /** The highest position at which another replica was known to have had the same result. */
+    /** Returns the last position at which another replica had the same result as this one. */
     public long agreedPosition()
     {
         return agreedPosition;

@@ -6,19 +6,22 @@ import org.agrona.collections.Int2IntHashMap;
 import java.util.Arrays;
 
 /**
- * What the replicas say about each other: how far another one has applied the log with the same result as this one.
+ * Compares the results of the replicas: the position up to which another replica has the same digest as this one.
  * <p>
- * A replica records every position that it applied, and hears some of those of the others. Where both are known the
- * digests are compared. The digest covers everything before it, so agreement at a position is agreement up to there.
- * Owned by the service's thread. Allocates only in the constructor. No I/O, so that a simulation may run it.
+ * A replica remembers each position that it has applied and receives some positions of the others. Where both are
+ * known, the digests are compared. A digest covers the whole state, so equal digests prove equality up to that
+ * position. The service's thread owns this class. Only the constructor allocates. There is no I/O, so a simulation can
+ * run it.
  */
 public final class Witness
 {
-    /** Own positions that are remembered. Claims about older ones are passed over; later ones take their place. */
+    /**
+     * Own positions that are remembered. After that the oldest is overwritten, and peers' digests for it are ignored.
+     */
     static final int OWN_MAX = 1 << 16;
 
-    private final Trail own;
-    private final Peer[] peers;
+    private final PositionHistory own;
+    private final PeerClaims[] peers;
     private final Int2IntHashMap peerIndexById = new Int2IntHashMap(8, Hashing.DEFAULT_LOAD_FACTOR, -1);
     private final boolean required;
     private long witnessed;
@@ -26,7 +29,7 @@ public final class Witness
 
     /**
      * @param peerIds  member ids of the other replicas.
-     * @param required false: everything that was applied counts as witnessed. For tests and benchmarks alone.
+     * @param required false: each applied position counts as witnessed. For tests and benchmarks only.
      */
     public Witness(final int[] peerIds, final boolean required)
     {
@@ -34,31 +37,31 @@ public final class Witness
     }
 
     /**
-     * A witness that remembers less, for simulations.
+     * Creates a witness with less memory, for simulations.
      *
-     * @param positionsMax own positions, and claims of each peer that are ahead; a power of two.
+     * @param positionsMax remembered positions of this replica and of each peer; a power of two.
      */
     public Witness(final int[] peerIds, final boolean required, final int positionsMax)
     {
         this.required = required;
-        own = new Trail(positionsMax);
-        peers = new Peer[peerIds.length];
+        own = new PositionHistory(positionsMax);
+        peers = new PeerClaims[peerIds.length];
         for (int i = 0; i < peerIds.length; i++)
         {
-            peers[i] = new Peer(peerIds[i], positionsMax);
+            peers[i] = new PeerClaims(peerIds[i], positionsMax);
             peerIndexById.put(peerIds[i], i);
         }
     }
 
     /**
-     * This replica has applied the log up to a position. Positions rise.
+     * Records a position that this replica has applied. Positions rise.
      *
-     * @throws DivergenceException when two others agree with each other and not with this replica.
+     * @throws DivergenceException if two other replicas agree on another digest.
      */
     public void applied(final long position, final long digest)
     {
         own.add(position, digest);
-        for (final Peer peer : peers)
+        for (final PeerClaims peer : peers)
         {
             compare(peer);
         }
@@ -69,12 +72,12 @@ public final class Witness
     }
 
     /**
-     * Another replica says that it has applied the log up to a position. Members that are not known, and positions that
-     * do not rise, are passed over: a replica that was restarted says again what it said before.
+     * Handles a position that another replica has applied. Unknown members and positions that do not rise are ignored:
+     * a restarted replica repeats earlier positions.
      *
-     * @throws DivergenceException when two others agree with each other and not with this replica.
+     * @throws DivergenceException if two other replicas agree on another digest.
      */
-    public void heard(final int memberId, final long position, final long digest)
+    public void onPeerApplied(final int memberId, final long position, final long digest)
     {
         final int index = peerIndexById.get(memberId);
         if (index >= 0 && position > peers[index].claims.lastPosition())
@@ -84,19 +87,52 @@ public final class Witness
         }
     }
 
-    /** The highest position that this replica and another one have applied with the same result. */
+    /** Returns the highest position that this replica and another one have applied with the same result. */
     public long witnessed()
     {
         return witnessed;
     }
 
-    /** How often another replica claimed a result that is not this one's. */
+    /** True if every other replica has applied a position. */
+    public boolean isAppliedByAll(final long position)
+    {
+        for (final PeerClaims peer : peers)
+        {
+            if (peer.claims.lastPosition() < position)
+            {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** True if another replica has applied a position. */
+    public boolean isAppliedBy(final int memberId, final long position)
+    {
+        final int index = peerIndexById.get(memberId);
+        return index >= 0 && peers[index].claims.lastPosition() >= position;
+    }
+
+    /** True if at least one other replica has applied a position. */
+    public boolean isAppliedByAny(final long position)
+    {
+        for (final PeerClaims peer : peers)
+        {
+            if (peer.claims.lastPosition() >= position)
+            {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Returns how often another replica had a different digest. */
     public long disagreements()
     {
         return disagreements;
     }
 
-    private void compare(final Peer peer)
+    private void compare(final PeerClaims peer)
     {
         peer.nextClaim = Math.max(peer.nextClaim, peer.claims.first());
         peer.nextOwn = Math.max(peer.nextOwn, own.first());
@@ -110,12 +146,12 @@ public final class Witness
             }
             else
             {
-                judge(peer, claimed, peer.claims.digest(peer.nextClaim++), position);
+                compareAt(peer, claimed, peer.claims.digest(peer.nextClaim++), position);
             }
         }
     }
 
-    private void judge(final Peer peer, final long claimed, final long digest, final long position)
+    private void compareAt(final PeerClaims peer, final long claimed, final long digest, final long position)
     {
         if (claimed == position)
         {
@@ -128,54 +164,54 @@ public final class Witness
                 onDisagreement(peer, position, digest);
             }
         }
-        // A position that is missing here although older ones are known is of another log than ours.
+        // A missing position between known ones means that the peer has applied a different log.
         else if (peer.nextOwn > own.first())
         {
             onDisagreement(peer, claimed, digest);
         }
     }
 
-    private void onDisagreement(final Peer peer, final long position, final long digest)
+    private void onDisagreement(final PeerClaims peer, final long position, final long digest)
     {
         disagreements++;
-        peer.refuted.add(position, digest);
-        for (final Peer other : peers)
+        peer.different.add(position, digest);
+        for (final PeerClaims other : peers)
         {
-            if (other != peer && other.refuted.contains(position, digest))
+            if (other != peer && other.different.contains(position, digest))
             {
                 throw new DivergenceException(position, peer.memberId, other.memberId, digest, witnessed);
             }
         }
     }
 
-    /** Another replica, as far as it has been compared. */
-    private static final class Peer
+    /** Another replica, and the state of the comparison with it. */
+    private static final class PeerClaims
     {
-        private static final int REFUTED_MAX = 1 << 8;
+        private static final int DIFFERENT_MAX = 1 << 8;
 
         private final int memberId;
-        /** Those that are ahead of this replica are remembered. Beyond: the oldest is forgotten. */
-        private final Trail claims;
-        private final Trail refuted = new Trail(REFUTED_MAX);
+        /** Positions ahead of this replica. When it is full, the oldest is overwritten. */
+        private final PositionHistory claims;
+        private final PositionHistory different = new PositionHistory(DIFFERENT_MAX);
         private long nextClaim;
         private long nextOwn;
 
-        private Peer(final int memberId, final int claimsMax)
+        private PeerClaims(final int memberId, final int claimsMax)
         {
             this.memberId = memberId;
-            claims = new Trail(claimsMax);
+            claims = new PositionHistory(claimsMax);
         }
     }
 
-    /** The last so many positions, rising, and the digest at each. A new one takes the place of the oldest. */
-    private static final class Trail
+    /** A ring of the latest positions, which rise, and the digest at each. */
+    private static final class PositionHistory
     {
         private final long[] positions;
         private final long[] digests;
         private final int mask;
         private long end;
 
-        private Trail(final int max)
+        private PositionHistory(final int max)
         {
             positions = new long[max];
             digests = new long[max];

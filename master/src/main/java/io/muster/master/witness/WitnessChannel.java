@@ -13,13 +13,13 @@ import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.codecs.RecordedDecoder;
 import io.muster.codecs.RecordedEncoder;
 import io.muster.codecs.RefusalCode;
-import io.muster.codecs.Streams;
+import io.muster.codecs.StreamIds;
 import io.muster.codecs.frame.Flow;
 import io.muster.codecs.frame.FrameSchema;
-import io.muster.master.disk.DiskWatch;
-import io.muster.node.Members;
-import io.muster.node.Members.Member;
-import io.muster.node.Members.Port;
+import io.muster.master.disk.DiskStallDetector;
+import io.muster.node.MasterMembers;
+import io.muster.node.MasterMembers.Member;
+import io.muster.node.MasterMembers.ReplicaPort;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.status.AtomicCounter;
@@ -31,11 +31,11 @@ import java.util.concurrent.TimeUnit;
 import static io.muster.codecs.frame.MusterFrames.FRAMES;
 
 /**
- * Tells the other replicas what this one has applied, and hears it of them. Owned by the service's thread.
+ * Exchanges applied positions and digests with the other replicas. The service's thread owns it.
  * <p>
- * The leader waits for claims with everything that it has to say, so it hears of progress at once, and then again after
- * a moment. The standbys need claims for queries alone, and hear them less often. A claim that cannot be sent is
- * dropped: the next one says more. A replica that does not listen holds nobody up.
+ * The leader cannot send events before it receives a follower's digest, so followers report to it at once, and then
+ * after a short delay. Followers need digests only for queries and receive them less often. A message that cannot be
+ * sent is dropped, because the next one supersedes it. A replica that does not receive delays no other.
  */
 public final class WitnessChannel implements FragmentHandler, AutoCloseable
 {
@@ -54,26 +54,26 @@ public final class WitnessChannel implements FragmentHandler, AutoCloseable
     private final BufferClaim claim = new BufferClaim();
     private final int memberId;
     private final Witness witness;
-    private final DiskWatch disk;
+    private final DiskStallDetector disk;
     private final Subscription subscription;
-    private final List<Line> lines = new ArrayList<>();
+    private final List<PeerPublication> publications = new ArrayList<>();
     private final long gatherNs;
     private final AtomicCounter framesRefused;
     private int leaderId = -1;
     private long polledNs;
 
     /**
-     * @param gatherNs      how long a claim waits after the last one, so that it says more.
-     * @param disk          hears what the others have recorded.
-     * @param framesRefused counts what was heard and is no claim.
+     * @param gatherNs      minimum time between two messages to the leader.
+     * @param disk          receives the recorded positions of the other replicas.
+     * @param framesRefused counts malformed frames.
      */
     public WitnessChannel(
         final Aeron aeron,
-        final Members members,
+        final MasterMembers members,
         final int memberId,
         final long gatherNs,
         final Witness witness,
-        final DiskWatch disk,
+        final DiskStallDetector disk,
         final AtomicCounter framesRefused)
     {
         this.memberId = memberId;
@@ -82,55 +82,55 @@ public final class WitnessChannel implements FragmentHandler, AutoCloseable
         this.gatherNs = gatherNs;
         this.framesRefused = framesRefused;
         subscription = aeron.addSubscription(
-            "aeron:udp?endpoint=" + members.member(memberId).endpoint(Port.WITNESS), Streams.WITNESS);
+            "aeron:udp?endpoint=" + members.member(memberId).endpoint(ReplicaPort.WITNESS), StreamIds.WITNESS);
         for (final Member member : members.all())
         {
             if (member.memberId() != memberId)
             {
-                lines.add(new Line(member.memberId(), aeron.addExclusivePublication(
-                    "aeron:udp?term-length=64k|endpoint=" + member.endpoint(Port.WITNESS), Streams.WITNESS)));
+                publications.add(new PeerPublication(member.memberId(), aeron.addExclusivePublication(
+                    "aeron:udp?term-length=64k|endpoint=" + member.endpoint(ReplicaPort.WITNESS), StreamIds.WITNESS)));
             }
         }
     }
 
-    /** Who leads from now on. */
-    public void leader(final int memberId)
+    /** Sets the leader. */
+    public void onLeader(final int memberId)
     {
         leaderId = memberId;
     }
 
-    /** Tell those others how far this replica has come for whom it is time, and who were not told. */
+    /** Publishes the applied position to each replica that has not received it and whose interval has passed. */
     public int publish(final long position, final long digest, final long nowNs)
     {
         int published = 0;
-        for (int i = 0; i < lines.size(); i++)
+        for (int i = 0; i < publications.size(); i++)
         {
-            final Line line = lines.get(i);
-            final long intervalNs = line.memberId == leaderId ? gatherNs : STANDBY_INTERVAL_NS;
-            if (position > line.position && nowNs - line.publishedNs >= intervalNs)
+            final PeerPublication peer = publications.get(i);
+            final long intervalNs = peer.memberId == leaderId ? gatherNs : STANDBY_INTERVAL_NS;
+            if (position > peer.position && nowNs - peer.publishedNs >= intervalNs)
             {
-                line.publishedNs = nowNs;
-                publish(line, position, digest);
+                peer.publishedNs = nowNs;
+                publish(peer, position, digest);
                 published++;
             }
         }
         return published;
     }
 
-    /** Tell all others now. */
+    /** Publishes the applied position to all other replicas now. */
     public void publish(final long position, final long digest)
     {
-        for (int i = 0; i < lines.size(); i++)
+        for (int i = 0; i < publications.size(); i++)
         {
-            publish(lines.get(i), position, digest);
+            publish(publications.get(i), position, digest);
         }
     }
 
-    private void publish(final Line line, final long position, final long digest)
+    private void publish(final PeerPublication peer, final long position, final long digest)
     {
-        if (line.publication.tryClaim(APPLIED_BYTES, claim) > 0)
+        if (peer.publication.tryClaim(APPLIED_BYTES, claim) > 0)
         {
-            line.position = position;
+            peer.position = position;
             appliedEncoder.wrapAndApplyHeader(claim.buffer(), claim.offset(), headerEncoder)
                 .position(position)
                 .digest(digest)
@@ -139,12 +139,12 @@ public final class WitnessChannel implements FragmentHandler, AutoCloseable
         }
     }
 
-    /** Tell all others how far this replica has recorded a term's log. */
+    /** Publishes the recorded position of a term's log to all other replicas. */
     public void publishRecorded(final long leadershipTermId, final long position)
     {
-        for (int i = 0; i < lines.size(); i++)
+        for (int i = 0; i < publications.size(); i++)
         {
-            if (lines.get(i).publication.tryClaim(RECORDED_BYTES, claim) > 0)
+            if (publications.get(i).publication.tryClaim(RECORDED_BYTES, claim) > 0)
             {
                 recordedEncoder.wrapAndApplyHeader(claim.buffer(), claim.offset(), headerEncoder)
                     .leadershipTermId(leadershipTermId)
@@ -155,7 +155,7 @@ public final class WitnessChannel implements FragmentHandler, AutoCloseable
         }
     }
 
-    /** Hear the others. */
+    /** Receives messages of the other replicas. */
     public int poll(final long nowNs)
     {
         polledNs = nowNs;
@@ -175,12 +175,12 @@ public final class WitnessChannel implements FragmentHandler, AutoCloseable
             case AppliedDecoder.TEMPLATE_ID ->
             {
                 applied.wrapAndApplyHeader(buffer, offset, header);
-                witness.heard(applied.memberId(), applied.position(), applied.digest());
+                witness.onPeerApplied(applied.memberId(), applied.position(), applied.digest());
             }
             case RecordedDecoder.TEMPLATE_ID ->
             {
                 recorded.wrapAndApplyHeader(buffer, offset, header);
-                disk.heard(recorded.memberId(), recorded.leadershipTermId(), recorded.position(), polledNs);
+                disk.onPeerRecorded(recorded.memberId(), recorded.leadershipTermId(), recorded.position(), polledNs);
             }
             default -> framesRefused.increment();
         }
@@ -189,19 +189,19 @@ public final class WitnessChannel implements FragmentHandler, AutoCloseable
     @Override
     public void close()
     {
-        lines.forEach((line) -> CloseHelper.quietClose(line.publication));
+        publications.forEach((peer) -> CloseHelper.quietClose(peer.publication));
         CloseHelper.quietClose(subscription);
     }
 
-    /** To one other replica. */
-    private static final class Line
+    /** The publication to one other replica. */
+    private static final class PeerPublication
     {
         private final int memberId;
         private final ExclusivePublication publication;
         private long position = -1;
         private long publishedNs;
 
-        private Line(final int memberId, final ExclusivePublication publication)
+        private PeerPublication(final int memberId, final ExclusivePublication publication)
         {
             this.memberId = memberId;
             this.publication = publication;

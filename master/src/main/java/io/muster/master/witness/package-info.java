@@ -1,7 +1,7 @@
 /**
- * What the replicas say about each other: how far each has executed the log, and with what result.
+ * Comparison of results between the replicas: the position that each has applied, and the digest of its state there.
  * <p>
- * Hears and says Applied. Owned by the service's thread. Never decides anything but how much may be said, and that a
- * replica which two others contradict has to stop (decision 0003).
+ * Sends and receives {@code Applied}. The service's thread owns everything here. The comparison only decides which
+ * events may be sent, and that a replica contradicted by two others must stop (decision 0003).
  */
 package io.muster.master.witness;

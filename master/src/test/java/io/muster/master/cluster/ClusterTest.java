@@ -4,14 +4,14 @@ import io.aeron.Publication;
 import io.aeron.Subscription;
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.QueryRefusedDecoder;
-import io.muster.codecs.RecordKind;
 import io.muster.codecs.RefusalCode;
-import io.muster.codecs.Streams;
+import io.muster.codecs.StreamIds;
 import io.muster.codecs.UserEnteredDecoder;
 import io.muster.codecs.UserFoundDecoder;
-import io.muster.master.engine.answer.Answered;
-import io.muster.master.engine.answer.Ask;
+import io.muster.master.engine.findrecords.FindRecordsBuilder;
+import io.muster.master.engine.findrecords.QueryResult;
 import io.muster.node.Await;
+import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -48,33 +48,32 @@ class ClusterTest
     @AfterAll
     void stop()
     {
-        cluster.close();
-        driver.close();
+        CloseHelper.closeAll(cluster, driver);
     }
 
     @Test
-    void shouldApplyEveryCommandOnceAndTellItsEventOnce()
+    void shouldApplyEveryCommandOnceAndSendItsEventOnce()
     {
         try (ScriptedNode node = node(1))
         {
             node.register(1);
             enter(node, USERS);
-            node.offer(2, List.of(Commands.userEnter(0, "user-1-0"), Commands.userEnter(1, "user-1-1")));
+            node.offer(2, List.of(EncodedCommands.userEnter(0, "user-1-0"), EncodedCommands.userEnter(1, "user-1-1")));
             node.awaitEvents(UserEnteredDecoder.TEMPLATE_ID, USERS);
-            for (int i = 0; i < node.told.size(); i++)
+            for (int i = 0; i < node.received.size(); i++)
             {
-                assertEquals(i + 1, node.told.get(i).eventSeq());
+                assertEquals(i + 1, node.received.get(i).eventSeq());
             }
         }
     }
 
     @Test
-    void shouldRefuseANodeThatItDoesNotKnow()
+    void shouldRefuseAnUnknownNode()
     {
         try (ScriptedNode node = node(2))
         {
-            node.become(1);
-            node.offer(2, List.of(Commands.userEnter(1, "nobody")));
+            node.setIncarnation(1);
+            node.offer(2, List.of(EncodedCommands.userEnter(1, "nobody")));
             node.await("a refusal", () -> !node.refusals.isEmpty());
 
             assertEquals(RefusalCode.NODE_UNKNOWN, node.refusals.get(0));
@@ -90,6 +89,7 @@ class ClusterTest
             earlier.awaitApplied();
             later.register(2);
             later.awaitApplied();
+            assertEquals(RefusalCode.NODE_ID_IN_USE, later.refusals.get(0), "while the earlier process was running");
             earlier.await("a refusal", () -> !earlier.refusals.isEmpty());
 
             assertEquals(RefusalCode.INCARNATION_STALE, earlier.refusals.get(0));
@@ -97,7 +97,7 @@ class ClusterTest
     }
 
     @Test
-    void shouldSendAgainWhatIsNotAcknowledged()
+    void shouldResendUnacknowledgedEvents()
     {
         try (ScriptedNode node = node(4))
         {
@@ -113,24 +113,24 @@ class ClusterTest
     }
 
     @Test
-    void shouldAnswerFromAStandbyWhatItsAskerWasToldByTheLeader()
+    void shouldFindAUserOnAFollowerAfterItsEvent()
     {
-        final int standby = cluster.awaitStandby();
+        final int follower = cluster.awaitFollower();
         try (ScriptedNode node = node(5);
-            Subscription answers = driver.aeron.addSubscription(
-                "aeron:udp?endpoint=" + node.eventEndpoint, Streams.ANSWERS);
+            Subscription results = driver.aeron.addSubscription(
+                "aeron:udp?endpoint=" + node.eventEndpoint, StreamIds.QUERY_RESULTS);
             Publication queries = driver.aeron.addPublication(
-                "aeron:udp?endpoint=" + cluster.queryEndpoint(standby), Streams.QUERIES))
+                "aeron:udp?endpoint=" + cluster.queryEndpoint(follower), StreamIds.QUERIES))
         {
             node.register(1);
             node.awaitApplied();
-            node.await("a standby that listens and speaks", () -> queries.isConnected() && answers.isConnected());
+            node.await("a connected follower", () -> queries.isConnected() && results.isConnected());
 
             for (int i = 0; i < 20; i++)
             {
-                node.send(Commands.userEnter(i, "asker-" + i));
+                node.send(EncodedCommands.userEnter(i, "asker-" + i));
                 node.awaitApplied();
-                final UserFoundDecoder found = ask(queries, answers, node, lastUserId(node), node.position());
+                final UserFoundDecoder found = findUser(queries, results, node, lastUserId(node), node.position());
                 assertEquals(lastUserId(node), found.userId());
                 assertTrue(found.position() >= node.position());
             }
@@ -138,64 +138,68 @@ class ClusterTest
     }
 
     @Test
-    void shouldFindRecordsOnAStandbyThatItsAskerWasToldOfByTheLeader()
+    void shouldFindRecordsOnAFollowerAfterTheirEvents()
     {
-        final int standby = cluster.awaitStandby();
+        final int follower = cluster.awaitFollower();
         try (ScriptedNode node = node(7);
-            Subscription answers = driver.aeron.addSubscription(
-                "aeron:udp?endpoint=" + node.eventEndpoint, Streams.ANSWERS);
+            Subscription results = driver.aeron.addSubscription(
+                "aeron:udp?endpoint=" + node.eventEndpoint, StreamIds.QUERY_RESULTS);
             Publication queries = driver.aeron.addPublication(
-                "aeron:udp?endpoint=" + cluster.queryEndpoint(standby), Streams.QUERIES))
+                "aeron:udp?endpoint=" + cluster.queryEndpoint(follower), StreamIds.QUERIES))
         {
             node.register(1);
             node.awaitApplied();
-            node.await("a standby that listens and speaks", () -> queries.isConnected() && answers.isConnected());
+            node.await("a connected follower", () -> queries.isConnected() && results.isConnected());
 
             for (int i = 0; i < 20; i++)
             {
-                node.send(Commands.userEnter(i, "finder-" + i));
+                node.send(EncodedCommands.userEnter(i, "finder-" + i));
                 node.awaitApplied();
-                final Ask ask = new Ask(RecordKind.USERS).text("name", "finder-" + i).equal("node", node.nodeId);
-                final Answered found = find(queries, answers, node, ask);
+                final FindRecordsBuilder query = new FindRecordsBuilder("users").text("name", "finder-" +
+                    i).equal("node", node.nodeId);
+                final QueryResult found = find(queries, results, node, query);
                 assertEquals(1, found.rows.size(), "finder-" + i);
-                assertTrue(found.rows.get(0).endsWith(" finder-" + i), found.rows::toString);
+                assertTrue(found.rows.get(0).contains(" name=finder-" + i + " "), found.rows::toString);
             }
-            final Ask explained = new Ask(RecordKind.USERS).equal("node", node.nodeId).explained();
-            assertEquals("users: the group of node, about 20 of ",
-                find(queries, answers, node, explained).explanation.substring(0, 38));
+            final FindRecordsBuilder explained = new FindRecordsBuilder("users").equal("node", node.nodeId).explained();
+            final String plan = find(queries, results, node, explained).explanation;
+            assertTrue(plan.startsWith("users: group index on node, about 20 of "), plan);
             assertEquals(RefusalCode.FIELD_UNKNOWN,
-                find(queries, answers, node, new Ask(RecordKind.USERS).equal("colour", 1)).code);
+                find(queries, results, node, new FindRecordsBuilder("users").equal("colour", 1)).code);
         }
     }
 
-    private static Answered find(
-        final Publication queries, final Subscription answers, final ScriptedNode node, final Ask ask)
+    private static QueryResult find(
+        final Publication queries,
+        final Subscription results,
+        final ScriptedNode node,
+        final FindRecordsBuilder query)
     {
-        final DirectBuffer message = ask.by(node.nodeId, node.position()).encoded(Answered.QUERY_ID);
-        final byte[] bytes = new byte[ask.length()];
+        final DirectBuffer message = query.by(node.nodeId, node.position()).encoded(QueryResult.QUERY_ID);
+        final byte[] bytes = new byte[query.length()];
         message.getBytes(0, bytes);
         offer(queries, bytes);
-        return new Answered(new UnsafeBuffer(take(answers, node)), node.position());
+        return new QueryResult(new UnsafeBuffer(receive(results, node)), node.position());
     }
 
     @Test
-    void shouldTellAnAskerWhenItsPositionIsNotReached()
+    void shouldRefuseAQueryWhosePositionIsNotReached()
     {
         try (ScriptedNode node = node(6);
-            Subscription answers = driver.aeron.addSubscription(
-                "aeron:udp?endpoint=" + node.eventEndpoint, Streams.ANSWERS);
+            Subscription results = driver.aeron.addSubscription(
+                "aeron:udp?endpoint=" + node.eventEndpoint, StreamIds.QUERY_RESULTS);
             Publication queries = driver.aeron.addPublication(
-                "aeron:udp?endpoint=" + cluster.queryEndpoint(cluster.awaitStandby()), Streams.QUERIES))
+                "aeron:udp?endpoint=" + cluster.queryEndpoint(cluster.awaitFollower()), StreamIds.QUERIES))
         {
             node.register(1);
             node.awaitApplied();
-            node.await("a standby that listens and speaks", () -> queries.isConnected() && answers.isConnected());
+            node.await("a connected follower", () -> queries.isConnected() && results.isConnected());
             offer(queries, new byte[]{1, 2, 3});
-            offer(queries, Commands.findUser(7, Long.MAX_VALUE, node.nodeId, 1));
+            offer(queries, EncodedCommands.findUser(7, Long.MAX_VALUE, node.nodeId, 1));
 
-            final UnsafeBuffer answer = new UnsafeBuffer(take(answers, node));
+            final UnsafeBuffer result = new UnsafeBuffer(receive(results, node));
             final QueryRefusedDecoder refused = new QueryRefusedDecoder().wrapAndApplyHeader(
-                answer, 0, new MessageHeaderDecoder());
+                result, 0, new MessageHeaderDecoder());
             assertEquals(7, refused.queryId());
             assertEquals(RefusalCode.POSITION_NOT_REACHED, refused.code());
         }
@@ -210,28 +214,28 @@ class ClusterTest
     {
         for (int i = 0; i < users; i++)
         {
-            node.send(Commands.userEnter(i, "user-" + node.nodeId + "-" + i));
+            node.send(EncodedCommands.userEnter(i, "user-" + node.nodeId + "-" + i));
             node.poll();
         }
     }
 
     private static long lastUserId(final ScriptedNode node)
     {
-        final byte[] message = node.told.get(node.told.size() - 1).message();
+        final byte[] message = node.received.get(node.received.size() - 1).message();
         return new UserEnteredDecoder()
             .wrapAndApplyHeader(new UnsafeBuffer(message), 0, new MessageHeaderDecoder()).userId();
     }
 
-    private static UserFoundDecoder ask(
+    private static UserFoundDecoder findUser(
         final Publication queries,
-        final Subscription answers,
+        final Subscription results,
         final ScriptedNode node,
         final long userId,
         final long position)
     {
-        offer(queries, Commands.findUser(userId, position, node.nodeId, userId));
+        offer(queries, EncodedCommands.findUser(userId, position, node.nodeId, userId));
         return new UserFoundDecoder().wrapAndApplyHeader(
-            new UnsafeBuffer(take(answers, node)), 0, new MessageHeaderDecoder());
+            new UnsafeBuffer(receive(results, node)), 0, new MessageHeaderDecoder());
     }
 
     private static void offer(final Publication publication, final byte[] message)
@@ -239,17 +243,17 @@ class ClusterTest
         Await.until(10, () -> "a query to go", () -> publication.offer(new UnsafeBuffer(message)) > 0);
     }
 
-    private static byte[] take(final Subscription answers, final ScriptedNode node)
+    private static byte[] receive(final Subscription results, final ScriptedNode node)
     {
-        final ExpandableArrayBuffer taken = new ExpandableArrayBuffer();
+        final ExpandableArrayBuffer received = new ExpandableArrayBuffer();
         final int[] length = new int[1];
-        node.await("an answer", () -> answers.poll((buffer, offset, bytes, header) ->
+        node.await("a result", () -> results.poll((buffer, offset, bytes, header) ->
         {
-            taken.putBytes(0, buffer, offset, bytes);
+            received.putBytes(0, buffer, offset, bytes);
             length[0] = bytes;
         }, 1) > 0);
         final byte[] message = new byte[length[0]];
-        taken.getBytes(0, message);
+        received.getBytes(0, message);
         return message;
     }
 }

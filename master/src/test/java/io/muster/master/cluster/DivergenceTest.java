@@ -1,5 +1,6 @@
 package io.muster.master.cluster;
 
+import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -11,7 +12,7 @@ import java.util.function.Consumer;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** A replica of a build with a defect sends a node something else than the others: its state diverges. */
+/** A replica with a defective build sends another event than the others, so its state diverges. */
 class DivergenceTest
 {
     private final TestDriver driver = new TestDriver();
@@ -23,60 +24,54 @@ class DivergenceTest
     @AfterEach
     void stop()
     {
-        cluster.close();
-        driver.close();
+        CloseHelper.closeAll(cluster, driver);
     }
 
     @Test
-    void shouldStopTheOneReplicaThatTwoOthersContradict()
-    {
-        cluster = new MasterCluster(dir, Map.of());
-        cluster.member(2).useBuild(OddBuild.compile(dir, 1));
-        cluster.start();
-        try (ScriptedNode node = new ScriptedNode(driver.aeron, cluster.ingressEndpoints(), 1))
-        {
-            node.register(1);
-            node.awaitApplied();
-            node.await("the end of the odd one", () -> !cluster.member(2).isAlive());
-
-            assertEquals(1, cluster.member(2).awaitEnd());
-            assertTrue(cluster.member(2).said().contains("at position"), cluster.member(2).said());
-            node.send(Commands.userEnter(1, "still-here"));
-            node.awaitApplied();
-        }
-    }
-
-    /** With one of the others down nobody can tell who is wrong, and both go on and take snapshots. */
-    @Test
-    void shouldNotComeBackFromASnapshotThatItWroteWhileItWasWrong()
+    void shouldStopAReplicaThatTwoOthersContradictAndNotRestoreItsSnapshots()
     {
         cluster = new MasterCluster(dir, Map.of("master.snapshotInterval", "1s"));
-        cluster.member(2).useBuild(OddBuild.compile(dir, 1));
+        cluster.member(2).useBuild(DivergentBuild.compile(dir, 1));
         cluster.start();
-        cluster.member(1).kill();
-        cluster.awaitLeader();
         try (ScriptedNode node = new ScriptedNode(driver.aeron, cluster.ingressEndpoints(), 1))
         {
             node.register(1);
-            cluster.awaitStatus(2, "nodes", 1);
-            cluster.awaitStatus(2, "snapshots_total", cluster.status(2, "snapshots_total") + 2);
-            cluster.member(1).start();
-            node.await("the end of the odd one", () -> !cluster.member(2).isAlive());
+            node.awaitApplied();
+            node.await("the diverged replica to stop", () -> !cluster.member(2).isAlive());
+            assertEquals(1, cluster.member(2).awaitEnd());
+            assertTrue(cluster.member(2).output().contains("at position"), cluster.member(2).output());
+            node.send(EncodedCommands.userEnter(1, "still-here"));
+            node.awaitApplied();
 
+            takeSnapshotsOfADivergedState();
+            cluster.member(1).start();
+            node.await("the diverged replica to stop again", () -> !cluster.member(2).isAlive());
+
+            final int outputBefore = cluster.member(2).output().length();
             cluster.member(2).useBuild(null);
             cluster.member(2).start();
-            node.await("the odd one to be like the others", () -> cluster.areAlike(0, 2) && cluster.areAlike(1, 2));
-            assertTrue(cluster.member(2).said().contains("two other replicas have contradicted this one"),
-                cluster.member(2).said());
+            node.await("the replica to recover", () ->
+                cluster.haveEqualDigests(0, 2) && cluster.haveEqualDigests(1, 2));
+            final String output = cluster.member(2).output().substring(outputBefore);
+            assertTrue(output.contains("two other replicas have contradicted this one"), output);
         }
     }
 
+    /** While one of the others is down, no majority can detect the error. Both replicas continue and take snapshots. */
+    private void takeSnapshotsOfADivergedState()
+    {
+        cluster.member(1).kill();
+        cluster.member(2).start();
+        cluster.awaitStatus(2, "nodes", 1);
+        cluster.awaitStatus(2, "snapshots_total", cluster.status(2, "snapshots_total") + 2);
+    }
+
     @Test
-    void shouldSayNothingThatNoOtherReplicaHasExecutedAlike()
+    void shouldSendNothingThatNoOtherReplicaConfirms()
     {
         cluster = new MasterCluster(dir, Map.of());
-        cluster.member(1).useBuild(OddBuild.compile(dir, 1));
-        cluster.member(2).useBuild(OddBuild.compile(dir, 2));
+        cluster.member(1).useBuild(DivergentBuild.compile(dir, 1));
+        cluster.member(2).useBuild(DivergentBuild.compile(dir, 2));
         cluster.start();
         try (ScriptedNode node = new ScriptedNode(driver.aeron, cluster.ingressEndpoints(), 1))
         {
@@ -90,7 +85,7 @@ class DivergenceTest
     }
 
     @Test
-    void shouldSayNothingWhileNoOtherReplicaLives()
+    void shouldSendNothingWhileNoOtherReplicaRuns()
     {
         cluster = new MasterCluster(dir, Map.of("master.leaderTimeout", "20s", "master.canvassTimeout", "40s")).start();
         final int leader = cluster.awaitLeader();
@@ -99,10 +94,10 @@ class DivergenceTest
             node.register(1);
             node.awaitApplied();
             forOthers(leader, MasterProcess::suspend);
-            node.send(Commands.userEnter(1, "alone"));
-            final long told = node.told.size();
+            node.send(EncodedCommands.userEnter(1, "alone"));
+            final long receivedBefore = node.received.size();
             node.batchesWithin(2_000);
-            assertEquals(told, node.told.size());
+            assertEquals(receivedBefore, node.received.size());
 
             forOthers(leader, MasterProcess::resume);
             node.awaitApplied();

@@ -1,38 +1,66 @@
 package io.muster.master.cluster;
 
+import io.muster.codecs.OperationKind;
 import io.muster.codecs.UserEnteredDecoder;
+import io.muster.node.thread.ThreadMode;
+import org.agrona.CloseHelper;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+/** Failures of replicas. All tests use one cluster: after a test the replicas that it has stopped are started again. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class FailoverTest
 {
     private static final int USERS = 400;
+    private static final int HANDOVERS = 3;
 
     private final TestDriver driver = new TestDriver();
     private MasterCluster cluster;
 
     @TempDir
-    Path dir;
+    static Path dir;
+
+    @BeforeAll
+    void start()
+    {
+        cluster = new MasterCluster(dir, Map.of("master.snapshotInterval", "0s", "node.threads", otherMode())).start();
+    }
+
+    /** Returns the thread mode that the other cluster tests do not have on this machine. */
+    private static String otherMode()
+    {
+        final ThreadMode usual = ThreadMode.forProcessors(Runtime.getRuntime().availableProcessors());
+        return (usual == ThreadMode.COMPACT ? ThreadMode.SPREAD : ThreadMode.COMPACT).word();
+    }
 
     @AfterEach
+    void repair()
+    {
+        cluster.repair();
+    }
+
+    @AfterAll
     void stop()
     {
-        cluster.close();
-        driver.close();
+        CloseHelper.closeAll(cluster, driver);
     }
 
     @Test
-    void shouldGoOnWithEveryEventOnceWhenTheLeaderIsKilledAndComesBack()
+    void shouldSendEveryEventOnceWhenTheLeaderCrashesAndRestarts()
     {
-        cluster = new MasterCluster(dir, Map.of()).start();
         try (ScriptedNode node = new ScriptedNode(driver.aeron, cluster.ingressEndpoints(), 1))
         {
             node.register(1);
@@ -44,57 +72,77 @@ class FailoverTest
             final long position = node.position();
             cluster.member(killed).start();
             node.await("the killed member", () -> cluster.status(killed, "witnessed_position") >= position);
-            assertEquals(USERS, cluster.status(killed, "users"));
+            node.await("an equal digest", () -> cluster.haveEqualDigests(killed, cluster.awaitLeader()));
             assertEquals(0, cluster.status(killed, "disagreements_total"));
         }
     }
 
+    /** Pins the behaviour of Aeron Cluster on which a handover depends. */
     @Test
-    void shouldGoOnWithEveryEventOnceWhenTheLeaderIsToldToStop()
+    void shouldHandLeadershipToTheChosenMasterWithoutARestart()
     {
-        cluster = new MasterCluster(dir, Map.of()).start();
-        try (ScriptedNode node = new ScriptedNode(driver.aeron, cluster.ingressEndpoints(), 1))
+        try (ScriptedNode node = new ScriptedNode(driver.aeron, cluster.ingressEndpoints(), 4))
+        {
+            node.register(1);
+            final List<Long> processes = processes();
+            for (int round = 1; round <= HANDOVERS; round++)
+            {
+                final int chosen = cluster.awaitFollower();
+                enter(node, (round - 1) * USERS, round * USERS - USERS / 2);
+                node.operate(EncodedCommands.beginOperation(round, OperationKind.PROMOTE, chosen));
+                enter(node, round * USERS - USERS / 2, round * USERS);
+                node.await("master " + chosen + " to lead", () -> cluster.status(chosen, "is_leader") == 1);
+                node.awaitEvents(UserEnteredDecoder.TEMPLATE_ID, round * USERS);
+            }
+            assertEquals(processes, processes());
+            assertEquals(0, cluster.status(cluster.awaitLeader(), "disagreements_total"));
+        }
+    }
+
+    private List<Long> processes()
+    {
+        return IntStream.range(0, MasterCluster.MEMBERS).mapToObj((id) -> cluster.member(id).pid()).toList();
+    }
+
+    @Test
+    void shouldSendEveryEventOnceWhenTheLeaderStops()
+    {
+        try (ScriptedNode node = new ScriptedNode(driver.aeron, cluster.ingressEndpoints(), 2))
         {
             node.register(1);
             enter(node, 0, USERS / 2);
-            assertEquals(0, cluster.member(cluster.awaitLeader()).stop(), cluster::said);
+            assertEquals(0, cluster.member(cluster.awaitLeader()).stop(), cluster::output);
             enter(node, USERS / 2, USERS);
             node.awaitEvents(UserEnteredDecoder.TEMPLATE_ID, USERS);
         }
     }
 
     @Test
-    void shouldStartAKilledMemberAtOnceAndRefuseASecondOfALivingOne()
+    void shouldRestartAKilledMemberAtOnceAndRefuseASecondProcess()
     {
-        cluster = new MasterCluster(dir, Map.of()).start();
-        final int standby = cluster.awaitStandby();
-        cluster.member(standby).kill();
+        final int follower = cluster.awaitFollower();
+        cluster.member(follower).kill();
         final long startNs = System.nanoTime();
-        cluster.member(standby).start();
-        cluster.awaitStatus(standby, "witnessed_position", cluster.status(cluster.awaitLeader(), "applied_position"));
+        cluster.member(follower).start();
+        cluster.awaitStatus(follower, "witnessed_position", cluster.status(cluster.awaitLeader(), "applied_position"));
         final long tookMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNs);
         assertTrue(tookMs < 8_000, "it took " + tookMs + " ms, as if a mark had been waited for");
 
-        final MasterProcess second = cluster.member(standby).twin().start();
-        assertEquals(3, second.awaitEnd(), cluster.said());
-        assertTrue(second.said().contains("M0112"), second.said());
-        assertTrue(cluster.member(standby).isAlive());
+        final MasterProcess second = cluster.member(follower).duplicate().start();
+        assertEquals(3, second.awaitEnd(), cluster.output());
+        assertTrue(second.output().contains("M0112"), second.output());
+        assertTrue(cluster.member(follower).isAlive());
     }
 
     @Test
-    void shouldComeBackFromSnapshotAndLogWhenEveryReplicaIsKilled()
+    void shouldRecoverFromSnapshotAndLogWhenEveryReplicaIsKilled()
     {
-        cluster = new MasterCluster(dir, Map.of("master.snapshotInterval", "1s")).start();
-        try (ScriptedNode node = new ScriptedNode(driver.aeron, cluster.ingressEndpoints(), 1))
+        try (ScriptedNode node = new ScriptedNode(driver.aeron, cluster.ingressEndpoints(), 3))
         {
             node.register(1);
             enter(node, 0, USERS / 2);
             node.awaitApplied();
-            for (int id = 0; id < MasterCluster.MEMBERS; id++)
-            {
-                final int member = id;
-                node.await("a snapshot", () -> cluster.status(member, "snapshots_total") > 0);
-            }
+            cluster.takeSnapshot(node);
             enter(node, USERS / 2, USERS);
             node.awaitApplied();
 
@@ -116,7 +164,7 @@ class FailoverTest
     {
         for (int i = first; i < last; i++)
         {
-            node.send(Commands.userEnter(i, "user-" + i));
+            node.send(EncodedCommands.userEnter(i, "user-" + node.nodeId + "-" + i));
             node.poll();
         }
     }

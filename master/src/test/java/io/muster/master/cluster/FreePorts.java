@@ -1,34 +1,93 @@
 package io.muster.master.cluster;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
-import java.util.concurrent.ThreadLocalRandom;
+import java.nio.channels.FileChannel;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 
-/** Blocks of ports that nobody has now, below the range from which the kernel gives out ports by itself. */
+/**
+ * Free ports below the kernel's ephemeral range. This process takes them in ranges of 100, and locks each range in the
+ * file that {@code PortBlock} of the console uses, since other test processes run at the same time.
+ */
 public final class FreePorts
 {
     private static final int FIRST = 21_000;
-    private static final int LAST = 32_000;
+    private static final int RANGES = 110;
+    private static final int RANGE = 100;
+    private static final FileChannel LOCKS = locks();
+
+    private static int nextRange = (int)(ProcessHandle.current().pid() % RANGES);
+    private static int next;
+    private static int end;
 
     private FreePorts()
     {
     }
 
-    /** The first of so many ports in a row, all of them free for TCP and UDP. */
-    public static int block(final int ports)
+    private static FileChannel locks()
     {
-        for (int tries = 0; tries < 1_000; tries++)
+        final Path file = Path.of(
+            System.getProperty("java.io.tmpdir"), "muster-ports-" + System.getProperty("user.name") + ".lock");
+        try
         {
-            final int first = ThreadLocalRandom.current().nextInt(FIRST, LAST - ports);
+            return FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+        }
+        catch (final IOException ex)
+        {
+            throw new UncheckedIOException(ex);
+        }
+    }
+
+    /** Returns the first of a number of consecutive ports that are free for TCP and UDP. */
+    public static synchronized int block(final int ports)
+    {
+        while (true)
+        {
+            if (next + ports > end)
+            {
+                lockRange();
+            }
+            final int first = next;
+            next += ports;
             if (isFree(first, ports))
             {
                 return first;
             }
         }
-        throw new AssertionError("no " + ports + " free ports in a row");
+    }
+
+    private static void lockRange()
+    {
+        for (int tries = 0; tries < RANGES; tries++)
+        {
+            final int first = FIRST + nextRange * RANGE;
+            nextRange = (nextRange + 1) % RANGES;
+            if (isLocked(first))
+            {
+                next = first;
+                end = first + RANGE;
+                return;
+            }
+        }
+        throw new AssertionError("other processes have locked all ports from " + FIRST);
+    }
+
+    /** Locks a range until this process ends. */
+    private static boolean isLocked(final int first)
+    {
+        try
+        {
+            return LOCKS.tryLock(first, 1, false) != null;
+        }
+        catch (final IOException ex)
+        {
+            throw new UncheckedIOException(ex);
+        }
     }
 
     private static boolean isFree(final int first, final int ports)

@@ -1,16 +1,20 @@
 package io.muster.master.cluster;
 
+import io.aeron.cluster.ClusterTool;
 import io.muster.node.Await;
 import org.agrona.IoUtil;
 
+import java.io.OutputStream;
+import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Three replicas of a master on this machine, each a process. */
+/** Three replicas on this machine, each in a process of its own. */
 public final class MasterCluster implements AutoCloseable
 {
     public static final int MEMBERS = 3;
@@ -21,10 +25,12 @@ public final class MasterCluster implements AutoCloseable
     private final List<MasterProcess> processes;
     private final List<Integer> basePorts;
     private final Path driverDir;
+    private final Path dir;
 
-    /** @param settings of every replica, beyond what each needs. */
+    /** @param settings of all replicas, besides the necessary ones. */
     public MasterCluster(final Path dir, final Map<String, String> settings)
     {
+        this.dir = dir;
         final int firstPort = FreePorts.block(MEMBERS * PORTS_EACH);
         basePorts = IntStream.range(0, MEMBERS).mapToObj((id) -> firstPort + id * PORTS_EACH).toList();
         driverDir = Path.of("/dev/shm/muster-test-" + ProcessHandle.current().pid() + "-" + firstPort);
@@ -41,12 +47,57 @@ public final class MasterCluster implements AutoCloseable
         return new MasterProcess(memberId, basePorts.get(memberId), dir, all);
     }
 
+    /** Starts all members and waits for a leader. On failure every process is killed again, and nothing is left. */
     public MasterCluster start()
     {
-        driverDir.toFile().mkdirs();
-        processes.forEach(MasterProcess::start);
-        awaitLeader();
-        return this;
+        try
+        {
+            driverDir.toFile().mkdirs();
+            processes.forEach(MasterProcess::start);
+            Await.until(PATIENCE_S, () -> "a leader; " + output(), () -> leader() >= 0 || hasEnded());
+            if (hasEnded())
+            {
+                throw new IllegalStateException("a member ended while the cluster started; " + output());
+            }
+            return this;
+        }
+        catch (final RuntimeException | Error ex)
+        {
+            close();
+            throw ex;
+        }
+    }
+
+    /** Starts the members that a test has killed, and waits until all have the same state. */
+    public void repair()
+    {
+        processes.stream().filter((member) -> !member.isAlive()).forEach(MasterProcess::start);
+        final int leader = awaitLeader();
+        for (int id = 0; id < MEMBERS; id++)
+        {
+            final int member = id;
+            Await.until(PATIENCE_S, () -> "equal digests; " + output(), () -> haveEqualDigests(member, leader));
+        }
+    }
+
+    /**
+     * Has all running members take a snapshot.
+     *
+     * @param node is polled meanwhile.
+     */
+    public void takeSnapshot(final ScriptedNode node)
+    {
+        final long[] before = IntStream.range(0, MEMBERS).mapToLong((id) -> status(id, "snapshots_total")).toArray();
+        node.await("a leader that takes a snapshot", () -> ClusterTool.snapshot(
+            dir.resolve("master-" + awaitLeader()).resolve("cluster").toFile(),
+            new PrintStream(OutputStream.nullOutputStream())));
+        IntStream.range(0, MEMBERS).filter((id) -> processes.get(id).isAlive()).forEach((id) ->
+            node.await("a snapshot of member " + id, () -> status(id, "snapshots_total") > before[id]));
+    }
+
+    private boolean hasEnded()
+    {
+        return !processes.stream().allMatch(MasterProcess::isAlive);
     }
 
     public MasterProcess member(final int memberId)
@@ -54,15 +105,20 @@ public final class MasterCluster implements AutoCloseable
         return processes.get(memberId);
     }
 
-    /** The member that leads, once one does. */
+    /** Waits for a leader and returns its member id. */
     public int awaitLeader()
     {
-        Await.until(PATIENCE_S, () -> "a leader; " + said(), () -> leader() >= 0);
-        return leader();
+        final AtomicInteger leader = new AtomicInteger();
+        Await.until(PATIENCE_S, () -> "a leader; " + output(), () ->
+        {
+            leader.set(leader());
+            return leader.get() >= 0;
+        });
+        return leader.get();
     }
 
-    /** Any member that follows. */
-    public int awaitStandby()
+    /** Returns a running follower. */
+    public int awaitFollower()
     {
         final int leader = awaitLeader();
         return IntStream.range(0, MEMBERS)
@@ -76,16 +132,16 @@ public final class MasterCluster implements AutoCloseable
             .findFirst().orElse(-1);
     }
 
-    /** A value of a member's status page reaches a least. */
+    /** Waits until a counter of a member's status page reaches a value. */
     public void awaitStatus(final int memberId, final String name, final long least)
     {
         Await.until(PATIENCE_S,
-            () -> name + " of " + memberId + " to be " + least + ", not " + status(memberId, name) + "; " + said(),
+            () -> name + " of " + memberId + " to be " + least + ", not " + status(memberId, name) + "; " + output(),
             () -> status(memberId, name) >= least);
     }
 
-    /** The member has come as far as the other one, with the same result at the position where both show it. */
-    public boolean areAlike(final int memberId, final int otherId)
+    /** True if a member has caught up with another one, and both show the same digest at the same position. */
+    public boolean haveEqualDigests(final int memberId, final int otherId)
     {
         final long reached = status(otherId, "applied_position");
         final String digest = processes.get(memberId).digest();
@@ -115,10 +171,10 @@ public final class MasterCluster implements AutoCloseable
         return "127.0.0.1:" + (basePorts.get(memberId) + 5);
     }
 
-    /** What the replicas have printed, for the failure of a test. */
-    public String said()
+    /** Returns the output of all replicas, for failure messages. */
+    public String output()
     {
-        return processes.stream().map(MasterProcess::said).collect(Collectors.joining("\n--\n"));
+        return processes.stream().map(MasterProcess::output).collect(Collectors.joining("\n--\n"));
     }
 
     @Override

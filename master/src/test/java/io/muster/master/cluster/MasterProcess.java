@@ -20,14 +20,13 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** One replica as a process of its own, which can be killed, suspended and started again. */
+/** One replica in a process of its own, which can be killed, suspended and restarted. */
 public final class MasterProcess implements AutoCloseable
 {
     private static final List<String> JVM = List.of(
         "--add-opens", "java.base/jdk.internal.misc=ALL-UNNAMED",
         "--add-opens", "java.base/java.util.zip=ALL-UNNAMED",
-        "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xmx256m", "-XX:MaxDirectMemorySize=512m",
-        "-Djava.net.preferIPv4Stack=true");
+        "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xmx384m", "-XX:MaxDirectMemorySize=512m");
 
     private static final AtomicInteger TWINS = new AtomicInteger();
 
@@ -43,13 +42,13 @@ public final class MasterProcess implements AutoCloseable
         statusPort = basePort + 7;
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(JVM);
-        command.addAll(List.of("-cp", System.getProperty("java.class.path"), MasterNode.class.getName()));
+        command.addAll(List.of("-cp", System.getProperty("java.class.path"), MasterNode.class.getName(), "--leashed"));
         set("master.memberId", Integer.toString(memberId));
         set("master.dir", dir.resolve("master-" + memberId).toString());
         settings.forEach(this::set);
     }
 
-    /** Another process with the same settings. */
+    /** Creates another process with the same settings. */
     private MasterProcess(final MasterProcess original)
     {
         log = original.log.resolveSibling("twin-" + TWINS.incrementAndGet() + ".log");
@@ -57,7 +56,7 @@ public final class MasterProcess implements AutoCloseable
         command.addAll(original.command);
     }
 
-    public MasterProcess twin()
+    public MasterProcess duplicate()
     {
         return new MasterProcess(this);
     }
@@ -68,7 +67,7 @@ public final class MasterProcess implements AutoCloseable
         command.add(name + "=" + value);
     }
 
-    /** Lets the process run classes of another build; null: only its own. */
+    /** Puts the classes of another build before those of this one; null: only this build. */
     public void useBuild(final Path classes)
     {
         final String own = System.getProperty("java.class.path");
@@ -91,27 +90,27 @@ public final class MasterProcess implements AutoCloseable
         }
     }
 
-    /** SIGKILL. */
+    /** Sends SIGKILL. */
     public void kill()
     {
         process.destroyForcibly();
         awaitEnd();
     }
 
-    /** SIGTERM. @return the exit status. */
+    /** Sends SIGTERM. @return the exit status. */
     public int stop()
     {
         process.destroy();
         return awaitEnd();
     }
 
-    /** SIGSTOP. */
+    /** Sends SIGSTOP. */
     public void suspend()
     {
         signal("STOP");
     }
 
-    /** SIGCONT. */
+    /** Sends SIGCONT. */
     public void resume()
     {
         signal("CONT");
@@ -140,7 +139,7 @@ public final class MasterProcess implements AutoCloseable
 
     public boolean isAlive()
     {
-        return process.isAlive();
+        return process != null && process.isAlive();
     }
 
     public int awaitEnd()
@@ -149,7 +148,7 @@ public final class MasterProcess implements AutoCloseable
         {
             if (!process.waitFor(30, TimeUnit.SECONDS))
             {
-                throw new AssertionError("the process does not end; it said: " + said());
+                throw new AssertionError("the process does not end; its output: " + output());
             }
             return process.exitValue();
         }
@@ -159,8 +158,8 @@ public final class MasterProcess implements AutoCloseable
         }
     }
 
-    /** Everything it has printed. */
-    public String said()
+    /** Returns the output of the process. */
+    public String output()
     {
         try
         {
@@ -172,13 +171,13 @@ public final class MasterProcess implements AutoCloseable
         }
     }
 
-    /** A value of its status page, or the given one when it has no page now. */
+    /** Returns a counter of its status page, or a default if the page is unavailable. */
     public long status(final String name, final long otherwise)
     {
         return valueOf(name, page(), otherwise);
     }
 
-    /** A position that it has applied, and the digest of its state there; empty when it has no page now. */
+    /** Returns an applied position and the digest there; empty if the status page is unavailable. */
     public String digest()
     {
         final String page = page();

@@ -1,6 +1,6 @@
 package io.muster.master.cluster;
 
-import io.aeron.cluster.ClusterTool;
+import org.agrona.CloseHelper;
 import org.agrona.IoUtil;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -8,8 +8,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
-import java.io.ByteArrayOutputStream;
-import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -18,7 +16,7 @@ import java.util.function.Consumer;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** A standby whose snapshots are damaged comes back all the same, with the state that the others have. */
+/** A follower with corrupt snapshots recovers the same state as the others. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class RecoveryTest
 {
@@ -44,155 +42,120 @@ class RecoveryTest
     @AfterAll
     void stop()
     {
-        node.close();
-        cluster.close();
-        driver.close();
+        CloseHelper.closeAll(node, cluster, driver);
+    }
+
+    /** Each of the five newest snapshots is corrupt in another way. */
+    @Test
+    void shouldSkipCorruptSnapshots()
+    {
+        final int member = stopAfterSnapshots(6);
+        recoverAfter(member, (snapshots) ->
+        {
+            snapshots.flipABit(SnapshotFiles.OF_SERVICE);
+            snapshots.older(1).flipABit(SnapshotFiles.OF_CONSENSUS_MODULE);
+            snapshots.older(2).truncate();
+            snapshots.older(3).delete();
+            snapshots.older(4).lengthenAFrame();
+        }, 5);
     }
 
     @Test
-    void shouldPassOverASnapshotWithAFlippedBit()
+    void shouldReplayTheWholeLogWhenEverySnapshotIsCorrupt()
     {
-        final int member = stopAfterTwoSnapshots();
-        comeBackAfter(member, (snapshots) -> snapshots.flipABit(SnapshotFiles.OF_SERVICE), 1);
+        final int member = stopAfterSnapshots(2);
+        recoverAfter(member, SnapshotFiles::flipABitInAll, snapshotsOf(member).positions().size());
     }
 
     @Test
-    void shouldPassOverASnapshotOfTheConsensusModuleWithAFlippedBit()
+    void shouldRecoverWithoutItsArchive()
     {
-        final int member = stopAfterTwoSnapshots();
-        comeBackAfter(member, (snapshots) -> snapshots.flipABit(SnapshotFiles.OF_CONSENSUS_MODULE), 1);
+        final int member = stopAfterSnapshots(1);
+        recoverAfter(member, (ignored) -> IoUtil.delete(dirOf(member).resolve("archive").toFile(), false), 0);
+        assertTrue(cluster.member(member).output().contains("M0141 M0133"), cluster.member(member).output());
     }
 
     @Test
-    void shouldPassOverASnapshotWhoseFileIsCutOff()
+    void shouldRemoveATornFrameAfterAKill()
     {
-        final int member = stopAfterTwoSnapshots();
-        comeBackAfter(member, SnapshotFiles::truncate, 1);
-    }
-
-    @Test
-    void shouldPassOverASnapshotWhoseFileIsGone()
-    {
-        final int member = stopAfterTwoSnapshots();
-        comeBackAfter(member, SnapshotFiles::delete, 1);
-    }
-
-    @Test
-    void shouldPassOverASnapshotWithALengthThatCannotBe()
-    {
-        final int member = stopAfterTwoSnapshots();
-        comeBackAfter(member, SnapshotFiles::lengthenAFrame, 1);
-    }
-
-    @Test
-    void shouldBeginWithTheLogWhenEverySnapshotIsDamaged()
-    {
-        final int member = stopAfterTwoSnapshots();
-        comeBackAfter(member, SnapshotFiles::flipABitInAll, snapshotsOf(member).positions().size());
-    }
-
-    @Test
-    void shouldComeBackWithoutItsArchiveAndWithNothingAtAll()
-    {
-        final int member = stopAfterTwoSnapshots();
-        comeBackAfter(member, (ignored) -> IoUtil.delete(dirOf(member).resolve("archive").toFile(), false), 0);
-        assertTrue(cluster.member(member).said().contains("M0141 M0133"), cluster.member(member).said());
-
-        takeSnapshot();
-        assertEquals(0, cluster.member(member).stop(), cluster::said);
-        comeBackAfter(member, (ignored) -> IoUtil.delete(dirOf(member).toFile(), false), 0);
-    }
-
-    @Test
-    void shouldCutOffWhatAKillLeftOfAFrame()
-    {
-        final int member = cluster.awaitStandby();
+        final int member = cluster.awaitFollower();
         takeSnapshot();
         cluster.member(member).kill();
-        comeBackAfter(member, SnapshotFiles::tearTheLog, 0);
-        assertTrue(cluster.member(member).said().contains("M0134"), cluster.member(member).said());
+        recoverAfter(member, SnapshotFiles::tearTheLog, 0);
+        assertTrue(cluster.member(member).output().contains("M0134"), cluster.member(member).output());
     }
 
+    /** The snapshot stays valid: the build that wrote it can start with it. */
     @Test
-    void shouldRefuseToStartWithASnapshotOfALaterVersionAndLeaveItValid()
+    void shouldNotStartWithASnapshotOfALaterVersion()
     {
-        final int member = stopAfterTwoSnapshots();
+        final int member = stopAfterSnapshots(1);
         final List<Long> positions = snapshotsOf(member).positions();
         snapshotsOf(member).flipVersion();
 
         assertEquals(3, cluster.member(member).start().awaitEnd());
-        assertTrue(cluster.member(member).said().contains("M0131"), cluster.member(member).said());
+        assertTrue(cluster.member(member).output().contains("M0131"), cluster.member(member).output());
         assertEquals(positions, snapshotsOf(member).positions());
 
-        comeBackAfter(member, SnapshotFiles::flipVersion, 0);
+        recoverAfter(member, SnapshotFiles::flipVersion, 0);
     }
 
-    /** Limits are state of the log: a file that says otherwise changes nothing, and the operator is told. */
+    /** Limits are state of the log: different values in a settings file change nothing, and the operator is warned. */
     @Test
-    void shouldKeepTheLimitsOfTheLogWhateverTheFileSays()
+    void shouldKeepTheLimitsOfTheLogDespiteTheSettingsFile()
     {
-        final int member = stopAfterTwoSnapshots();
-        final MasterProcess limited = cluster.member(member).twin();
-        limited.set("master.usersMax", Integer.toString(users - 1));
-        limited.start();
-        node.await("the replica to follow", () -> limited.said().contains("M0142"));
-        assertEquals(0, limited.stop(), limited::said);
-
-        comeBackAfter(member, (snapshots) -> {}, 0);
+        final int member = stopAfterSnapshots(1);
+        cluster.member(member).set("master.usersMax", Integer.toString(users - 1));
+        recoverAfter(member, (snapshots) -> {}, 0);
+        node.await("a warning", () -> cluster.member(member).output().contains("M0142"));
     }
 
-    private int stopAfterTwoSnapshots()
+    private int stopAfterSnapshots(final int snapshots)
     {
-        final int member = cluster.awaitStandby();
-        takeSnapshot();
-        takeSnapshot();
-        assertEquals(0, cluster.member(member).stop(), cluster::said);
+        final int member = cluster.awaitFollower();
+        for (int i = 0; i < snapshots; i++)
+        {
+            takeSnapshot();
+        }
+        assertEquals(0, cluster.member(member).stop(), cluster::output);
         return member;
     }
 
-    /** All replicas take one, with more users than the one before. */
+    /** Takes a snapshot on all replicas, with more users than in the one before. */
     private void takeSnapshot()
     {
         for (int i = 0; i < USERS; i++)
         {
             users++;
-            node.send(Commands.userEnter(users, "user-" + users));
+            node.send(EncodedCommands.userEnter(users, "user-" + users));
         }
         node.awaitApplied();
-        final long[] before = new long[MasterCluster.MEMBERS];
-        for (int id = 0; id < MasterCluster.MEMBERS; id++)
-        {
-            before[id] = cluster.status(id, "snapshots_total");
-        }
-        final ByteArrayOutputStream said = new ByteArrayOutputStream();
-        assertTrue(ClusterTool.snapshot(
-            dirOf(cluster.awaitLeader()).resolve("cluster").toFile(), new PrintStream(said)), said::toString);
-        for (int id = 0; id < MasterCluster.MEMBERS; id++)
-        {
-            final int member = id;
-            node.await("a snapshot of each", () -> cluster.status(member, "snapshots_total") > before[member]);
-        }
+        cluster.takeSnapshot(node);
     }
 
-    /** Start a member whose files were changed, and see it agree with the others. */
-    private void comeBackAfter(final int member, final Consumer<SnapshotFiles> change, final int snapshotsRefused)
+    /** Starts a member whose files were changed, and waits until it agrees with the others. */
+    private void recoverAfter(final int member, final Consumer<SnapshotFiles> change, final int snapshotsRefused)
     {
-        final long newest = snapshotsOf(member).positions().get(0);
-        final int saidBefore = cluster.member(member).said().length();
+        final List<Long> positions = snapshotsOf(member).positions();
+        final int outputBefore = cluster.member(member).output().length();
         change.accept(snapshotsOf(member));
         cluster.member(member).start();
         final int leader = cluster.awaitLeader();
         node.await("an equal digest", () ->
         {
-            assertTrue(cluster.member(member).isAlive(), () -> cluster.member(member).said());
-            return cluster.areAlike(member, leader);
+            assertTrue(cluster.member(member).isAlive(), () -> cluster.member(member).output());
+            return cluster.haveEqualDigests(member, leader);
         });
 
         assertEquals(users, cluster.status(member, "users"));
         assertEquals(snapshotsRefused, cluster.status(member, "snapshots_refused_total"));
         assertEquals(0, cluster.status(member, "disagreements_total"));
-        assertEquals(snapshotsRefused > 0, cluster.member(member).said().substring(saidBefore).contains(
-            "M0130 the snapshot at position " + newest + " "), cluster.member(member).said());
+        final String output = cluster.member(member).output().substring(outputBefore);
+        for (int i = 0; i < positions.size(); i++)
+        {
+            assertEquals(i < snapshotsRefused,
+                output.contains("M0130 the snapshot at position " + positions.get(i) + " "), output);
+        }
     }
 
     private SnapshotFiles snapshotsOf(final int member)

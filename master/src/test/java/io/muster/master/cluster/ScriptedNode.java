@@ -3,13 +3,15 @@ package io.muster.master.cluster;
 import io.aeron.Aeron;
 import io.aeron.Subscription;
 import io.aeron.cluster.client.AeronCluster;
+import io.aeron.cluster.client.ClusterException;
 import io.aeron.cluster.client.EgressListener;
+import io.aeron.exceptions.TimeoutException;
 import io.aeron.logbuffer.Header;
 import io.muster.codecs.EventBatchDecoder;
 import io.muster.codecs.LinkRefusedDecoder;
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.RefusalCode;
-import io.muster.codecs.Streams;
+import io.muster.codecs.StreamIds;
 import io.muster.node.Await;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
@@ -24,23 +26,27 @@ import java.util.function.BooleanSupplier;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 /**
- * A session node as the schema describes it, written anew and straight on Aeron: it sends commands until
- * they are applied, takes events in order, and remembers everything that it was told.
+ * A session node according to the schema, implemented separately and directly on Aeron. It resends commands until they
+ * are applied, accepts events in order, and stores everything that it receives.
  */
 public final class ScriptedNode implements EgressListener, AutoCloseable
 {
     private static final long RESEND_NS = TimeUnit.MILLISECONDS.toNanos(100);
     private static final long STUCK_NS = TimeUnit.MILLISECONDS.toNanos(2_500);
     private static final long HEARTBEAT_NS = TimeUnit.MILLISECONDS.toNanos(20);
+    private static final int CONNECT_MAX_S = 30;
+    /** Short, because a leader that has just ended never replies, and Aeron's client sends its request only once. */
+    private static final long FIRST_TRY_NS = TimeUnit.SECONDS.toNanos(1);
+    private static final long TRY_MAX_NS = TimeUnit.SECONDS.toNanos(8);
 
     private static final int BATCH_MAX = 50;
 
-    /** One thing that it was told. */
-    public record Told(long eventSeq, long position, int templateId, byte[] message)
+    /** A received event. */
+    public record ReceivedEvent(long eventSeq, long position, int templateId, byte[] message)
     {
     }
 
-    public final List<Told> told = new ArrayList<>();
+    public final List<ReceivedEvent> received = new ArrayList<>();
     public final List<RefusalCode> refusals = new ArrayList<>();
     final int nodeId;
     final String eventEndpoint;
@@ -54,6 +60,7 @@ public final class ScriptedNode implements EgressListener, AutoCloseable
     private final LinkRefusedDecoder linkRefused = new LinkRefusedDecoder();
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private AeronCluster cluster;
+    private long tryNs = FIRST_TRY_NS;
     private long incarnation;
     private long appliedCommandSeq;
     private long sentNs;
@@ -67,7 +74,7 @@ public final class ScriptedNode implements EgressListener, AutoCloseable
         this.aeron = aeron;
         this.nodeId = nodeId;
         eventEndpoint = "127.0.0.1:" + FreePorts.block(1);
-        subscription = aeron.addSubscription("aeron:udp?endpoint=" + eventEndpoint, Streams.EVENTS);
+        subscription = aeron.addSubscription("aeron:udp?endpoint=" + eventEndpoint, StreamIds.EVENTS);
         context = new AeronCluster.Context()
             .aeron(aeron)
             .ownsAeronClient(false)
@@ -75,28 +82,43 @@ public final class ScriptedNode implements EgressListener, AutoCloseable
             .ingressEndpoints(ingressEndpoints)
             .egressChannel("aeron:udp?term-length=64k|endpoint=127.0.0.1:0")
             .egressListener(this)
-            .messageTimeoutNs(TimeUnit.SECONDS.toNanos(25))
             .newLeaderTimeoutNs(TimeUnit.SECONDS.toNanos(20));
-        cluster = AeronCluster.connect(context.clone());
+        Await.until(CONNECT_MAX_S, () -> "a connection to " + ingressEndpoints, this::connect);
     }
 
-    /** Say that this is another start of the node, without registering it. */
-    public void become(final long newIncarnation)
+    /** Tries to connect. Each try takes longer than the one before, for a machine with too few free processors. */
+    private boolean connect()
+    {
+        try
+        {
+            cluster = AeronCluster.connect(context.clone().messageTimeoutNs(tryNs));
+            tryNs = FIRST_TRY_NS;
+            return true;
+        }
+        catch (final TimeoutException | ClusterException ex)
+        {
+            tryNs = Math.min(TRY_MAX_NS, 2 * tryNs);
+            return false;
+        }
+    }
+
+    /** Sets the incarnation without registering the node. */
+    public void setIncarnation(final long newIncarnation)
     {
         incarnation = newIncarnation;
     }
 
-    /** Begin an incarnation: the first command registers the node. */
+    /** Starts an incarnation: the first command registers the node. */
     public void register(final long newIncarnation)
     {
-        become(newIncarnation);
+        setIncarnation(newIncarnation);
         commands.clear();
-        told.clear();
+        received.clear();
         appliedCommandSeq = 0;
-        send(Commands.registerSessionNode(eventEndpoint));
+        send(EncodedCommands.registerSessionNode(eventEndpoint));
     }
 
-    /** Add a command, and send it. */
+    /** Adds a command and sends it. */
     public void send(final byte[] command)
     {
         progressNs = appliedCommandSeq == commands.size() ? System.nanoTime() : progressNs;
@@ -104,16 +126,23 @@ public final class ScriptedNode implements EgressListener, AutoCloseable
         offer(commands.size(), List.of(command));
     }
 
-    /** Send a batch as it is, whatever it begins with. */
+    /** Sends a batch as it is, with any first number. */
     public void offer(final long firstCommandSeq, final List<byte[]> messages)
     {
         final long ackedEventSeq = isAcknowledging ? lastEventSeq() : 0;
-        final int length = Commands.batch(out, nodeId, incarnation, firstCommandSeq, ackedEventSeq, messages);
+        final int length = EncodedCommands.batch(out, nodeId, incarnation, firstCommandSeq, ackedEventSeq, messages);
         cluster.offer(out, 0, length);
         sentNs = System.nanoTime();
     }
 
-    /** Do not acknowledge any more what is told. */
+    /** Sends a message of an operator, outside of this node's link. */
+    public void operate(final byte[] message)
+    {
+        final UnsafeBuffer buffer = new UnsafeBuffer(message);
+        await("an operator's message to be accepted", () -> cluster.offer(buffer, 0, message.length) > 0);
+    }
+
+    /** Stops acknowledging events. */
     public void stopAcknowledging()
     {
         isAcknowledging = false;
@@ -130,10 +159,13 @@ public final class ScriptedNode implements EgressListener, AutoCloseable
         final boolean isStuck = appliedCommandSeq < commands.size() && nowNs - progressNs > STUCK_NS;
         if (cluster.isClosed() || isStuck)
         {
-            // A cluster that started anew has forgotten its sessions, and need not have told.
+            // A cluster that was restarted has lost its sessions and may not have notified their clients.
             cluster.close();
-            cluster = AeronCluster.connect(context.clone());
-            progressNs = nowNs;
+            if (!connect())
+            {
+                return subscription.poll(this::onEvents, 10);
+            }
+            progressNs = System.nanoTime();
         }
         final int work = cluster.pollEgress() + subscription.poll(this::onEvents, 10);
         if (appliedCommandSeq < commands.size() && nowNs - resentNs > RESEND_NS)
@@ -149,10 +181,10 @@ public final class ScriptedNode implements EgressListener, AutoCloseable
         return work;
     }
 
-    /** Poll until a condition holds. */
+    /** Polls until a condition holds. */
     public void await(final String what, final BooleanSupplier condition)
     {
-        Await.until(30, () -> what + "; node " + nodeId + " was told " + told.size() + " events, " + refusals, () ->
+        Await.until(30, () -> what + "; node " + nodeId + " received " + received.size() + " events, " + refusals, () ->
         {
             poll();
             return condition.getAsBoolean();
@@ -164,7 +196,7 @@ public final class ScriptedNode implements EgressListener, AutoCloseable
         await("every command to be applied", () -> appliedCommandSeq == commands.size());
     }
 
-    /** Every command applied, and exactly so many events of a kind told. */
+    /** Waits until every command is applied and exactly a number of events of a kind were received. */
     public void awaitEvents(final int templateId, final int events)
     {
         awaitApplied();
@@ -173,7 +205,7 @@ public final class ScriptedNode implements EgressListener, AutoCloseable
         assertEquals(events, count(templateId));
     }
 
-    /** Poll for a while, and say how many batches of events came in. */
+    /** Polls for a time and returns the number of event batches received. */
     public long batchesWithin(final long ms)
     {
         final long before = batchesSeen;
@@ -184,17 +216,17 @@ public final class ScriptedNode implements EgressListener, AutoCloseable
 
     public long lastEventSeq()
     {
-        return told.isEmpty() ? 0 : told.get(told.size() - 1).eventSeq;
+        return received.isEmpty() ? 0 : received.get(received.size() - 1).eventSeq;
     }
 
     public long position()
     {
-        return told.isEmpty() ? 0 : told.get(told.size() - 1).position;
+        return received.isEmpty() ? 0 : received.get(received.size() - 1).position;
     }
 
     public long count(final int templateId)
     {
-        return told.stream().filter((it) -> it.templateId == templateId).count();
+        return received.stream().filter((it) -> it.templateId == templateId).count();
     }
 
     private void onEvents(final DirectBuffer buffer, final int offset, final int length, final Header ignored)
@@ -219,7 +251,7 @@ public final class ScriptedNode implements EgressListener, AutoCloseable
             if (eventSeq == lastEventSeq() + 1)
             {
                 final int templateId = header.wrap(new UnsafeBuffer(message), 0).templateId();
-                told.add(new Told(eventSeq, batch.position(), templateId, message));
+                received.add(new ReceivedEvent(eventSeq, batch.position(), templateId, message));
                 isTaken = true;
             }
             eventSeq++;
@@ -240,8 +272,11 @@ public final class ScriptedNode implements EgressListener, AutoCloseable
         final int length,
         final Header ignored)
     {
-        linkRefused.wrapAndApplyHeader(buffer, offset, header);
-        refusals.add(linkRefused.code());
+        // Operators' commands of this node have other replies.
+        if (header.wrap(buffer, offset).templateId() == LinkRefusedDecoder.TEMPLATE_ID)
+        {
+            refusals.add(linkRefused.wrapAndApplyHeader(buffer, offset, header).code());
+        }
     }
 
     @Override

@@ -22,7 +22,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** The snapshots of a replica that does not run, and ways to damage them. */
+/** The snapshots of a stopped replica, and ways to corrupt them. */
 public final class SnapshotFiles
 {
     public static final int OF_SERVICE = 0;
@@ -31,34 +31,36 @@ public final class SnapshotFiles
     private static final int PAGE_BYTES = 4096;
 
     private final Path dir;
+    private final int age;
 
     /** @param dir of the replica. */
     public SnapshotFiles(final Path dir)
     {
-        this.dir = dir;
+        this(dir, 0);
     }
 
-    /** Positions of the valid ones, newest first. */
+    private SnapshotFiles(final Path dir, final int age)
+    {
+        this.dir = dir;
+        this.age = age;
+    }
+
+    /** Returns the same files, of which the methods for the newest snapshot change an older one. */
+    public SnapshotFiles older(final int snapshots)
+    {
+        return new SnapshotFiles(dir, snapshots);
+    }
+
+    /** Returns the positions of the valid snapshots, newest first. */
     public List<Long> positions()
     {
         return valid(OF_SERVICE).stream().map((entry) -> entry.logPosition).toList();
     }
 
-    /** Flip one bit in the middle of the newest one's recording. */
+    /** Flips one bit in the middle of the newest snapshot's recording. */
     public void flipABit(final int serviceId)
     {
-        flipABit(valid(serviceId).get(0));
-    }
-
-    /** Flip one bit in the middle of the one before the newest. */
-    public void flipABitInOlder()
-    {
-        flipABit(valid(OF_SERVICE).get(1));
-    }
-
-    private void flipABit(final Entry entry)
-    {
-        withFile(file(entry), (bytes) ->
+        withFile(file(valid(serviceId).get(age)), (bytes) ->
         {
             final int index = recordedBytes(bytes) / 2 / 32 * 32 + 3 + DataHeaderFlyweight.HEADER_LENGTH;
             bytes.putByte(index, (byte)(bytes.getByte(index) ^ 4));
@@ -73,17 +75,17 @@ public final class SnapshotFiles
         }
     }
 
-    /** Give the newest one's last frame a length that no frame can have. */
+    /** Gives the last frame of the newest snapshot an invalid length. */
     public void lengthenAFrame()
     {
-        withFile(file(valid(OF_SERVICE).get(0)), (bytes) ->
+        withFile(file(valid(OF_SERVICE).get(age)), (bytes) ->
             bytes.putByte(lastFrame(bytes) + 3, (byte)0x40));
     }
 
-    /** Cut the newest one's file in the middle of what is recorded. */
+    /** Truncates the file of the newest snapshot in the middle of the recorded data. */
     public void truncate()
     {
-        final File file = file(valid(OF_SERVICE).get(0));
+        final File file = file(valid(OF_SERVICE).get(age));
         final int[] length = new int[1];
         withFile(file, (bytes) -> length[0] = recordedBytes(bytes) / 2);
         try (FileChannel channel = FileChannel.open(file.toPath(), StandardOpenOption.WRITE))
@@ -100,7 +102,7 @@ public final class SnapshotFiles
     {
         try
         {
-            Files.delete(file(valid(OF_SERVICE).get(0)).toPath());
+            Files.delete(file(valid(OF_SERVICE).get(age)).toPath());
         }
         catch (final IOException ex)
         {
@@ -108,10 +110,10 @@ public final class SnapshotFiles
         }
     }
 
-    /** Make the newest one look as if a build with a later schema had written it; do it again to undo it. */
+    /** Makes the newest snapshot look as if a later schema version had written it. A second call undoes it. */
     public void flipVersion()
     {
-        withFile(file(valid(OF_SERVICE).get(0)), (bytes) ->
+        withFile(file(valid(OF_SERVICE).get(age)), (bytes) ->
         {
             final MessageHeaderDecoder header = new MessageHeaderDecoder();
             int frame = 0;
@@ -129,7 +131,7 @@ public final class SnapshotFiles
         });
     }
 
-    /** Add to the log what a kill leaves of a frame of three pages when only the first of them got to the file. */
+    /** Appends a frame of three pages to the log of which only the first was written, as after a kill. */
     public void tearTheLog()
     {
         final File file;
@@ -162,7 +164,7 @@ public final class SnapshotFiles
         return dir.resolve("archive").resolve(entry.recordingId + "-0.rec").toFile();
     }
 
-    /** Up to the first frame that is none. */
+    /** Returns the end of the last valid frame. */
     private static int recordedBytes(final UnsafeBuffer bytes)
     {
         final int last = lastFrame(bytes);

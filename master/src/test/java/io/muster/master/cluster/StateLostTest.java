@@ -2,6 +2,7 @@ package io.muster.master.cluster;
 
 import io.aeron.archive.client.AeronArchive;
 import io.aeron.cluster.RecordingLog;
+import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -13,7 +14,7 @@ import java.util.Map;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** A standby whose log does not reach back to its last whole snapshot cannot make up the gap by itself. */
+/** A follower whose log begins after its last valid snapshot cannot recover alone. */
 class StateLostTest
 {
     private static final int SEGMENT_BYTES = 64 * 1024;
@@ -29,29 +30,28 @@ class StateLostTest
     @AfterEach
     void stop()
     {
-        node.close();
-        cluster.close();
-        driver.close();
+        CloseHelper.closeAll(node, cluster, driver);
     }
 
     @Test
-    void shouldSetAsideWhatIsLeftAndComeBackWithTheLogOfTheOthers()
+    void shouldMoveItsFilesAsideAndRecoverFromTheLogOfTheOthers()
     {
         cluster = new MasterCluster(dir, Map.of(
             "master.logTerm", "64k", "master.segment", "64k", "master.snapshotInterval", "1s",
             "master.keepSnapshots", "0")).start();
         node = new ScriptedNode(driver.aeron, cluster.ingressEndpoints(), 1);
         node.register(1);
-        final int member = cluster.awaitStandby();
+        final int member = cluster.awaitFollower();
         fillASegmentAndTakeASnapshot(member);
         purgeASegment(member);
-        assertEquals(0, cluster.member(member).stop(), cluster::said);
+        assertEquals(0, cluster.member(member).stop(), cluster::output);
         new SnapshotFiles(dirOf(member)).flipABitInAll();
 
         cluster.member(member).start();
-        node.await("an equal digest; " + cluster.said(), () -> cluster.areAlike(member, cluster.awaitLeader()));
+        node.await("an equal digest; " + cluster.output(), () -> cluster.haveEqualDigests(member,
+            cluster.awaitLeader()));
         assertEquals(USERS, cluster.status(member, "users"));
-        assertTrue(cluster.member(member).said().contains("M0141 M0133"), cluster.member(member).said());
+        assertTrue(cluster.member(member).output().contains("M0141 M0133"), cluster.member(member).output());
         assertTrue(Files.exists(dirOf(member).resolve("set-aside").resolve("cluster")));
     }
 
@@ -59,7 +59,7 @@ class StateLostTest
     {
         for (int i = 0; i < USERS; i++)
         {
-            node.send(Commands.userEnter(i, "user-" + i));
+            node.send(EncodedCommands.userEnter(i, "user-" + i));
             node.poll();
         }
         node.awaitApplied();
@@ -68,7 +68,7 @@ class StateLostTest
         node.await("a snapshot beyond it", () -> cluster.status(member, "snapshots_total") > before);
     }
 
-    /** As an operator might who needs room. */
+    /** Purges a segment, as an operator might to free disk space. */
     private void purgeASegment(final int member)
     {
         final AeronArchive.Context context = new AeronArchive.Context()

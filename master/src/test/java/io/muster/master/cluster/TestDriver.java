@@ -5,7 +5,7 @@ import io.aeron.CommonContext;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
 
-/** The media driver and client of the scripted nodes of a test. */
+/** The media driver and the Aeron client for the scripted nodes of a test. */
 public final class TestDriver implements AutoCloseable
 {
     private final MediaDriver driver = MediaDriver.launch(new MediaDriver.Context()

@@ -1,2 +1,2 @@
-/** A whole master, three processes, with a scripted node: what a node can rely on, whatever dies. */
+/** Tests of a master with three processes and a scripted node, through crashes and restarts. */
 package io.muster.master.cluster;

@@ -1,8 +1,8 @@
 package io.muster.master.engine;
 
 import com.sun.management.ThreadMXBean;
-import io.muster.master.engine.script.Script;
-import io.muster.master.engine.script.ScriptWriter;
+import io.muster.master.engine.workload.SyntheticLog;
+import io.muster.master.engine.workload.SyntheticLogWriter;
 import io.muster.master.engine.settings.EngineSettings;
 import org.junit.jupiter.api.Test;
 
@@ -13,17 +13,17 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 class AllocationTest
 {
-    /** Few enough instances that all of them have been in use by the time when it counts. */
+    /** So few instances that all of them were in use before the measurement. */
     private static final EngineSettings SETTINGS =
-        new EngineSettings(8, 1_000, 150, 1024 * 1024, 5_000, 15_000, 10_000, 1_000);
+        new EngineSettings(8, 1_000, 150, 1024 * 1024, 5_000, 15_000, 10_000, 1_000, 0);
 
     @Test
     void shouldAllocateNothingOnceItHasGrown()
     {
-        final Script script = new Script(64 * 1024 * 1024);
+        final SyntheticLog script = new SyntheticLog(64 * 1024 * 1024);
         final Engine first = new Engine(SETTINGS);
-        new ScriptWriter(first, script, 1_000, 3).write(300_000);
-        script.apply(new Engine(SETTINGS), 0, script.entries()); // Warm up, so that the compiler has had its share.
+        new SyntheticLogWriter(first, script, 1_000, 3).write(300_000);
+        script.apply(new Engine(SETTINGS), 0, script.entries()); // Warms up the compiler.
 
         final Engine engine = new Engine(SETTINGS);
         final int part = script.entries() / 6;
@@ -31,7 +31,7 @@ class AllocationTest
         long leastBytes = Long.MAX_VALUE;
         for (int i = 3; i < 6; i++)
         {
-            // In one of the parts the virtual machine may still link a call, on this thread.
+            // In one of the parts the JVM may still link a call on this thread.
             final int from = i * part;
             leastBytes = Math.min(leastBytes, bytesAllocatedBy(() -> script.apply(engine, from, from + part)));
         }

@@ -19,40 +19,40 @@ class DeadlineTest
 
     DeadlineTest()
     {
-        session.heard();
+        session.receive();
     }
 
     @Test
     void shouldDeclareASilentNodeDown()
     {
-        log.pass(LEASE_MS / 2);
-        game.beat();
-        log.pass(LEASE_MS / 2 - 100);
+        log.advance(LEASE_MS / 2);
+        game.heartbeat();
+        log.advance(LEASE_MS / 2 - 100);
         assertTrue(session.isUp());
 
-        log.pass(100);
-        assertEquals(List.of("NodeDown LEASE_EXPIRED"), session.heard());
-        assertEquals(List.of("NodeGone 1"), game.heard());
+        log.advance(100);
+        assertEquals(List.of("NodeDown LEASE_EXPIRED"), session.receive());
+        assertEquals(List.of("NodeGone 1"), game.receive());
         assertTrue(game.isUp());
     }
 
     @Test
-    void shouldStopTellingANodeThatItIsDownAfterAnotherLease()
+    void shouldDiscardTheLastEventOfADownNodeAfterAnotherLease()
     {
-        log.pass(LEASE_MS);
-        log.pass(LEASE_MS - 100);
+        log.advance(LEASE_MS);
+        log.advance(LEASE_MS - 100);
         assertFalse(session.outbox().isEmpty());
 
-        log.pass(100);
+        log.advance(100);
         assertTrue(session.outbox().isEmpty());
     }
 
     @Test
-    void shouldNotHoldTheMastersOwnSilenceAgainstAnyone()
+    void shouldNotExpireLeasesDuringAnOutageOfTheMaster()
     {
-        session.say((it) -> it.enter(11, 901, "ann").detach(1, 11));
+        session.exchange((it) -> it.enter(11, 901, "ann").detach(1, 11));
 
-        log.jump(100 * GRACE_MS);
+        log.advanceByOneTick(100 * GRACE_MS);
         assertTrue(session.isUp());
         assertEquals(1, log.engine().users());
     }
@@ -60,82 +60,82 @@ class DeadlineTest
     @Test
     void shouldKeepADetachedUserAndItsSeatForTheGraceTime()
     {
-        session.say((it) -> it.enter(11, 901, "ann").create(1, 1, "arena", 0));
+        session.exchange((it) -> it.enter(11, 901, "ann").create(1, 1, "arena", 0));
         game.send((it) -> it.started(1).accepted(1, 1));
-        session.say((it) -> it.detach(1, 11));
-        passAlive(GRACE_MS - 100);
+        session.exchange((it) -> it.detach(1, 11));
+        passWithHeartbeats(GRACE_MS - 100);
         assertEquals(1, log.engine().users());
-        game.heard();
+        game.receive();
 
-        passAlive(100);
+        passWithHeartbeats(100);
         assertEquals(0, log.engine().users());
-        assertEquals(List.of("VacateSeat 1 user 1 USER_GONE", "StopInstance 1"), game.heard());
-        assertEquals(List.of("UserRefused 12 USER_UNKNOWN"), session.say((it) -> it.resume(12, 1, 0)));
+        assertEquals(List.of("VacateSeat 1 user 1 USER_GONE", "StopInstance 1"), game.receive());
+        assertEquals(List.of("UserRefused 12 USER_UNKNOWN"), session.exchange((it) -> it.resume(12, 1, 0)));
     }
 
     @Test
-    void shouldForgetOnlyThoseWhoAreAwayForTheWholeGraceTime()
+    void shouldRemoveOnlyUsersWhoseGraceTimeHasPassed()
     {
-        session.say((it) -> it.enter(11, 901, "ann").enter(12, 902, "bob").detach(2, 12));
-        passAlive(1_000);
-        session.say((it) -> it.detach(1, 11));
-        passAlive(GRACE_MS - 1_000);
-        assertEquals(List.of("UserRefused 13 USER_UNKNOWN"), session.say((it) -> it.resume(13, 2, 0)));
+        session.exchange((it) -> it.enter(11, 901, "ann").enter(12, 902, "bob").detach(2, 12));
+        passWithHeartbeats(1_000);
+        session.exchange((it) -> it.detach(1, 11));
+        passWithHeartbeats(GRACE_MS - 1_000);
+        assertEquals(List.of("UserRefused 13 USER_UNKNOWN"), session.exchange((it) -> it.resume(13, 2, 0)));
 
-        session.say((it) -> it.resume(14, 1, 0));
-        passAlive(GRACE_MS);
+        session.exchange((it) -> it.resume(14, 1, 0));
+        passWithHeartbeats(GRACE_MS);
         assertEquals(1, log.engine().users());
     }
 
     @Test
     void shouldDetachTheUsersOfASessionNodeThatIsDown()
     {
-        session.say((it) -> it.enter(11, 901, "ann").enter(12, 902, "bob"));
+        session.exchange((it) -> it.enter(11, 901, "ann").enter(12, 902, "bob"));
         for (long leftMs = LEASE_MS; leftMs > 0; leftMs -= 500)
         {
-            log.pass(500);
-            game.beat();
+            log.advance(500);
+            game.heartbeat();
         }
 
         assertEquals(2, log.engine().usersDetached());
     }
 
     @Test
-    void shouldGiveUpAnInstanceThatDoesNotStartInTime()
+    void shouldStopAnInstanceThatDoesNotStartInTime()
     {
-        session.say((it) -> it.enter(11, 901, "ann").create(1, 1, "arena", 0));
-        game.say((it) -> it.accepted(1, 1));
-        passAlive(TestLog.SETTINGS.startTimeoutMs());
+        session.exchange((it) -> it.enter(11, 901, "ann").create(1, 1, "arena", 0));
+        game.exchange((it) -> it.accepted(1, 1));
+        passWithHeartbeats(TestLog.SETTINGS.startTimeoutMs());
 
-        assertEquals(List.of("StopInstance 1"), game.heard());
-        assertEquals(List.of("Refused 1 request 1 event 1 INSTANCE_NOT_STARTED"), session.heard());
+        assertEquals(List.of("StopInstance 1"), game.receive());
+        assertEquals(List.of("Refused 1 request 1 event 1 INSTANCE_NOT_STARTED"), session.receive());
         assertEquals(0, log.engine().instances());
     }
 
     @Test
-    void shouldGiveAnInstanceTheTimeToStartThatItsGameNeeds()
+    void shouldApplyTheStartTimeoutOfTheGameType()
     {
         final TestNode slow = TestNode.game(log, 3, 3, "slow-go").up();
-        session.say((it) -> it.enter(11, 901, "ann").create(1, 1, "slow-go", 0));
-        slow.heard();
-        for (int ms = 500; ms < Batch.SLOW_START_MS; ms += 500)
+        session.exchange((it) -> it.enter(11, 901, "ann").create(1, 1, "slow-go", 0));
+        slow.receive();
+        for (int ms = 500; ms < BatchBuilder.SLOW_START_MS; ms += 500)
         {
-            slow.beat();
-            passAlive(500);
+            slow.heartbeat();
+            passWithHeartbeats(500);
         }
-        assertEquals(List.of(), slow.heard());
+        assertEquals(List.of(), slow.receive());
 
-        passAlive(500);
-        assertEquals(List.of("StopInstance 1"), slow.heard());
+        passWithHeartbeats(500);
+        assertEquals(List.of("StopInstance 1"), slow.receive());
     }
 
-    private void passAlive(final long milliseconds)
+    private void passWithHeartbeats(final long milliseconds)
     {
         for (long leftMs = milliseconds; leftMs > 0; leftMs -= 500)
         {
-            session.beat();
-            game.beat();
-            log.pass(Math.min(leftMs, 500));
+            session.heartbeat();
+            game.heartbeat();
+            log.advance(Math.min(leftMs, 500));
         }
     }
 }

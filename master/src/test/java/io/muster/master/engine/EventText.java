@@ -4,6 +4,7 @@ import io.muster.codecs.CommandsAppliedDecoder;
 import io.muster.codecs.CommandsWantedDecoder;
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.NodeDownDecoder;
+import io.muster.codecs.NodeDrainingDecoder;
 import io.muster.codecs.NodeGoneDecoder;
 import io.muster.codecs.NodeRegisteredDecoder;
 import io.muster.codecs.NodeUpDecoder;
@@ -27,7 +28,7 @@ import io.muster.codecs.frame.RefusalSentences;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** Events as short lines: the message's name and its fields in the order of the schema. */
+/** Formats events as short lines: the name of the message and its fields in the order of the schema. */
 public final class EventText
 {
     private static final MessageHeaderDecoder HEADER = new MessageHeaderDecoder();
@@ -36,7 +37,7 @@ public final class EventText
     {
     }
 
-    /** One event as a line. */
+    /** Formats one event. */
     public static String of(final DirectBuffer buffer, final int offset)
     {
         HEADER.wrap(buffer, offset);
@@ -52,6 +53,8 @@ public final class EventText
             case NodeUpDecoder.TEMPLATE_ID -> of(new NodeUpDecoder().wrapAndApplyHeader(buffer, offset, HEADER));
             case NodeGoneDecoder.TEMPLATE_ID -> "NodeGone " +
                 new NodeGoneDecoder().wrapAndApplyHeader(buffer, offset, HEADER).nodeId();
+            case NodeDrainingDecoder.TEMPLATE_ID ->
+                of(new NodeDrainingDecoder().wrapAndApplyHeader(buffer, offset, HEADER));
             case UserEnteredDecoder.TEMPLATE_ID ->
                 of(new UserEnteredDecoder().wrapAndApplyHeader(buffer, offset, HEADER));
             case UserRefusedDecoder.TEMPLATE_ID ->
@@ -81,6 +84,14 @@ public final class EventText
     {
         return "NodeUp " + event.nodeId() + " " + event.tcpPort() + " " + event.kind() + " " +
             event.playEndpoint() + " " + event.playerHost();
+    }
+
+    private static String of(final NodeDrainingDecoder event)
+    {
+        final StringBuilder text = new StringBuilder(
+            "NodeDraining " + event.nodeId() + " " + event.isDraining() + " spread " + event.spreadMs());
+        event.targets().forEach((it) -> text.append(" ").append(it.nodeId()).append(":").append(it.room()));
+        return text.toString();
     }
 
     private static String of(final UserEnteredDecoder event)
@@ -118,7 +129,7 @@ public final class EventText
         return "UserUnseated " + event.userId() + " in " + event.instanceId();
     }
 
-    /** The message that the player gets, with the user's id behind its name. */
+    /** Formats the message to the player, with the user's id after its name. */
     private static String of(final UserMessageDecoder event)
     {
         final long userId = event.userId();

@@ -29,11 +29,11 @@ class SnapshotTest
         session.send((it) -> it.create(1, 1, "arena", 0).create(2, 1, "chess2", 0).create(4, 1, "go", 0));
         game.send((it) -> it.started(1).accepted(1, 1));
         session.send((it) -> it.join(3, 1, 1).detach(2, 12));
-        TestNode.session(log, 3).up().send(Batch::deregister);
+        TestNode.session(log, 3).up().send(BatchBuilder::deregister);
     }
 
     @Test
-    void shouldWriteWhatItWasMadeFrom()
+    void shouldWriteTheSameSnapshotAfterARestore()
     {
         final List<DirectBuffer> records = TestLog.snapshotOf(log.engine());
 
@@ -42,49 +42,49 @@ class SnapshotTest
     }
 
     @Test
-    void shouldGoOnAsIfItHadNeverStopped()
+    void shouldContinueFromASnapshot()
     {
-        final Engine restored = log.restoreAnother();
+        final Engine restored = log.addRestoredReplica();
         assertEquals(4, restored.users());
         assertEquals(2, restored.instances());
 
         game.send((it) -> it.accepted(1, 3).started(2).accepted(2, 2));
         session.send((it) -> it.resume(15, 2, 0).quit(1, 2, 1).enter(16, 905, "eve"));
-        log.pass(TestLog.SETTINGS.leaseMs());
-        log.pass(TestLog.SETTINGS.graceMs());
+        log.advance(TestLog.SETTINGS.leaseMs());
+        log.advance(TestLog.SETTINGS.graceMs());
 
         assertEquals(0, restored.users());
         assertEquals(TestLog.snapshotOf(log.engine()), TestLog.snapshotOf(restored));
     }
 
     @Test
-    void shouldRememberThatItHasToldANodeWhatIsMissing()
+    void shouldRestoreThatANodeWasNotifiedOfMissingCommands()
     {
-        final DirectBuffer ahead = new Batch().start(1, 1, session.commandSeq() + 2, 0).detach(1, 11).copy();
+        final DirectBuffer ahead = new BatchBuilder().start(1, 1, session.commandSeq() + 2, 0).detach(1, 11).copy();
         log.apply(ahead, ahead.capacity());
-        log.restoreAnother();
+        log.addRestoredReplica();
 
         log.apply(ahead, ahead.capacity());
-        session.heard();
-        assertEquals(List.of("UserMoved 11 user 1"), session.say((it) -> it.resume(17, 1, 9)).subList(0, 1));
+        session.receive();
+        assertEquals(List.of("UserMoved 11 user 1"), session.exchange((it) -> it.resume(17, 1, 9)).subList(0, 1));
     }
 
     @Test
-    void shouldBeFullAtTheSameMomentWhereverItsEventsLie()
+    void shouldFillTheOutboxAtTheSameEventAfterARestore()
     {
         for (int i = 0; i < 1_000; i++)
         {
-            session.say((it) -> it.resume(5, 99, 0)); // Goes round in the ring, so that it begins in the middle.
+            session.exchange((it) -> it.resume(5, 99, 0)); // Wraps the ring, so that its first event is in the middle.
         }
         session.send((it) -> it.resume(5, 99, 0));
-        log.restoreAnother();
+        log.addRestoredReplica();
 
-        final Batch batch = new Batch();
+        final BatchBuilder batch = new BatchBuilder();
         for (long commandSeq = session.commandSeq() + 1; session.isUp(); commandSeq++)
         {
             log.apply(batch.start(1, 1, commandSeq, 0).resume(5, 99, 0));
         }
-        assertEquals(List.of("NodeDown OUTBOX_FULL"), session.heard());
+        assertEquals(List.of("NodeDown OUTBOX_FULL"), session.receive());
     }
 
     @Test
@@ -100,7 +100,7 @@ class SnapshotTest
     }
 
     @Test
-    void shouldRefuseASnapshotWithAnyByteAltered()
+    void shouldRefuseASnapshotWithAnyByteChanged()
     {
         final List<DirectBuffer> records = TestLog.snapshotOf(log.engine());
         for (final DirectBuffer record : records)
@@ -128,7 +128,7 @@ class SnapshotTest
     }
 
     @Test
-    void shouldRefuseWhatComesAfterTheEnd()
+    void shouldRefuseARecordAfterTheEnd()
     {
         final List<DirectBuffer> records = TestLog.snapshotOf(log.engine());
         records.add(records.get(records.size() - 1));
@@ -138,7 +138,7 @@ class SnapshotTest
     }
 
     @Test
-    void shouldSayHowManyRecordsThereAre()
+    void shouldWriteTheNumberOfRecords()
     {
         final List<DirectBuffer> records = TestLog.snapshotOf(log.engine());
         final DirectBuffer end = records.get(records.size() - 1);

@@ -1,6 +1,10 @@
 package io.muster.master.engine;
 
-import io.muster.master.engine.command.Outcome;
+import io.muster.codecs.BooleanType;
+import io.muster.codecs.MessageHeaderEncoder;
+import io.muster.codecs.RaiseFeatureLevelEncoder;
+import io.muster.codecs.RevokeKeysEncoder;
+import io.muster.master.engine.command.ApplyResult;
 import io.muster.master.engine.settings.EngineSettings;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -10,12 +14,12 @@ import java.util.List;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-/** A log in memory and the replicas that follow it, which are found to agree after every entry. */
+/** A log in memory and its replicas, which must have equal digests after every entry. */
 public final class TestLog
 {
-    /** Small enough for every limit to be reached. */
+    /** Limits low enough to be reached. */
     public static final EngineSettings SETTINGS =
-        new EngineSettings(5, 12, 6, EngineSettings.OUTBOX_BYTES_MIN, 3_000, 10_000, 2_000, 1_000);
+        new EngineSettings(5, 12, 6, EngineSettings.OUTBOX_BYTES_MIN, 3_000, 10_000, 2_000, 1_000, 1_000);
 
     private static final long TICK_MS = 100;
 
@@ -24,37 +28,37 @@ public final class TestLog
     private long timestampMs = 1_700_000_000_000L;
     private long position;
 
-    /** A log with one replica. */
+    /** Creates a log with one replica. */
     public TestLog()
     {
         this(SETTINGS);
     }
 
-    /** A log with one replica of other limits. */
+    /** Creates a log with one replica and other limits. */
     public TestLog(final EngineSettings settings)
     {
         this.settings = settings;
         replicas.add(new Engine(settings));
     }
 
-    /** A log that goes on from what a replica has restored. */
-    TestLog(final Engine restored)
+    /** Creates a log that continues with a restored replica, or begins with one of another build. */
+    public TestLog(final Engine restored)
     {
         settings = SETTINGS;
         replicas.add(restored);
     }
 
-    /** The first replica. */
+    /** Returns the first replica. */
     public Engine engine()
     {
         return replicas.get(0);
     }
 
-    /** Apply an entry to every replica. */
-    public Outcome apply(final DirectBuffer buffer, final int length)
+    /** Applies an entry to all replicas. */
+    public ApplyResult apply(final DirectBuffer buffer, final int length)
     {
         position += length;
-        final Outcome outcome = engine().apply(timestampMs, position, buffer, 0, length);
+        final ApplyResult outcome = engine().apply(timestampMs, position, buffer, 0, length);
         for (int i = 1; i < replicas.size(); i++)
         {
             assertEquals(outcome, replicas.get(i).apply(timestampMs, position, buffer, 0, length));
@@ -63,23 +67,56 @@ public final class TestLog
         return outcome;
     }
 
-    /** Apply a batch to every replica. */
-    public Outcome apply(final Batch batch)
+    /** Applies a batch to all replicas. */
+    public ApplyResult apply(final BatchBuilder batch)
     {
         return apply(batch.buffer(), batch.length());
     }
 
-    /** Let time pass, with a tick every 100 ms. */
-    public void pass(final long milliseconds)
+    /** Applies a RevokeKeys to all replicas. @param userId 0 for all users. */
+    public ApplyResult revokeKeys(final long userId)
+    {
+        return revokeKeys(userId, false);
+    }
+
+    /** Applies a RevokeKeys to all replicas, which may revoke the clientId too. */
+    public ApplyResult revokeKeys(final long userId, final boolean isClientIdRevoked)
+    {
+        final UnsafeBuffer buffer = new UnsafeBuffer(new byte[64]);
+        final RevokeKeysEncoder command =
+            new RevokeKeysEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder())
+                .userId(userId).isClientIdRevoked(isClientIdRevoked ? BooleanType.TRUE : BooleanType.FALSE);
+        return apply(buffer, MessageHeaderEncoder.ENCODED_LENGTH + command.encodedLength());
+    }
+
+    /** Applies a RaiseFeatureLevel to all replicas. */
+    public ApplyResult raiseFeatureLevel(final int featureLevel)
+    {
+        final UnsafeBuffer buffer = new UnsafeBuffer(new byte[64]);
+        final RaiseFeatureLevelEncoder command = new RaiseFeatureLevelEncoder()
+            .wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder()).featureLevel(featureLevel);
+        return apply(buffer, MessageHeaderEncoder.ENCODED_LENGTH + command.encodedLength());
+    }
+
+    /** Starts a term of another leader on all replicas. */
+    public void changeLeader(final int memberId)
+    {
+        position += 64;
+        replicas.forEach((engine) -> engine.onLeader(timestampMs, position, memberId));
+        checkDigests();
+    }
+
+    /** Lets time pass, with a tick every 100 ms. */
+    public void advance(final long milliseconds)
     {
         for (long leftMs = milliseconds; leftMs > 0; leftMs -= TICK_MS)
         {
-            jump(Math.min(leftMs, TICK_MS));
+            advanceByOneTick(Math.min(leftMs, TICK_MS));
         }
     }
 
-    /** Let time pass without a tick but at its end. */
-    public void jump(final long milliseconds)
+    /** Lets time pass, with a single tick at the end. */
+    public void advanceByOneTick(final long milliseconds)
     {
         timestampMs += milliseconds;
         position += 64;
@@ -95,8 +132,8 @@ public final class TestLog
         }
     }
 
-    /** A replica joins that knows nothing but a snapshot of the first. */
-    public Engine restoreAnother()
+    /** Adds a replica that is restored from a snapshot of the first. */
+    public Engine addRestoredReplica()
     {
         final Engine restored = restore(settings, snapshotOf(engine()));
         assertEquals(engine().digest(), restored.digest());
@@ -104,11 +141,11 @@ public final class TestLog
         return restored;
     }
 
-    /** Every record of a snapshot. */
+    /** Returns the records of a snapshot. */
     public static List<DirectBuffer> snapshotOf(final Engine engine)
     {
         final List<DirectBuffer> records = new ArrayList<>();
-        engine.snapshotTo((buffer, offset, length) ->
+        engine.writeSnapshot((buffer, offset, length) ->
         {
             final UnsafeBuffer copy = new UnsafeBuffer(new byte[length]);
             copy.putBytes(0, buffer, offset, length);
@@ -117,22 +154,22 @@ public final class TestLog
         return records;
     }
 
-    /** A new engine made from a snapshot. */
+    /** Restores a new engine from a snapshot. */
     public static Engine restore(final EngineSettings settings, final List<DirectBuffer> records)
     {
         final Engine engine = new Engine(settings);
         records.forEach((record) -> engine.restore(record, 0, record.capacity()));
-        engine.restored();
+        engine.finishRestore();
         return engine;
     }
 
-    /** Time of the last entry. */
+    /** Returns the time of the last entry. */
     public long timestampMs()
     {
         return timestampMs;
     }
 
-    /** Position of the last entry. */
+    /** Returns the position of the last entry. */
     public long position()
     {
         return position;

@@ -1,7 +1,7 @@
 package io.muster.master.engine;
 
 import io.muster.codecs.NodeKind;
-import io.muster.master.engine.command.Outcome;
+import io.muster.master.engine.command.ApplyResult;
 import io.muster.master.engine.outbox.Outbox;
 import io.muster.master.engine.outbox.OutboxReader;
 
@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** A node's end of the link, as simple as it can be: it sends, and it reads its outbox in the first replica. */
+/** The simplest possible node: it sends commands, and reads its outbox in the first replica. */
 public final class TestNode
 {
     private final TestLog log;
@@ -17,7 +17,7 @@ public final class TestNode
     private final NodeKind kind;
     private final int capacity;
     private final String[] games;
-    private final Batch batch = new Batch();
+    private final BatchBuilder batch = new BatchBuilder();
     private long incarnation;
     private long commandSeq;
     private long heardSeq;
@@ -32,28 +32,42 @@ public final class TestNode
         this.games = games;
     }
 
-    /** A session node that has not registered. */
+    /** Creates a session node that has not registered. */
     public static TestNode session(final TestLog log, final int nodeId)
     {
         return new TestNode(log, nodeId, NodeKind.SESSION, 1_000);
     }
 
-    /** A game node that has not registered. */
+    /** Creates a game node that has not registered. */
     public static TestNode game(final TestLog log, final int nodeId, final int capacity, final String... games)
     {
         return new TestNode(log, nodeId, NodeKind.GAME, capacity, games);
     }
 
-    /** Begin a new incarnation, and forget what it is greeted with. */
-    public TestNode up()
+    /** Changes the build of the node, before it registers. */
+    public TestNode build(final int featureLevel)
     {
-        register();
-        heard();
+        batch.featureLevel = featureLevel;
         return this;
     }
 
-    /** Begin a new incarnation. */
-    public Outcome register()
+    /** Registers a new incarnation and skips the first events. */
+    public TestNode up()
+    {
+        register();
+        receive();
+        return this;
+    }
+
+    /** Registers as a process that has just started, whose incarnation is the time. */
+    public TestNode restart()
+    {
+        incarnation = log.timestampMs();
+        return up();
+    }
+
+    /** Registers a new incarnation. */
+    public ApplyResult register()
     {
         incarnation++;
         commandSeq = 0;
@@ -71,8 +85,8 @@ public final class TestNode
         });
     }
 
-    /** Send the next commands; each is sent once. */
-    public Outcome send(final Consumer<Batch> commands)
+    /** Sends the next commands, each once. */
+    public ApplyResult send(final Consumer<BatchBuilder> commands)
     {
         batch.start(nodeId, incarnation, commandSeq + 1, heardSeq);
         commands.accept(batch);
@@ -80,34 +94,34 @@ public final class TestNode
         return log.apply(batch);
     }
 
-    /** Send the next commands, and hear what they come to. */
-    public List<String> say(final Consumer<Batch> commands)
+    /** Sends the next commands and returns the resulting events. */
+    public List<String> exchange(final Consumer<BatchBuilder> commands)
     {
         send(commands);
-        return heard();
+        return receive();
     }
 
-    /** Send the batch that was sent last once more. */
-    public Outcome sendAgain()
+    /** Sends the last batch again. */
+    public ApplyResult resend()
     {
         return log.apply(batch);
     }
 
-    /** A heartbeat. */
-    public Outcome beat()
+    /** Sends a heartbeat. */
+    public ApplyResult heartbeat()
     {
         return send((it) ->
         {
         });
     }
 
-    /** The events since this was asked last. They are acknowledged with the next batch. */
-    public List<String> heard()
+    /** Returns the events since the last call. The next batch acknowledges them. */
+    public List<String> receive()
     {
         final List<String> lines = new ArrayList<>();
         final OutboxReader reader = new OutboxReader(outbox());
         reader.seek(heardSeq + 1);
-        for (; reader.isOnEvent(); reader.advance())
+        for (; reader.hasEvent(); reader.advance())
         {
             lines.add(EventText.of(reader.buffer(), reader.offset()));
             heardSeq = reader.eventSeq();
@@ -115,22 +129,22 @@ public final class TestNode
         return lines;
     }
 
-    /** Commands of this incarnation that were sent. */
+    /** Returns the number of commands sent in this incarnation. */
     public long commandSeq()
     {
         return commandSeq;
     }
 
-    /** Which start this is. */
+    /** Returns the current incarnation. */
     public long incarnation()
     {
         return incarnation;
     }
 
-    /** Where this node's record is in the first replica. */
+    /** Returns the slot of this node's record in the first replica. */
     public int slot()
     {
-        final Nodes nodes = log.engine().nodes();
+        final NodeView nodes = log.engine().nodes();
         for (int slot = 0; slot < nodes.slotsUsed(); slot++)
         {
             if (nodes.isTaken(slot) && nodes.nodeId(slot) == nodeId)
@@ -141,13 +155,13 @@ public final class TestNode
         throw new AssertionError("node " + nodeId + " is not known");
     }
 
-    /** What the first replica has to tell this node. */
+    /** Returns the node's outbox in the first replica. */
     public Outbox outbox()
     {
         return log.engine().nodes().outbox(slot());
     }
 
-    /** Whether the first replica thinks that this node is up. */
+    /** True if the node is up in the first replica. */
     public boolean isUp()
     {
         return log.engine().nodes().isUp(slot());

@@ -16,31 +16,39 @@ import java.util.Arrays;
 
 import static io.aeron.protocol.DataHeaderFlyweight.HEADER_LENGTH;
 
-/** A recording of one small term after another in one file, written as the archive writes it. */
-final class RecordingFile
+/** A recording of several small terms in one file, as the archive writes it. */
+public final class RecordingFile
 {
     static final int TERM_BYTES = 512;
     static final int PAYLOAD_BYTES_MAX = 96;
 
     private static final int TERMS = 4;
     private static final int INITIAL_TERM_ID = 7;
-    private static final int STREAM_ID = 106;
+    private static final int SNAPSHOT_STREAM = 106;
     private static final int SESSION_ID = 99;
 
     private final ByteBuffer bytes = BufferUtil.allocateDirectAligned(TERMS * TERM_BYTES, HEADER_LENGTH);
     private final UnsafeBuffer buffer = new UnsafeBuffer(bytes);
     private final DataHeaderFlyweight header = new DataHeaderFlyweight();
     private final Checksum checksum;
+    private final int streamId;
     private int length;
 
-    /** @param checksum null: none. */
+    /** Creates the recording of a snapshot. @param checksum null: none. */
     RecordingFile(final Checksum checksum)
     {
-        this.checksum = checksum;
+        this(checksum, SNAPSHOT_STREAM);
     }
 
-    /** Add a message, in as many frames as it takes; one that does not fit goes into the next term. */
-    RecordingFile add(final byte[] message)
+    /** @param checksum null: none. */
+    public RecordingFile(final Checksum checksum, final int streamId)
+    {
+        this.checksum = checksum;
+        this.streamId = streamId;
+    }
+
+    /** Adds a message in as many frames as it needs. A message that does not fit goes into the next term. */
+    public RecordingFile add(final byte[] message)
     {
         final int frames = Math.max(1, (message.length + PAYLOAD_BYTES_MAX - 1) / PAYLOAD_BYTES_MAX);
         final int needed = frames * (HEADER_LENGTH + PAYLOAD_BYTES_MAX);
@@ -77,19 +85,19 @@ final class RecordingFile
     {
         header.wrap(buffer, length, HEADER_LENGTH);
         header.termOffset(length % TERM_BYTES).termId(INITIAL_TERM_ID + length / TERM_BYTES);
-        header.streamId(STREAM_ID).sessionId(SESSION_ID);
+        header.streamId(streamId).sessionId(SESSION_ID);
         header.frameLength(frameLength).headerType(type).flags((short)flags).version(HeaderFlyweight.CURRENT_VERSION);
     }
 
-    int length()
+    public int length()
     {
         return length;
     }
 
-    Extent extent()
+    public RecordingLayout extent()
     {
-        return new Extent(
-            3, 0, length, INITIAL_TERM_ID, TERMS * TERM_BYTES, TERM_BYTES, SESSION_ID, STREAM_ID);
+        return new RecordingLayout(
+            3, 0, length, INITIAL_TERM_ID, TERMS * TERM_BYTES, TERM_BYTES, SESSION_ID, streamId);
     }
 
     void flip(final int index, final int bit)
@@ -97,8 +105,8 @@ final class RecordingFile
         buffer.putByte(index, (byte)(buffer.getByte(index) ^ 1 << bit));
     }
 
-    /** So many of its bytes, as the file that the archive would have. */
-    void writeTo(final Path archiveDir, final int fileBytes)
+    /** Writes a number of its bytes to the file that the archive would have. */
+    public void writeTo(final Path archiveDir, final int fileBytes)
     {
         final byte[] content = new byte[fileBytes];
         buffer.getBytes(0, content);

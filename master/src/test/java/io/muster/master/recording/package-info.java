@@ -1,2 +1,2 @@
-/** Tests of what is read from a replica's disk. */
+/** Tests of the readers for a replica's files. */
 package io.muster.master.recording;

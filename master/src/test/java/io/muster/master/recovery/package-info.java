@@ -1,2 +1,2 @@
-/** Tests of what a replica begins with. */
+/** Tests of the recovery of a replica's state. */
 package io.muster.master.recovery;

@@ -17,18 +17,18 @@ class WitnessTest
     private final Witness witness = new Witness(new int[]{B, C}, true);
 
     @Test
-    void shouldWitnessWhatAnotherReplicaAppliedAlike()
+    void shouldWitnessAPositionThatAnotherReplicaAppliedWithTheSameResult()
     {
         apply(64, 128, 192);
-        witness.heard(B, 128, digestOf(128));
+        witness.onPeerApplied(B, 128, digestOf(128));
 
         assertEquals(128, witness.witnessed());
     }
 
     @Test
-    void shouldWitnessLaterWhatAnotherReplicaAppliedEarlier()
+    void shouldWitnessAPositionThatAnotherReplicaAppliedEarlier()
     {
-        witness.heard(B, 128, digestOf(128));
+        witness.onPeerApplied(B, 128, digestOf(128));
         assertEquals(0, witness.witnessed());
 
         apply(64, 128);
@@ -36,11 +36,11 @@ class WitnessTest
     }
 
     @Test
-    void shouldTakeTheFurtherOfTwoOthers()
+    void shouldUseTheHigherPositionOfTwoOthers()
     {
         apply(64, 128, 192);
-        witness.heard(B, 192, digestOf(192));
-        witness.heard(C, 64, digestOf(64));
+        witness.onPeerApplied(B, 192, digestOf(192));
+        witness.onPeerApplied(C, 64, digestOf(64));
 
         assertEquals(192, witness.witnessed());
     }
@@ -49,7 +49,7 @@ class WitnessTest
     void shouldNotWitnessAnotherResult()
     {
         apply(64);
-        witness.heard(B, 64, 13);
+        witness.onPeerApplied(B, 64, 13);
 
         assertEquals(0, witness.witnessed());
         assertEquals(1, witness.disagreements());
@@ -59,48 +59,48 @@ class WitnessTest
     void shouldNotWitnessAPositionOfAnotherLog()
     {
         apply(64, 128, 192);
-        witness.heard(B, 160, digestOf(160));
+        witness.onPeerApplied(B, 160, digestOf(160));
 
         assertEquals(0, witness.witnessed());
         assertEquals(1, witness.disagreements());
     }
 
     @Test
-    void shouldStopWhenTwoOthersAgreeWithEachOtherOnly()
+    void shouldStopWhenTwoOthersAgreeOnAnotherResult()
     {
         apply(64, 128);
-        witness.heard(B, 64, 12);
-        witness.heard(B, 128, 13);
+        witness.onPeerApplied(B, 64, 12);
+        witness.onPeerApplied(B, 128, 13);
 
         final DivergenceException stop = assertThrows(
-            DivergenceException.class, () -> witness.heard(C, 128, 13));
+            DivergenceException.class, () -> witness.onPeerApplied(C, 128, 13));
         assertTrue(stop.getMessage().contains("at position 128"), stop.getMessage());
     }
 
     @Test
-    void shouldStopWhenItAppliesLaterWhatTwoOthersAgreedOn()
+    void shouldStopWhenItAppliesAPositionOnWhichTwoOthersAgreedBefore()
     {
-        witness.heard(B, 64, 12);
-        witness.heard(C, 64, 12);
+        witness.onPeerApplied(B, 64, 12);
+        witness.onPeerApplied(C, 64, 12);
 
         assertThrows(DivergenceException.class, () -> apply(64));
     }
 
     @Test
-    void shouldNotStopWhenEveryReplicaHasAnotherResult()
+    void shouldNotStopWhenEveryReplicaHasADifferentResult()
     {
         apply(64);
-        witness.heard(B, 64, 12);
-        witness.heard(C, 64, 13);
+        witness.onPeerApplied(B, 64, 12);
+        witness.onPeerApplied(C, 64, 13);
 
         assertEquals(2, witness.disagreements());
     }
 
     @Test
-    void shouldPassOverWhatWasAppliedBeforeItsSnapshot()
+    void shouldIgnorePositionsBeforeItsSnapshot()
     {
-        witness.heard(B, 64, digestOf(64));
-        witness.heard(B, 1_000, digestOf(1_000));
+        witness.onPeerApplied(B, 64, digestOf(64));
+        witness.onPeerApplied(B, 1_000, digestOf(1_000));
         apply(1_000);
 
         assertEquals(1_000, witness.witnessed());
@@ -108,33 +108,33 @@ class WitnessTest
     }
 
     @Test
-    void shouldPassOverStrangersAndWhatIsSaidAgain()
+    void shouldIgnoreUnknownMembersAndRepeatedPositions()
     {
         apply(64, 128);
-        witness.heard(B, 128, digestOf(128));
-        witness.heard(B, 64, 13);
-        witness.heard(9, 128, 13);
+        witness.onPeerApplied(B, 128, digestOf(128));
+        witness.onPeerApplied(B, 64, 13);
+        witness.onPeerApplied(9, 128, 13);
 
         assertEquals(128, witness.witnessed());
         assertEquals(0, witness.disagreements());
     }
 
     @Test
-    void shouldGoOnAfterAClaimSoOldThatItIsForgotten()
+    void shouldIgnoreAPositionThatIsTooOldToCompare()
     {
         for (int i = 1; i <= Witness.OWN_MAX + 10; i++)
         {
             apply(i * 64L);
         }
-        witness.heard(B, 64, digestOf(64));
-        witness.heard(B, 64L * Witness.OWN_MAX, digestOf(64L * Witness.OWN_MAX));
+        witness.onPeerApplied(B, 64, digestOf(64));
+        witness.onPeerApplied(B, 64L * Witness.OWN_MAX, digestOf(64L * Witness.OWN_MAX));
 
         assertEquals(64L * Witness.OWN_MAX, witness.witnessed());
         assertEquals(0, witness.disagreements());
     }
 
     @Test
-    void shouldCountEverythingAsWitnessedWhenToldTo()
+    void shouldTreatEveryPositionAsWitnessedWhenNotRequired()
     {
         final Witness unsafe = new Witness(new int[]{B, C}, false);
         unsafe.applied(64, 1);
@@ -145,23 +145,23 @@ class WitnessTest
     @Test
     void shouldAllocateNothing()
     {
-        live(1, 200_000);
+        applyAll(1, 200_000);
         final ThreadMXBean threads = (ThreadMXBean)ManagementFactory.getThreadMXBean();
         final long before = threads.getCurrentThreadAllocatedBytes();
-        live(200_001, 400_000);
+        applyAll(200_001, 400_000);
 
         assertTrue(threads.getCurrentThreadAllocatedBytes() - before < 1_000);
     }
 
-    private void live(final long first, final long last)
+    private void applyAll(final long first, final long last)
     {
         for (long i = first; i <= last; i++)
         {
             witness.applied(i * 32, digestOf(i * 32));
             if (i % 7 == 0)
             {
-                witness.heard(B, i * 32, digestOf(i * 32));
-                witness.heard(C, i * 32 - 96, digestOf(i * 32 - 96));
+                witness.onPeerApplied(B, i * 32, digestOf(i * 32));
+                witness.onPeerApplied(C, i * 32 - 96, digestOf(i * 32 - 96));
             }
         }
     }

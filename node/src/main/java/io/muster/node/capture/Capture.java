@@ -8,11 +8,11 @@ import org.agrona.concurrent.OffsetEpochNanoClock;
 
 import static io.muster.node.error.ErrorCode.MEMORY_SHORT;
 
-/** A process's capture: each thread that has something to capture has a {@link CaptureRing} of it. */
+/** The capture of a process. Each thread writes its messages into a {@link CaptureRing} of its own. */
 public final class Capture
 {
-    /** Captures nothing. */
-    public static final Capture OFF = new Capture(0, null, () -> 0);
+    /** The capture of a process that captures nothing. */
+    public static final Capture DISABLED = new Capture(0, null, () -> 0);
 
     private static final int CLOCK_SAMPLES_MAX = 100;
     private static final long CLOCK_SAMPLE_NS_MAX = 250;
@@ -21,7 +21,7 @@ public final class Capture
     private final CaptureCounters counters;
     private final EpochNanoClock clock;
     private volatile CaptureRing[] rings = {};
-    private volatile boolean isOn;
+    private volatile boolean isEnabled;
     private volatile long position;
 
     Capture(final int ringBytes, final CaptureCounters counters, final EpochNanoClock clock)
@@ -29,25 +29,25 @@ public final class Capture
         this.clock = clock;
         this.ringBytes = ringBytes;
         this.counters = counters;
-        isOn = counters != null;
+        isEnabled = counters != null;
     }
 
     /**
-     * A process's capture: on, if the settings say where; its writer is to be run then. Its clock goes on from now: a
-     * wall clock that is set does not turn what happened around.
+     * Returns the capture of a process, which is enabled if the settings name a directory; a writer must run in this
+     * case. Its clock is monotonic, so a change of the wall clock does not reorder messages.
      */
     public static Capture of(final CaptureSettings settings, final Counters counters)
     {
-        return settings.dir == null ? OFF : new Capture(settings.ringBytes, new CaptureCounters(counters),
+        return settings.dir == null ? DISABLED : new Capture(settings.ringBytes, new CaptureCounters(counters),
             new OffsetEpochNanoClock(CLOCK_SAMPLES_MAX, CLOCK_SAMPLE_NS_MAX, Long.MAX_VALUE));
     }
 
     /**
-     * A ring for one thread, which may be another than this one, for as long as the process captures.
+     * Returns a new ring for one thread, which need not be the calling thread.
      *
      * @throws CodedException MEMORY_SHORT.
      */
-    public synchronized CaptureRing ring()
+    public synchronized CaptureRing createRing()
     {
         try
         {
@@ -64,18 +64,18 @@ public final class Capture
     }
 
     /**
-     * Stop, or go on; the writer keeps running. Nothing happens to a capture that was never on.
+     * Enables or disables the capture; the writer keeps running. Has no effect if the settings name no directory.
      *
-     * @param on false: what is said from now on is not captured, and not counted as dropped.
+     * @param on false: later messages are not captured, and do not count as dropped.
      */
-    public void turn(final boolean on)
+    public void setEnabled(final boolean on)
     {
-        isOn = on && counters != null;
+        isEnabled = on && counters != null;
     }
 
-    boolean isOn()
+    boolean isEnabled()
     {
-        return isOn;
+        return isEnabled;
     }
 
     long timeNs()
@@ -85,8 +85,8 @@ public final class Capture
 
     void position(final long newPosition)
     {
-        // Whoever captures reads it, so it is not written without need.
-        if (isOn && newPosition != position)
+        // All capturing threads read this field, so it is written only when it changes.
+        if (isEnabled && newPosition != position)
         {
             position = newPosition;
         }
@@ -97,7 +97,7 @@ public final class Capture
         return position;
     }
 
-    /** All that there are now. */
+    /** Returns all present rings. */
     CaptureRing[] rings()
     {
         return rings;

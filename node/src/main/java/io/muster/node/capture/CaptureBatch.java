@@ -13,13 +13,13 @@ import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 
 /**
- * What goes to the disk at once: a header, and of each thread's ring what had come there until one moment. If that is
- * much, it makes several batches, and each gets a like share of every ring, so that all threads go on in time alike.
+ * The data that one write puts on the disk: a header, followed by the messages of all rings up to one moment. Large
+ * amounts are split into several batches with an equal share of each ring, so that all threads advance in time alike.
  */
 final class CaptureBatch
 {
-    /** One message may begin before and end after it. */
-    private static final int BYTES = CaptureFile.BATCH_BYTES_MAX - CaptureRing.MESSAGE_BYTES_MAX;
+    /** Target size. One message may exceed it. */
+    private static final int BYTES = CaptureFileReader.BATCH_BYTES_MAX - CaptureRing.MESSAGE_BYTES_MAX;
     private static final int HEADER_BYTES = MessageHeaderEncoder.ENCODED_LENGTH + CaptureBatchEncoder.BLOCK_LENGTH;
 
     private final CaptureBatchEncoder encoder = new CaptureBatchEncoder();
@@ -42,8 +42,8 @@ final class CaptureBatch
             .nodeKind(kind);
     }
 
-    /** See what has come. What was seen before was taken. */
-    void look()
+    /** Determines the messages that each ring has now. All earlier messages must have been taken. */
+    void scan()
     {
         final CaptureRing[] now = capture.rings();
         if (rings != now)
@@ -55,35 +55,35 @@ final class CaptureBatch
         }
         for (final CaptureRing ring : rings)
         {
-            ring.look();
+            ring.scan();
         }
     }
 
-    /** Make the next batch of what was seen. @return false: there is no more. */
-    boolean take()
+    /** Fills the next batch. @return false if no messages are left. */
+    boolean fill()
     {
         long left = 0;
         for (final CaptureRing ring : rings)
         {
-            left += ring.left();
+            left += ring.available();
         }
         final long batches = left / BYTES + 1;
         length = HEADER_BYTES;
         messages = 0;
         for (final CaptureRing ring : rings)
         {
-            messages += ring.take((int)Math.min(ring.left() / batches + 1, Math.max(0, BYTES - length)));
+            messages += ring.take((int)Math.min(ring.available() / batches + 1, Math.max(0, BYTES - length)));
             length += ring.regions()[0].remaining() + ring.regions()[1].remaining();
         }
         return messages > 0;
     }
 
     /**
-     * Write what its header says.
+     * Completes the header.
      *
-     * @return its parts; of each what is between position and limit.
+     * @return the parts of the batch; the data is between position and limit of each.
      */
-    ByteBuffer[] seal(final long batchSeq, final long dropped)
+    ByteBuffer[] finish(final long batchSeq, final long dropped)
     {
         encoder.batchSeq(batchSeq).dropped(dropped);
         crc.reset();
@@ -100,7 +100,7 @@ final class CaptureBatch
         return parts;
     }
 
-    /** Give the rings their room back. */
+    /** Returns the space of the written messages to the rings. */
     void release()
     {
         for (final CaptureRing ring : rings)
@@ -109,12 +109,12 @@ final class CaptureBatch
         }
     }
 
-    /** Whether so much has come since that was seen that a ring may get full. */
-    boolean isMuchLeft()
+    /** True if a ring has received so much since the last scan that it may soon be full. */
+    boolean isRingFilling()
     {
         for (final CaptureRing ring : rings)
         {
-            if (ring.look() > ring.capacity() / 4)
+            if (ring.scan() > ring.capacity() / 4)
             {
                 return true;
             }
@@ -122,7 +122,7 @@ final class CaptureBatch
         return false;
     }
 
-    /** In bytes, its header included. */
+    /** Returns the length in bytes, header included. */
     int length()
     {
         return length;

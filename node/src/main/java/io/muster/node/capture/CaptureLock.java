@@ -7,33 +7,53 @@ import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.channels.OverlappingFileLockException;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
 
 import static io.muster.node.error.ErrorCode.DIRECTORY_IN_USE;
 import static io.muster.node.error.ErrorCode.DIRECTORY_UNWRITABLE;
 
-/** Keeps other processes from capturing into a directory; the system lets go of it when the process dies. */
+/** Locks a capture directory against other processes. The operating system releases the lock when the process ends. */
 final class CaptureLock implements AutoCloseable
 {
     private final FileChannel channel;
 
     CaptureLock(final Path dir)
     {
-        Preflight.directoryWritable(dir);
+        Preflight.checkWritable(dir);
         try
         {
+            restrict(dir);
             channel = FileChannel.open(
                 dir.resolve("capture.lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
             if (lock() == null)
             {
                 channel.close();
-                throw new CodedException(DIRECTORY_IN_USE, "another process captures in " + dir);
+                throw new CodedException(DIRECTORY_IN_USE, "another process captures into " + dir);
             }
         }
         catch (final IOException ex)
         {
             throw new CodedException(DIRECTORY_UNWRITABLE, "cannot write in " + dir + ": " + ex, ex);
+        }
+    }
+
+    /** Allows only the owner to read the directory, since captures contain what players have written. */
+    private static void restrict(final Path dir) throws IOException
+    {
+        if (dir.getFileSystem().supportedFileAttributeViews().contains("posix"))
+        {
+            try
+            {
+                Files.setPosixFilePermissions(dir, PosixFilePermissions.fromString("rwx------"));
+            }
+            catch (final FileSystemException ignored)
+            {
+                // It belongs to another user, such as the volume of a container, who decides about its permissions.
+            }
         }
     }
 

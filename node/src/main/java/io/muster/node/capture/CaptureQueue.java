@@ -24,23 +24,23 @@ import java.util.logging.Level;
 import java.util.logging.Logger;
 
 /**
- * The files of a capture, as Chronicle Queue writes them. Chronicle begins a new file when its clock comes to another
- * minute; here that clock stands still until a file is large or old enough, so files are named after the minute in
- * which they began, or a later one if that was taken.
+ * The files of a capture, written with Chronicle Queue. Chronicle starts a new file when its clock reaches another
+ * minute. This clock only advances when the present file is large or old enough. Files are named after the minute in
+ * which they were created, or a later one if that name exists.
  */
 final class CaptureQueue implements AutoCloseable
 {
     private static final long CYCLE_MS = LegacyRollCycles.MINUTELY.lengthInMillis();
     private static final DateTimeFormatter NAME =
         DateTimeFormatter.ofPattern(LegacyRollCycles.MINUTELY.format()).withZone(ZoneOffset.UTC);
-    /** Files are mapped, and grow, by so much at a time: it costs time, and no batch is longer than the least. */
+    /** Files are mapped and extended in blocks of this size. The minimum is larger than any batch. */
     private static final int BLOCK_BYTES_MIN = 2 << 20;
     private static final int BLOCK_BYTES_MAX = 16 << 20;
-    private static final long LOOK_BYTES = 1 << 20;
-    /** What may be written from one look to the next, and more. */
-    private static final long LOOK_MARGIN_BYTES = 4 << 20;
-    private static final long LOOK_MS = 1_000;
-    /** Of a library that tells by Java's logging what does not concern us; held, or its level is forgotten. */
+    private static final long CHECK_BYTES = 1 << 20;
+    /** Upper bound of the data that is written between two checks. */
+    private static final long CHECK_MARGIN_BYTES = 4 << 20;
+    private static final long CHECK_MS = 1_000;
+    /** Chronicle logs irrelevant messages through java.util.logging. Without this reference the level would be lost. */
     private static final Logger CHRONICLE_LOGGER = Logger.getLogger("net.openhft");
 
     static
@@ -58,14 +58,14 @@ final class CaptureQueue implements AutoCloseable
     private final FileStore disk;
     private final SingleChronicleQueue queue;
     private final ExcerptAppender appender;
-    private final BatchFile written = new BatchFile();
+    private final BatchFileWriter batchWriter = new BatchFileWriter();
     private final int blockBytes;
     private Path file;
     private long cycleMs;
-    private long beganMs;
+    private long startMs;
     private long fileBytes;
-    private long unlookedBytes = LOOK_BYTES;
-    private long lookedMs;
+    private long uncheckedBytes = CHECK_BYTES;
+    private long checkedMs;
     private boolean hasRoom;
 
     CaptureQueue(final CaptureSettings settings, final EpochClock clock, final CaptureCounters counters)
@@ -85,7 +85,7 @@ final class CaptureQueue implements AutoCloseable
         try
         {
             appender = queue.createAppender();
-            // What a process that was killed left half written stays as it is.
+            // An incomplete write of a killed process is never overwritten.
             cycleMs = (queue.lastCycle() + 1L) * CYCLE_MS;
             roll();
         }
@@ -96,15 +96,15 @@ final class CaptureQueue implements AutoCloseable
         }
     }
 
-    /** Whether the disk has room; it is looked at once in a while. */
+    /** True if the disk has enough free space. The free space is read once in a while only. */
     boolean hasRoom()
     {
         final long nowMs = clock.time();
-        if (unlookedBytes >= LOOK_BYTES || nowMs - lookedMs >= LOOK_MS)
+        if (uncheckedBytes >= CHECK_BYTES || nowMs - checkedMs >= CHECK_MS)
         {
-            unlookedBytes = 0;
-            lookedMs = nowMs;
-            hasRoom = roomBytes() >= settings.diskBytesMin + LOOK_MARGIN_BYTES;
+            uncheckedBytes = 0;
+            checkedMs = nowMs;
+            hasRoom = roomBytes() >= settings.diskBytesMin + CHECK_MARGIN_BYTES;
         }
         return hasRoom;
     }
@@ -122,14 +122,14 @@ final class CaptureQueue implements AutoCloseable
     }
 
     /**
-     * Write a batch.
+     * Writes a batch.
      *
-     * @param batch  its parts; of each what is between position and limit.
-     * @param length of all of them.
+     * @param batch  its parts; the data is between position and limit of each.
+     * @param length the total length in bytes.
      */
     void append(final ByteBuffer[] batch, final int length) throws IOException
     {
-        if (fileBytes >= settings.rollBytes || clock.time() - beganMs >= settings.rollAgeMs)
+        if (fileBytes >= settings.rollBytes || clock.time() - startMs >= settings.rollAgeMs)
         {
             cycleMs += CYCLE_MS;
             roll();
@@ -139,17 +139,17 @@ final class CaptureQueue implements AutoCloseable
             write(document, batch, length);
         }
         fileBytes += length;
-        unlookedBytes += length;
+        uncheckedBytes += length;
     }
 
-    /** Half a batch is none: it is taken back. */
+    /** Writes a batch completely, or rolls it back. */
     private void write(final DocumentContext document, final ByteBuffer[] batch, final int length)
         throws IOException
     {
         try
         {
             final Bytes<?> target = document.wire().bytes();
-            written.write(file, batch, target.writePosition());
+            batchWriter.write(file, batch, target.writePosition());
             target.writeSkip(length);
         }
         catch (final IOException | RuntimeException | AssertionError | InternalError failure)
@@ -159,30 +159,30 @@ final class CaptureQueue implements AutoCloseable
         }
     }
 
-    /** A file into which nothing could be written is none. */
+    /** Closes the present file, and deletes it if it is empty. */
     @Override
     public void close()
     {
-        CloseHelper.closeAll(written, appender, queue);
+        CloseHelper.closeAll(batchWriter, appender, queue);
         if (fileBytes == 0)
         {
             file.toFile().delete();
         }
     }
 
-    /** The next batch begins a file. */
+    /** Starts a new file with the next batch. */
     private void roll()
     {
-        beganMs = clock.time();
-        cycleMs = Math.max(beganMs, cycleMs);
+        startMs = clock.time();
+        cycleMs = Math.max(startMs, cycleMs);
         fileBytes = 0;
-        file = settings.dir.resolve(NAME.format(Instant.ofEpochMilli(cycleMs)) + CaptureFile.SUFFIX);
+        file = settings.dir.resolve(NAME.format(Instant.ofEpochMilli(cycleMs)) + CaptureFileReader.SUFFIX);
         trim();
     }
 
     private void trim()
     {
-        final List<Path> files = CaptureFile.in(settings.dir);
+        final List<Path> files = CaptureFileReader.list(settings.dir);
         long total = files.stream().mapToLong(CaptureQueue::sizeOf).sum() + settings.rollBytes + 3L * blockBytes;
         for (final Path oldest : files)
         {

@@ -15,20 +15,20 @@ import java.util.Iterator;
 import java.util.Locale;
 
 /**
- * Goes through a capture, message by message: batch by batch, and in a batch in the order of their times. Those of one
- * thread are in the order in which it captured them. Files may be copies, be damaged, or be written to meanwhile; none
- * is changed. Memory does not depend on how many there are.
+ * Iterates over the messages of a capture: batch by batch, and within a batch in the order of their times. The messages
+ * of one thread keep their order. The files may be copies, may be corrupt, and may still be written; they are never
+ * changed. The memory use does not depend on the number of messages.
  */
 public final class CaptureReader implements AutoCloseable
 {
     private final CapturedDecoder captured = new CapturedDecoder();
     private final Iterator<Path> files;
     private final boolean isSalvaged;
-    private final BatchOrder order = new BatchOrder();
-    private CaptureFile file;
-    private String damage;
-    private long damages;
-    private boolean isCutShort;
+    private final TimeOrderedBatch order = new TimeOrderedBatch();
+    private CaptureFileReader file;
+    private String corruption;
+    private long corruptions;
+    private boolean isTruncated;
     private NodeKind kind = NodeKind.NULL_VAL;
     private int nodeId;
     private long startMs;
@@ -36,34 +36,34 @@ public final class CaptureReader implements AutoCloseable
     private long dropped;
 
     /**
-     * At its beginning.
+     * Starts at the beginning of a capture.
      *
-     * @param isSalvaged go on behind what is damaged.
+     * @param isSalvaged true to continue after corrupt data.
      */
     public CaptureReader(final Path dir, final boolean isSalvaged)
     {
-        files = CaptureFile.in(dir).iterator();
+        files = CaptureFileReader.list(dir).iterator();
         this.isSalvaged = isSalvaged;
     }
 
-    /** Whether a directory has files of a capture. */
+    /** True if a directory contains files of a capture. */
     public static boolean isCapture(final Path dir)
     {
-        return Files.isDirectory(dir) && !CaptureFile.in(dir).isEmpty();
+        return Files.isDirectory(dir) && !CaptureFileReader.list(dir).isEmpty();
     }
 
     /**
-     * Go to the next message.
+     * Advances to the next message.
      *
-     * @return false at the end of the capture, or where {@link #damage} says.
+     * @return false at the end of the capture, or at corrupt data; see {@link #corruption}.
      */
     public boolean next()
     {
         while (!order.hasNext())
         {
-            if (!order.isWhole())
+            if (!order.isWellFormed())
             {
-                fail(file.path() + ": batch " + batchSeq + " has a message that goes on behind its end");
+                fail(file.path() + ": a message of batch " + batchSeq + " exceeds the end of the batch");
             }
             if (!nextBatch())
             {
@@ -77,7 +77,7 @@ public final class CaptureReader implements AutoCloseable
     private boolean nextBatch()
     {
         order.clear();
-        while (damage == null || isSalvaged)
+        while (corruption == null || isSalvaged)
         {
             if (file != null && (file.next() || isRegained()))
             {
@@ -94,22 +94,22 @@ public final class CaptureReader implements AutoCloseable
         return false;
     }
 
-    /** The file has ended; where that is by damage, there may be more behind it. */
+    /** Handles the end of a file. If corrupt data ended it, more batches may follow. */
     private boolean isRegained()
     {
-        isCutShort |= file.isCutShort();
-        if (file.damage() == null)
+        isTruncated |= file.isTruncated();
+        if (file.corruption() == null)
         {
             return false;
         }
-        fail(file.damage());
+        fail(file.corruption());
         return isSalvaged && file.salvage() && file.next();
     }
 
     private boolean fail(final String sentence)
     {
-        damage = damage == null ? sentence : damage;
-        damages++;
+        corruption = corruption == null ? sentence : corruption;
+        corruptions++;
         order.clear();
         return false;
     }
@@ -125,12 +125,14 @@ public final class CaptureReader implements AutoCloseable
         return file != null;
     }
 
-    /** A process that runs may have dropped its oldest since they were listed; a gap would show by the numbers. */
-    private static CaptureFile open(final Path path)
+    /**
+     * A running process may have deleted its oldest file since the files were listed. Batch numbers reveal other gaps.
+     */
+    private static CaptureFileReader open(final Path path)
     {
         try
         {
-            return new CaptureFile(path);
+            return new CaptureFileReader(path);
         }
         catch (final UncheckedIOException ex)
         {
@@ -148,8 +150,8 @@ public final class CaptureReader implements AutoCloseable
         final NodeKind batchKind = batch.nodeKind();
         if (nodeId != 0 && (batch.nodeId() != nodeId || batchKind != kind))
         {
-            return fail(file.path() + " is of " + name(batchKind, batch.nodeId()) +
-                ", and those before it are of " + name(kind, nodeId));
+            return fail(file.path() + " belongs to " + name(batchKind, batch.nodeId()) +
+                ", but the files before it belong to " + name(kind, nodeId));
         }
         kind = batchKind;
         nodeId = batch.nodeId();
@@ -159,12 +161,12 @@ public final class CaptureReader implements AutoCloseable
         dropped = batch.dropped();
         if (missing != 0)
         {
-            fail(file.path() + ": batch " + batchSeq + " of the process comes " +
-                (missing > 0 ? "after " + missing + " that are gone, with a file perhaps" : "a second time"));
+            fail(file.path() + ": batch " + batchSeq + " of the process " +
+                (missing > 0 ? "follows " + missing + " missing ones; a file may be missing" : "is a duplicate"));
         }
         if (missing == 0 || isSalvaged)
         {
-            order.of(file);
+            order.load(file);
             return true;
         }
         return false;
@@ -175,76 +177,76 @@ public final class CaptureReader implements AutoCloseable
         return kind.name().toLowerCase(Locale.ROOT) + " node " + nodeId;
     }
 
-    /** When, between whom and how long the message is that was gone to. */
+    /** Returns time, direction and length of the current message. */
     public CapturedDecoder captured()
     {
         return captured;
     }
 
-    /** Way of the message; SBE_UNKNOWN if a later build wrote one that is not known here. */
-    public CaptureWay way()
+    /** Returns the direction of the message; SBE_UNKNOWN if only a later build knows it. */
+    public CaptureWay direction()
     {
         return captured.way();
     }
 
-    /** Holds the message; until the next one. */
+    /** Returns the buffer that contains the message, until the next one. */
     public DirectBuffer buffer()
     {
         return file.buffer();
     }
 
-    /** Where the message begins, header first. */
+    /** Returns the offset of the message, which begins with its header. */
     public int offset()
     {
         return captured.offset() + file.batch().capturedBlockLength();
     }
 
-    /** Of the message in bytes; 0: there is none. */
+    /** Returns the length of the message in bytes; 0 if there is only an event. */
     public int length()
     {
         return captured.length();
     }
 
-    /** What captured; NULL_VAL if a later build has another kind of node. */
+    /** Returns the kind of the node that captured this; NULL_VAL if only a later build knows it. */
     public NodeKind kind()
     {
         return kind;
     }
 
-    /** Which one. */
+    /** Returns the id of the node that captured this. */
     public int nodeId()
     {
         return nodeId;
     }
 
-    /** When the process that captured this had begun; it changes where a process ended and another went on. */
+    /** Returns the start time of the process that captured this. It changes where the process was restarted. */
     public long startMs()
     {
         return startMs;
     }
 
-    /** Messages that this process had not captured before the batch that this message is in. */
+    /** Returns the number of messages that the process had dropped before the present batch. */
     public long dropped()
     {
         return dropped;
     }
 
-    /** The first damage met, with file and place; or null. */
-    public String damage()
+    /** Returns the description of the first corruption with file and offset, or null. */
+    public String corruption()
     {
-        return damage;
+        return corruption;
     }
 
-    /** How often damage was met. */
-    public long damages()
+    /** Returns the number of corrupt places. */
+    public long corruptions()
     {
-        return damages;
+        return corruptions;
     }
 
-    /** A process was killed in the middle of a write, or writes still: nothing that was complete is missing. */
-    public boolean isCutShort()
+    /** True if a file ends with an incomplete write, because its process was killed or is still writing. */
+    public boolean isTruncated()
     {
-        return isCutShort;
+        return isTruncated;
     }
 
     @Override

@@ -12,19 +12,19 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 
 /**
- * Where one thread leaves what is to be captured: one copy, which never waits and allocates nothing. What finds the
- * ring full is dropped and counted. Messages stand in it as they will in a batch, so that the writer hands them to the
- * disk from where they are: Agrona's rings have a header before each message and give them one by one. With one thread
- * to fill it and one to empty it, neither waits for the other.
+ * A ring buffer into which one thread copies the messages to be captured. It never blocks and allocates nothing. If the
+ * ring is full, the message is dropped and counted. Messages have the same form as in a batch, so the writer passes
+ * them to the disk without another copy; Agrona's ring buffers store a header before each message and return them one
+ * by one. There is one producer and one consumer, so neither waits for the other.
  */
 public final class CaptureRing
 {
-    /** What is longer, or than a quarter of the ring, is not captured, and counted as dropped. */
+    /** Longer messages, and those above a quarter of the ring, are dropped and counted. */
     static final int MESSAGE_BYTES_MAX = 1 << 20;
 
-    /** In one word, so that both are of one moment: messages so far and, in the lower half, bytes so far. */
+    /** The number of messages (upper half) and of bytes (lower half), in one word so that both are consistent. */
     private static final int TAIL = RingBufferDescriptor.TAIL_POSITION_OFFSET;
-    /** Where the last round ended whose end was reached: the next message did not fit behind it. */
+    /** The end of the last complete lap, where the next message did not fit before the end of the ring. */
     private static final int ROUND_END = RingBufferDescriptor.HEAD_CACHE_POSITION_OFFSET;
     private static final int HEAD = RingBufferDescriptor.HEAD_POSITION_OFFSET;
 
@@ -33,19 +33,19 @@ public final class CaptureRing
     private final int messageBytesMax;
     private final UnsafeBuffer buffer;
 
-    // The thread's own.
+    // Owned by the capturing thread.
     private int tail;
     private int claimedTail;
     private int knownHead;
-    private int said;
+    private int messages;
     private long timeNs;
     private boolean isTimeOld = true;
 
-    // The writer's own.
+    // Owned by the writer.
     private final ByteBuffer[] regions;
-    private int looked;
+    private int scanned;
     private int taken;
-    private int lookedMessages;
+    private int scannedMessages;
     private int takenMessages;
 
     CaptureRing(final Capture capture, final int capacity)
@@ -58,45 +58,45 @@ public final class CaptureRing
         buffer = new UnsafeBuffer(bytes);
         regions = new ByteBuffer[]{bytes.duplicate(), bytes.duplicate()};
 
-        // One round before positions overflow, so that a ring that goes round at all has done that, too.
+        // One lap before the overflow of positions, so that every ring that wraps at all has handled the overflow.
         tail = Integer.MIN_VALUE - capacity;
         knownHead = tail;
-        looked = tail;
+        scanned = tail;
         taken = tail;
         claimedTail = tail;
         publish();
         release();
     }
 
-    /** Whether anything is captured: ask before doing work only for the capture. */
-    public boolean isOn()
+    /** True if the capture is enabled. Check it before any work that is needed only for the capture. */
+    public boolean isEnabled()
     {
-        return capture.isOn();
+        return capture.isEnabled();
     }
 
-    /** What follows, until the next call, happens in one go and has one time: the clock costs as much as a message. */
-    public void begin()
+    /** Starts a batch of messages with the same time, since reading the clock costs as much as copying a message. */
+    public void beginBatch()
     {
         isTimeOld = true;
     }
 
-    /** The highest position of the log seen so far goes with everything that the process captures from now on. */
-    public void position(final long position)
+    /** Sets the highest known log position, which is stored with all later messages of the process. */
+    public void logPosition(final long position)
     {
         capture.position(position);
     }
 
-    /** Longest message that can be captured. */
+    /** Returns the maximum length of a message. */
     public int messageBytesMax()
     {
         return messageBytesMax - CapturedEncoder.BLOCK_LENGTH;
     }
 
-    /** Capture a message that is of no one player or instance, in a go of its own. */
-    public void message(final CaptureWay way, final DirectBuffer source, final int offset, final int length)
+    /** Captures a message that belongs to no player or instance, with a time of its own. */
+    public void captureMessage(final CaptureWay ingress, final DirectBuffer source, final int offset, final int length)
     {
-        begin();
-        final int index = claim(way, 0, 0, length);
+        beginBatch();
+        final int index = claim(ingress, 0, 0, length);
         if (index > 0)
         {
             buffer.putBytes(index, source, offset, length);
@@ -104,28 +104,28 @@ public final class CaptureRing
         }
     }
 
-    /** Capture that something happened which has no message, in a go of its own. */
-    public void moment(final CaptureWay way, final long peer, final long userId)
+    /** Captures an event without a message, with a time of its own. */
+    public void captureEvent(final CaptureWay ingress, final long peer, final long userId)
     {
-        begin();
-        if (claim(way, peer, userId, 0) > 0)
+        beginBatch();
+        if (claim(ingress, peer, userId, 0) > 0)
         {
             commit();
         }
     }
 
     /**
-     * Make room for a message, to be written into {@link #buffer} at the index, then to be {@link #commit}ted. What
-     * was claimed before and not committed is forgotten.
+     * Reserves space for a message. Write it into {@link #buffer} at the returned index, and then {@link #commit} it. A
+     * claim that is not committed is discarded by the next one.
      *
-     * @param peer   a connection or an instance, as the way tells; or 0.
-     * @param userId of the player that it is from, for or about, if that is known; or 0.
-     * @return the index, or 0: nothing is captured, or the ring is full.
+     * @param peer   a connection or an instance, depending on the direction; or 0.
+     * @param userId the user to whom the message belongs, or 0 if unknown.
+     * @return the index, or 0 if the capture is disabled or the ring is full.
      */
-    public int claim(final CaptureWay way, final long peer, final long userId, final int length)
+    public int claim(final CaptureWay ingress, final long peer, final long userId, final int length)
     {
         claimedTail = tail;
-        if (!isOn())
+        if (!isEnabled())
         {
             return 0;
         }
@@ -147,11 +147,11 @@ public final class CaptureRing
         buffer.putLong(index + CapturedEncoder.peerEncodingOffset(), peer, ByteOrder.LITTLE_ENDIAN);
         buffer.putLong(index + CapturedEncoder.userIdEncodingOffset(), userId, ByteOrder.LITTLE_ENDIAN);
         buffer.putInt(index + CapturedEncoder.lengthEncodingOffset(), length, ByteOrder.LITTLE_ENDIAN);
-        buffer.putByte(index + CapturedEncoder.wayEncodingOffset(), (byte)way.value());
+        buffer.putByte(index + CapturedEncoder.wayEncodingOffset(), (byte)ingress.value());
         return index + CapturedEncoder.BLOCK_LENGTH;
     }
 
-    /** A message is in one piece: one that does not fit before the ring's end leaves that empty. */
+    /** Keeps messages contiguous: if one does not fit before the end of the ring, the rest of the lap stays unused. */
     private boolean makeRoom(final int bytes)
     {
         final int index = indexOf(tail);
@@ -174,31 +174,31 @@ public final class CaptureRing
         return true;
     }
 
-    /** Where a claimed message goes. */
+    /** Returns the buffer for the claimed message. */
     public MutableDirectBuffer buffer()
     {
         return buffer;
     }
 
     /**
-     * The claimed message is complete.
+     * Completes the claimed message.
      *
-     * @throws IllegalStateException nothing was claimed, or the claim was refused.
+     * @throws IllegalStateException if there is no successful claim.
      */
     public void commit()
     {
         if (claimedTail == tail)
         {
-            throw new IllegalStateException("nothing is claimed");
+            throw new IllegalStateException("no message is claimed");
         }
         tail = claimedTail;
-        said++;
+        messages++;
         publish();
     }
 
     private void publish()
     {
-        buffer.putLongRelease(capacity + TAIL, (long)said << Integer.SIZE | tail & 0xFFFF_FFFFL);
+        buffer.putLongRelease(capacity + TAIL, (long)messages << Integer.SIZE | tail & 0xFFFF_FFFFL);
     }
 
     int capacity()
@@ -206,43 +206,43 @@ public final class CaptureRing
         return capacity;
     }
 
-    /** See what has come. @return bytes. */
-    int look()
+    /** Determines the present end of the messages. @return the number of available bytes. */
+    int scan()
     {
-        final long saidAndTail = buffer.getLongAcquire(capacity + TAIL);
-        looked = (int)saidAndTail;
-        lookedMessages = (int)(saidAndTail >> Integer.SIZE);
-        return left();
+        final long messagesAndTail = buffer.getLongAcquire(capacity + TAIL);
+        scanned = (int)messagesAndTail;
+        scannedMessages = (int)(messagesAndTail >> Integer.SIZE);
+        return available();
     }
 
-    /** Bytes that were looked at and not taken yet. */
-    int left()
+    /** Returns the number of scanned bytes that are not taken yet. */
+    int available()
     {
-        return looked - taken;
+        return scanned - taken;
     }
 
     /**
-     * Take what was looked at, or some of it. Its room is given back with {@link #release}.
+     * Takes scanned messages. {@link #release} returns their space.
      *
-     * @param bytesMax if there is more, take no other message once there are so many bytes.
-     * @return how many messages {@link #regions} have now.
+     * @param bytesMax takes no further message once this size is reached.
+     * @return the number of messages in {@link #regions}.
      */
     int take(final int bytesMax)
     {
-        return left() <= bytesMax ? takeAll() : takeSome(bytesMax);
+        return available() <= bytesMax ? takeAll() : takeSome(bytesMax);
     }
 
     private int takeAll()
     {
         final boolean isOneRound = isOneRound();
-        show(indexOf(taken), isOneRound ? indexOf(looked) : roundEnd(), isOneRound ? 0 : indexOf(looked));
-        final int count = lookedMessages - takenMessages;
-        taken = looked;
-        takenMessages = lookedMessages;
+        show(indexOf(taken), isOneRound ? indexOf(scanned) : roundEnd(), isOneRound ? 0 : indexOf(scanned));
+        final int count = scannedMessages - takenMessages;
+        taken = scanned;
+        takenMessages = scannedMessages;
         return count;
     }
 
-    /** Not beyond the ring's end. */
+    /** Takes messages up to the end of the ring at most. */
     private int takeSome(final int bytesMax)
     {
         if (!isOneRound() && indexOf(taken) >= roundEnd())
@@ -250,7 +250,7 @@ public final class CaptureRing
             taken += capacity - indexOf(taken);
         }
         final int begin = indexOf(taken);
-        final int end = isOneRound() ? indexOf(looked) : roundEnd();
+        final int end = isOneRound() ? indexOf(scanned) : roundEnd();
         int index = begin;
         int count = 0;
         while (index - begin < bytesMax && index < end)
@@ -267,7 +267,7 @@ public final class CaptureRing
 
     private boolean isOneRound()
     {
-        return (taken & -capacity) == (looked & -capacity);
+        return (taken & -capacity) == (scanned & -capacity);
     }
 
     private int roundEnd()
@@ -281,13 +281,13 @@ public final class CaptureRing
         regions[1].limit(endFromStart).position(0);
     }
 
-    /** What was taken last, between positions and limits. */
+    /** Returns the messages that were taken last, between position and limit of each region. */
     ByteBuffer[] regions()
     {
         return regions;
     }
 
-    /** What was taken is written, or lost. */
+    /** Releases the space of the taken messages, after they were written or dropped. */
     void release()
     {
         buffer.putIntRelease(capacity + HEAD, taken);

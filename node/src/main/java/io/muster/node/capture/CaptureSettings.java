@@ -5,10 +5,10 @@ import io.muster.node.settings.Settings;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 
-/** The settings of a process's capture. */
+/** The settings of a capture. */
 public final class CaptureSettings
 {
-    /** Where the files are, or null: nothing is captured. No other process may write there. */
+    /** The directory of the files, or null if nothing is captured. No other process may write there. */
     public final Path dir;
     public final long bytesMax;
     public final long rollBytes;
@@ -19,20 +19,20 @@ public final class CaptureSettings
 
     public CaptureSettings(final Settings settings)
     {
-        final String text = settings.text("capture.dir", "", "where what passes is captured; empty: nowhere");
+        final String text = settings.text("capture.dir", "", "directory for captured messages; empty: no capture");
         dir = text.isEmpty() ? null : Path.of(text).toAbsolutePath().normalize();
-        bytesMax = settings.bytes("capture.max", "1g", "8m", "1024g", "on disk; the oldest file goes first");
-        rollBytes = settings.bytes("capture.roll", "64m", "1m", "16g", "of a file; then another one is begun");
+        bytesMax = settings.bytes("capture.max", "1g", "8m", "1024g", "disk space; the oldest files are deleted");
+        rollBytes = settings.bytes("capture.roll", "64m", "1m", "16g", "size at which a new file is started");
         rollAgeMs = TimeUnit.NANOSECONDS.toMillis(settings.durationNs(
-            "capture.rollAge", "10m", "1s", "24h", "of a file; then another one is begun"));
+            "capture.rollAge", "10m", "1s", "24h", "age at which a new file is started"));
         ringBytes = (int)settings.bytes(
             "capture.ring", "8m", "64k", "256m",
-            "for each worker, event loop and agent: what waits to be written, more is lost; a power of two");
-        diskBytesMin = settings.bytes("capture.diskMin", "256m", "0", "1024g", "free disk that is left to others");
+            "buffer of each thread; messages are dropped if it is full; a power of two");
+        diskBytesMin = settings.bytes("capture.diskMin", "256m", "0", "1024g", "disk space that is left free");
         stateIntervalNs = settings.durationNs(
-            "capture.stateInterval", "1s", "10ms", "1h", "game nodes: how often the state of each game is captured");
+            "capture.stateInterval", "1s", "10ms", "1h", "game nodes: interval of captured game states");
 
-        settings.require(Integer.bitCount(ringBytes) == 1, "capture.ring is a power of two");
-        settings.require(bytesMax >= 4 * rollBytes, "capture.max is at least four times capture.roll");
+        settings.require(Integer.bitCount(ringBytes) == 1, "capture.ring must be a power of two");
+        settings.require(bytesMax >= 4 * rollBytes, "capture.max must be at least four times capture.roll");
     }
 }

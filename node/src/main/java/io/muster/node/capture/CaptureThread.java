@@ -8,17 +8,17 @@ import org.agrona.concurrent.AgentRunner;
 import org.agrona.concurrent.SleepingMillisIdleStrategy;
 import org.agrona.concurrent.SystemEpochClock;
 
-/** A process's capture with the thread that writes it, if the settings want one. To be closed after whom it hears. */
+/** The capture of a process and the thread that writes it. Must be closed after all threads that capture messages. */
 public final class CaptureThread implements AutoCloseable
 {
-    /** What comes meanwhile makes one batch, and is lost if the process is killed; rings have room for much more. */
+    /** Interval between batches, and the data that is lost if the process is killed. Rings hold much more. */
     private static final long PAUSE_MS = 20;
 
     private final Capture capture;
     private final AgentRunner writer;
 
     /**
-     * @param onFailure ends the process; a disk that fails is none.
+     * @param onFailure ends the process. A failing disk does not count as a failure.
      * @throws io.muster.node.error.CodedException DIRECTORY_UNWRITABLE, DIRECTORY_IN_USE.
      */
     public CaptureThread(
@@ -29,7 +29,7 @@ public final class CaptureThread implements AutoCloseable
         final ErrorHandler onFailure)
     {
         capture = Capture.of(settings, counters);
-        writer = capture == Capture.OFF ? null : new AgentRunner(
+        writer = capture == Capture.DISABLED ? null : new AgentRunner(
             new SleepingMillisIdleStrategy(PAUSE_MS), onFailure, null,
             new CaptureWriter(capture, settings, kind, nodeId, SystemEpochClock.INSTANCE, System.err));
         if (writer != null)

@@ -13,16 +13,16 @@ import static io.muster.node.error.ErrorCode.DIRECTORY_UNWRITABLE;
 import static io.muster.node.error.ErrorCode.DISK_FULL;
 
 /**
- * Takes what is in the rings to the disk, in batches: whatever has come meanwhile goes with one append. Files that
- * cannot be written are tried again after a while; what comes until then is dropped, counted, and said so once.
+ * Writes the messages of all rings to the disk in batches. If the files cannot be written, messages are dropped and
+ * counted, one line is printed, and the writer retries after a while.
  */
 public final class CaptureWriter implements Agent
 {
     private static final long RETRY_MS = TimeUnit.SECONDS.toMillis(5);
     private static final long RETRY_MAX_MS = TimeUnit.MINUTES.toMillis(5);
 
-    private final Step open = this::open;
-    private final Step append = this::append;
+    private final FileOperation open = this::open;
+    private final FileOperation append = this::append;
 
     private final CaptureCounters counters;
     private final CaptureSettings settings;
@@ -34,13 +34,13 @@ public final class CaptureWriter implements Agent
     private long batchSeq;
     private boolean isSuspended;
     private long retryMs;
-    /** 0: the last attempt went well. */
+    /** 0 if the last attempt was successful. */
     private long retryAfterMs;
 
     /**
-     * The directory is this process's from now on, until the agent is closed.
+     * Locks the directory for this process until the agent is closed.
      *
-     * @param err is told when files cannot be written, and when they can be again.
+     * @param err receives a line when files cannot be written, and when they can be written again.
      * @throws io.muster.node.error.CodedException DIRECTORY_UNWRITABLE, DIRECTORY_IN_USE.
      */
     public CaptureWriter(
@@ -60,30 +60,30 @@ public final class CaptureWriter implements Agent
     }
 
     /**
-     * Takes what has come.
+     * Writes all available messages.
      *
-     * @return 0: pause, so that what comes meanwhile makes one batch; else so much came that a ring may get full.
+     * @return 0 to pause until the next batch, or 1 if a ring may soon be full.
      */
     @Override
     public int doWork()
     {
-        batch.look();
-        while (batch.take())
+        batch.scan();
+        while (batch.fill())
         {
             flush();
             batch.release();
         }
-        return batch.isMuchLeft() ? 1 : 0;
+        return batch.isRingFilling() ? 1 : 0;
     }
 
-    /** Making the files takes half a second, for which nobody should wait. */
+    /** Opens the files here, since this takes half a second in which no thread should wait. */
     @Override
     public void onStart()
     {
         attempt(open);
     }
 
-    /** What was said before the process closed is still written. */
+    /** Writes the messages that were captured before the process closed. */
     @Override
     public void onClose()
     {
@@ -126,37 +126,37 @@ public final class CaptureWriter implements Agent
         {
             isSuspended = !hasRoom;
             counters.suspended.set(isSuspended ? 1 : 0);
-            say(hasRoom ? "capturing again in " + settings.dir + "; not captured so far: " + counters.dropped.get() :
-                DISK_FULL.code() + " nothing is captured: less than capture.diskMin is free under " + settings.dir);
+            print(hasRoom ? "capturing again into " + settings.dir + "; messages dropped: " + counters.dropped.get() :
+                DISK_FULL.code() + " capture suspended: less than capture.diskMin is free for " + settings.dir);
         }
         return hasRoom;
     }
 
     private void append() throws IOException
     {
-        queue.append(batch.seal(batchSeq + 1, counters.dropped.get()), batch.length());
+        queue.append(batch.finish(batchSeq + 1, counters.dropped.get()), batch.length());
         batchSeq++;
         if (retryAfterMs != 0)
         {
             retryAfterMs = 0;
-            say("capturing again in " + settings.dir + "; not captured so far: " + counters.dropped.get());
+            print("capturing again into " + settings.dir + "; messages dropped: " + counters.dropped.get());
         }
         counters.messages.getAndAdd(batch.messages());
         counters.batches.increment();
         counters.bytes.getAndAdd(batch.length());
     }
 
-    private interface Step
+    private interface FileOperation
     {
         void run() throws IOException;
     }
 
-    /** Chronicle throws errors, too, and so does Java where a mapped disk is full. The process goes on without. */
-    private boolean attempt(final Step step)
+    /** Chronicle also throws errors, as does Java if a mapped disk is full. The process continues without a capture. */
+    private boolean attempt(final FileOperation operation)
     {
         try
         {
-            step.run();
+            operation.run();
             return true;
         }
         catch (final Exception | LinkageError | AssertionError | InternalError failure)
@@ -164,7 +164,7 @@ public final class CaptureWriter implements Agent
             counters.failures.increment();
             if (retryAfterMs == 0)
             {
-                say(DIRECTORY_UNWRITABLE.code() + " nothing is captured, cannot write in " + settings.dir + ": " +
+                print(DIRECTORY_UNWRITABLE.code() + " capture suspended: cannot write in " + settings.dir + ": " +
                     failure);
             }
             retryAfterMs = Math.min(RETRY_MAX_MS, Math.max(RETRY_MS, 2 * retryAfterMs));
@@ -174,7 +174,7 @@ public final class CaptureWriter implements Agent
         }
     }
 
-    /** What cannot be written may not be closed without a fault either. */
+    /** Closing may fail for the same reason as writing. */
     private void closeQueue()
     {
         final CaptureQueue closing = queue;
@@ -189,7 +189,7 @@ public final class CaptureWriter implements Agent
         }
     }
 
-    private void say(final String sentence)
+    private void print(final String sentence)
     {
         err.println("muster: " + sentence);
     }

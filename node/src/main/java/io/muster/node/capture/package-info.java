@@ -1,11 +1,11 @@
 /**
- * What a process captures of what it hears and says, so that it can be looked at and played again later.
+ * Captures the messages that a process receives and sends, for tools that print or replay them later.
  * <pre>
- *   agents, event loops ──> CaptureRing, each its own ──> CaptureWriter (a thread) ──> CaptureQueue (Chronicle Queue)
- *   tools <── CaptureReader <── CaptureFile <── the same files, by the same build or a later one
+ *   agents, event loops ──> CaptureRing (one each) ──> CaptureWriter (a thread) ──> CaptureQueue (Chronicle Queue)
+ *   tools <── CaptureReader <── CaptureFileReader <── the same files, written by the same build or another one
  * </pre>
- * A thread hears and speaks into its ring, which never waits: what finds it full is dropped and counted. The writer's
- * thread empties all rings and owns the files. Reading needs none of Chronicle's classes, changes nothing, and copes
- * with damage.
+ * Each thread copies its messages into a ring of its own, which never blocks: if the ring is full, messages are dropped
+ * and counted. The thread of the writer empties all rings and owns the files. The reader does not need Chronicle's
+ * classes, changes nothing, and copes with corrupt files.
  */
 package io.muster.node.capture;

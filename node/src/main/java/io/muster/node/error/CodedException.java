@@ -6,7 +6,7 @@ import org.agrona.concurrent.AgentTerminationException;
 
 import java.net.BindException;
 
-/** A process or a command cannot start or continue; the message is the code and one sentence for an operator. */
+/** An error with a code: a process or a command cannot start or continue. The message is the code and one sentence. */
 public final class CodedException extends RuntimeException
 {
     private static final long serialVersionUID = 1;
@@ -24,7 +24,7 @@ public final class CodedException extends RuntimeException
         this.error = error;
     }
 
-    /** Returns the coded error at the root of any exception; {@link ErrorCode#BUG} if there is none. */
+    /** Returns the first coded error in the chain of causes, or one with {@link ErrorCode#BUG}. */
     public static CodedException of(final Throwable thrown)
     {
         for (Throwable cause = thrown; cause != null; cause = cause.getCause())
@@ -35,7 +35,7 @@ public final class CodedException extends RuntimeException
             }
             if (isDiskFull(cause))
             {
-                return new CodedException(ErrorCode.DISK_FULL, "there is no room left: " + cause, thrown);
+                return new CodedException(ErrorCode.DISK_FULL, "no space left on the disk: " + cause, thrown);
             }
             if (cause instanceof BindException || contains(cause, "Address already in use"))
             {
@@ -43,7 +43,7 @@ public final class CodedException extends RuntimeException
             }
             if (cause instanceof DriverTimeoutException)
             {
-                return new CodedException(ErrorCode.DRIVER_LOST, "the media driver is gone: " + cause, thrown);
+                return new CodedException(ErrorCode.DRIVER_LOST, "the media driver does not respond: " + cause, thrown);
             }
         }
         return new CodedException(ErrorCode.BUG, String.valueOf(thrown), thrown);
@@ -56,7 +56,7 @@ public final class CodedException extends RuntimeException
             of(thrown).error.exitStatus() != ErrorCode.BUG.exitStatus();
     }
 
-    /** True if the operating system or Aeron reports that a disk has no room left. */
+    /** True if the operating system or Aeron reports that a disk is full. */
     public static boolean isDiskFull(final Throwable thrown)
     {
         return thrown instanceof StorageSpaceException || contains(thrown, "No space left on device");
@@ -72,7 +72,7 @@ public final class CodedException extends RuntimeException
         return error;
     }
 
-    /** Returns what is printed: {@code muster: M0110 ...}, and a second line that says what to do, if there is one. */
+    /** Returns the text for the operator: {@code muster: M0110 ...}, and a second line with a hint, if there is one. */
     public String report()
     {
         final String line = "muster: " + getMessage();

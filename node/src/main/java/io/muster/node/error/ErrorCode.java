@@ -1,15 +1,16 @@
 package io.muster.node.error;
 
 /**
- * Every error that a process of Muster reports to an operator: its code, its exit status, a sentence and what to do.
- * Codes are stable: an operator may search for them, and none is ever given a second meaning.
+ * Every error that a process of Muster reports to an operator, with its code, exit status, meaning and remedy. A code
+ * never gets a second meaning, since operators search for it.
  * <p>
- * Codes from 100 are of nodes, from 201 of the {@code muster} command, 211 and 212 of its launch script, from 231 of
- * the replay tools, from 251 of benchmarks, from 261 of the simulation. {@code docs/errors.md} is made from this enum.
+ * Codes from 100 belong to nodes, from 201 to the {@code muster} command, 211 and 212 to its launch script, from 231 to
+ * the replay tools, from 251 to benchmarks, from 261 to the simulation, from 301 to operations. {@code
+ * docs/errors.md} is generated from this enum.
  */
 public enum ErrorCode
 {
-    ARGUMENT_UNKNOWN(100, ErrorCode.REQUEST, "the command line of a node is not understood",
+    ARGUMENT_UNKNOWN(100, ErrorCode.REQUEST, "a node has an invalid command line",
         "see ./muster node --help"),
     CONFIG_MISSING(101, ErrorCode.REQUEST, "the settings file does not exist or cannot be read", ""),
     CONFIG_MALFORMED(102, ErrorCode.REQUEST, "the settings file is not valid HOCON", ""),
@@ -19,95 +20,234 @@ public enum ErrorCode
     SETTING_MALFORMED(105, ErrorCode.REQUEST, "a setting has the wrong form, such as a duration without a unit", ""),
     SETTING_MISSING(106, ErrorCode.REQUEST, "a setting without a default is not given", ""),
     SETTINGS_CONTRADICT(107, ErrorCode.REQUEST, "two settings contradict each other", ""),
-    PORT_IN_USE(110, ErrorCode.WORLD, "another process uses the port", "free the port, or choose another one"),
-    DISK_FULL(111, ErrorCode.WORLD, "the disk has less free space than is required", "free space on that disk"),
-    DIRECTORY_IN_USE(112, ErrorCode.WORLD, "another living process uses the directory",
+    PORT_IN_USE(110, ErrorCode.SYSTEM, "another process uses the port", "free the port, or choose another one"),
+    DISK_FULL(111, ErrorCode.SYSTEM, "the disk has less free space than required", "free space on that disk"),
+    DIRECTORY_IN_USE(112, ErrorCode.SYSTEM, "another running process uses the directory",
         "stop that process, or give each process its own directory"),
-    MEMORY_SHORT(113, ErrorCode.WORLD, "the machine has less free memory than is required", ""),
-    DIRECTORY_UNWRITABLE(114, ErrorCode.WORLD, "a directory cannot be created or written",
+    MEMORY_SHORT(113, ErrorCode.SYSTEM, "the machine has less free memory than required", ""),
+    DIRECTORY_UNWRITABLE(114, ErrorCode.SYSTEM, "a directory cannot be created or written",
         "check its owner, its permissions and the disk"),
-    HOST_UNKNOWN(115, ErrorCode.WORLD, "the host is not an address of this machine", "check node.host"),
-    PORT_FORBIDDEN(116, ErrorCode.WORLD, "the port is reserved for the superuser", "choose a port from 1024"),
-    GAME_STUCK(117, ErrorCode.WORLD,
-        "a game does not return to its worker; its node takes no new instances, and ends those of that worker later",
-        "the thread dump shows the game's loop; correct the game and restart the node"),
-    DRIVER_LOST(120, ErrorCode.WORLD, "the media driver of the process is gone or does not respond",
-        "restart the node; look for long pauses of the machine"),
-    SNAPSHOT_DAMAGED(130, ErrorCode.WORLD,
-        "a snapshot is damaged; the replica continues with an earlier one, or with its log from the beginning",
-        "check the disk; the damaged files are kept"),
-    SNAPSHOT_LATER(131, ErrorCode.WORLD, "a later build wrote the snapshot; nothing was changed",
+    HOST_UNKNOWN(115, ErrorCode.SYSTEM, "the host is not an address of this machine", "check node.host"),
+    PORT_FORBIDDEN(116, ErrorCode.SYSTEM, "the port is reserved for the superuser", "choose a port from 1024"),
+    GAME_STUCK(117, ErrorCode.SYSTEM,
+        "a call of a game does not return; its node accepts no new instances, and later ends those of the same worker",
+        "the thread dump shows the loop; correct the game and restart the node"),
+    HOST_WILDCARD(119, ErrorCode.REQUEST,
+        "a setting sends a wildcard address such as 0.0.0.0 to players or nodes, which could not connect to it",
+        "name the address at which they reach this machine; for players it is session.playerHost"),
+    DRIVER_LOST(120, ErrorCode.SYSTEM, "the media driver of the process has stopped or does not respond",
+        "restart the node; check the machine for long pauses"),
+    SUSPENDED(121, ErrorCode.SYSTEM,
+        "the whole process was suspended for longer than the cluster waits for it, so it ends at once",
+        "restart the node; avoid docker pause and long migrations of virtual machines"),
+    SHARED_MEMORY_SHORT(122, ErrorCode.SYSTEM, "the media driver has less space for its files than it needs",
+        "give the container more shared memory, for example with docker run --shm-size=512m"),
+    STREAM_REFUSED(123, ErrorCode.SYSTEM,
+        "there is no space for the stream of another node; the node continues without a connection to it",
+        "give the container more shared memory, or lower node.term on all nodes"),
+    SNAPSHOT_CORRUPT(130, ErrorCode.SYSTEM,
+        "a snapshot is corrupt; the replica uses an earlier one, or replays its whole log",
+        "check the disk; the corrupt files are kept"),
+    SNAPSHOT_TOO_NEW(131, ErrorCode.SYSTEM, "a later build wrote the snapshot; nothing was changed",
         "start that build, or a later one"),
-    SNAPSHOT_MISFIT(132, ErrorCode.REQUEST, "the snapshot is intact, but these settings cannot read it",
-        "restore the settings that it was written with"),
-    STATE_LOST(133, ErrorCode.WORLD, "neither a snapshot nor the whole log is left, and no other replica can be copied",
+    SNAPSHOT_INCOMPATIBLE(132, ErrorCode.REQUEST, "the snapshot is valid, but cannot be loaded with these settings",
+        "restore the settings with which it was written"),
+    STATE_LOST(133, ErrorCode.SYSTEM,
+        "there is neither a snapshot nor a complete log, and no other replica to copy them from", ""),
+    FRAME_TORN(134, ErrorCode.SYSTEM,
+        "the process was killed during a write; the incomplete frame was never acknowledged and is removed", ""),
+    DISK_STALLED(135, ErrorCode.SYSTEM,
+        "the disk of the leader stalls while those of a quorum of followers do not; the leader stops",
+        "check the disk, then start the replica again"),
+    DISK_FAILED(136, ErrorCode.SYSTEM, "a write or sync to the disk failed; the replica stops",
+        "check the disk, then start the replica again"),
+    COPIED_FROM_LEADER(137, ErrorCode.SYSTEM, "the replica restarts from a copy of the leader's snapshot and log", ""),
+    LOG_BEHIND(138, ErrorCode.SYSTEM,
+        "the other replicas have purged the entries that this log needs next; it is replaced by a copy of the leader's",
         ""),
-    FRAME_TORN(134, ErrorCode.WORLD,
-        "the process was killed during a write; the incomplete frame was never acknowledged and is cut off", ""),
-    DISK_STALLED(135, ErrorCode.WORLD, "the disk of the leader stalls and those of the others do not; it stops itself",
-        "check the disk, then start the replica again"),
-    DISK_FAILED(136, ErrorCode.WORLD, "the disk refused to write or to sync; the replica stops",
-        "check the disk, then start the replica again"),
-    SEEDED(137, ErrorCode.WORLD, "the replica restarts from a copy of the leader's snapshot and log", ""),
-    LOG_BEHIND(138, ErrorCode.WORLD,
-        "the others have purged what this replica's log needs next; it is moved aside, and the leader's is copied", ""),
-    SEED_AWAITED(139, ErrorCode.WORLD,
-        "the disk is empty or unusable, another replica has a log, and none leads; the replica waits",
+    WAITING_FOR_LEADER(139, ErrorCode.SYSTEM,
+        "the replica has no usable log and waits for a leader, since another replica has a log",
         "start the other replicas; if two disks of three are lost, copy the directories of the third"),
-    SEED_FAILED(140, ErrorCode.WORLD, "copying the leader's log makes no progress", "check the network to the leader"),
-    FILES_DAMAGED(141, ErrorCode.WORLD,
-        "files of the archive or the cluster cannot be used; they are moved aside, and the leader's are copied",
-        "check the disk, and the directory set-aside"),
-    SETTINGS_DIFFER(142, ErrorCode.WORLD,
-        "limits or times in the settings of a replica are not those of the cluster, which are in force",
-        "make the file say what the cluster has; its own are state of its log, set by the file of its first start"),
+    COPY_STALLED(140, ErrorCode.SYSTEM, "copying the leader's log makes no progress",
+        "check the network to the leader"),
+    FILES_CORRUPT(141, ErrorCode.SYSTEM,
+        "files of the archive or the cluster are corrupt; they are replaced by a copy of the leader's",
+        "check the disk; the old files are in the directory set-aside"),
+    SETTINGS_DIFFER(142, ErrorCode.SYSTEM,
+        "limits or timeouts in the settings file differ from those of the cluster; those of the cluster apply",
+        "update the file; the cluster took its values from the file of its first start, and stores them in the log"),
+    CLOCK_DIFFERS(143, ErrorCode.SYSTEM,
+        "the wall clock of the leader is far from the log's time; leases and timeouts are not affected",
+        "synchronize the clocks of all masters, for example by NTP"),
+    TERMS_REBUILT(144, ErrorCode.SYSTEM,
+        "a crash or a power failure left Aeron's recording log out of date; it was rebuilt from the log", ""),
+    JOIN_STUCK(145, ErrorCode.SYSTEM,
+        "the leader changed while the replica joined it, and the replica waits for the previous one; it stops",
+        "start the replica again"),
     GAME_JAR_UNUSABLE(150, ErrorCode.REQUEST, "a jar of games cannot be used", ""),
-    BUG(199, ErrorCode.DEFECT, "a node has met an error that Muster does not foresee",
+    PEER_REFUSED(160, ErrorCode.SYSTEM,
+        "another process sends to a port of this one without the cluster's key; nothing that it sends is read",
+        "give a process of your own the file of node.clusterKeyFile; keep others away from these ports"),
+    NODE_ID_TAKEN(161, ErrorCode.REQUEST,
+        "another running process has the same node.id; this one stops, so that the other can continue",
+        "give each session and game node an id of its own"),
+    LEVEL_TOO_HIGH(360, ErrorCode.SYSTEM,
+        "the cluster was raised to a feature level that this replica does not support; it stops before it applies more",
+        "start the version of Muster to which the cluster was upgraded, or a later one"),
+    NODE_TOO_OLD(361, ErrorCode.SYSTEM,
+        "the cluster was raised to a feature level that this session or game node does not support",
+        "start the version of Muster to which the cluster was upgraded, or a later one"),
+    BUG(199, ErrorCode.DEFECT, "an unexpected error occurred in a node; this is a bug of Muster",
         "please report it with the stack trace"),
 
-    OPTION_REFUSED(201, ErrorCode.REQUEST, "an option or a command is unknown, malformed or out of its range", ""),
-    FILE_UNWRITABLE(202, ErrorCode.WORLD, "a file cannot be written", "check its folder, its permissions and the disk"),
-    ALREADY_UP(203, ErrorCode.WORLD, "a cluster is up in this folder already", "./muster down stops it"),
-    NOT_UP(204, ErrorCode.WORLD, "no cluster is up in this folder", "./muster up starts one"),
-    NODE_FAILED(205, ErrorCode.WORLD, "a node ended before it was ready, or while it was needed", ""),
-    NODE_LATE(206, ErrorCode.WORLD, "a node was not ready in time", ""),
-    LEADER_MISSING(207, ErrorCode.WORLD, "no master became leader in time", ""),
-    PORTS_TAKEN(208, ErrorCode.WORLD, "no block of free ports was found", ""),
-    PROJECT_EXISTS(209, ErrorCode.WORLD, "the folder for a new game is not empty", "choose another name"),
-    JAVA_UNUSABLE(211, ErrorCode.WORLD, "there is no JDK 17 or later", "install one, or set JAVA_HOME"),
-    BUILD_FAILED(212, ErrorCode.WORLD, "the build that the launch script started has failed", ""),
-    QUERY_REFUSED(221, ErrorCode.REQUEST, "a master refused a query: a field does not exist, or it asks for too much",
+    OPTION_INVALID(201, ErrorCode.REQUEST, "a command or an option is unknown, malformed or out of range", ""),
+    FILE_UNWRITABLE(202, ErrorCode.SYSTEM, "a file cannot be written",
+        "check its directory, its permissions and the disk"),
+    ALREADY_UP(203, ErrorCode.SYSTEM, "a cluster is already running in this directory", "./muster down stops it"),
+    NOT_UP(204, ErrorCode.SYSTEM, "no cluster is running in this directory", "./muster up starts one"),
+    NODE_FAILED(205, ErrorCode.SYSTEM, "a node stopped during its start, or while it was needed", ""),
+    NODE_START_TIMEOUT(206, ErrorCode.SYSTEM, "a node did not start in time", ""),
+    LEADER_MISSING(207, ErrorCode.SYSTEM, "the master did not elect a leader in time", ""),
+    PORTS_TAKEN(208, ErrorCode.SYSTEM, "no block of free ports was found", ""),
+    PROJECT_EXISTS(209, ErrorCode.SYSTEM, "the directory for a new game is not empty", "choose another name"),
+    JAVA_UNUSABLE(211, ErrorCode.SYSTEM, "there is no JDK 17 or later", "install one, or set JAVA_HOME"),
+    BUILD_FAILED(212, ErrorCode.SYSTEM, "the build that the launch script started has failed", ""),
+    QUERY_REFUSED(221, ErrorCode.REQUEST, "a replica refused a query: a field does not exist, or its cost is too high",
         "./muster find --help lists the fields"),
-    REPLICAS_SILENT(222, ErrorCode.WORLD, "no master answered a query", "./muster status shows which masters are up"),
-    NO_LOG(231, ErrorCode.WORLD, "the directory holds no log of a replica, or a capture where a log is needed", ""),
-    LOG_DAMAGED(232, ErrorCode.WORLD, "from some point on, the log or the capture is not what was recorded", ""),
-    NOT_IN_LOG(233, ErrorCode.WORLD, "a position is not in the log, or before what was purged", ""),
-    SNAPSHOT_UNUSABLE(234, ErrorCode.WORLD, "no snapshot is left that a replay can start from", ""),
-    MEMBERS_FOREIGN(235, ErrorCode.WORLD, "the directories are not of replicas of one cluster", ""),
-    DIFFERENT(236, ErrorCode.VERDICT, "replicas, positions or builds differ that must be equal", ""),
-    INCIDENT_DAMAGED(237, ErrorCode.WORLD, "a file is not an incident, or is damaged", ""),
-    SCHEMA_LATER(238, ErrorCode.WORLD, "a later build wrote the log or the capture", "use the tools of that build"),
-    PAGE_PORT_TAKEN(239, ErrorCode.WORLD, "the replay page cannot be served at this port", "choose another --port"),
-    BUILD_UNUSABLE(240, ErrorCode.WORLD, "the engine of another build is missing, or too different to be called", ""),
-    INSTANCE_DIFFERS(241, ErrorCode.VERDICT, "a replayed instance does not do what it did live", ""),
-    NO_INSTANCE(242, ErrorCode.WORLD, "the capture does not contain the instance",
-        "without --instance the command lists those that it contains"),
-    JOURNAL_GAPPED(243, ErrorCode.WORLD, "steps of an instance's journal are missing",
-        "--salvage continues behind the gap"),
-    NO_GAME(244, ErrorCode.WORLD, "the game of an instance is not known here", "--games adds the jar of a game"),
-    BENCH_MEMORY_SHORT(251, ErrorCode.WORLD, "the machine has less free memory than a benchmark needs", ""),
-    ANSWERS_DIFFER(252, ErrorCode.VERDICT, "two engines gave different answers, so their speeds mean nothing", ""),
-    ENGINE_FAILED(253, ErrorCode.WORLD, "the process of an engine ended before it had measured", ""),
-    NOT_WHOLE(254, ErrorCode.WORLD, "a cluster was not complete in time", ""),
-    LOAD_ENDED(255, ErrorCode.WORLD, "the load of a benchmark ended: a node or a client was given up", ""),
-    SOURCES_DIFFER(261, ErrorCode.WORLD, "the sources of the project are missing, or not those that a tool needs", ""),
-    DEFECT_OF_TOOL(299, ErrorCode.DEFECT, "the muster command has met an error that it does not foresee",
+    REPLICAS_UNREACHABLE(222, ErrorCode.SYSTEM, "no replica of the master answered a query",
+        "./muster status shows which masters are up"),
+    NO_LOG(231, ErrorCode.SYSTEM, "the directory contains no log of a replica, or a capture where a log is needed", ""),
+    LOG_CORRUPT(232, ErrorCode.SYSTEM, "the log or the capture is corrupt from some position on", ""),
+    NOT_IN_LOG(233, ErrorCode.SYSTEM, "the position is not in the log, or was purged", ""),
+    SNAPSHOT_UNUSABLE(234, ErrorCode.SYSTEM, "there is no snapshot from which a replay can start", ""),
+    CLUSTERS_DIFFER(235, ErrorCode.SYSTEM, "the directories belong to replicas of different clusters", ""),
+    RESULTS_DIFFER(236, ErrorCode.VERDICT, "replicas, positions or builds differ that must be equal", ""),
+    INCIDENT_CORRUPT(237, ErrorCode.SYSTEM, "a file is not an incident, or is corrupt", ""),
+    SCHEMA_TOO_NEW(238, ErrorCode.SYSTEM, "a later build wrote the log or the capture", "use the tools of that build"),
+    PAGE_PORT_TAKEN(239, ErrorCode.SYSTEM, "the port of the replay page is in use", "choose another --port"),
+    BUILD_UNUSABLE(240, ErrorCode.SYSTEM, "the engine of the other build is missing or incompatible", ""),
+    INSTANCE_DIFFERS(241, ErrorCode.VERDICT, "a replayed instance behaves differently from the recorded one", ""),
+    NO_INSTANCE(242, ErrorCode.SYSTEM, "the capture does not contain the instance",
+        "without --instance the command lists the instances of the capture"),
+    JOURNAL_INCOMPLETE(243, ErrorCode.SYSTEM, "steps of an instance's journal are missing",
+        "--salvage continues after the gap"),
+    NO_GAME(244, ErrorCode.SYSTEM, "the game of an instance is not installed", "--games adds the jar of a game"),
+    BENCH_MEMORY_SHORT(251, ErrorCode.SYSTEM, "the machine has less free memory than the benchmark needs", ""),
+    QUERY_RESULTS_DIFFER(252, ErrorCode.VERDICT,
+        "two engines returned different results, so their speeds cannot be compared",
+        ""),
+    ENGINE_FAILED(253, ErrorCode.SYSTEM, "the process of an engine ended before the measurement was complete", ""),
+    CLUSTER_INCOMPLETE(254, ErrorCode.SYSTEM, "a cluster was not complete in time", ""),
+    LOAD_ENDED(255, ErrorCode.SYSTEM, "the load of a benchmark stopped because a node or a client was lost", ""),
+    OPEN_FILES_SHORT(256, ErrorCode.SYSTEM, "a process may open fewer files than the command needs connections",
+        "raise the limit with ulimit -n, or use fewer players"),
+    PROCESSOR_TIME_UNKNOWN(257, ErrorCode.SYSTEM, "the system does not report the processor time of threads",
+        "run the benchmark on Linux"),
+    SOURCES_DIFFER(261, ErrorCode.SYSTEM, "the sources of the project are missing, or do not match the tool", ""),
+    MASTER_UNKNOWN(301, ErrorCode.REQUEST, "the cluster has no master with this name", "./muster status lists them"),
+    ALREADY_LEADER(302, ErrorCode.REFUSED, "the master leads already", ""),
+    MASTER_DOWN(303, ErrorCode.REFUSED, "a master is down, so a change of the leader would take as long as a crash",
+        "start that master first"),
+    REPLICA_BEHIND(304, ErrorCode.REFUSED, "a master has not applied the newest part of the log",
+        "retry in a moment"),
+    SNAPSHOT_RUNNING(305, ErrorCode.REFUSED, "the masters write a snapshot", "--wait 30s waits for its end"),
+    LEADER_CHANGED_RECENTLY(306, ErrorCode.REFUSED, "the leader has changed within the last five seconds",
+        "--wait 10s waits until the next change is possible"),
+    OPERATION_RUNNING(307, ErrorCode.REFUSED, "another operation is running",
+        "wait for its end, or cancel it: ./muster operation ID --cancel"),
+    NOBODY_LEADS(308, ErrorCode.REFUSED, "no master leads", "./muster status shows which masters are up"),
+    STATE_CHANGED(309, ErrorCode.REFUSED, "the leader or the term is not the one that the request expects",
+        "look at the new state, and repeat the request if it is still wanted"),
+    LAST_NODE(310, ErrorCode.REFUSED,
+        "no other node can take new players, or new instances of a game, so the node cannot be drained",
+        "start another node, or repeat the command with --force"),
+    NO_ROOM(311, ErrorCode.REFUSED, "the other session nodes have too little room for the players of the node",
+        "start another session node"),
+    DRAIN_STATE(312, ErrorCode.REFUSED, "the node is not up, or was never drained",
+        "./muster status shows the nodes, and ./muster operations the drains"),
+    BACKUP_SPACE_SHORT(317, ErrorCode.REFUSED, "the disk has too little space for a backup",
+        "delete old backups with ./muster backup prune, or name another disk with --to"),
+    BACKUP_DAMAGED(318, ErrorCode.REFUSED, "a backup is damaged",
+        "use another backup, or restore this one up to the last whole position with --to-position"),
+    TARGET_NOT_EMPTY(319, ErrorCode.REFUSED, "a directory for a restored master is not empty",
+        "name another directory, or let the existing ones be renamed with --set-aside"),
+    CLUSTER_ALIVE(320, ErrorCode.REFUSED, "a master is running where a cluster is to be restored",
+        "stop all masters of that cluster first"),
+    REPLICAS_DIFFER(321, ErrorCode.REFUSED, "the masters do not have the same state, or do not report it",
+        "./muster replay verify compares their directories"),
+    BUILDS_DIFFER(316, ErrorCode.REFUSED, "a master runs another version than the one that was named",
+        "./muster upgrade status lists the versions"),
+    NOT_UPGRADED(328, ErrorCode.REFUSED, "a process does not support the feature level of the new version",
+        "upgrade that process, or stop it"),
+    SETTING_OF_PROCESS(362, ErrorCode.REQUEST, "the setting belongs to one process, and is read when it starts", ""),
+    VALUE_REFUSED(363, ErrorCode.REQUEST, "a new value of a setting is malformed or out of range", ""),
+    CHANGE_REFUSED(364, ErrorCode.REFUSED, "the leader refused a change of a setting", ""),
+    BACKUP_NEEDED(329, ErrorCode.REFUSED, "an upgrade is not finalized without a recent backup",
+        "make a backup, or repeat the command with --without-backup"),
+    QUORUM_NEEDED(322, ErrorCode.REFUSED, "the other masters are not a healthy quorum, so this one must run",
+        "./muster status shows which masters are up; start them first"),
+    ROLE_MISSING(313, ErrorCode.REFUSED, "the token of the admin API does not have the required role",
+        "use a token with that role; ./muster token list shows them"),
+    TOKEN_INVALID(314, ErrorCode.REFUSED, "the token of the admin API is missing, unknown, expired or revoked",
+        "./muster token create makes a new one"),
+    LOGINS_TOO_MANY(315, ErrorCode.REFUSED, "too many requests with an invalid token came from this address",
+        "wait for the given time"),
+    CONFIRMATION_MISSING(323, ErrorCode.REQUEST, "the command needs a confirmation, and there is no terminal",
+        "repeat it with --yes"),
+    KEY_REUSED(324, ErrorCode.REFUSED, "an operation with the same idempotency key and other contents exists",
+        "use a new key for a new operation"),
+    ENDED_OTHERWISE(325, ErrorCode.OTHER_RESULT, "an operation ended with another result than requested", ""),
+    RESULT_UNKNOWN(326, ErrorCode.NO_RESULT, "an operation has no result yet, and may still be running",
+        "./muster operations shows it"),
+    HOST_REFUSED(327, ErrorCode.REFUSED, "the host agent refused a request, or does not reply",
+        "its settings file lists the processes that it may start; its log is supervisor.log"),
+    OPERATION_UNKNOWN(330, ErrorCode.REQUEST, "there is no operation with this id",
+        "./muster operations lists the latest"),
+    OPERATION_ENDED(331, ErrorCode.REFUSED, "the operation has already ended", "./muster operations shows its result"),
+    OPERATIONS_FULL(332, ErrorCode.REFUSED, "64 operations are running or paused, which is the limit",
+        "end or cancel some of them"),
+    OPERATION_TAKEN(333, ErrorCode.OTHER_RESULT, "another process continues the operation",
+        "./muster operation ID --watch shows its progress"),
+    BACKUP_RUNNING(350, ErrorCode.REFUSED, "another backup is running in the same directory",
+        "wait for its end"),
+    NO_BACKUP(351, ErrorCode.SYSTEM, "the directory contains no backup", "./muster backup run makes one"),
+    HISTORY_DIFFERS(352, ErrorCode.SYSTEM,
+        "the data of this master belong to another cluster than the leader's, or to the time before a restore",
+        "if the leader is right, move the directory away: the master then copies the leader's data"),
+    PROBE_FAILED(390, ErrorCode.SYSTEM,
+        "the console cannot send commands to the masters, so it cannot measure a change of the leader",
+        "check that the masters reach this machine; --detach requests the change without a measurement"),
+    ELECTION_MISSING(391, ErrorCode.SYSTEM,
+        "the leader does not enter the election that promote needs, so it stops and another one leads",
+        "the supervisor restarts it; report it, because promote should work without a restart"),
+    NODE_UNKNOWN(340, ErrorCode.REQUEST, "the cluster has no node with this name", "./muster status lists them"),
+    NODES_NEEDED(341, ErrorCode.REFUSED, "no other node of the same kind is ready, so this one must run",
+        "start another one first, or repeat the command with --now"),
+    ROLL_UNFINISHED(342, ErrorCode.REFUSED, "the nodes run different builds, so an earlier roll has not ended",
+        "./muster roll --resume OP or --abort OP ends it"),
+    API_REQUEST_INVALID(370, ErrorCode.REQUEST, "a request does not match the contract of the admin API",
+        "GET /v1/openapi.yaml returns the contract"),
+    API_PATH_UNKNOWN(371, ErrorCode.REQUEST, "the admin API has no such path or method",
+        "GET /v1/openapi.yaml returns the contract"),
+    API_UNREACHABLE(373, ErrorCode.SYSTEM, "the admin API does not reply",
+        "check the address; ./muster up starts it, and ./muster admin elsewhere"),
+    TARGET_UNKNOWN(374, ErrorCode.REQUEST, "the cluster has no such node, user, instance or token", ""),
+    API_UNENCRYPTED(375, ErrorCode.REQUEST, "the admin API would send tokens without encryption",
+        "set admin.tlsCertFile and admin.tlsKeyFile, or keep admin.host on 127.0.0.1"),
+    API_NOT_CONFIGURED(372, ErrorCode.REFUSED, "the settings of the admin API do not permit this kind of operation",
+        "change the setting that the message names, and restart the admin API"),
+    CHANGES_TOO_MANY(376, ErrorCode.REFUSED, "too many changes were requested with one token of the admin API",
+        "wait for the given time, or raise admin.changesPerMinute"),
+    COMMAND_BUG(299, ErrorCode.DEFECT, "an unexpected error occurred in the muster command; this is a bug of Muster",
         "please report it with the stack trace");
 
     private static final int VERDICT = 1;
     private static final int DEFECT = 1;
     private static final int REQUEST = 2;
-    private static final int WORLD = 3;
+    private static final int SYSTEM = 3;
+    private static final int REFUSED = 4;
+    private static final int NO_RESULT = 5;
+    private static final int OTHER_RESULT = 6;
     private static final int DIGITS_FROM = 10_000;
 
     private final int number;
@@ -123,38 +263,42 @@ public enum ErrorCode
         this.remedy = remedy;
     }
 
-    /** As it is printed and searched for: {@code M0110}, in ASCII digits whatever the locale. */
+    /** Returns the code as it is printed, such as {@code M0110}; always in ASCII digits. */
     public String code()
     {
         return "M" + Integer.toString(DIGITS_FROM + number).substring(1);
     }
 
-    /** Exit status of the process: 1 for a verdict or a defect, 2 for a wrong request, 3 for the world around it. */
+    /**
+     * Returns the exit status: 1 for a verdict or a bug, 2 for an invalid request, 3 for the environment. Operations on
+     * a cluster also have 4 if they were refused and nothing changed, 5 if their result is not known, and 6 if they had
+     * another result than requested.
+     */
     public int exitStatus()
     {
         return exitStatus;
     }
 
-    /** The general meaning, as {@code docs/errors.md} has it. */
+    /** Returns the general meaning, as in {@code docs/errors.md}. */
     public String sentence()
     {
         return sentence;
     }
 
-    /** What an operator does about it in general; empty if the message of each case says it. */
+    /** Returns general advice for the operator, or an empty text if the message of each case contains it. */
     public String remedy()
     {
         return remedy;
     }
 
-    /** Returns an exception to be thrown. @param message one sentence about this case, for an operator. */
-    public CodedException because(final String message)
+    /** Returns an exception for one case. @param message one sentence for the operator. */
+    public CodedException exception(final String message)
     {
         return new CodedException(this, message, null);
     }
 
-    /** Returns an exception to be thrown. @param message one sentence about this case, for an operator. */
-    public CodedException because(final String message, final Throwable cause)
+    /** Returns an exception for one case. @param message one sentence for the operator. */
+    public CodedException exception(final String message, final Throwable cause)
     {
         return new CodedException(this, message, cause);
     }

@@ -1,4 +1,4 @@
 /**
- * The errors that an operator sees: one code, one form, one exit status each. Immutable, so any thread may use them.
+ * The errors that operators see, each with a code, a meaning and an exit status. Immutable, so any thread may use them.
  */
 package io.muster.node.error;

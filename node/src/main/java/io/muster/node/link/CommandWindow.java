@@ -6,18 +6,18 @@ import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * The commands of one incarnation that the master has not applied yet, numbered from 1 and kept in a ring.
+ * A ring buffer with the commands of one incarnation that the master has not applied yet, numbered from 1.
  * <p>
- * They lie there as they travel: length (uint16, little endian), then the message. So a batch is one copy out of the
- * ring. Bounded twice, in bytes and in commands; a full window takes nothing more. Allocates only in the constructor.
+ * Commands are stored in the format of a batch: length (uint16, little endian), then the message. So a batch is one
+ * copy out of the ring. The window is limited in bytes and in commands. Allocates only in the constructor.
  */
 final class CommandWindow
 {
-    /** What a command costs in a batch besides its own bytes. */
+    /** Overhead of a command in a batch. */
     static final int LENGTH_BYTES = 2;
 
     private final UnsafeBuffer ring;
-    /** Where each command ends, as a count of bytes since the start of the incarnation. */
+    /** The end of each command, counted in bytes since the start of the incarnation. */
     private final long[] ends;
     private long firstSeq = 1;
     private long lastSeq;
@@ -31,7 +31,7 @@ final class CommandWindow
         ends = new long[BitUtil.findNextPositivePowerOfTwo(commandsMax)];
     }
 
-    /** @return false: the window is full. */
+    /** @return false if the window is full. */
     boolean append(final DirectBuffer buffer, final int offset, final int length)
     {
         if (endByte + LENGTH_BYTES + length - firstByte > ring.capacity() || count() == ends.length)
@@ -48,7 +48,7 @@ final class CommandWindow
         return true;
     }
 
-    /** Forget every command up to here. */
+    /** Removes all commands up to this number. */
     void trim(final long appliedSeq)
     {
         check(appliedSeq <= lastSeq, "a command was applied before it was sent");
@@ -60,7 +60,7 @@ final class CommandWindow
         }
     }
 
-    /** How many commands from {@code seq} on fit into so many bytes, lengths included. */
+    /** Returns the number of commands from {@code seq} on that fit into a size, including their lengths. */
     int countThatFit(final long seq, final int bytesMax, final int commandsMax)
     {
         final long lastByte = begin(seq) + bytesMax;
@@ -73,7 +73,7 @@ final class CommandWindow
         return (int)(next - seq);
     }
 
-    /** Copy commands as they travel. @return the bytes copied. */
+    /** Copies commands in the format of a batch. @return the number of bytes copied. */
     int copy(final long seq, final int count, final MutableDirectBuffer to, final int offset)
     {
         final long begin = begin(seq);
@@ -85,7 +85,7 @@ final class CommandWindow
         return length;
     }
 
-    /** Forget everything, and number from 1 again. */
+    /** Removes all commands, and starts again at number 1. */
     void clear()
     {
         firstSeq = 1;
@@ -99,7 +99,7 @@ final class CommandWindow
         return firstSeq;
     }
 
-    /** The last command appended; {@code firstSeq() - 1} when the window is empty. */
+    /** Returns the last command, or {@code firstSeq() - 1} if the window is empty. */
     long lastSeq()
     {
         return lastSeq;
@@ -110,13 +110,13 @@ final class CommandWindow
         return (int)(lastSeq - firstSeq + 1);
     }
 
-    /** Bytes kept, lengths included. */
+    /** Returns the size of all commands, including their lengths. */
     int bytes()
     {
         return (int)(endByte - firstByte);
     }
 
-    /** Bytes kept from a command on, lengths included. */
+    /** Returns the size of the commands from a number on, including their lengths. */
     int bytesFrom(final long seq)
     {
         return (int)(endByte - begin(seq));

@@ -2,12 +2,14 @@ package io.muster.node.link;
 
 import org.agrona.DirectBuffer;
 
-/** The way into the master's log, as {@link Link} sees it: the cluster's ingress, or a simulation. */
+/**
+ * The connection through which {@link LinkProtocol} sends to the master's log: the cluster's ingress, or a simulation.
+ */
 public interface Ingress
 {
-    /** The longest message that travels in one datagram, or 0 while there is no way. */
+    /** Returns the maximum length of a message in one datagram, or 0 if there is no connection. */
     int messageBytesMax();
 
-    /** @return false: not now; nothing was sent. What was sent may still be lost. */
+    /** Sends a message, which may still be lost. @return false if it cannot be sent now. */
     boolean offer(DirectBuffer buffer, int offset, int length);
 }

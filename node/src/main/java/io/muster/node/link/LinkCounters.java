@@ -3,7 +3,7 @@ package io.muster.node.link;
 import io.muster.node.status.Counters;
 import org.agrona.concurrent.status.AtomicCounter;
 
-/** What an operator sees of the link. */
+/** The counters of the link. */
 public final class LinkCounters
 {
     final AtomicCounter commandsSent;
@@ -12,10 +12,11 @@ public final class LinkCounters
     final AtomicCounter heartbeatsSent;
     final AtomicCounter windowFull;
     final AtomicCounter windowBytes;
-    final AtomicCounter eventsTaken;
-    final AtomicCounter batchesSeen;
-    final AtomicCounter batchesAhead;
-    final AtomicCounter batchesForeign;
+    final AtomicCounter eventsReceived;
+    final AtomicCounter batchesDuplicate;
+    final AtomicCounter batchesPostponed;
+    final AtomicCounter batchesAfterGap;
+    final AtomicCounter batchesOfOtherIncarnation;
     final AtomicCounter batchesMalformed;
     final AtomicCounter incarnations;
     final AtomicCounter refusals;
@@ -29,21 +30,24 @@ public final class LinkCounters
     {
         commandsSent = counters.counter("link_commands_sent_total", "commands sent to the master for the first time");
         commandsResent = counters.counter("link_commands_resent_total", "commands sent to the master again");
-        batchesSent = counters.counter("link_batches_sent_total", "command batches, heartbeats included");
+        batchesSent = counters.counter("link_batches_sent_total", "command batches sent, including heartbeats");
         heartbeatsSent = counters.counter("link_heartbeats_sent_total", "command batches without a command");
-        windowFull = counters.counter("link_window_full_total", "commands put off because the window was full");
-        windowBytes = counters.counter("link_window_bytes", "commands that the master has not applied yet");
-        eventsTaken = counters.counter("link_events_taken_total", "events of the master taken");
-        batchesSeen = counters.counter("link_event_batches_seen_total", "event batches with nothing new");
-        batchesAhead = counters.counter("link_event_batches_ahead_total", "event batches dropped after a gap");
-        batchesForeign = counters.counter("link_event_batches_foreign_total", "event batches of another incarnation");
-        batchesMalformed = counters.counter("link_event_batches_malformed_total", "event batches that are not whole");
-        incarnations = counters.counter("link_incarnations_total", "times that this node began to register");
-        refusals = counters.counter("link_refusals_total", "times that the master put this node out or refused it");
-        leaderChanges = counters.counter("link_leader_changes_total", "new leaders that the cluster told us of");
-        sessions = counters.counter("link_sessions_total", "sessions opened with the cluster");
-        sessionsFailed = counters.counter("link_sessions_failed_total", "sessions with the cluster that failed");
-        position = counters.counter("link_position", "highest position of the log seen in events");
-        registered = counters.counter("link_registered", "1 while the master knows this node");
+        windowFull = counters.counter("link_window_full_total", "commands delayed because the window was full");
+        windowBytes = counters.counter("link_window_bytes", "bytes of commands that the master has not applied yet");
+        eventsReceived = counters.counter("link_events_taken_total", "events received from the master");
+        batchesDuplicate = counters.counter("link_event_batches_seen_total", "event batches with duplicates only");
+        batchesPostponed = counters.counter("link_event_batches_postponed_total",
+            "event batches dropped because the node was too busy; the master sends them again");
+        batchesAfterGap = counters.counter("link_event_batches_ahead_total", "event batches dropped because of a gap");
+        batchesOfOtherIncarnation = counters.counter("link_event_batches_foreign_total",
+            "event batches of another incarnation");
+        batchesMalformed = counters.counter("link_event_batches_malformed_total", "malformed event batches");
+        incarnations = counters.counter("link_incarnations_total", "registrations started by this node");
+        refusals = counters.counter("link_refusals_total", "incarnations that the master refused or declared down");
+        leaderChanges = counters.counter("link_leader_changes_total", "new leaders reported by the cluster");
+        sessions = counters.counter("link_sessions_total", "cluster sessions opened");
+        sessionsFailed = counters.counter("link_sessions_failed_total", "cluster sessions that failed");
+        position = counters.counter("link_position", "highest log position seen in events");
+        registered = counters.counter("link_registered", "1 while this node is registered");
     }
 }

@@ -3,27 +3,36 @@ package io.muster.node.link;
 import io.muster.codecs.RefusalCode;
 import org.agrona.DirectBuffer;
 
-/** The node behind the link. Called on the agent's thread, from {@link MasterLink#poll}; it may send from here. */
+/** Receives the events of the link. Called on the agent's thread, in {@link MasterLink#poll}; may send commands. */
 public interface LinkListener
 {
     /**
-     * The master knows this incarnation; commands may be sent from now on.
+     * This incarnation is registered, and commands may be sent.
      *
-     * @param leaseMs silence after which the master declares the node down.
+     * @param leaseMs time without a batch after which the master declares the node down.
      */
     void onRegistered(long leaseMs);
 
     /**
-     * An event of the master, in order, each once in an incarnation. What concerns the link itself ({@code
-     * NodeRegistered}, {@code CommandsApplied}, {@code CommandsWanted}, {@code NodeDown}) is not shown.
+     * True if the node can process more events. Otherwise the link drops them, and the master sends them again later.
+     * While many are unacknowledged, the master gives the node no new instances or players.
+     */
+    default boolean hasRoom()
+    {
+        return true;
+    }
+
+    /**
+     * An event of the master. Events arrive in order and once in each incarnation. Those that concern only the link
+     * ({@code NodeRegistered}, {@code CommandsApplied}, {@code CommandsWanted}, {@code NodeDown}) are left out.
      *
-     * @param offset of the message header. The bytes are valid during the call.
+     * @param offset of the message header. The buffer is valid during the call only.
      */
     void onEvent(int templateId, DirectBuffer buffer, int offset, int length);
 
     /**
-     * All that this incarnation had is gone at the master, and so are the commands that were not yet applied. The link
-     * registers anew by itself.
+     * This incarnation has ended. The master has cleaned up its state, and its unapplied commands are lost. The link
+     * registers the node again by itself.
      */
     void onDown(RefusalCode code);
 }

@@ -1,17 +1,21 @@
 package io.muster.node.link;
 
-import io.muster.node.Members;
+import io.muster.node.MasterMembers;
 import io.muster.node.NodeSettings;
 import io.muster.node.settings.Settings;
 
 /** The settings of the link and of queries. */
 public final class LinkSettings
 {
+    private static final int SMALL_MTU_BYTES = 1408;
+
     public final int nodeId;
     public final String host;
     public final int mtuBytes;
+    /** The MTU of streams with short messages and short terms. */
+    final int smallMtuBytes;
     public final int termBytes;
-    public final Members members;
+    public final MasterMembers members;
     public final int windowBytes;
     public final int commandsMax;
     public final long heartbeatNs;
@@ -31,26 +35,27 @@ public final class LinkSettings
         nodeId = node.nodeId;
         host = node.host;
         mtuBytes = node.mtuBytes;
+        smallMtuBytes = Math.min(mtuBytes, SMALL_MTU_BYTES);
         termBytes = node.termBytes;
-        members = Members.parse(settings.text("master.members", Members.DEFAULT, Members.SENTENCE));
-        windowBytes = (int)settings.bytes("link.window", "1m", "16k", "256m", "commands kept until they are applied");
-        commandsMax = settings.count("link.commandsMax", 16_384, 16, 1 << 20, "commands kept until they are applied");
-        heartbeatNs = settings.durationNs("link.heartbeat", "500ms", "1ms", "10s", "a batch is sent at least so often");
-        ackDelayNs = settings.durationNs("link.ackDelay", "5ms", "0ms", "1s", "how long an acknowledgement may wait");
+        members = MasterMembers.parse(settings.text("master.members", MasterMembers.DEFAULT, MasterMembers.SENTENCE));
+        windowBytes = (int)settings.bytes("link.window", "1m", "16k", "256m", "buffer for commands not yet applied");
+        commandsMax = settings.count("link.commandsMax", 16_384, 16, 1 << 20, "limit of commands not yet applied");
+        heartbeatNs = settings.durationNs("link.heartbeat", "500ms", "1ms", "10s", "longest interval between batches");
+        ackDelayNs = settings.durationNs("link.ackDelay", "5ms", "0ms", "1s", "longest delay of an acknowledgement");
         batchDelayNs = settings.durationNs(
-            "link.batchDelay", "100us", "0us", "100ms", "how long a batch waits to fill while others are on their way");
-        resendNs = settings.durationNs("link.resend", "1s", "10ms", "60s", "without progress, commands are sent again");
-        backOffMaxNs = settings.durationNs("link.backOffMax", "2s", "10ms", "60s", "longest wait before a new try");
+            "link.batchDelay", "100us", "0us", "100ms", "delay of a batch while others are in flight");
+        resendNs = settings.durationNs("link.resend", "1s", "10ms", "60s", "time without progress until a resend");
+        backOffMaxNs = settings.durationNs("link.backOffMax", "2s", "10ms", "60s", "longest pause between attempts");
         messageTimeoutNs = settings.durationNs(
-            "link.messageTimeout", "5s", "100ms", "60s", "of a try to connect; the first ones are shorter");
+            "link.messageTimeout", "5s", "100ms", "60s", "timeout of a connect; the first attempts use less");
         newLeaderTimeoutNs = settings.durationNs(
-            "link.newLeaderTimeout", "3s", "1s", "600s", "without a leader, the cluster session is made anew");
-        closeTimeoutNs = settings.durationNs("link.closeTimeout", "1s", "0ms", "60s", "how long a stopping node waits");
-        queriesMax = settings.count("queries.max", 4_096, 1, 1 << 16, "queries that wait for an answer");
-        queryRetryNs = settings.durationNs("queries.retry", "100ms", "1ms", "10s", "then another replica is asked");
-        queryTimeoutNs = settings.durationNs("queries.timeout", "2s", "1ms", "60s", "after which a query is given up");
+            "link.newLeaderTimeout", "3s", "1s", "600s", "time without a leader until a new cluster session is opened");
+        closeTimeoutNs = settings.durationNs("link.closeTimeout", "1s", "0ms", "60s", "timeout of the deregistration");
+        queriesMax = settings.count("queries.max", 4_096, 1, 1 << 16, "limit of pending queries");
+        queryRetryNs = settings.durationNs("queries.retry", "100ms", "1ms", "10s", "interval between attempts");
+        queryTimeoutNs = settings.durationNs("queries.timeout", "2s", "1ms", "60s", "timeout of a query");
 
-        settings.require(queryTimeoutNs >= queryRetryNs, "queries.timeout is not less than queries.retry");
-        settings.require(ackDelayNs <= heartbeatNs, "link.ackDelay is not more than link.heartbeat");
+        settings.require(queryTimeoutNs >= queryRetryNs, "queries.timeout must not be less than queries.retry");
+        settings.require(ackDelayNs <= heartbeatNs, "link.ackDelay must not be more than link.heartbeat");
     }
 }

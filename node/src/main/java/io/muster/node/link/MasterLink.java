@@ -6,7 +6,7 @@ import io.aeron.Subscription;
 import io.aeron.logbuffer.Header;
 import io.muster.codecs.CaptureWay;
 import io.muster.codecs.RefusalCode;
-import io.muster.codecs.Streams;
+import io.muster.codecs.StreamIds;
 import io.muster.node.capture.CaptureRing;
 import io.muster.node.status.Counters;
 import org.agrona.CloseHelper;
@@ -17,13 +17,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * The node's end of the link, over Aeron Cluster: commands by the cluster's ingress, events by a subscription at the
- * node's event endpoint. {@link Link} decides; this is the I/O. Owned by one agent's thread.
+ * The node's end of the link over Aeron Cluster. Sends commands to the cluster's ingress, and receives events at the
+ * node's event endpoint. {@link LinkProtocol} contains the protocol; this class does the I/O. Owned by one agent's
+ * thread.
  */
 public final class MasterLink implements AutoCloseable
 {
-    /** A command, header included; a longer one is a bug. */
-    public static final int COMMAND_BYTES_MAX = Link.COMMAND_BYTES_MAX;
+    /** Maximum length of a command, header included. */
+    public static final int COMMAND_BYTES_MAX = LinkProtocol.COMMAND_BYTES_MAX;
 
     private static final int FRAGMENT_LIMIT = 64;
     private static final long CLOSE_PARK_NS = TimeUnit.MILLISECONDS.toNanos(1);
@@ -31,8 +32,8 @@ public final class MasterLink implements AutoCloseable
     private final LinkSettings settings;
     private final NanoClock clock;
     private final CaptureRing capture;
-    private final Link link;
-    private final ClusterSession session;
+    private final LinkProtocol link;
+    private final IngressSession session;
     private final Subscription events;
     private final FragmentAssembler onEvents = new FragmentAssembler(this::onEventBatch);
     private long nowNs;
@@ -40,13 +41,13 @@ public final class MasterLink implements AutoCloseable
     /**
      * Binds the event endpoint of the registration.
      *
-     * @param counters where the link's counters are made.
-     * @param capture  of all that goes between the node and the master's log.
+     * @param counters registry for the counters of the link.
+     * @param capture  records all messages between the node and the master's log.
      */
     public MasterLink(
         final LinkSettings settings,
         final Aeron aeron,
-        final Registration registration,
+        final NodeRegistration registration,
         final LinkListener listener,
         final Counters counters,
         final CaptureRing capture)
@@ -55,14 +56,14 @@ public final class MasterLink implements AutoCloseable
         this.capture = capture;
         clock = aeron.context().nanoClock();
         final LinkCounters linkCounters = new LinkCounters(counters);
-        link = new Link(settings, registration, listener, linkCounters, aeron.context().epochClock().time());
-        session = new ClusterSession(settings, aeron, link, linkCounters, capture);
-        events = aeron.addSubscription("aeron:udp?endpoint=" + registration.eventEndpoint(), Streams.EVENTS);
+        link = new LinkProtocol(settings, registration, listener, linkCounters, aeron.context().epochClock().time());
+        session = new IngressSession(settings, aeron, link, linkCounters, capture);
+        events = aeron.addSubscription("aeron:udp?endpoint=" + registration.eventEndpoint(), StreamIds.EVENTS);
     }
 
     /**
-     * One cycle: the cluster's session, then events, then commands and heartbeats, so that what was taken is
-     * acknowledged by what is sent.
+     * Runs one duty cycle: polls the cluster session, then events, then sends commands and heartbeats. In this order
+     * the batches that are sent acknowledge the events just received.
      *
      * @return work done.
      */
@@ -73,41 +74,43 @@ public final class MasterLink implements AutoCloseable
     }
 
     /**
-     * Append a command, message header first, to the window.
+     * Appends a command, message header first, to the window.
      *
-     * @return false: the window is full or the node is not registered; keep the step, and try it first next cycle.
-     * @throws IllegalArgumentException when the command is longer than {@link #COMMAND_BYTES_MAX}.
+     * @return false if the window is full or the node is not registered; retry it first in the next cycle.
+     * @throws IllegalArgumentException if the command is longer than {@link #COMMAND_BYTES_MAX}.
      */
     public boolean send(final DirectBuffer buffer, final int offset, final int length)
     {
         return link.send(buffer, offset, length);
     }
 
-    /** The highest position of the log seen in events: what queries carry to read what this node was told. */
+    /**
+     * Returns the highest log position seen in events. Queries with this position see everything this node has seen.
+     */
     public long position()
     {
         return link.position();
     }
 
-    /** The master knows this incarnation. */
+    /** True if this incarnation is registered. */
     public boolean isRegistered()
     {
         return link.isRegistered();
     }
 
-    /** Why the last incarnation ended, or {@code NONE}. */
+    /** Returns the reason for the end of the last incarnation, or {@code NONE}. */
     public RefusalCode lastRefusal()
     {
         return link.lastRefusal();
     }
 
-    /** Deregister, wait up to {@code link.closeTimeout} for the master to say so, and close. */
+    /** Deregisters the node, waits up to {@code link.closeTimeout} for the reply of the master, and closes. */
     @Override
     public void close()
     {
-        link.leave();
+        link.deregister();
         final long deadlineNs = clock.nanoTime() + settings.closeTimeoutNs;
-        while (!link.isLeft() && clock.nanoTime() - deadlineNs < 0)
+        while (!link.isDeregistered() && clock.nanoTime() - deadlineNs < 0)
         {
             if (poll(clock.nanoTime()) == 0)
             {
@@ -119,8 +122,8 @@ public final class MasterLink implements AutoCloseable
 
     private void onEventBatch(final DirectBuffer buffer, final int offset, final int length, final Header header)
     {
-        capture.message(CaptureWay.FROM_MASTER, buffer, offset, length);
+        capture.captureMessage(CaptureWay.FROM_MASTER, buffer, offset, length);
         link.onEventBatch(nowNs, buffer, offset, length);
-        capture.position(link.position());
+        capture.logPosition(link.position());
     }
 }

@@ -7,7 +7,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import java.util.BitSet;
 
 /**
- * Queries that wait for an answer, each in a slot with a copy of its bytes. Allocates only in the constructor.
+ * Queries without a result yet. Each has a slot with a copy of its message. Allocates only in the constructor.
  */
 final class PendingQueries
 {
@@ -19,7 +19,7 @@ final class PendingQueries
     private final int[] lengths;
     private final int[] attempts;
     private final long[] queryIds;
-    private final long[] askedNs;
+    private final long[] startNs;
     private final long[] sentNs;
     private final BitSet live;
     private final Long2LongHashMap slotById;
@@ -32,13 +32,13 @@ final class PendingQueries
         lengths = new int[slotsMax];
         attempts = new int[slotsMax];
         queryIds = new long[slotsMax];
-        askedNs = new long[slotsMax];
+        startNs = new long[slotsMax];
         sentNs = new long[slotsMax];
         live = new BitSet(slotsMax);
         slotById = new Long2LongHashMap(2 * slotsMax, 0.55f, NO_SLOT);
     }
 
-    /** @return the slot, or {@link #NO_SLOT} when all are taken. */
+    /** @return the slot, or {@link #NO_SLOT} if all are in use. */
     int add(final DirectBuffer buffer, final int offset, final int length, final long queryId, final long nowNs)
     {
         final int slot = live.nextClearBit(0);
@@ -48,7 +48,7 @@ final class PendingQueries
         }
         if (slotById.containsKey(queryId))
         {
-            throw new IllegalStateException("a query with the id " + queryId + " waits already");
+            throw new IllegalStateException("a query with the id " + queryId + " is already pending");
         }
 
         live.set(slot);
@@ -56,7 +56,7 @@ final class PendingQueries
         lengths[slot] = length;
         attempts[slot] = 0;
         queryIds[slot] = queryId;
-        askedNs[slot] = nowNs;
+        startNs[slot] = nowNs;
         slotById.put(queryId, slot);
         return slot;
     }
@@ -73,7 +73,7 @@ final class PendingQueries
         return (int)slotById.get(queryId);
     }
 
-    /** The next taken slot from this one on, or {@link #NO_SLOT}. */
+    /** Returns the next used slot from this one on, or {@link #NO_SLOT}. */
     int next(final int slot)
     {
         return live.nextSetBit(slot);
@@ -95,9 +95,9 @@ final class PendingQueries
         return queryIds[slot];
     }
 
-    long askedNs(final int slot)
+    long startNs(final int slot)
     {
-        return askedNs[slot];
+        return startNs[slot];
     }
 
     long sentNs(final int slot)

@@ -2,16 +2,16 @@ package io.muster.node.link;
 
 import org.agrona.DirectBuffer;
 
-/** Who asked. Called on the agent's thread, from {@link Queries#poll}; it may ask from here. */
+/** Receives the results of queries. Called on the agent's thread, in {@link QueryClient#poll}; may send queries. */
 public interface QueryListener
 {
     /**
-     * The answer to a query, once.
+     * The result of a query, or its refusal. Called once for each query.
      *
-     * @param offset of the message header. The bytes are valid during the call.
+     * @param offset of the message header. The buffer is valid during the call only.
      */
-    void onAnswer(int templateId, DirectBuffer buffer, int offset, int length);
+    void onQueryResult(int templateId, DirectBuffer buffer, int offset, int length);
 
-    /** No replica answered in time. */
-    void onUnanswered(long queryId);
+    /** The query timed out. */
+    void onQueryTimeout(long queryId);
 }

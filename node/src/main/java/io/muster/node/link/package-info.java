@@ -1,11 +1,13 @@
 /**
- * The node's end of the link: commands to the master, events from it, and queries to its replicas.
+ * The node's end of the link: sends commands to the master, receives its events, and queries its replicas.
  * <pre>
- *   agent ──> MasterLink ──> Link ──> CommandWindow ──> ingress of the cluster
- *                             └─────< EventStream <──── event batches
+ *   agent ──> MasterLink ──> LinkProtocol ──> CommandSender ──> ingress of the cluster
+ *                                 └─────< EventReceiver <────── event batches
  * </pre>
- * {@link io.muster.node.link.Link} and what it is made of decide, and do no I/O; time is a parameter there, so that a
- * simulation may run them. {@link io.muster.node.link.MasterLink} and {@link io.muster.node.link.Queries} are the I/O
- * around them. One agent thread owns all of it; nothing here blocks, and nothing allocates per message.
+ * {@link io.muster.node.link.LinkProtocol} and its parts contain the protocol without I/O. Time is a parameter there,
+ * so a
+ * simulation can run them. {@link io.muster.node.link.MasterLink} and {@link io.muster.node.link.QueryClient} do the
+ * I/O.
+ * One agent's thread owns all of it; nothing blocks, and nothing allocates per message.
  */
 package io.muster.node.link;

@@ -1,7 +1,8 @@
 /**
- * Play between session nodes and game nodes, past the master.
+ * Packets between session nodes and game nodes, which do not pass through the master.
  * <p>
- * Hears packets at the node's play endpoint and says packets to the play endpoints of the other kind. One agent thread
- * owns it. It never blocks and never repeats a packet: the numbers of inputs and outputs recover what is dropped.
+ * Receives packets at the node's play endpoint, and sends packets to those of the other kind of nodes. Owned by one
+ * agent's thread. Never blocks and never repeats a packet: the sequence numbers of inputs and outputs recover lost
+ * ones.
  */
 package io.muster.node.play;

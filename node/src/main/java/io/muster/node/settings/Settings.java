@@ -16,8 +16,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 import static io.muster.node.error.ErrorCode.CONFIG_MALFORMED;
 import static io.muster.node.error.ErrorCode.CONFIG_MISSING;
@@ -28,10 +30,10 @@ import static io.muster.node.error.ErrorCode.SETTING_OUT_OF_RANGE;
 import static io.muster.node.error.ErrorCode.SETTING_UNKNOWN;
 
 /**
- * The settings of one process: a HOCON file, and overrides above it. Each is declared where it is read, with name,
- * default, range and a sentence; what nobody has declared by {@link #finish} is refused.
+ * The settings of one process: a HOCON file, and overrides that take precedence. The code that reads a setting declares
+ * its name, default, range and description. {@link #validate} rejects settings that nothing has declared.
  * <p>
- * Every method that reads throws {@link CodedException} with the place (file and line) of what is wrong.
+ * Every method that reads a setting throws a {@link CodedException} with file and line if the value is invalid.
  */
 public final class Settings
 {
@@ -47,8 +49,8 @@ public final class Settings
     }
 
     /**
-     * @param fileOrNull HOCON; {@code include} and {@code ${ENVIRONMENT}} work in it.
-     * @param overrides  names and values that win over the file.
+     * @param fileOrNull HOCON, which may contain {@code include} and {@code ${ENVIRONMENT}}.
+     * @param overrides  names and values that take precedence over the file.
      */
     public static Settings of(final Path fileOrNull, final Map<String, String> overrides)
     {
@@ -77,7 +79,7 @@ public final class Settings
         return ConfigFactory.parseFile(file.toFile(), ConfigParseOptions.defaults().setAllowMissing(false)).resolve();
     }
 
-    /** Text; {@code null} as default means that it must be given: until {@link #finish} says so, it is empty. */
+    /** Reads text. A setting without a default must be given; it is empty until {@link #validate} reports it. */
     public String text(final String name, final String defaultValue, final String sentence)
     {
         final String value = valueOf(name, defaultValue);
@@ -85,7 +87,7 @@ public final class Settings
         return value;
     }
 
-    /** Text that {@link #page} does not show. The default is none: empty. */
+    /** Reads text that {@link #toText} does not print. The default is empty. */
     public String secret(final String name, final String sentence)
     {
         final String value = valueOf(name, "");
@@ -102,24 +104,24 @@ public final class Settings
         return (int)value;
     }
 
-    /** A number and one of ns, us, ms, s, m, h. */
+    /** Reads a number with one of the units ns, us, ms, s, m and h. */
     public long durationNs(
         final String name, final String defaultValue, final String min, final String max, final String sentence)
     {
         final String text = valueOf(name, defaultValue);
-        final long value = parsed(name, text, "a duration such as 500ms or 10s", Units::durationNs);
-        inRange(name, text, value, new Range(Units.durationNs(min), Units.durationNs(max), min, max));
+        final long value = parsed(name, text, "a duration such as 500ms or 10s", UnitParser::durationNs);
+        inRange(name, text, value, new Range(UnitParser.durationNs(min), UnitParser.durationNs(max), min, max));
         declare(name, text, defaultValue + ", " + min + " to " + max, sentence);
         return value;
     }
 
-    /** A number and nothing or one of k, m, g (1,024 each). */
+    /** Reads a number of bytes, optionally with one of the units k, m and g (factors of 1,024). */
     public long bytes(
         final String name, final String defaultValue, final String min, final String max, final String sentence)
     {
         final String text = valueOf(name, defaultValue);
-        final long value = parsed(name, text, "a size in bytes such as 1408, 64k or 2m", Units::bytes);
-        inRange(name, text, value, new Range(Units.bytes(min), Units.bytes(max), min, max));
+        final long value = parsed(name, text, "a size in bytes such as 1408, 64k or 2m", UnitParser::bytes);
+        inRange(name, text, value, new Range(UnitParser.bytes(min), UnitParser.bytes(max), min, max));
         declare(name, text, defaultValue + ", " + min + " to " + max, sentence);
         return value;
     }
@@ -136,7 +138,27 @@ public final class Settings
         };
     }
 
-    /** A check over several settings; the sentence says what must hold. */
+    /** Reads one of the constants of an enum, in lower case. */
+    public <E extends Enum<E>> E choice(final String name, final E defaultValue, final String sentence)
+    {
+        final List<String> words = Stream.of(defaultValue.getDeclaringClass().getEnumConstants())
+            .map(Settings::wordOf)
+            .toList();
+        final String text = valueOf(name, wordOf(defaultValue));
+        declare(name, text, wordOf(defaultValue) + ", of " + String.join(" ", words), sentence);
+        if (!words.contains(text))
+        {
+            throw error(SETTING_MALFORMED, name, quoted(text) + " is not one of " + String.join(", ", words));
+        }
+        return Enum.valueOf(defaultValue.getDeclaringClass(), text.toUpperCase(Locale.ROOT));
+    }
+
+    private static String wordOf(final Enum<?> constant)
+    {
+        return constant.name().toLowerCase(Locale.ROOT);
+    }
+
+    /** Checks a rule for several settings. @param sentence states the rule. */
     public void require(final boolean holds, final String sentence)
     {
         if (!holds)
@@ -145,37 +167,51 @@ public final class Settings
         }
     }
 
-    /** Refuse what was given and never declared, and what was not given and must be. Call it after all were read. */
-    public void finish()
+    /** Rejects undeclared settings, and missing ones without a default. Call it after all settings were read. */
+    public void validate()
     {
-        refuseUnknown();
+        rejectUnknown();
         if (!missing.isEmpty())
         {
             throw error(SETTING_MISSING, missing.get(0), "this setting has no default and must be given");
         }
     }
 
-    /** The first half of {@link #finish}: enough to print {@link #page}, which is there to tell what must be given. */
-    public void refuseUnknown()
+    /** Rejects undeclared settings only. This is enough for {@link #toText}, which also shows missing settings. */
+    public void rejectUnknown()
     {
         for (final Map.Entry<String, ConfigValue> given : config.entrySet())
         {
             final String name = String.join(".", ConfigUtil.splitPath(given.getKey()));
             if (!declared.containsKey(name))
             {
-                final String nearest = Nearest.to(name, declared.keySet());
+                final String nearest = SpellingSuggestion.find(name, declared.keySet());
                 throw error(SETTING_UNKNOWN, name, "there is no such setting" +
                     (nearest == null ? "" : "; did you mean " + nearest + "?"));
             }
         }
     }
 
-    /** All declared settings, a line each: {@code name = value  # (default, range) sentence}; a valid settings file. */
-    public String page()
+    /** Returns all settings as a valid settings file: {@code name = value  # (default, range) description}. */
+    public String toText()
     {
         final StringBuilder page = new StringBuilder();
         declared.forEach((name, setting) -> page.append(setting.line(name)).append('\n'));
         return page.toString();
+    }
+
+    /** Returns all declared settings, sorted by name. Secrets are masked. */
+    public List<SettingDescription> describe()
+    {
+        return declared.entrySet().stream().map((entry) -> new SettingDescription(
+            entry.getKey(), entry.getValue().value(), entry.getValue().range(), entry.getValue().sentence(),
+            sourceOf(entry.getKey()))).toList();
+    }
+
+    private String sourceOf(final String name)
+    {
+        final String place = placeOf(name);
+        return place.isEmpty() ? "default" : place.substring(0, place.length() - 2);
     }
 
     private String valueOf(final String name, final String defaultValue)
@@ -193,7 +229,7 @@ public final class Settings
         final ConfigValue value = config.getValue(name);
         if (value.valueType() == ConfigValueType.OBJECT || value.valueType() == ConfigValueType.LIST)
         {
-            throw error(SETTING_MALFORMED, name, "one value belongs here, not a group or a list");
+            throw error(SETTING_MALFORMED, name, "expected a single value, not a group or a list");
         }
         return value.unwrapped().toString().trim();
     }
@@ -203,7 +239,7 @@ public final class Settings
         declared.put(name, new Setting(value, range, sentence));
     }
 
-    private long parsed(final String name, final String text, final String form, final Parser parser)
+    private long parsed(final String name, final String text, final String form, final NumberParser parser)
     {
         try
         {
@@ -248,7 +284,7 @@ public final class Settings
         return '"' + text + '"';
     }
 
-    private interface Parser
+    private interface NumberParser
     {
         long parse(String text);
     }

@@ -14,22 +14,23 @@ import static org.agrona.concurrent.status.CountersReader.COUNTER_LENGTH;
 import static org.agrona.concurrent.status.CountersReader.METADATA_LENGTH;
 
 /**
- * The counters of one process. They are made at start, by any thread; each is then raised by its owner, or by several
- * with {@link AtomicCounter#increment}. Counts that only rise end in {@code _total}; the others are gauges.
+ * The counters of one process. Any thread may create a counter at the start. One thread increments it, or several
+ * threads with {@link AtomicCounter#increment}. Names of counters that only rise end in {@code _total}; the others are
+ * gauges.
  */
 public final class Counters
 {
-    /** Counters of one process; one more is a bug. */
+    /** Maximum number of counters in a process. */
     public static final int COUNTERS_MAX = 512;
 
     private final CountersManager manager = new CountersManager(
         new UnsafeBuffer(ByteBuffer.allocateDirect(COUNTERS_MAX * METADATA_LENGTH)),
         new UnsafeBuffer(ByteBuffer.allocateDirect(COUNTERS_MAX * COUNTER_LENGTH)),
         StandardCharsets.US_ASCII);
-    private final Map<String, Entry> byName = new TreeMap<>();
+    private final Map<String, NamedCounter> byName = new TreeMap<>();
 
-    /** A counter with its name and what it counts. */
-    record Entry(String name, String sentence, AtomicCounter counter)
+    /** A counter with its name and description. */
+    record NamedCounter(String name, String sentence, AtomicCounter counter)
     {
         boolean isTotal()
         {
@@ -38,26 +39,26 @@ public final class Counters
     }
 
     /**
-     * Make a counter.
+     * Creates a counter.
      *
-     * @param name     lower case letters, digits and underscores; a second counter of this name is a bug.
-     * @param sentence what it counts, without a full stop.
+     * @param name     lower case letters, digits and underscores; must be unique.
+     * @param sentence describes what it counts, without a full stop.
      */
     public synchronized AtomicCounter counter(final String name, final String sentence)
     {
         if (!name.matches("[a-z][a-z0-9_]{0,63}") || byName.containsKey(name))
         {
-            throw new IllegalArgumentException("no counter can be named " + name + ", or there is one");
+            throw new IllegalArgumentException("the counter name " + name + " is invalid or in use");
         }
         final AtomicCounter counter = manager.newCounter(name);
-        byName.put(name, new Entry(name, sentence, counter));
+        byName.put(name, new NamedCounter(name, sentence, counter));
         return counter;
     }
 
-    /** What a counter stands at now. Asking for one that was never made is a bug. */
+    /** Returns the present value of a counter, which must exist. */
     public synchronized long value(final String name)
     {
-        final Entry entry = byName.get(name);
+        final NamedCounter entry = byName.get(name);
         if (entry == null)
         {
             throw new IllegalArgumentException("there is no counter " + name);
@@ -65,8 +66,8 @@ public final class Counters
         return entry.counter.get();
     }
 
-    /** Every counter, by name. */
-    synchronized Collection<Entry> entries()
+    /** Returns all counters in the order of their names. */
+    synchronized Collection<NamedCounter> entries()
     {
         return byName.values().stream().toList();
     }

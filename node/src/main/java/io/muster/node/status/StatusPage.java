@@ -2,51 +2,60 @@ package io.muster.node.status;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.muster.node.status.HttpPages.Reply;
+import io.muster.node.settings.SettingDescription;
+import io.muster.node.status.HttpPageServer.PageHandler;
+import io.muster.node.status.HttpPageServer.PageReply;
 
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Semaphore;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /**
- * The page of one process over HTTP: {@code /health} (200 or 503), {@code /status} (one flat JSON object) and
- * {@code /metrics} (Prometheus text); where there is something to ask, {@code /query} takes a query as it goes by wire
- * and gives its answer. Served by threads of its own; a port of 0 makes a page that nobody sees.
+ * The status page of a process over HTTP: {@code /status} (one flat JSON object), {@code /metrics} (Prometheus text)
+ * and the probes {@code /startedz}, {@code /livez}, {@code /readyz} and {@code /stopsafe} (200 or 503). A replica also
+ * has {@code /query}, which accepts a query message and returns the message with its result. Only the probes and {@code
+ * /replica} are available without the token. The page has threads of its own. With port 0 there is no page.
  */
 public final class StatusPage implements AutoCloseable
 {
-    /** A longer query is not even read. */
+    /** Maximum length of a query; longer ones are rejected without reading them. */
     private static final int QUERY_BYTES_MAX = 512;
 
-    /** While one waits for the answer to a query, others show what there is to see. */
-    private static final int THREADS = 3;
+    /** Maximum number of queries that wait for their results; more are refused, so that the other pages still reply. */
+    private static final int QUERIES_MAX = 16;
 
     private static final String MESSAGE = "application/octet-stream";
+    private static final String JSON_TYPE = "application/json";
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final String METRICS = "text/plain; version=0.0.4; charset=utf-8";
 
-    private final String host;
-    private final int port;
+    private final StatusSettings settings;
     private final Counters counters;
     private final BooleanSupplier isHealthy;
     private final Map<String, Supplier<String>> texts = new LinkedHashMap<>();
     private Supplier<String> problem = () -> null;
     private Supplier<String> furtherMetrics = () -> "";
+    private final Map<String, PageHandler> commands = new LinkedHashMap<>();
+    private Supplier<List<SettingDescription>> descriptions = List::of;
     private UnaryOperator<byte[]> queries;
-    private HttpPages pages;
+    private final Semaphore queryPermits = new Semaphore(QUERIES_MAX);
+    private List<String> replicaCounters = List.of();
+    private Probes probes;
+    private HttpPageServer pages;
 
-    /** @param isHealthy asked by the page's threads. */
-    public StatusPage(final String host, final int port, final Counters counters, final BooleanSupplier isHealthy)
+    /** @param isHealthy called by the threads of the page. */
+    public StatusPage(final StatusSettings settings, final Counters counters, final BooleanSupplier isHealthy)
     {
-        this.host = host;
-        this.port = port;
+        this.settings = settings;
         this.counters = counters;
         this.isHealthy = isHealthy;
     }
 
-    /** Show a text on {@code /status}; the supplier is asked by the page's threads. Call it before {@link #start}. */
+    /** Adds a text to {@code /status}; the page's threads call the supplier. Call this before {@link #start}. */
     public StatusPage text(final String name, final Supplier<String> value)
     {
         texts.put(name, value);
@@ -54,9 +63,9 @@ public final class StatusPage implements AutoCloseable
     }
 
     /**
-     * Says why the process is not healthy. Call it before {@link #start}.
+     * Sets the supplier of the reason why the process is not healthy. Call this before {@link #start}.
      *
-     * @param sentence asked by the page's threads: what is wrong, or null.
+     * @param sentence called by the page's threads; returns a sentence, or null if there is no problem.
      */
     public StatusPage problem(final Supplier<String> sentence)
     {
@@ -65,9 +74,9 @@ public final class StatusPage implements AutoCloseable
     }
 
     /**
-     * Shows metrics that are not counters. Call it before {@link #start}.
+     * Adds metrics that are not counters. Call this before {@link #start}.
      *
-     * @param lines asked by the page's threads: whole lines as Prometheus reads them.
+     * @param lines called by the page's threads; returns complete lines in the format of Prometheus.
      */
     public StatusPage metrics(final Supplier<String> lines)
     {
@@ -76,33 +85,83 @@ public final class StatusPage implements AutoCloseable
     }
 
     /**
-     * Take queries. Call it before {@link #start}.
+     * Enables queries. Call this before {@link #start}.
      *
-     * @param answers asked by the page's threads: the answer, no bytes when that was no query, or null when none can be
-     *                given now.
+     * @param handler called by the page's threads; returns the result, no bytes if the query is invalid, or null if
+     *     there is no result at present.
      */
-    public StatusPage queries(final UnaryOperator<byte[]> answers)
+    public StatusPage queries(final UnaryOperator<byte[]> handler)
     {
-        queries = answers;
+        queries = handler;
         return this;
     }
 
-    /** Binds and serves. */
+    /**
+     * Adds the page {@code /settings} with the settings of this process. Call this before {@link #start}.
+     *
+     * @param supplier called by the page's threads.
+     */
+    public StatusPage settings(final Supplier<List<SettingDescription>> supplier)
+    {
+        descriptions = supplier;
+        return this;
+    }
+
+    /** Adds a page for a command, which is a POST request with a token. Call this before {@link #start}. */
+    public StatusPage command(final String path, final PageHandler handler)
+    {
+        commands.put(path, handler);
+        return this;
+    }
+
+    /**
+     * Adds the page {@code /replica}, which needs no token, so that replicas can recover from each other. Call this
+     * before {@link #start}.
+     *
+     * @param names of the counters on the page.
+     */
+    public StatusPage replicaCounters(final List<String> names)
+    {
+        replicaCounters = names;
+        return this;
+    }
+
+    /** Adds the pages of the probes, which need no token. Call this before {@link #start}. */
+    public StatusPage probes(final Probes answers)
+    {
+        probes = answers;
+        return this;
+    }
+
+    /** Binds the port and accepts requests. */
     public StatusPage start()
     {
-        if (port == 0)
+        if (settings.port() == 0)
         {
             return this;
         }
-        pages = new HttpPages(host, port, THREADS)
-            .get("/health", (request) -> health())
-            .get("/status", (request) -> Reply.of(200, "application/json", status()))
-            .get("/metrics", (request) -> Reply.of(200, METRICS, metrics()));
+        pages = new HttpPageServer(settings.host(), settings.port(), settings.token())
+            .get("/status", (request) -> PageReply.of(200, JSON_TYPE, status()))
+            .get("/settings", (request) ->
+                PageReply.of(200, JSON_TYPE, JSON.writeValueAsString(descriptions.get()) + "\n"))
+            .get("/metrics", (request) -> PageReply.of(200, METRICS, metrics()));
+        if (probes != null)
+        {
+            pages.getPublic("/startedz", (request) -> probe("started", probes.startProblem()))
+                .getPublic("/livez", (request) -> probe("live", probes.threadProblem()))
+                .getPublic("/readyz", (request) -> probe("ready", probes.readinessProblem()))
+                .getPublic("/stopsafe", (request) -> probe("safe", probes.stopProblem()));
+        }
         if (queries != null)
         {
-            pages.post("/query", QUERY_BYTES_MAX, (request) -> answer(request.body()));
+            pages.post("/query", QUERY_BYTES_MAX, (request) -> result(request.body()));
         }
-        pages.start();
+        commands.forEach((path, handler) -> pages.command(path, handler));
+        if (!replicaCounters.isEmpty())
+        {
+            pages.getPublic("/replica", (request) -> PageReply.of(200, JSON_TYPE, replica()));
+        }
+        pages.start(counters.counter("http_refused_total", "HTTP requests refused or not finished in time")::increment);
         return this;
     }
 
@@ -115,24 +174,31 @@ public final class StatusPage implements AutoCloseable
         }
     }
 
-    private Reply answer(final byte[] query)
+    private PageReply result(final byte[] query)
     {
-        final byte[] answer = queries.apply(query);
-        if (answer == null)
+        byte[] result = null;
+        if (queryPermits.tryAcquire())
         {
-            return Reply.of(503, "no answer now; ask again, or another replica\n");
+            try
+            {
+                result = queries.apply(query);
+            }
+            finally
+            {
+                queryPermits.release();
+            }
         }
-        return answer.length == 0 ? Reply.of(400, "that is no query\n") : new Reply(200, MESSAGE, answer);
+        if (result == null)
+        {
+            return PageReply.of(503, "no result now; retry, or query another replica\n");
+        }
+        return result.length == 0 ? PageReply.of(400, "not a valid query\n") : new PageReply(200, MESSAGE, result);
     }
 
-    private Reply health()
+    private static PageReply probe(final String word, final String reason)
     {
-        final String reason = problem.get();
-        if (reason == null && isHealthy.getAsBoolean())
-        {
-            return Reply.of(200, "healthy\n");
-        }
-        return Reply.of(503, reason == null ? "not healthy\n" : "not healthy: " + reason + "\n");
+        return reason == null ? PageReply.of(200, word + "\n") :
+            PageReply.of(503, "not " + word + ": " + reason + "\n");
     }
 
     private String status() throws JsonProcessingException
@@ -145,17 +211,24 @@ public final class StatusPage implements AutoCloseable
         {
             status.put("problem", reason);
         }
-        for (final Counters.Entry entry : counters.entries())
+        for (final Counters.NamedCounter entry : counters.entries())
         {
             status.put(entry.name(), entry.counter().get());
         }
         return JSON.writeValueAsString(status) + "\n";
     }
 
+    private String replica() throws JsonProcessingException
+    {
+        final Map<String, Long> values = new LinkedHashMap<>();
+        replicaCounters.forEach((name) -> values.put(name, counters.value(name)));
+        return JSON.writeValueAsString(values) + "\n";
+    }
+
     private String metrics()
     {
         final StringBuilder metrics = new StringBuilder();
-        for (final Counters.Entry entry : counters.entries())
+        for (final Counters.NamedCounter entry : counters.entries())
         {
             final String name = "muster_" + entry.name();
             metrics.append("# HELP ").append(name).append(' ').append(entry.sentence()).append('\n')

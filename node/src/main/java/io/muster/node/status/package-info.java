@@ -1,7 +1,6 @@
 /**
- * What an operator sees of one process: its counters, and a page that shows them.
+ * The status of a process for operators: its counters, and an HTTP page that shows them.
  * <p>
- * Counters may be raised by any thread; the page is served by threads of its own, which only read. It never takes a
- * command.
+ * Any thread may increment counters. The page has threads of its own, which only read; it accepts no commands.
  */
 package io.muster.node.status;

@@ -18,7 +18,7 @@ import java.util.Map;
 
 import static org.junit.jupiter.api.Assertions.assertNull;
 
-/** A capture whose writer and clock a test moves by hand. */
+/** A capture whose writer and clock are controlled by the test. */
 abstract class CaptureFixture
 {
     static final int MESSAGE_BYTES = 1000;
@@ -31,8 +31,8 @@ abstract class CaptureFixture
     final ByteArrayOutputStream err = new ByteArrayOutputStream();
     final UnsafeBuffer message = new UnsafeBuffer(new byte[MESSAGE_BYTES]);
     long nowMs = 1_700_000_000_000L;
-    /** Run whenever the writer looks at its clock. */
-    Runnable whenAsked = () -> {};
+    /** Runs whenever the writer reads its clock. */
+    Runnable onClockRead = () -> {};
     Capture capture;
     CaptureRing ring;
     CaptureWriter writer;
@@ -54,14 +54,14 @@ abstract class CaptureFixture
     void open(final Capture opened)
     {
         capture = opened;
-        ring = capture.ring();
+        ring = capture.createRing();
         writer = new CaptureWriter(capture, settings(), NodeKind.GAME, 9, this::time, new PrintStream(err, true));
         writer.onStart();
     }
 
     private long time()
     {
-        whenAsked.run();
+        onClockRead.run();
         return nowMs;
     }
 
@@ -77,10 +77,10 @@ abstract class CaptureFixture
         return new CaptureSettings(Settings.of(null, set));
     }
 
-    void say(final long peer, final int length)
+    void captureMessage(final long peer, final int length)
     {
         message.putInt(0, (int)peer);
-        ring.begin();
+        ring.beginBatch();
         final int index = ring.claim(CaptureWay.FROM_PLAYER, peer, 0, length);
         if (index > 0)
         {
@@ -93,7 +93,7 @@ abstract class CaptureFixture
     {
         for (int i = 0; i < messages; i++)
         {
-            say(counters.value("capture_messages_total"), MESSAGE_BYTES);
+            captureMessage(counters.value("capture_messages_total"), MESSAGE_BYTES);
             writer.doWork();
         }
     }
@@ -113,7 +113,7 @@ abstract class CaptureFixture
             {
                 lengths.add(reader.length());
             }
-            assertNull(reader.damage());
+            assertNull(reader.corruption());
         }
         return lengths;
     }

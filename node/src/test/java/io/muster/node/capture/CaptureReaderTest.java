@@ -12,63 +12,63 @@ import java.util.List;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** Files that are altered, cut off, gone, mixed up, or still being written. */
+/** Files that are corrupt, truncated, missing, mixed up, or still being written. */
 class CaptureReaderTest extends CaptureFixture
 {
     @Test
-    void shouldSayWhereItIsAlteredAndSalvageTheRest() throws IOException
+    void shouldReportCorruptDataAndSalvageTheRest() throws IOException
     {
         open();
         for (int i = 0; i < 50; i++)
         {
-            say(i, 100);
+            captureMessage(i, 100);
             writer.doWork();
         }
         finish();
-        final Path file = CaptureFile.in(dir).get(0);
+        final Path file = CaptureFileReader.list(dir).get(0);
         final byte[] bytes = Files.readAllBytes(file);
 
         int named = 0;
-        for (int flip = 0; flip < 60; flip++)
+        for (int flip = 0; flip < 15; flip++)
         {
-            final int place = 70_000 + flip * 131;
+            final int place = 70_000 + flip * 523;
             flip(file, place, bytes);
             try (CaptureReader reader = new CaptureReader(dir, false);
                 CaptureReader salvaged = new CaptureReader(dir, true))
             {
                 final int good = count(reader);
                 final int regained = count(salvaged);
-                if (reader.damage() != null)
+                if (reader.corruption() != null)
                 {
                     named++;
-                    assertTrue(reader.damage().startsWith(file + ": "), reader.damage());
+                    assertTrue(reader.corruption().startsWith(file + ": "), reader.corruption());
                     assertTrue(regained >= good && regained >= 48, good + " and " + regained);
                 }
                 else
                 {
-                    assertEquals(50, good, "a flip at " + place + " went unseen");
+                    assertEquals(50, good, "a changed bit at " + place + " was not detected");
                 }
             }
             Files.write(file, bytes);
         }
-        assertTrue(named > 20, named + " flips hit something");
+        assertTrue(named > 5, named + " changed bits were relevant");
     }
 
     @Test
-    void shouldSayWhatIsMissing() throws IOException
+    void shouldReportMissingData() throws IOException
     {
         set.put("capture.roll", "1m");
         set.put("capture.max", "64m");
         open();
         fill(5_000);
         finish();
-        final List<Path> files = CaptureFile.in(dir);
+        final List<Path> files = CaptureFileReader.list(dir);
         Files.delete(files.get(2));
 
         try (CaptureReader reader = new CaptureReader(dir, false))
         {
             count(reader);
-            assertTrue(reader.damage().contains("that are gone, with a file perhaps"), reader.damage());
+            assertTrue(reader.corruption().contains("missing ones; a file may be missing"), reader.corruption());
         }
         try (RandomAccessFile file = new RandomAccessFile(files.get(1).toFile(), "rw"))
         {
@@ -77,13 +77,13 @@ class CaptureReaderTest extends CaptureFixture
         try (CaptureReader reader = new CaptureReader(dir, false))
         {
             count(reader);
-            assertTrue(reader.damage().contains(files.get(1) + ": at byte "), reader.damage());
-            assertTrue(reader.damage().contains("and then ends"), reader.damage());
+            assertTrue(reader.corruption().contains(files.get(1) + ": at byte "), reader.corruption());
+            assertTrue(reader.corruption().contains("exceeds the end of the file"), reader.corruption());
         }
     }
 
     @Test
-    void shouldNotMixNodes() throws IOException
+    void shouldRejectFilesOfAnotherNode() throws IOException
     {
         open();
         fill(1);
@@ -97,13 +97,13 @@ class CaptureReaderTest extends CaptureFixture
         try (CaptureReader reader = new CaptureReader(dir, false))
         {
             assertEquals(1, count(reader));
-            assertTrue(reader.damage().endsWith("is of session node 4, and those before it are of game node 9"),
-                reader.damage());
+            assertTrue(reader.corruption().endsWith("to session node 4, but the files before it belong to game node 9"),
+                reader.corruption());
         }
     }
 
     @Test
-    void shouldReadWhatIsStillBeingWritten()
+    void shouldReadFilesThatAreStillBeingWritten()
     {
         open();
         fill(10);

@@ -16,7 +16,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** The rings of threads: round and round, full, several at once. */
+/** Rings that wrap around, are full, or have several producers. */
 class CaptureRingTest extends CaptureFixture
 {
     private static final int THREADS = 4;
@@ -24,9 +24,9 @@ class CaptureRingTest extends CaptureFixture
 
     private long nowNs;
 
-    /** Messages of all lengths meet the ring's end with any room before it, that of less than a block included. */
+    /** Messages of all lengths meet every distance to the end of the ring, including less than one block. */
     @Test
-    void shouldGoRoundAndRound()
+    void shouldWrapAroundWithMessagesOfAllLengths()
     {
         set.put("capture.ring", "64k");
         set.put("capture.roll", "1g");
@@ -39,9 +39,9 @@ class CaptureRingTest extends CaptureFixture
             lengths.add(random.nextInt(i % 3 == 0 ? MESSAGE_BYTES : 40));
             if (random.nextInt(4) == 0)
             {
-                ring.claim(CaptureWay.TO_MASTER, 0, 0, random.nextInt(MESSAGE_BYTES)); // And not committed.
+                ring.claim(CaptureWay.TO_MASTER, 0, 0, random.nextInt(MESSAGE_BYTES)); // Never committed.
             }
-            say(i, lengths.get(i));
+            captureMessage(i, lengths.get(i));
             if (random.nextInt(30) == 0)
             {
                 writer.doWork();
@@ -53,9 +53,9 @@ class CaptureRingTest extends CaptureFixture
         assertEquals(lengths, readAll());
     }
 
-    /** Of bursts that fill the ring, each makes several batches, the ring's end in any of them. */
+    /** Each burst fills the ring and makes several batches; the end of the ring may be in any of them. */
     @Test
-    void shouldCutBurstsIntoBatches()
+    void shouldSplitBurstsIntoBatches()
     {
         set.put("capture.ring", "8m");
         set.put("capture.roll", "1g");
@@ -71,7 +71,7 @@ class CaptureRingTest extends CaptureFixture
             {
                 lengths.add(Math.min(large.capacity(), random.nextInt(1 << 4 + random.nextInt(17))));
                 left -= lengths.get(lengths.size() - 1);
-                ring.message(CaptureWay.TO_MASTER, large, 0, lengths.get(lengths.size() - 1));
+                ring.captureMessage(CaptureWay.TO_MASTER, large, 0, lengths.get(lengths.size() - 1));
             }
             writer.doWork();
         }
@@ -84,7 +84,7 @@ class CaptureRingTest extends CaptureFixture
     }
 
     @Test
-    void shouldForgetWhatIsNotCommitted()
+    void shouldDiscardUncommittedMessages()
     {
         open();
         assertTrue(ring.claim(CaptureWay.JOURNAL, 1, 1, 100) > 0);
@@ -92,20 +92,20 @@ class CaptureRingTest extends CaptureFixture
         assertEquals(0, ring.claim(CaptureWay.JOURNAL, 1, 1, 2 << 20));
         assertThrows(IllegalStateException.class, ring::commit);
         writer.doWork();
-        say(2, 10);
+        captureMessage(2, 10);
         finish();
 
         assertEquals(List.of(10), readAll());
     }
 
-    /** A clock that is set back does not turn a thread's messages around. */
+    /** If the clock is set back, the messages of a thread keep their order. */
     @Test
-    void shouldNotGoBackInTime()
+    void shouldKeepTheOrderWhenTheClockIsSetBack()
     {
         openWithClock();
         for (final long timeNs : new long[]{50, 70, 60, 80})
         {
-            sayAt(timeNs, ring, timeNs, 0);
+            captureAt(timeNs, ring, timeNs, 0);
         }
         finish();
 
@@ -121,15 +121,15 @@ class CaptureRingTest extends CaptureFixture
         }
     }
 
-    /** Each thread's messages are in its order, and all in the order of their times. */
+    /** The messages of each thread keep their order, and all messages are sorted by time. */
     @Test
-    void shouldBringWhatThreadsSayIntoTheOrderOfTime()
+    void shouldSortTheMessagesOfThreadsByTime()
     {
         openWithClock();
-        final CaptureRing other = capture.ring();
+        final CaptureRing other = capture.createRing();
         for (int i = 0; i < 1_000; i++)
         {
-            sayAt(i, i % 3 == 0 ? other : ring, i, 0);
+            captureAt(i, i % 3 == 0 ? other : ring, i, 0);
         }
         finish();
 
@@ -144,19 +144,19 @@ class CaptureRingTest extends CaptureFixture
         }
     }
 
-    /** Times may be as odd as a file that somebody made. */
+    /** A corrupt file may contain any times. */
     @Test
-    void shouldKnowTheOrderOfTimesThatAreFarApart()
+    void shouldSortTimesThatAreFarApart()
     {
         openWithClock();
-        final CaptureRing other = capture.ring();
+        final CaptureRing other = capture.createRing();
         for (final long timeNs : new long[]{Long.MIN_VALUE, -1, 5})
         {
-            sayAt(timeNs, ring, timeNs, 0);
+            captureAt(timeNs, ring, timeNs, 0);
         }
         for (final long timeNs : new long[]{-7, 4, 6, Long.MAX_VALUE})
         {
-            sayAt(timeNs, other, timeNs, 0);
+            captureAt(timeNs, other, timeNs, 0);
         }
         finish();
 
@@ -170,15 +170,15 @@ class CaptureRingTest extends CaptureFixture
         }
     }
 
-    /** More than a batch takes: what came at about one time is in one batch, whoever said it. */
+    /** If there is more data than fits into a batch, messages with similar times are still in the same batch. */
     @Test
-    void shouldShareABatchAmongThreads()
+    void shouldGiveAllThreadsAnEqualShareOfABatch()
     {
         openWithClock();
-        final CaptureRing other = capture.ring();
+        final CaptureRing other = capture.createRing();
         for (int i = 0; i < 5_000; i++)
         {
-            sayAt(i, i % 2 == 0 ? ring : other, i, MESSAGE_BYTES);
+            captureAt(i, i % 2 == 0 ? ring : other, i, MESSAGE_BYTES);
         }
         finish();
 
@@ -190,21 +190,21 @@ class CaptureRingTest extends CaptureFixture
             {
                 farthest = Math.max(farthest, Math.abs(i - (int)reader.captured().peer()));
             }
-            assertNull(reader.damage());
-            assertTrue(farthest < 10, farthest + " places from its own");
+            assertNull(reader.corruption());
+            assertTrue(farthest < 10, farthest + " positions off");
         }
     }
 
     @Test
-    void shouldLoseNothingOfThreadsThatSpeakWhileItIsWritten() throws InterruptedException
+    void shouldLoseNothingWhileThreadsAndWriterRunInParallel() throws InterruptedException
     {
         open();
         final List<Thread> threads = new ArrayList<>();
         for (int t = 1; t <= THREADS; t++)
         {
             final long peer = t;
-            final CaptureRing own = capture.ring();
-            threads.add(new Thread(() -> speak(own, peer), "speaker-" + t));
+            final CaptureRing own = capture.createRing();
+            threads.add(new Thread(() -> produce(own, peer), "producer-" + t));
         }
         threads.forEach(Thread::start);
         while (threads.stream().anyMatch(Thread::isAlive))
@@ -226,7 +226,7 @@ class CaptureRingTest extends CaptureFixture
                 assertEquals(number, reader.buffer().getInt(reader.offset()));
                 assertEquals(number, reader.buffer().getInt(reader.offset() + reader.length() - Integer.BYTES));
             }
-            assertNull(reader.damage());
+            assertNull(reader.corruption());
         }
         assertEquals(THREADS, next.size());
         assertTrue(next.values().stream().allMatch((count) -> count == OF_EACH), next::toString);
@@ -237,16 +237,16 @@ class CaptureRingTest extends CaptureFixture
         open(new Capture(settings().ringBytes, new CaptureCounters(counters()), () -> nowNs));
     }
 
-    private void sayAt(final long timeNs, final CaptureRing one, final long peer, final int length)
+    private void captureAt(final long timeNs, final CaptureRing one, final long peer, final int length)
     {
         nowNs = timeNs;
-        one.begin();
+        one.beginBatch();
         assertTrue(one.claim(CaptureWay.JOURNAL, peer, 0, length) > 0);
         one.commit();
     }
 
-    /** What finds no room is said again, as a test may and a node may not. */
-    private void speak(final CaptureRing own, final long peer)
+    /** Retries a message that finds no space, which a node never does. */
+    private void produce(final CaptureRing own, final long peer)
     {
         final UnsafeBuffer words = new UnsafeBuffer(new byte[MESSAGE_BYTES]);
         for (int i = 1; i <= OF_EACH; i++)
@@ -257,7 +257,7 @@ class CaptureRingTest extends CaptureFixture
             int index = 0;
             while (index == 0)
             {
-                own.begin();
+                own.beginBatch();
                 index = own.claim(CaptureWay.FROM_PLAYER, peer, 0, length);
             }
             own.buffer().putBytes(index, words, 0, length);

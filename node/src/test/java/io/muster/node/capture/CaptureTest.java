@@ -16,6 +16,7 @@ import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -28,34 +29,42 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 class CaptureTest extends CaptureFixture
 {
     @Test
-    void shouldCaptureNothingUnlessTold()
+    void shouldCaptureNothingWithoutADirectory()
     {
         set.put("capture.dir", "");
         final Capture off = Capture.of(settings(), counters);
 
-        final CaptureRing nothing = off.ring();
-        assertFalse(nothing.isOn());
-        nothing.message(CaptureWay.TO_MASTER, message, 0, 10);
-        off.turn(true);
-        assertFalse(nothing.isOn());
+        final CaptureRing nothing = off.createRing();
+        assertFalse(nothing.isEnabled());
+        nothing.captureMessage(CaptureWay.TO_MASTER, message, 0, 10);
+        off.setEnabled(true);
+        assertFalse(nothing.isEnabled());
     }
 
     @Test
-    void shouldReadWhatWasWritten()
+    void shouldAllowNoOtherUserToReadTheDirectory() throws IOException
+    {
+        Files.setPosixFilePermissions(dir, PosixFilePermissions.fromString("rwxr-xr-x"));
+        open();
+        assertEquals("rwx------", PosixFilePermissions.toString(Files.getPosixFilePermissions(dir)));
+    }
+
+    @Test
+    void shouldReadWrittenMessages()
     {
         open();
-        ring.position(77);
-        say(1, 10);
-        say(2, 0);
-        ring.moment(CaptureWay.PLAYER_WENT, 5, 6);
+        ring.logPosition(77);
+        captureMessage(1, 10);
+        captureMessage(2, 0);
+        ring.captureEvent(CaptureWay.PLAYER_WENT, 5, 6);
         writer.doWork();
-        say(3, MESSAGE_BYTES);
+        captureMessage(3, MESSAGE_BYTES);
         finish();
 
         try (CaptureReader reader = new CaptureReader(dir, false))
         {
             assertTrue(reader.next());
-            assertEquals(CaptureWay.FROM_PLAYER, reader.way());
+            assertEquals(CaptureWay.FROM_PLAYER, reader.direction());
             assertEquals(77, reader.captured().position());
             assertEquals(1, reader.captured().peer());
             assertEquals(10, reader.length());
@@ -64,22 +73,22 @@ class CaptureTest extends CaptureFixture
             assertEquals(9, reader.nodeId());
             assertTrue(Math.abs(reader.captured().timeNs() / 1_000_000 - System.currentTimeMillis()) < 60_000);
             assertTrue(reader.next() && reader.length() == 0);
-            assertTrue(reader.next() && reader.way() == CaptureWay.PLAYER_WENT);
+            assertTrue(reader.next() && reader.direction() == CaptureWay.PLAYER_WENT);
             assertEquals(6, reader.captured().userId());
             assertTrue(reader.next() && reader.length() == MESSAGE_BYTES);
             assertFalse(reader.next());
-            assertNull(reader.damage());
+            assertNull(reader.corruption());
         }
     }
 
-    /** Theirs maps files and trusts them; on files that are whole both must find the same. */
+    /** Chronicle's own reader maps files and trusts them. Both readers must find the same data in valid files. */
     @Test
-    void shouldReadTheSameBatchesAsChroniclesOwnReader() throws IOException
+    void shouldReadTheSameBatchesAsChroniclesReader() throws IOException
     {
         open();
         for (int i = 0; i < 3_000; i++)
         {
-            say(i, 1 + i % MESSAGE_BYTES);
+            captureMessage(i, 1 + i % MESSAGE_BYTES);
             if (i % 7 == 0)
             {
                 writer.doWork();
@@ -91,7 +100,7 @@ class CaptureTest extends CaptureFixture
         assertTrue(batchesOfBothReaders() > 400);
     }
 
-    /** Large batches and small ones share pages; so do the indexes that Chronicle puts between them. */
+    /** Large and small batches share pages, and so do the indexes that Chronicle writes between them. */
     @Test
     void shouldWriteBatchesOfAllSizesIntoOneFile() throws IOException
     {
@@ -101,20 +110,20 @@ class CaptureTest extends CaptureFixture
         {
             for (int k = i % 5_000 == 77 ? 1_500 : 1; k > 0; k--)
             {
-                say(++messages, 1 + messages % MESSAGE_BYTES);
+                captureMessage(++messages, 1 + messages % MESSAGE_BYTES);
             }
             writer.doWork();
         }
         finish();
 
-        assertEquals(1, CaptureFile.in(dir).size());
+        assertEquals(1, CaptureFileReader.list(dir).size());
         assertTrue(batchesOfBothReaders() > 69_000);
         assertEquals(messages, readAll().size());
     }
 
     private int batchesOfBothReaders() throws IOException
     {
-        final List<Integer> theirs = new ArrayList<>();
+        final List<Integer> chroniclesBatches = new ArrayList<>();
         try (SingleChronicleQueue queue = SingleChronicleQueueBuilder.binary(dir)
             .rollCycle(LegacyRollCycles.MINUTELY).readOnly(true).build();
             ExcerptTailer tailer = queue.createTailer())
@@ -126,97 +135,97 @@ class CaptureTest extends CaptureFixture
                     isOn = document.isPresent();
                     if (isOn)
                     {
-                        theirs.add((int)document.wire().bytes().readRemaining());
+                        chroniclesBatches.add((int)document.wire().bytes().readRemaining());
                     }
                 }
             }
         }
-        final List<Integer> ours = new ArrayList<>();
-        for (final Path file : CaptureFile.in(dir))
+        final List<Integer> ownBatches = new ArrayList<>();
+        for (final Path file : CaptureFileReader.list(dir))
         {
-            try (CaptureFile read = new CaptureFile(file))
+            try (CaptureFileReader read = new CaptureFileReader(file))
             {
                 while (read.next())
                 {
-                    ours.add(read.batchEnd() - read.messagesOffset() + 8 + read.batch().sbeBlockLength());
+                    ownBatches.add(read.batchEnd() - read.messagesOffset() + 8 + read.batch().sbeBlockLength());
                 }
             }
         }
-        assertEquals(theirs, ours);
-        return ours.size();
+        assertEquals(chroniclesBatches, ownBatches);
+        return ownBatches.size();
     }
 
     @Test
-    void shouldRollBySizeAndByAgeAndKeepToItsRoom()
+    void shouldRollFilesBySizeAndAgeAndDeleteTheOldest()
     {
         set.put("capture.roll", "1m");
         set.put("capture.max", "16m");
         open();
         fill(2_500);
-        assertEquals(3, CaptureFile.in(dir).size());
+        assertEquals(3, CaptureFileReader.list(dir).size());
         nowMs += 600_000;
         fill(1);
-        assertEquals(4, CaptureFile.in(dir).size());
+        assertEquals(4, CaptureFileReader.list(dir).size());
         fill(30_000);
         finish();
 
-        final long bytes = CaptureFile.in(dir).stream().mapToLong((file) -> file.toFile().length()).sum();
+        final long bytes = CaptureFileReader.list(dir).stream().mapToLong((file) -> file.toFile().length()).sum();
         assertTrue(bytes <= 16 << 20, bytes + " bytes");
         assertTrue(counters.value("capture_files_dropped_total") > 15);
         assertEquals(0, counters.value("capture_dropped_total"));
         try (CaptureReader reader = new CaptureReader(dir, false))
         {
-            assertTrue(reader.next() && reader.captured().peer() > 10_000, "the oldest are gone");
+            assertTrue(reader.next() && reader.captured().peer() > 10_000, "the oldest files are deleted");
             int count = 1;
             while (reader.next())
             {
                 count++;
             }
-            assertNull(reader.damage());
+            assertNull(reader.corruption());
             assertTrue(count > 3_000, count + " are left");
         }
     }
 
     @Test
-    void shouldDropAndCountWhatItCannotKeepUpWith()
+    void shouldDropAndCountMessagesWhenTheRingIsFull()
     {
         set.put("capture.ring", "64k");
         open();
         for (int i = 0; i < 100; i++)
         {
-            say(i, MESSAGE_BYTES);
+            captureMessage(i, MESSAGE_BYTES);
         }
         final long dropped = counters.value("capture_dropped_total");
         assertTrue(dropped > 30 && dropped < 60, dropped + " dropped");
         writer.doWork();
-        say(100, 10);
+        captureMessage(100, 10);
         message.setMemory(0, 10, (byte)0);
-        ring.message(CaptureWay.JOURNAL, new UnsafeBuffer(new byte[20_000]), 0, 20_000);
+        ring.captureMessage(CaptureWay.JOURNAL, new UnsafeBuffer(new byte[20_000]), 0, 20_000);
         finish();
 
-        assertEquals(dropped + 1, counters.value("capture_dropped_total"), "one was longer than the ring takes");
+        assertEquals(dropped + 1, counters.value("capture_dropped_total"), "one message was too long for the ring");
         assertEquals(100 - dropped + 1, readAll().size());
     }
 
     @Test
-    void shouldSaySoAndGoOnWhereThereIsNoDisk()
+    void shouldReportLackOfDiskSpaceOnceAndContinue()
     {
         set.put("capture.diskMin", "1000g");
         open();
-        say(1, 10);
+        captureMessage(1, 10);
         writer.doWork();
-        say(2, 10);
+        captureMessage(2, 10);
         writer.doWork();
 
         assertEquals(1, counters.value("capture_suspended"));
         assertEquals(2, counters.value("capture_dropped_total"));
-        assertTrue(err.toString().contains("M0111 nothing is captured: less than capture.diskMin"), err::toString);
+        assertTrue(err.toString().contains("M0111 capture suspended: less than capture.diskMin"), err::toString);
         assertEquals(1, err.toString().lines().count());
     }
 
-    /** Somebody deletes the directory under a running process; once it can be made again, all goes on. */
+    /** The directory is deleted while the process runs. Capturing continues once it can be created again. */
     @Test
-    void shouldBeginAnewAfterItsFilesAreGone() throws IOException
+    void shouldRecoverAfterItsFilesWereDeleted() throws IOException
     {
         final Path inner = dir.resolve("inner");
         set.put("capture.dir", inner.toString());
@@ -228,7 +237,7 @@ class CaptureTest extends CaptureFixture
         fill(1);
         fill(1);
         assertTrue(counters.value("capture_failures_total") > 0);
-        assertTrue(err.toString().contains("M0114 nothing is captured, cannot write in " + inner), err::toString);
+        assertTrue(err.toString().contains("M0114 capture suspended: cannot write in " + inner), err::toString);
 
         Files.delete(inner);
         nowMs += 10_000;
@@ -241,34 +250,34 @@ class CaptureTest extends CaptureFixture
             assertTrue(reader.next());
             assertEquals(2, reader.dropped());
             assertFalse(reader.next());
-            assertNull(reader.damage(), "what was not captured is counted, and no damage");
+            assertNull(reader.corruption(), "dropped messages are counted and do not make the capture corrupt");
         }
     }
 
-    /** A disk may hold the writer up; what came meanwhile would fill the ring during a pause. */
+    /** During a slow write the ring may fill up, so the writer must not pause afterwards. */
     @Test
-    void shouldGoOnWithoutAPauseWhereMuchHasComeMeanwhile()
+    void shouldContinueWithoutAPauseWhenARingIsFilling()
     {
         set.put("capture.ring", "64k");
         open();
-        say(0, MESSAGE_BYTES);
+        captureMessage(0, MESSAGE_BYTES);
         assertEquals(0, writer.doWork());
 
-        say(1, MESSAGE_BYTES);
-        whenAsked = () ->
+        captureMessage(1, MESSAGE_BYTES);
+        onClockRead = () ->
         {
             for (int i = 0; i < 10; i++)
             {
-                say(2, MESSAGE_BYTES);
+                captureMessage(2, MESSAGE_BYTES);
             }
         };
         assertEquals(1, writer.doWork());
-        whenAsked = () -> {};
+        onClockRead = () -> {};
         assertEquals(0, writer.doWork());
         assertEquals(0, counters.value("capture_dropped_total"));
     }
 
-    /** Whoever speaks allocates nothing, and so does the writer but for a few bytes a batch of Chronicle's own. */
+    /** The producer allocates nothing, and the writer only the few bytes for each batch that Chronicle needs. */
     @Test
     void shouldAllocateNothingPerMessage()
     {
@@ -280,10 +289,10 @@ class CaptureTest extends CaptureFixture
         {
             for (int k = 0; k < 50; k++)
             {
-                say(k, 100);
+                captureMessage(k, 100);
             }
-            ring.moment(CaptureWay.PLAYER_CAME, 1, 2);
-            ring.message(CaptureWay.TO_MASTER, message, 0, 100);
+            ring.captureEvent(CaptureWay.PLAYER_CAME, 1, 2);
+            ring.captureMessage(CaptureWay.TO_MASTER, message, 0, 100);
             writer.doWork();
         }
         final long bytes = threads.getCurrentThreadAllocatedBytes() - before;
@@ -293,16 +302,16 @@ class CaptureTest extends CaptureFixture
     }
 
     @Test
-    void shouldRefuseADirectoryThatAnotherProcessHas()
+    void shouldRejectADirectoryThatAnotherProcessUses()
     {
         open();
         final CodedException refusal = assertThrows(CodedException.class,
             () -> new CaptureWriter(capture, settings(), NodeKind.GAME, 2, () -> nowMs, System.err));
-        assertTrue(refusal.getMessage().startsWith("M0112 another process captures in " + dir), refusal::getMessage);
+        assertTrue(refusal.getMessage().startsWith("M0112 another process captures into " + dir), refusal::getMessage);
     }
 
     @Test
-    void shouldGoOnInAnotherFileAfterAKill() throws IOException
+    void shouldStartANewFileAfterAKill() throws IOException
     {
         open();
         fill(3);
@@ -312,7 +321,7 @@ class CaptureTest extends CaptureFixture
         fill(3);
         finish();
 
-        assertEquals(2, CaptureFile.in(dir).size());
+        assertEquals(2, CaptureFileReader.list(dir).size());
         assertEquals(6, readAll().size());
     }
 }

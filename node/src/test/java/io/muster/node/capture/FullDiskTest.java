@@ -22,7 +22,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-/** A disk of 12 MiB, which takes the superuser to make. Chronicle maps files, and a mapped page needs a block. */
+/** Captures to a disk of 12 MiB, which only the superuser can create. Each page of a mapped file needs a disk block. */
 class FullDiskTest
 {
     private static final int MESSAGE_BYTES = 1_000;
@@ -43,11 +43,11 @@ class FullDiskTest
     {
         disk = Files.createDirectory(dir.resolve("disk"));
         assumeTrue(run("mount", "-t", "tmpfs", "-o", "size=12m", "tmpfs", disk.toString()) == 0,
-            "needs the superuser, to make a small disk");
+            "needs superuser rights to create a small disk");
         settings = new CaptureSettings(Settings.of(
             null, Map.of("capture.dir", disk.resolve("c").toString(), "capture.diskMin", "1m")));
         final Capture capture = Capture.of(settings, counters);
-        ring = capture.ring();
+        ring = capture.createRing();
         writer = new CaptureWriter(
             capture, settings, NodeKind.GAME, 1, System::currentTimeMillis, new PrintStream(err, true));
         writer.onStart();
@@ -64,22 +64,22 @@ class FullDiskTest
     }
 
     @Test
-    void shouldStopBeforeTheDiskIsFull() throws IOException
+    void shouldSuspendBeforeTheDiskIsFull() throws IOException
     {
-        say(20_000);
+        captureMessages(20_000);
 
         assertEquals(1, counters.value("capture_suspended"));
         assertEquals(0, counters.value("capture_failures_total"));
         assertTrue(Files.getFileStore(disk).getUsableSpace() >= 1 << 20);
-        assertTrue(err.toString().contains("M0111 nothing is captured"), err::toString);
+        assertTrue(err.toString().contains("M0111 capture suspended"), err::toString);
         assertEquals(20_000, readable() + counters.value("capture_dropped_total"));
     }
 
-    /** Faster than the writer looks; Java gets a fault where it writes to a page. */
+    /** The disk fills faster than the writer checks it, so a page fault fails with an error of the JVM. */
     @Test
-    void shouldOutliveADiskThatSomebodyElseFills()
+    void shouldSurviveADiskThatAnotherProcessFills()
     {
-        say(3_000);
+        captureMessages(3_000);
         try (OutputStream filler = Files.newOutputStream(disk.resolve("filler")))
         {
             final byte[] block = new byte[4096];
@@ -90,20 +90,20 @@ class FullDiskTest
         }
         catch (final IOException full)
         {
-            say(3_000);
+            captureMessages(3_000);
         }
 
         assertTrue(counters.value("capture_dropped_total") >= 2_000, "dropped");
-        assertTrue(err.toString().contains("nothing is captured"), err::toString);
+        assertTrue(err.toString().contains("capture suspended"), err::toString);
         assertEquals(6_000, readable() + counters.value("capture_dropped_total"));
         assertTrue(readable() > 2_500, "what was captured before");
     }
 
-    private void say(final int messages)
+    private void captureMessages(final int messages)
     {
         for (int i = 1; i <= messages; i++)
         {
-            ring.message(CaptureWay.JOURNAL, message, 0, MESSAGE_BYTES);
+            ring.captureMessage(CaptureWay.JOURNAL, message, 0, MESSAGE_BYTES);
             if (i % 50 == 0)
             {
                 writer.doWork();

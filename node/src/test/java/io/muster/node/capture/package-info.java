@@ -1,2 +1,2 @@
-/** Captures written by Chronicle Queue and read by ours, whole, damaged, and while they are written. */
+/** Tests of captures that Chronicle Queue has written: valid, corrupt, and still being written. */
 package io.muster.node.capture;

@@ -20,15 +20,15 @@ class ErrorCodeTest
     private static final String PRELUDE = """
         # Error codes
 
-        A process that cannot start or continue prints `muster: M0110 ...`, a sentence about the case and, on a second
-        line, what to do. A code never gets a second meaning. This page is made from `ErrorCode`.
+        A process that cannot start or continue prints `muster: M0110 ...` and a sentence about the case. A second line
+        says what to do. This page is generated from `ErrorCode`.
 
         | code | meaning | what to do | exit status |
         |---|---|---|---|
         """;
 
     @Test
-    void shouldGiveEachErrorACodeOfItsOwn()
+    void shouldHaveUniqueCodes()
     {
         final long codes = Arrays.stream(ErrorCode.values()).map(ErrorCode::code).distinct().count();
 
@@ -37,7 +37,7 @@ class ErrorCodeTest
     }
 
     @Test
-    void shouldSayWhoMustActByTheExitStatus()
+    void shouldDistinguishBugsRequestsAndTheSystemByTheExitStatus()
     {
         assertEquals(1, ErrorCode.BUG.exitStatus());
         assertEquals(2, ErrorCode.SETTING_UNKNOWN.exitStatus());
@@ -45,7 +45,7 @@ class ErrorCodeTest
     }
 
     @Test
-    void shouldKnowWhatWentWrongWhoeverNoticedIt()
+    void shouldFindTheCodeOfAnyException()
     {
         assertEquals(ErrorCode.DISK_FULL, errorOf(new StorageSpaceException("low")));
         assertEquals(ErrorCode.DISK_FULL,
@@ -58,15 +58,15 @@ class ErrorCodeTest
     }
 
     @Test
-    void shouldPrintWhatToDoOnASecondLine()
+    void shouldPrintTheHintOnASecondLine()
     {
         assertEquals("muster: M0110 port 7 is taken" + System.lineSeparator() +
-            "hint: free the port, or choose another one", ErrorCode.PORT_IN_USE.because("port 7 is taken").report());
-        assertEquals("muster: M0205 it ended", ErrorCode.NODE_FAILED.because("it ended").report());
+            "hint: free the port, or choose another one", ErrorCode.PORT_IN_USE.exception("port 7 is taken").report());
+        assertEquals("muster: M0205 it ended", ErrorCode.NODE_FAILED.exception("it ended").report());
     }
 
     @Test
-    void shouldPrintItsCodeInAsciiInEveryLocale()
+    void shouldPrintCodesInAsciiForEveryLocale()
     {
         final Locale usual = Locale.getDefault();
         try
@@ -83,9 +83,9 @@ class ErrorCodeTest
         }
     }
 
-    /** Operators search the page for a code; {@code -Derrors.rewrite=true} writes it anew. */
+    /** Operators search the page for a code; {@code -Derrors.rewrite=true} rewrites it. */
     @Test
-    void shouldBeWhatThePageSays() throws IOException
+    void shouldMatchTheErrorPage() throws IOException
     {
         final StringBuilder text = new StringBuilder(PRELUDE);
         for (final ErrorCode error : ErrorCode.values())

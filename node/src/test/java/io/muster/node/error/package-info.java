@@ -1,2 +1,2 @@
-/** Tests of the codes that operators see. */
+/** Tests of the error codes for operators. */
 package io.muster.node.error;

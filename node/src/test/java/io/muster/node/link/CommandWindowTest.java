@@ -21,11 +21,11 @@ class CommandWindowTest
     private final UnsafeBuffer copy = new UnsafeBuffer(new byte[1024]);
 
     @Test
-    void shouldKeepCommandsAsTheyTravelUntilTheyAreApplied()
+    void shouldStoreCommandsUntilTheyAreApplied()
     {
         final long seed = new Random().nextLong();
         final Random random = new Random(seed);
-        final Deque<byte[]> kept = new ArrayDeque<>();
+        final Deque<byte[]> expected = new ArrayDeque<>();
         for (int i = 0; i < 20_000; i++)
         {
             final byte[] bytes = new byte[8 + random.nextInt(120)];
@@ -33,23 +33,23 @@ class CommandWindowTest
             command.putBytes(0, bytes);
             if (window.append(command, 0, bytes.length))
             {
-                kept.add(bytes);
+                expected.add(bytes);
             }
             if (random.nextInt(4) == 0)
             {
-                final int applied = random.nextInt(kept.size() + 1);
+                final int applied = random.nextInt(expected.size() + 1);
                 window.trim(window.firstSeq() + applied - 1);
-                for (int gone = 0; gone < applied; gone++)
+                for (int removed = 0; removed < applied; removed++)
                 {
-                    kept.remove();
+                    expected.remove();
                 }
             }
-            assertSame(kept, "seed " + seed);
+            assertSame(expected, "seed " + seed);
         }
     }
 
     @Test
-    void shouldBeFullInBytesAndInCommands()
+    void shouldLimitBytesAndCommands()
     {
         for (int i = 0; i < 16; i++)
         {
@@ -64,7 +64,7 @@ class CommandWindowTest
     }
 
     @Test
-    void shouldFillABatchWithWholeCommands()
+    void shouldFillABatchWithCompleteCommands()
     {
         for (int i = 0; i < 5; i++)
         {
@@ -79,7 +79,7 @@ class CommandWindowTest
     }
 
     @Test
-    void shouldThrowWhenMoreIsAppliedThanWasSent()
+    void shouldThrowWhenMoreCommandsAreAppliedThanSent()
     {
         window.append(command, 0, 8);
 
@@ -87,7 +87,7 @@ class CommandWindowTest
     }
 
     @Test
-    void shouldNumberFromOneAgainWhenCleared()
+    void shouldStartAgainAtOneWhenCleared()
     {
         window.append(command, 0, 8);
         window.clear();
@@ -97,18 +97,18 @@ class CommandWindowTest
         assertEquals(0, window.bytes());
     }
 
-    private void assertSame(final Deque<byte[]> kept, final String seed)
+    private void assertSame(final Deque<byte[]> expected, final String seed)
     {
-        assertEquals(kept.size(), window.count(), seed);
-        if (kept.isEmpty())
+        assertEquals(expected.size(), window.count(), seed);
+        if (expected.isEmpty())
         {
             return;
         }
 
-        final int length = window.copy(window.firstSeq(), kept.size(), copy, 0);
+        final int length = window.copy(window.firstSeq(), expected.size(), copy, 0);
         assertEquals(length, window.bytes(), seed);
         int at = 0;
-        for (final byte[] bytes : kept)
+        for (final byte[] bytes : expected)
         {
             assertEquals(bytes.length, copy.getShort(at, ByteOrder.LITTLE_ENDIAN), seed);
             final byte[] there = new byte[bytes.length];

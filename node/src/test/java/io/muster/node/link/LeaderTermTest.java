@@ -15,11 +15,15 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 class LeaderTermTest
 {
     private final LinkCounters counters = new LinkCounters(new Counters());
-    private final Link link = new Link(
-        NodeModel.settings("link.window", "16k"), NodeModel.registration("localhost:1"), new NodeModel(), counters, 1);
+    private final LinkProtocol link = new LinkProtocol(
+        RecordingNode.settings("link.window", "16k"),
+        RecordingNode.registration("localhost:1"),
+        new RecordingNode(),
+        counters,
+        1);
     private long nowNs = Long.MAX_VALUE;
 
-    private void hearOfTerm(final int nodeId, final long leadershipTermId)
+    private void receiveTerm(final int nodeId, final long leadershipTermId)
     {
         final UnsafeBuffer buffer = new UnsafeBuffer(new byte[64]);
         final LeaderTermEncoder term = new LeaderTermEncoder()
@@ -31,24 +35,24 @@ class LeaderTermTest
     }
 
     @Test
-    void shouldBeLeftBehindWhenALeaderToldOfItsTermAndTheClusterDidNot()
+    void shouldReplaceTheSessionWhenOnlyTheLeaderReportsItsTerm()
     {
-        assertFalse(link.isLeftBehind(nowNs, 0));
+        assertFalse(link.isSessionStale(nowNs, 0));
 
-        hearOfTerm(NodeModel.NODE_ID, 5);
-        assertFalse(link.isLeftBehind(nowNs, 4), "the cluster has a moment to tell as well");
+        receiveTerm(RecordingNode.NODE_ID, 5);
+        assertFalse(link.isSessionStale(nowNs, 4), "the cluster has some time to report the leader too");
 
         nowNs += TimeUnit.MILLISECONDS.toNanos(200);
-        assertTrue(link.isLeftBehind(nowNs, 4));
-        assertFalse(link.isLeftBehind(nowNs, 5));
+        assertTrue(link.isSessionStale(nowNs, 4));
+        assertFalse(link.isSessionStale(nowNs, 5));
     }
 
     @Test
-    void shouldNotHearOfAnOlderTermOrAnotherNodes()
+    void shouldIgnoreAnOlderTermAndThatOfAnotherNode()
     {
-        hearOfTerm(NodeModel.NODE_ID, 5);
-        hearOfTerm(NodeModel.NODE_ID, 4);
-        hearOfTerm(NodeModel.NODE_ID + 1, 6);
+        receiveTerm(RecordingNode.NODE_ID, 5);
+        receiveTerm(RecordingNode.NODE_ID, 4);
+        receiveTerm(RecordingNode.NODE_ID + 1, 6);
 
         assertEquals(5, link.leadershipTermId());
     }

@@ -21,12 +21,12 @@ class LinkAllocationTest
     private static final long INCARNATION = 1;
     private static final int ROUNDS = 50_000;
 
-    private final Deaf node = new Deaf();
-    private final NodeModel commands = new NodeModel();
+    private final CountingListener node = new CountingListener();
+    private final RecordingNode commands = new RecordingNode();
     private final LinkCounters counters = new LinkCounters(new Counters());
-    private final Link link = new Link(
-        NodeModel.settings(), NodeModel.registration("localhost:1"), node, counters, INCARNATION);
-    private final Ingress ingress = new Wide();
+    private final LinkProtocol link = new LinkProtocol(
+        RecordingNode.settings(), RecordingNode.registration("localhost:1"), node, counters, INCARNATION);
+    private final Ingress ingress = new UnlimitedIngress();
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
     private final EventBatchEncoder eventBatch = new EventBatchEncoder();
     private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[256]);
@@ -40,20 +40,20 @@ class LinkAllocationTest
     void shouldNotAllocatePerCommandOrEvent()
     {
         link.poll(nowNs, ingress);
-        hear(nodeRegistered.wrapAndApplyHeader(event, 0, header).leaseMs(1).encodedLength());
+        receive(nodeRegistered.wrapAndApplyHeader(event, 0, header).leaseMs(1).encodedLength());
         assertTrue(link.isRegistered());
 
-        live();
+        sendAndReceive();
         final ThreadMXBean threads = (ThreadMXBean)ManagementFactory.getThreadMXBean();
         final long before = threads.getCurrentThreadAllocatedBytes();
-        live();
+        sendAndReceive();
         final long allocated = threads.getCurrentThreadAllocatedBytes() - before;
 
         assertEquals(2 * ROUNDS, node.events);
         assertTrue(allocated < ROUNDS, allocated + " bytes allocated in " + ROUNDS + " rounds");
     }
 
-    private void live()
+    private void sendAndReceive()
     {
         for (int i = 0; i < ROUNDS; i++)
         {
@@ -61,24 +61,24 @@ class LinkAllocationTest
             assertTrue(link.send(commands.command(), 0, commands.encode(i)));
             link.poll(nowNs, ingress);
             seq++;
-            hear(userLeft.wrapAndApplyHeader(event, 0, header).connectionId(1).userId(i).encodedLength());
+            receive(userLeft.wrapAndApplyHeader(event, 0, header).connectionId(1).userId(i).encodedLength());
         }
     }
 
-    /** Each event tells that one more command was applied. */
-    private void hear(final int encodedLength)
+    /** Receives a batch with one event, which also reports one more applied command. */
+    private void receive(final int encodedLength)
     {
         eventBatch.wrapAndApplyHeader(buffer, 0, header)
             .incarnation(INCARNATION)
             .firstEventSeq(seq)
             .appliedCommandSeq(seq)
             .position(seq)
-            .nodeId(NodeModel.NODE_ID)
+            .nodeId(RecordingNode.NODE_ID)
             .eventsCount(1).next().putMessage(event, 0, MessageHeaderEncoder.ENCODED_LENGTH + encodedLength);
         link.onEventBatch(nowNs, buffer, 0, MessageHeaderEncoder.ENCODED_LENGTH + eventBatch.encodedLength());
     }
 
-    private static final class Wide implements Ingress
+    private static final class UnlimitedIngress implements Ingress
     {
         @Override
         public int messageBytesMax()
@@ -93,7 +93,7 @@ class LinkAllocationTest
         }
     }
 
-    private static final class Deaf implements LinkListener
+    private static final class CountingListener implements LinkListener
     {
         long events;
 

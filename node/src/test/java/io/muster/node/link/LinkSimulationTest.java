@@ -18,7 +18,7 @@ import java.util.stream.LongStream;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** A link over ways that lose, repeat and mix up what they carry. Then the ways heal, and all must have arrived. */
+/** A link over a network that loses, duplicates and reorders messages. Once the network recovers, all must arrive. */
 class LinkSimulationTest
 {
     private static final long COMMANDS = 2_000;
@@ -31,86 +31,86 @@ class LinkSimulationTest
 
     @ParameterizedTest(name = "seed {0}")
     @MethodSource("seeds")
-    void shouldApplyEachCommandOnceAndShowEachEventOnceWhateverIsLost(final long seed)
+    void shouldApplyEachCommandAndDeliverEachEventOnce(final long seed)
     {
-        final World world = new World(seed);
+        final LossyNetwork network = new LossyNetwork(seed);
         long sent = 0;
         for (int step = 0; step < 20_000 && sent < COMMANDS; step++)
         {
-            while (sent < COMMANDS && world.random.nextInt(3) > 0 && world.send(sent + 1))
+            while (sent < COMMANDS && network.random.nextInt(3) > 0 && network.send(sent + 1))
             {
                 sent++;
             }
-            world.step();
+            network.step();
         }
-        world.heal();
-        for (int step = 0; step < 50_000 && (sent < COMMANDS || world.master.applied.size() < COMMANDS); step++)
+        network.heal();
+        for (int step = 0; step < 50_000 && (sent < COMMANDS || network.master.applied.size() < COMMANDS); step++)
         {
-            while (sent < COMMANDS && world.send(sent + 1))
+            while (sent < COMMANDS && network.send(sent + 1))
             {
                 sent++;
             }
-            world.step();
+            network.step();
         }
         for (int step = 0; step < 5_000; step++)
         {
-            world.step();
+            network.step();
         }
 
-        assertEquals(LongStream.rangeClosed(1, COMMANDS).boxed().toList(), world.master.applied);
-        assertEquals(LinkTest.answersTo(COMMANDS), world.node.usersLeft);
-        assertEquals(List.of(), world.node.downs);
-        assertEquals(0, world.master.outboxSize(), "every event is acknowledged");
+        assertEquals(LongStream.rangeClosed(1, COMMANDS).boxed().toList(), network.master.applied);
+        assertEquals(LinkProtocolTest.repliesTo(COMMANDS), network.node.usersLeft);
+        assertEquals(List.of(), network.node.downs);
+        assertEquals(0, network.master.outboxSize(), "every event is acknowledged");
     }
 
     @ParameterizedTest(name = "seed {0}")
     @MethodSource("seeds")
-    void shouldComeBackWheneverItIsPutOut(final long seed)
+    void shouldRegisterAgainWheneverItIsDeclaredDown(final long seed)
     {
-        final World world = new World(seed);
+        final LossyNetwork network = new LossyNetwork(seed);
         for (int step = 0; step < 20_000; step++)
         {
-            if (world.random.nextInt(500) == 0)
+            if (network.random.nextInt(500) == 0)
             {
-                world.master.declareDown(RefusalCode.LEASE_EXPIRED);
+                network.master.declareDown(RefusalCode.LEASE_EXPIRED);
             }
-            else if (world.random.nextInt(2_000) == 0)
+            else if (network.random.nextInt(2_000) == 0)
             {
-                world.master.forget();
+                network.master.forget();
             }
-            world.send(step);
-            world.step();
+            network.send(step);
+            network.step();
         }
-        world.heal();
+        network.heal();
         for (int step = 0; step < 20_000; step++)
         {
-            world.step();
+            network.step();
         }
 
-        assertTrue(world.link.isRegistered());
-        assertEquals(world.link.incarnation(), world.master.incarnation());
-        assertEquals(world.node.registered - 1, world.node.downs.size());
-        assertInOrder(world.master.applied);
-        assertInOrder(world.node.usersLeft);
+        assertTrue(network.link.isRegistered());
+        assertEquals(network.link.incarnation(), network.master.incarnation());
+        assertEquals(network.node.registered - 1, network.node.downs.size());
+        assertInOrder(network.master.applied);
+        assertInOrder(network.node.usersLeft);
     }
 
     private static void assertInOrder(final List<Long> users)
     {
         for (int i = 1; i < users.size(); i++)
         {
-            assertTrue(users.get(i - 1) < users.get(i), "twice or out of order: " + users.get(i));
+            assertTrue(users.get(i - 1) < users.get(i), "duplicate or out of order: " + users.get(i));
         }
     }
 
-    /** The link, the master, and what is on its way between them. */
-    private static final class World implements Ingress
+    /** The link, the master, and the messages in flight between them. */
+    private static final class LossyNetwork implements Ingress
     {
         final Random random;
-        final MasterModel master = new MasterModel(NodeModel.NODE_ID);
-        final NodeModel node = new NodeModel();
-        final Link link = new Link(
-            NodeModel.settings("link.window", "16k", "link.resend", "50ms"),
-            NodeModel.registration("localhost:1"), node, new LinkCounters(new Counters()), 1);
+        final MasterModel master = new MasterModel(RecordingNode.NODE_ID);
+        final RecordingNode node = new RecordingNode();
+        final LinkProtocol link = new LinkProtocol(
+            RecordingNode.settings("link.window", "16k", "link.resend", "50ms"),
+            RecordingNode.registration("localhost:1"), node, new LinkCounters(new Counters()), 1);
 
         private final List<byte[]> batches = new ArrayList<>();
         private final List<byte[]> events = new ArrayList<>();
@@ -119,7 +119,7 @@ class LinkSimulationTest
         private int chaosPercent;
         private long nowNs;
 
-        World(final long seed)
+        LossyNetwork(final long seed)
         {
             random = new Random(seed);
             lossPercent = random.nextInt(40);
@@ -173,18 +173,18 @@ class LinkSimulationTest
             return true;
         }
 
-        private void put(final List<byte[]> way, final DirectBuffer from, final int offset, final int length)
+        private void put(final List<byte[]> ingress, final DirectBuffer from, final int offset, final int length)
         {
             final byte[] bytes = new byte[length];
             from.getBytes(offset, bytes);
-            way.add(bytes);
+            ingress.add(bytes);
         }
 
-        /** Each packet is lost, or arrives, or arrives and is left on the way to arrive again later. */
-        private void carry(final List<byte[]> way, final Consumer<byte[]> to)
+        /** Loses or delivers each message. A delivered one may stay in flight and arrive again later. */
+        private void carry(final List<byte[]> ingress, final Consumer<byte[]> to)
         {
-            final List<byte[]> carried = List.copyOf(way);
-            way.clear();
+            final List<byte[]> carried = List.copyOf(ingress);
+            ingress.clear();
             for (final byte[] bytes : carried)
             {
                 if (!happens(lossPercent))
@@ -192,7 +192,7 @@ class LinkSimulationTest
                     to.accept(bytes);
                     if (happens(chaosPercent))
                     {
-                        way.add(bytes);
+                        ingress.add(bytes);
                     }
                 }
             }

@@ -6,8 +6,11 @@ import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
 import io.muster.codecs.RefusalCode;
 import io.muster.node.Await;
+import io.muster.node.NodeSettings;
 import io.muster.node.Preflight;
 import io.muster.node.capture.Capture;
+import io.muster.node.peer.PeerAuthentication;
+import io.muster.node.settings.Settings;
 import io.muster.node.status.Counters;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterEach;
@@ -15,67 +18,90 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.BooleanSupplier;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** The link over real Aeron: one cluster member, whose service is scripted. */
+/** The link over real Aeron, with a cluster of one member and a scripted service. */
 class MasterLinkTest
 {
     @TempDir
     private Path directory;
 
-    private final NodeModel node = new NodeModel();
-    private final String eventEndpoint = "127.0.0.1:" + Preflight.udpPort("127.0.0.1", 0);
+    private final RecordingNode node = new RecordingNode();
+    private final String eventEndpoint = "127.0.0.1:" + Preflight.resolveUdpPort("127.0.0.1", 0);
+    private final List<PeerAuthentication> authentications = new ArrayList<>();
     private ScriptedCluster cluster;
     private MediaDriver driver;
     private Aeron aeron;
     private MasterLink link;
 
     @BeforeEach
-    void start()
+    void start() throws IOException
     {
-        cluster = new ScriptedCluster(directory, eventEndpoint);
-        driver = MediaDriver.launch(new MediaDriver.Context()
+        cluster = new ScriptedCluster(directory, eventEndpoint, authentication());
+        driver = MediaDriver.launch(authentication().applyTo(new MediaDriver.Context())
             .aeronDirectoryName(CommonContext.generateRandomDirName())
             .threadingMode(ThreadingMode.SHARED)
             .mtuLength(8192)
             .dirDeleteOnStart(true)
             .dirDeleteOnShutdown(true));
         aeron = Aeron.connect(new Aeron.Context().aeronDirectoryName(driver.aeronDirectoryName()));
-        final LinkSettings settings = NodeModel.settings(
+        final LinkSettings settings = RecordingNode.settings(
             "master.members", cluster.members(),
             "node.mtu", "8k",
             "link.messageTimeout", "2s",
             "link.newLeaderTimeout", "2s",
             "link.resend", "200ms");
-        link = new MasterLink(settings, aeron, NodeModel.registration(eventEndpoint), node, new Counters(),
-            Capture.OFF.ring());
+        link = new MasterLink(settings, aeron, RecordingNode.registration(eventEndpoint), node, new Counters(),
+            Capture.DISABLED.createRing());
+    }
+
+    /** Both processes have the key of the cluster. */
+    private PeerAuthentication authentication() throws IOException
+    {
+        final Path keyFile = directory.resolve("cluster.key");
+        if (!Files.exists(keyFile))
+        {
+            Files.createFile(keyFile,
+                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+            Files.writeString(keyFile, "0c".repeat(32));
+        }
+        final Settings settings = Settings.of(null, Map.of(NodeSettings.CLUSTER_KEY_FILE, keyFile.toString()));
+        authentications.add(
+            new PeerAuthentication(new NodeSettings(settings, "test"), new Counters(), System.err::println));
+        return authentications.get(authentications.size() - 1);
     }
 
     @AfterEach
     void stop()
     {
         CloseHelper.closeAll(link, aeron, driver, cluster);
+        CloseHelper.closeAll(authentications);
     }
 
     @Test
-    void shouldCarryCommandsAndEventsInOrder()
+    void shouldDeliverCommandsAndEventsInOrder()
     {
         awaitRegistered(1);
 
         sendAll(1, 20_000);
 
-        assertEquals(LinkTest.answersTo(20_000), node.usersLeft);
+        assertEquals(LinkProtocolTest.repliesTo(20_000), node.usersLeft);
         assertTrue(link.position() > 0);
     }
 
     @Test
-    void shouldRegisterAnewWhenItWasDeclaredDown()
+    void shouldRegisterAgainWhenItWasDeclaredDown()
     {
         awaitRegistered(1);
         cluster.declareDown(RefusalCode.LEASE_EXPIRED);
@@ -87,7 +113,7 @@ class MasterLinkTest
     }
 
     @Test
-    void shouldLoseNothingWhenTheClusterIsKilledAndComesBack()
+    void shouldLoseNothingWhenTheClusterIsKilledAndRestarted()
     {
         awaitRegistered(1);
         sendAll(1, 1_000);
@@ -95,10 +121,11 @@ class MasterLinkTest
         cluster.stop();
         send(1_501, 2_000);
         cluster.start();
-        await("the rest was applied", () -> cluster.applied() == 2_000);
-        await("the rest was answered", () -> node.usersLeft.size() == LinkTest.answersTo(2_000).size());
+        await("the remaining commands are applied", () -> cluster.applied() == 2_000);
+        await("the remaining events are received", () -> node.usersLeft.size() == LinkProtocolTest.repliesTo(
+            2_000).size());
 
-        assertEquals(LinkTest.answersTo(2_000), node.usersLeft);
+        assertEquals(LinkProtocolTest.repliesTo(2_000), node.usersLeft);
         assertEquals(List.of(), node.downs);
     }
 
@@ -116,8 +143,8 @@ class MasterLinkTest
     private void sendAll(final long firstUserId, final long lastUserId)
     {
         send(firstUserId, lastUserId);
-        await("all was applied", () -> cluster.applied() == lastUserId);
-        await("all was answered", () -> node.usersLeft.size() == LinkTest.answersTo(lastUserId).size());
+        await("all commands are applied", () -> cluster.applied() == lastUserId);
+        await("all events are received", () -> node.usersLeft.size() == LinkProtocolTest.repliesTo(lastUserId).size());
     }
 
     private void send(final long firstUserId, final long lastUserId)

@@ -22,8 +22,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * As much of the master as the link of one node needs: {@code UserDetach} is answered by {@code UserLeft} with the same
- * user. Answers to batches in order, once, as ARCHITECTURE.md says; everything is kept for the test to look at.
+ * The part of the master that the link of one node needs. It handles batches as ARCHITECTURE.md describes, and replies
+ * to {@code UserDetach} with {@code UserLeft} for the same user. Tests can read its whole state.
  */
 final class MasterModel
 {
@@ -39,11 +39,11 @@ final class MasterModel
     private final UserDetachDecoder userDetach = new UserDetachDecoder();
     private final int nodeId;
 
-    /** Users of the commands applied, in all incarnations. */
+    /** User ids of the applied commands, in all incarnations. */
     final List<Long> applied = new ArrayList<>();
-    /** Refusals to be told on the egress. */
+    /** Refusals to be sent to the egress. */
     final List<byte[]> refusals = new ArrayList<>();
-    private final List<Event> outbox = new ArrayList<>();
+    private final List<QueuedEvent> outbox = new ArrayList<>();
     private long incarnation;
     private long commandSeq;
     private long eventSeq;
@@ -53,7 +53,7 @@ final class MasterModel
     long batches;
     long position;
 
-    private record Event(long seq, long appliedCommandSeq, byte[] message)
+    private record QueuedEvent(long seq, long appliedCommandSeq, byte[] message)
     {
     }
 
@@ -96,7 +96,7 @@ final class MasterModel
         }
     }
 
-    /** The node was silent. */
+    /** Declares the node down, as after the end of its lease. */
     void declareDown(final RefusalCode code)
     {
         if (isUp)
@@ -104,25 +104,25 @@ final class MasterModel
             final UnsafeBuffer message = new UnsafeBuffer(new byte[64]);
             final int length = new NodeDownEncoder().wrapAndApplyHeader(message, 0, headerEncoder).code(code)
                 .encodedLength();
-            say(message, length);
+            appendEvent(message, length);
             isUp = false;
         }
     }
 
-    /** Everything of the past is forgotten, as if the node had never been. */
+    /** Deletes the node and its outbox. */
     void forget()
     {
         isUp = false;
         outbox.clear();
     }
 
-    /** Event batches from the acknowledged point, each written to the buffer and given to the sink. */
+    /** Writes event batches from the acknowledged event on, and passes each to the sink. */
     void sendEvents(final MutableDirectBuffer buffer, final BatchSink sink)
     {
         for (int from = 0; from < outbox.size(); from += EVENTS_PER_BATCH_MAX)
         {
-            final List<Event> some = outbox.subList(from, Math.min(outbox.size(), from + EVENTS_PER_BATCH_MAX));
-            final Event last = some.get(some.size() - 1);
+            final List<QueuedEvent> some = outbox.subList(from, Math.min(outbox.size(), from + EVENTS_PER_BATCH_MAX));
+            final QueuedEvent last = some.get(some.size() - 1);
             final EventBatchEncoder encoder = new EventBatchEncoder().wrapAndApplyHeader(buffer, 0, headerEncoder)
                 .incarnation(incarnation)
                 .firstEventSeq(some.get(0).seq)
@@ -130,7 +130,7 @@ final class MasterModel
                 .position(position)
                 .nodeId(nodeId);
             final EventBatchEncoder.EventsEncoder events = encoder.eventsCount(some.size());
-            for (final Event event : some)
+            for (final QueuedEvent event : some)
             {
                 events.next().putMessage(event.message, 0, event.message.length);
             }
@@ -160,7 +160,7 @@ final class MasterModel
 
     private void acknowledge(final long acked)
     {
-        check(acked <= eventSeq, "the node has acknowledged what was never said");
+        check(acked <= eventSeq, "the node has acknowledged an event that was never sent");
         ackedEventSeq = Math.max(ackedEventSeq, acked);
         outbox.removeIf((event) -> event.seq <= ackedEventSeq);
     }
@@ -170,7 +170,7 @@ final class MasterModel
     {
         if (firstSeq > commandSeq + 1)
         {
-            wantFromNext();
+            requestNextCommand();
             return;
         }
 
@@ -191,7 +191,7 @@ final class MasterModel
         if (commandSeq != commandSeqBefore && eventSeq == eventSeqBefore)
         {
             final UnsafeBuffer message = new UnsafeBuffer(new byte[64]);
-            say(message, new CommandsAppliedEncoder().wrapAndApplyHeader(message, 0, headerEncoder)
+            appendEvent(message, new CommandsAppliedEncoder().wrapAndApplyHeader(message, 0, headerEncoder)
                 .commandSeq(commandSeq).encodedLength());
         }
     }
@@ -205,17 +205,17 @@ final class MasterModel
             case RegisterNodeDecoder.TEMPLATE_ID ->
             {
                 check(commandSeq == 1, "a registration is the first command");
-                say(message, new NodeRegisteredEncoder().wrapAndApplyHeader(message, 0, headerEncoder)
+                appendEvent(message, new NodeRegisteredEncoder().wrapAndApplyHeader(message, 0, headerEncoder)
                     .leaseMs(leaseMs).encodedLength());
             }
             case UserDetachDecoder.TEMPLATE_ID ->
             {
                 final long userId = userDetach.wrapAndApplyHeader(buffer, at, header).userId();
                 applied.add(userId);
-                // Only some commands are answered, so that CommandsApplied is needed too.
+                // Some commands produce no event, so that CommandsApplied is tested too.
                 if (userId % 4 != 3)
                 {
-                    say(message, new UserLeftEncoder().wrapAndApplyHeader(message, 0, headerEncoder)
+                    appendEvent(message, new UserLeftEncoder().wrapAndApplyHeader(message, 0, headerEncoder)
                         .connectionId(0).userId(userId).encodedLength());
                 }
             }
@@ -224,29 +224,30 @@ final class MasterModel
         }
     }
 
-    private void wantFromNext()
+    private void requestNextCommand()
     {
         if (!isWantedTold)
         {
             isWantedTold = true;
             final UnsafeBuffer message = new UnsafeBuffer(new byte[64]);
-            say(message, new CommandsWantedEncoder().wrapAndApplyHeader(message, 0, headerEncoder)
+            appendEvent(message, new CommandsWantedEncoder().wrapAndApplyHeader(message, 0, headerEncoder)
                 .commandSeq(commandSeq + 1).encodedLength());
         }
     }
 
-    private void say(final UnsafeBuffer message, final int length)
+    private void appendEvent(final UnsafeBuffer message, final int length)
     {
         final byte[] bytes = new byte[MessageHeaderEncoder.ENCODED_LENGTH + length];
         message.getBytes(0, bytes);
-        outbox.add(new Event(++eventSeq, commandSeq, bytes));
+        outbox.add(new QueuedEvent(++eventSeq, commandSeq, bytes));
     }
 
     private void refuse(final long ofIncarnation, final RefusalCode code)
     {
-        final UnsafeBuffer message = new UnsafeBuffer(new byte[64]);
+        final UnsafeBuffer message = new UnsafeBuffer(new byte[128]);
         final int length = new LinkRefusedEncoder().wrapAndApplyHeader(message, 0, headerEncoder)
-            .incarnation(ofIncarnation).nodeId(nodeId).code(code).encodedLength();
+            .incarnation(ofIncarnation).nodeId(nodeId).code(code)
+            .otherIncarnation(incarnation).otherEndpoint("").encodedLength();
         final byte[] bytes = new byte[MessageHeaderEncoder.ENCODED_LENGTH + length];
         message.getBytes(0, bytes);
         refusals.add(bytes);

@@ -17,8 +17,9 @@ import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
 import io.aeron.logbuffer.Header;
 import io.muster.codecs.RefusalCode;
-import io.muster.codecs.Streams;
+import io.muster.codecs.StreamIds;
 import io.muster.node.TestPorts;
+import io.muster.node.peer.PeerAuthentication;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
@@ -29,7 +30,7 @@ import java.io.File;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 
-/** A cluster of one member whose service is a {@link MasterModel}: for the link over real Aeron. */
+/** A cluster of one member with a {@link MasterModel} as its service, for tests of the link over real Aeron. */
 final class ScriptedCluster implements AutoCloseable
 {
     private static final String HOST = "127.0.0.1";
@@ -37,18 +38,20 @@ final class ScriptedCluster implements AutoCloseable
     final int basePort = TestPorts.freeBlock();
     final String aeronDir = CommonContext.generateRandomDirName();
     private final Path directory;
-    private final Service service;
+    private final PeerAuthentication authentication;
+    private final ScriptedService service;
     private ClusteredMediaDriver driver;
     private ClusteredServiceContainer container;
 
-    ScriptedCluster(final Path directory, final String eventEndpoint)
+    ScriptedCluster(final Path directory, final String eventEndpoint, final PeerAuthentication authentication)
     {
         this.directory = directory;
-        service = new Service("aeron:udp?endpoint=" + eventEndpoint);
+        this.authentication = authentication;
+        service = new ScriptedService("aeron:udp?endpoint=" + eventEndpoint);
         start();
     }
 
-    /** Kill the member; {@link #start} brings it back, with the same log. */
+    /** Kills the member. {@link #start} restarts it with the same log. */
     void stop()
     {
         CloseHelper.closeAll(container, driver);
@@ -69,7 +72,7 @@ final class ScriptedCluster implements AutoCloseable
         return "0=" + HOST + ":" + basePort;
     }
 
-    /** The log goes on without the node. */
+    /** Declares the node down; the cluster continues. */
     void declareDown(final RefusalCode code)
     {
         service.declaredDown = code;
@@ -94,7 +97,7 @@ final class ScriptedCluster implements AutoCloseable
 
     private MediaDriver.Context driverContext()
     {
-        return new MediaDriver.Context()
+        return authentication.applyTo(new MediaDriver.Context())
             .aeronDirectoryName(aeronDir)
             .threadingMode(ThreadingMode.SHARED)
             .termBufferSparseFile(true)
@@ -137,8 +140,8 @@ final class ScriptedCluster implements AutoCloseable
             .archiveContext(localArchive());
     }
 
-    /** Sends events when there are new ones, and again every 50 ms. */
-    private static final class Service implements ClusteredService
+    /** Sends new events at once, and unacknowledged ones every 50 ms. */
+    private static final class ScriptedService implements ClusteredService
     {
         volatile RefusalCode declaredDown;
         volatile long applied;
@@ -149,9 +152,9 @@ final class ScriptedCluster implements AutoCloseable
         private MasterModel master;
         private ExclusivePublication events;
         private long sentNs;
-        private boolean isNews;
+        private boolean hasNewEvents;
 
-        Service(final String eventChannel)
+        ScriptedService(final String eventChannel)
         {
             this.eventChannel = eventChannel;
         }
@@ -159,9 +162,9 @@ final class ScriptedCluster implements AutoCloseable
         @Override
         public void onStart(final Cluster cluster, final Image snapshotImage)
         {
-            // All of it comes back from the log.
-            master = new MasterModel(NodeModel.NODE_ID);
-            events = cluster.aeron().addExclusivePublication(eventChannel, Streams.EVENTS);
+            // The whole state is replayed from the log.
+            master = new MasterModel(RecordingNode.NODE_ID);
+            events = cluster.aeron().addExclusivePublication(eventChannel, StreamIds.EVENTS);
         }
 
         @Override
@@ -179,7 +182,7 @@ final class ScriptedCluster implements AutoCloseable
                 session.offer(new UnsafeBuffer(refusal), 0, refusal.length);
             }
             master.refusals.clear();
-            isNews = true;
+            hasNewEvents = true;
             applied = master.applied.size();
             isUp = master.isUp();
         }
@@ -191,14 +194,14 @@ final class ScriptedCluster implements AutoCloseable
             {
                 master.declareDown(declaredDown);
                 declaredDown = null;
-                isNews = true;
+                hasNewEvents = true;
             }
-            if (!isNews && nowNs - sentNs < TimeUnit.MILLISECONDS.toNanos(50))
+            if (!hasNewEvents && nowNs - sentNs < TimeUnit.MILLISECONDS.toNanos(50))
             {
                 return 0;
             }
 
-            isNews = false;
+            hasNewEvents = false;
             sentNs = nowNs;
             master.sendEvents(buffer, (from, length) -> events.offer(from, 0, length));
             return 1;

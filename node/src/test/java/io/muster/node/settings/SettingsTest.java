@@ -22,7 +22,7 @@ class SettingsTest
     private Path directory;
 
     @Test
-    void shouldReadTheFileAndLetTheCommandLineWin() throws IOException
+    void shouldGiveTheCommandLinePrecedenceOverTheFile() throws IOException
     {
         final Settings settings = Settings.of(
             file("node { id = 3, host = localhost }"), Map.of("node.host", "elsewhere", "node.mtu", "8k"));
@@ -31,11 +31,11 @@ class SettingsTest
         assertEquals("elsewhere", settings.text("node.host", "here", "host"));
         assertEquals(8192, settings.bytes("node.mtu", "1408", "1k", "64k", "mtu"));
         assertEquals("default", settings.text("node.other", "default", "other"));
-        settings.finish();
+        settings.validate();
     }
 
     @Test
-    void shouldKnowUnits()
+    void shouldParseUnits()
     {
         final Settings settings = Settings.of(null, Map.of("a", "1500us", "b", "2 s", "c", "3m", "d", "on"));
 
@@ -46,13 +46,13 @@ class SettingsTest
     }
 
     @Test
-    void shouldRefuseAnUnknownSettingAndNameTheNearest() throws IOException
+    void shouldRejectAnUnknownSettingAndSuggestASimilarOne() throws IOException
     {
         final Settings settings = Settings.of(file("node.id = 3\n\nnode.playPrt = 4000\n"), Map.of());
         settings.count("node.id", 1, 1, 9, "id");
         settings.count("node.playPort", 0, 0, 65_535, "play");
 
-        final CodedException ex = assertThrows(CodedException.class, settings::finish);
+        final CodedException ex = assertThrows(CodedException.class, settings::validate);
 
         assertEquals(ErrorCode.SETTING_UNKNOWN, ex.error());
         assertTrue(ex.getMessage().startsWith("M0103 "), ex.getMessage());
@@ -61,19 +61,19 @@ class SettingsTest
     }
 
     @Test
-    void shouldNotGuessWhatIsTooFarAway()
+    void shouldSuggestNothingForAnUnrelatedName()
     {
         final Settings settings = Settings.of(null, Map.of("quite.different", "1"));
         settings.count("node.id", 1, 1, 9, "id");
 
-        final String message = assertThrows(CodedException.class, settings::finish).getMessage();
+        final String message = assertThrows(CodedException.class, settings::validate).getMessage();
 
         assertFalse(message.contains("did you mean"), message);
         assertTrue(message.contains("command line: quite.different"), message);
     }
 
     @Test
-    void shouldRefuseWhatIsOutOfRangeAndSayWhere() throws IOException
+    void shouldRejectValuesOutOfRangeWithTheirLine() throws IOException
     {
         final Settings settings = Settings.of(file("a = 11\nb = 1ms\nc = 1k"), Map.of());
 
@@ -86,7 +86,7 @@ class SettingsTest
     }
 
     @Test
-    void shouldRefuseWhatIsOfTheWrongForm() throws IOException
+    void shouldRejectMalformedValues() throws IOException
     {
         final Settings settings = Settings.of(file("a = ten\nb = 1 fortnight\nc = -1\nd = perhaps\ne = [1]"), Map.of());
 
@@ -100,18 +100,18 @@ class SettingsTest
     }
 
     @Test
-    void shouldRefuseWhatMustBeGivenOnlyOnceItWasExplained()
+    void shouldReportAMissingSettingOnlyAfterPrintingIt()
     {
         final Settings settings = Settings.of(null, Map.of());
 
         assertEquals("", settings.text("f", null, "to be given"));
-        settings.refuseUnknown();
-        assertEquals("f = \"\"  # (required) to be given\n", settings.page());
-        assertRefused(ErrorCode.SETTING_MISSING, "f:", settings::finish);
+        settings.rejectUnknown();
+        assertEquals("f = \"\"  # (required) to be given\n", settings.toText());
+        assertRefused(ErrorCode.SETTING_MISSING, "f:", settings::validate);
     }
 
     @Test
-    void shouldRefuseAFileThatIsNotThereOrNotHocon()
+    void shouldRejectAMissingOrMalformedFile()
     {
         assertRefused(ErrorCode.CONFIG_MISSING, "there is no readable settings file",
             () -> Settings.of(directory.resolve("absent.conf"), Map.of()));
@@ -124,7 +124,7 @@ class SettingsTest
     }
 
     @Test
-    void shouldRefuseSettingsThatContradictEachOther()
+    void shouldRejectContradictorySettings()
     {
         final Settings settings = Settings.of(null, Map.of());
 
@@ -133,7 +133,7 @@ class SettingsTest
     }
 
     @Test
-    void shouldPrintAPageThatIsASettingsFileAndTellsNoSecret() throws IOException
+    void shouldPrintAValidSettingsFileWithoutSecrets() throws IOException
     {
         final Settings settings = Settings.of(null, Map.of("key", "hunter2", "members", "0=a:1,1=b:2"));
         settings.secret("key", "signs");
@@ -141,8 +141,8 @@ class SettingsTest
         settings.count("a", 5, 1, 10, "how many");
 
         assertEquals("a = 5  # (5, 1 to 10) how many\nkey = \"********\"  # (none) signs\n" +
-            "members = \"0=a:1,1=b:2\"  # (\"\") replicas\n", settings.page());
-        final Settings again = Settings.of(file(settings.page()), Map.of());
+            "members = \"0=a:1,1=b:2\"  # (\"\") replicas\n", settings.toText());
+        final Settings again = Settings.of(file(settings.toText()), Map.of());
         assertEquals("0=a:1,1=b:2", again.text("members", "", "replicas"));
     }
 

@@ -38,8 +38,10 @@ class StatusPageTest
         {
             port = socket.getLocalPort();
         }
-        page = new StatusPage(HOST, port, counters, isHealthy::get).text("kind", () -> "a \"probe\"")
-            .queries(StatusPageTest::answer).start();
+        page = new StatusPage(new StatusSettings(HOST, port, ""), counters, isHealthy::get)
+            .probes(new FakeProbes())
+            .text("kind", () -> "a \"probe\"")
+            .queries(StatusPageTest::result).start();
     }
 
     @AfterEach
@@ -49,17 +51,44 @@ class StatusPageTest
     }
 
     @Test
-    void shouldSayWhetherTheProcessIsHealthy() throws Exception
+    void shouldAnswerProbesWithOneWordOrAReason() throws Exception
     {
-        assertEquals(200, get("/health").statusCode());
+        assertEquals("started\n", get("/startedz").body());
+        assertEquals(200, get("/livez").statusCode());
+        assertEquals("not ready: no master leads\n", get("/readyz").body());
+        assertEquals(503, get("/readyz").statusCode());
+        assertEquals("not safe: 7 users are left\n", get("/stopsafe").body());
+    }
 
-        isHealthy.set(false);
+    private static final class FakeProbes implements Probes
+    {
+        @Override
+        public String startProblem()
+        {
+            return null;
+        }
 
-        assertEquals(503, get("/health").statusCode());
+        @Override
+        public String threadProblem()
+        {
+            return null;
+        }
+
+        @Override
+        public String readinessProblem()
+        {
+            return "no master leads";
+        }
+
+        @Override
+        public String stopProblem()
+        {
+            return "7 users are left";
+        }
     }
 
     @Test
-    void shouldShowCountersAndTextsAsOneFlatObject() throws Exception
+    void shouldPrintCountersAndTextsAsOneFlatObject() throws Exception
     {
         counters.counter("commands_applied_total", "commands applied").setRelease(42);
 
@@ -71,24 +100,24 @@ class StatusPageTest
     }
 
     @Test
-    void shouldAnswerAQueryInBytes() throws Exception
+    void shouldReturnTheResultOfAQuery() throws Exception
     {
-        final HttpResponse<byte[]> answer = post(new byte[]{1, 2, 3});
+        final HttpResponse<byte[]> result = post(new byte[]{1, 2, 3});
 
-        assertEquals(200, answer.statusCode());
-        assertArrayEquals(new byte[]{3, 2, 1}, answer.body());
+        assertEquals(200, result.statusCode());
+        assertArrayEquals(new byte[]{3, 2, 1}, result.body());
     }
 
     @Test
-    void shouldTellAnAnswerThatDoesNotComeFromAQueryThatIsNone() throws Exception
+    void shouldDistinguishAMissingResultFromAnInvalidQuery() throws Exception
     {
         assertEquals(503, post(new byte[]{0}).statusCode());
         assertEquals(400, post(new byte[0]).statusCode());
-        assertEquals(400, post(new byte[513]).statusCode(), "too long to be read");
+        assertEquals(400, post(new byte[513]).statusCode(), "too long");
         assertEquals(405, get("/query").statusCode());
     }
 
-    private static byte[] answer(final byte[] query)
+    private static byte[] result(final byte[] query)
     {
         final byte[] reversed = new byte[query.length];
         for (int i = 0; i < query.length; i++)
@@ -107,7 +136,7 @@ class StatusPageTest
     }
 
     @Test
-    void shouldShowMetricsAsPrometheusReadsThem() throws Exception
+    void shouldPrintMetricsInTheFormatOfPrometheus() throws Exception
     {
         counters.counter("commands_applied_total", "commands applied").setRelease(42);
         counters.counter("users", "users that are here").setRelease(-1);
@@ -116,6 +145,9 @@ class StatusPageTest
             # HELP muster_commands_applied_total commands applied
             # TYPE muster_commands_applied_total counter
             muster_commands_applied_total 42
+            # HELP muster_http_refused_total HTTP requests refused or not finished in time
+            # TYPE muster_http_refused_total counter
+            muster_http_refused_total 0
             # HELP muster_users users that are here
             # TYPE muster_users gauge
             muster_users -1
@@ -123,24 +155,24 @@ class StatusPageTest
     }
 
     @Test
-    void shouldRefuseWhatItDoesNotServe() throws Exception
+    void shouldRejectUnknownPathsAndMethods() throws Exception
     {
         assertEquals(404, get("/other").statusCode());
-        final HttpRequest post = HttpRequest.newBuilder(URI.create("http://" + HOST + ":" + port + "/health"))
+        final HttpRequest post = HttpRequest.newBuilder(URI.create("http://" + HOST + ":" + port + "/status"))
             .POST(HttpRequest.BodyPublishers.ofString("down")).build();
         assertEquals(405, client.send(post, HttpResponse.BodyHandlers.ofString()).statusCode());
     }
 
     @Test
-    void shouldTellThatItsPortIsTaken()
+    void shouldReportThatItsPortIsInUse()
     {
-        final StatusPage second = new StatusPage(HOST, port, counters, isHealthy::get);
+        final StatusPage second = new StatusPage(new StatusSettings(HOST, port, ""), counters, isHealthy::get);
 
         assertEquals(ErrorCode.PORT_IN_USE, assertThrows(CodedException.class, second::start).error());
     }
 
     @Test
-    void shouldMakeEachCounterOnce()
+    void shouldRejectDuplicateAndInvalidCounterNames()
     {
         counters.counter("users", "users");
 

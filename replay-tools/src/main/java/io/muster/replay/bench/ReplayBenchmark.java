@@ -2,13 +2,14 @@ package io.muster.replay.bench;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.muster.console.command.JsonFile;
+import io.muster.console.command.JsonFileOption;
 import io.muster.console.command.MusterCommand;
 import io.muster.console.command.ProgressLine;
-import io.muster.console.command.Range;
+import io.muster.console.command.OptionRange;
+import io.muster.console.command.WarmUp;
 import io.muster.master.recording.ReplicaFiles;
 import io.muster.node.error.ErrorCode;
-import io.muster.replay.dump.Dump;
+import io.muster.replay.dump.LogDump;
 import io.muster.replay.log.LogDirectory;
 import io.muster.replay.log.LogReader;
 import io.muster.replay.state.ReplayedMaster;
@@ -32,17 +33,18 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.function.UnaryOperator;
 
-/** Measures. */
+/** Measures how fast a log is dumped, checked, replayed and searched. */
 @Command(
     name = "replay",
-    header = "Measure how fast a log is dumped, checked, replayed, and any position of it reached.",
+    header = "Measure how fast a log is dumped, checked and replayed, and how long reaching any position takes.",
     description = {
-        "Makes a log as a replica has it: two nodes and 10,000 players, who create instances, join and leave them," +
-            " recorded by a real archive with checksums. All is measured in one thread, after the log was read once."
+        "Generates the log of a replica: two nodes and 10,000 players who create, join and leave instances," +
+            " recorded by a real archive with checksums. One thread repeats each step until its rate changes by at" +
+            " most 5 %%, or the time for the warm-up has passed. The last pass counts."
     },
     footer = {
         "  ./muster bench replay",
-        "  ./muster bench replay --commands 100000000 --json replay.json      about 5 GB of disk"
+        "  ./muster bench replay --commands 100000000 --warm-up 600   needs about 5 GB of disk"
     })
 public final class ReplayBenchmark implements MusterCommand
 {
@@ -51,6 +53,8 @@ public final class ReplayBenchmark implements MusterCommand
     private static final long COMMANDS_PER_SEEK_SECOND = 10_000_000;
     private static final double REPLAYED_MIN = 2_000_000;
     private static final int SEEKS = 12;
+    /** A pass over a longer log takes so long that one is enough to compile everything. */
+    private static final long LONG_LOG_COMMANDS = 20_000_000;
     private static final long SEED = 42;
     private static final double NS_PER_S = 1e9;
 
@@ -62,12 +66,21 @@ public final class ReplayBenchmark implements MusterCommand
         paramLabel = "N",
         defaultValue = "10000000",
         description = "commands in the log")
-    @Range(min = COMMANDS_MIN, max = COMMANDS_MAX)
-    private long commandsAskedFor;
+    @OptionRange(min = COMMANDS_MIN, max = COMMANDS_MAX)
+    private long requestedCommands;
+
+    @Option(
+        names = "--warm-up",
+        paramLabel = "S",
+        defaultValue = "60",
+        description = "maximum time until the rate of a step is steady")
+    @OptionRange(min = 0, max = 3_600, unit = "s")
+    private int warmUpSecondsMax;
 
     @Mixin
-    private JsonFile json;
+    private JsonFileOption json;
 
+    private WarmUp warmUp;
     private ProgressLine progress;
     private ReplicaFiles files;
     private long commands;
@@ -94,6 +107,7 @@ public final class ReplayBenchmark implements MusterCommand
     public Integer call()
     {
         progress = new ProgressLine(spec.commandLine().getOut());
+        warmUp = new WarmUp(requestedCommands > LONG_LOG_COMMANDS ? 1 : 2, warmUpSecondsMax);
         final Path dir = temporary();
         try
         {
@@ -103,7 +117,7 @@ public final class ReplayBenchmark implements MusterCommand
         {
             IoUtil.delete(dir.toFile(), true);
         }
-        progress.end();
+        progress.clear();
         print(spec.commandLine().getOut());
         json.write(result());
         return 0;
@@ -127,16 +141,16 @@ public final class ReplayBenchmark implements MusterCommand
     private void measure(final Path dir)
     {
         final long beganNs = System.nanoTime();
-        try (LogMaker maker = new LogMaker(dir))
+        try (LogGenerator maker = new LogGenerator(dir))
         {
-            commands = maker.make(commandsAskedFor, progress);
+            commands = maker.make(requestedCommands, progress);
         }
         madePerSecond = perSecond(beganNs);
         files = LogDirectory.open(dir);
-        verifiedPerSecond = verify();
-        verifiedPerSecond = Math.max(verifiedPerSecond, verify());
-        dumpedPerSecond = dump();
-        replay();
+        verifiedPerSecond = warmUp.run(this::verify);
+        dumpedPerSecond = warmUp.run(this::dump);
+        replayedPerSecond = warmUp.run(this::replay);
+        seek();
     }
 
     private double perSecond(final long beganNs)
@@ -146,7 +160,7 @@ public final class ReplayBenchmark implements MusterCommand
 
     private double verify()
     {
-        progress.update("checking every frame", 0, commands);
+        progress.update("checking frames", 0, commands);
         final long beganNs = System.nanoTime();
         TermHashes.of(files, 0, files.log().stopPosition());
         return perSecond(beganNs);
@@ -156,34 +170,52 @@ public final class ReplayBenchmark implements MusterCommand
     {
         progress.update("dumping", 0, commands);
         final long beganNs = System.nanoTime();
-        final long dumped = Dump.everything(new LogReader(files), Writer.nullWriter());
+        final long dumped = LogDump.dumpAll(new LogReader(files), Writer.nullWriter());
         final double dumpedEachSecond = perSecond(beganNs);
         if (dumped != commands)
         {
-            throw ErrorCode.DIFFERENT.because("dumped " + dumped + " commands of " + commands);
+            throw ErrorCode.RESULTS_DIFFER.exception("dumped " + dumped + " commands of " + commands);
         }
         return dumpedEachSecond;
     }
 
-    /** The first time brings checkpoints with it, which is what reaching a position is measured with. */
-    private void replay()
+    private ReplayedMaster newMaster()
     {
-        try (ReplayedMaster master = new ReplayedMaster(files, UnaryOperator.identity()).keepCheckpoints().progress(
-            (position) -> progress.update("replaying, bytes of the log", position, files.log().stopPosition())))
+        return new ReplayedMaster(files, UnaryOperator.identity()).withCheckpoints().onProgress(
+            (position) -> progress.update("replaying, bytes of the log", position, files.log().stopPosition()));
+    }
+
+    private double replay()
+    {
+        try (ReplayedMaster master = newMaster())
         {
             final long beganNs = System.nanoTime();
-            boolean isOn = true;
-            while (isOn)
-            {
-                isOn = master.step();
-            }
-            replayedPerSecond = perSecond(beganNs);
+            replay(master);
+            return perSecond(beganNs);
+        }
+    }
+
+    private static void replay(final ReplayedMaster master)
+    {
+        boolean hasNext = true;
+        while (hasNext)
+        {
+            hasNext = master.step();
+        }
+    }
+
+    /** The first pass writes the checkpoints that the seeks are then measured with. */
+    private void seek()
+    {
+        try (ReplayedMaster master = newMaster())
+        {
+            replay(master);
             final long digest = master.engine().digest();
             seek(master);
             master.seek(files.log().stopPosition());
             if (master.engine().digest() != digest)
             {
-                throw ErrorCode.DIFFERENT.because("going there and back came to another state");
+                throw ErrorCode.RESULTS_DIFFER.exception("returning to the last position gave another state");
             }
             System.gc();
             heapBytes = Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory();
@@ -195,7 +227,7 @@ public final class ReplayBenchmark implements MusterCommand
         final SplittableRandom random = new SplittableRandom(SEED);
         for (int i = 0; i < SEEKS; i++)
         {
-            progress.update("going to a position", i, SEEKS);
+            progress.update("seeking", i, SEEKS);
             final long position = random.nextLong(files.log().stopPosition());
             final long beganNs = System.nanoTime();
             master.seek(position);
@@ -212,21 +244,25 @@ public final class ReplayBenchmark implements MusterCommand
     {
         out.printf(Locale.ROOT, "%,d commands in %,d MB of log, %d users%n%n", commands,
             files.log().stopPosition() >> 20, Workload.USERS);
-        line(out, "made and recorded, commands/s", madePerSecond);
-        line(out, "every frame checked and hashed, commands/s", verifiedPerSecond);
+        line(out, "generated and recorded, commands/s", madePerSecond);
+        line(out, "checked and hashed, commands/s", verifiedPerSecond);
         line(out, "dumped, commands/s", dumpedPerSecond);
         line(out, "replayed, commands/s", replayedPerSecond);
-        line(out, "longest way to one of 12 positions, ms", seekMs);
+        line(out, "slowest of 12 seeks, ms", seekMs);
         line(out, "heap in use at the end, MB", heapBytes / 1e6);
         out.printf(Locale.ROOT, "%n%-50s %s%n", ">= 2,000,000 commands/s replayed in one thread",
             replayedPerSecond >= REPLAYED_MIN ? "yes" : "NO");
-        out.printf(Locale.ROOT, "%-50s %s%n", "<= 1 s for 10 million commands to any position",
+        out.printf(Locale.ROOT, "%-50s %s%n", "<= 1 s per 10 million commands to reach a position",
             seekMs <= seekMsMax() ? "yes" : "NO");
+        if (!warmUp.isSteady())
+        {
+            out.println("NOT STEADY: a rate still changed by more than 5 % at the end of its warm-up.");
+        }
     }
 
-    private static void line(final PrintWriter out, final String what, final double value)
+    private static void line(final PrintWriter out, final String label, final double value)
     {
-        out.printf(Locale.ROOT, "%-50s %,14.0f%n", what, value);
+        out.printf(Locale.ROOT, "%-50s %,14.0f%n", label, value);
     }
 
     private ObjectNode result()
@@ -239,6 +275,7 @@ public final class ReplayBenchmark implements MusterCommand
             .put("verifiedPerSecond", Math.round(verifiedPerSecond))
             .put("replayedPerSecond", Math.round(replayedPerSecond))
             .put("seekMs", Math.round(seekMs))
+            .put("steady", warmUp.isSteady())
             .put("heapMB", Math.round(heapBytes / 1e6))
             .put("processors", Runtime.getRuntime().availableProcessors())
             .put("java", System.getProperty("java.version"));

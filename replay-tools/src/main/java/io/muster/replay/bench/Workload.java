@@ -1,5 +1,7 @@
 package io.muster.replay.bench;
 
+import io.muster.codecs.ChangeSettingsEncoder;
+import io.muster.codecs.ClusterSetting;
 import io.muster.codecs.CommandBatchEncoder;
 import io.muster.codecs.GameTypes;
 import io.muster.codecs.InstanceStartedEncoder;
@@ -10,17 +12,17 @@ import io.muster.codecs.SeatAcceptedEncoder;
 import io.muster.codecs.UserEnterEncoder;
 import io.muster.codecs.UserRequestWriter;
 import io.muster.master.engine.Engine;
-import io.muster.master.engine.Nodes;
+import io.muster.master.engine.NodeView;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * What a session node and a game node would send for players who create instances of four seats, join them and leave
- * them again, {@value #INSTANCES} at a time. Who is acknowledged what, only an engine knows: one goes along.
+ * The commands of a session node and a game node whose players create, join and leave instances of four seats, {@value
+ * #INSTANCES} at a time. An engine applies them as they are generated, since only it knows the events to acknowledge.
  */
 final class Workload
 {
-    /** Of players, who take turns. */
+    /** Number of players, who take turns. */
     static final int USERS = 10_000;
 
     private static final int INSTANCES = 8;
@@ -31,9 +33,9 @@ final class Workload
     private static final int BUFFER_BYTES = 1 << 14;
     private static final int HEADER = MessageHeaderEncoder.ENCODED_LENGTH;
 
-    /** Takes what is sent, in order. */
+    /** Receives the command batches, in order. */
     @FunctionalInterface
-    interface Sink
+    interface BatchSink
     {
         void batch(DirectBuffer buffer, int length);
     }
@@ -51,30 +53,32 @@ final class Workload
     private final long[] nextCommandSeqs = {0, 1, 1};
     private final byte[] game = GameTypes.bytesOf("arena");
     private final Engine engine;
-    private final Sink sink;
+    private final BatchSink sink;
     private CommandBatchEncoder.CommandsEncoder commands;
     private long instances;
     private int nextUser;
 
-    Workload(final Engine engine, final Sink sink)
+    Workload(final Engine engine, final BatchSink sink)
     {
         this.engine = engine;
         this.sink = sink;
     }
 
-    /** Both nodes register, and everybody comes in. */
-    void begin()
+    /** Sets the limits for this load, registers both nodes, and logs every player in. */
+    void enterAll()
     {
+        allowAnyRateOfCreates();
         register(SESSION_NODE, NodeKind.SESSION, 0);
         register(GAME_NODE, NodeKind.GAME, 1);
         for (int user = 0; user < USERS; user += ENTER)
         {
             final int count = Math.min(ENTER, USERS - user);
-            begin(SESSION_NODE, count);
+            enterAll(SESSION_NODE, count);
             for (int i = 0; i < count; i++)
             {
                 enter.wrapAndApplyHeader(command, 0, header)
                     .connectionId(user + i + 1).clientId(user + i + 1).userId(0).eventSeq(0)
+                    .nameKeyHigh(0).nameKeyLow(0).clusterId(0).keyGeneration(0)
                     .name("player-" + (user + i));
                 put(enter.encodedLength());
             }
@@ -82,35 +86,45 @@ final class Workload
         }
     }
 
+    /** The users create instances in a loop. */
+    private void allowAnyRateOfCreates()
+    {
+        final ChangeSettingsEncoder change = new ChangeSettingsEncoder().wrapAndApplyHeader(buffer, 0, header);
+        change.changesSeen(0).settingsCount(1).next().value(0).setting(ClusterSetting.CREATE_INTERVAL_MS);
+        sink.batch(buffer, HEADER + change.encodedLength());
+    }
+
     private void register(final int nodeId, final NodeKind kind, final int games)
     {
-        begin(nodeId, 1);
+        enterAll(nodeId, 1);
         final RegisterNodeEncoder.GameTypesEncoder group = register.wrapAndApplyHeader(command, 0, header)
             .capacity(1_000_000).tcpPort(0).webSocketPort(0).kind(kind)
+            .featureLevel(MessageHeaderEncoder.SCHEMA_VERSION).build("")
             .gameTypesCount(games);
         for (int i = 0; i < games; i++)
         {
             group.next().putGameType(game, 0).seatsMin((short)2).seatsMax((short)SEATS).startTimeoutMs(0);
         }
         register.eventEndpoint("localhost:" + (4_000 + nodeId)).playEndpoint("localhost:" + (5_000 + nodeId))
-            .playerHost("");
+            .playerHost("")
+            .webSocketUrl("");
         put(register.encodedLength());
         end(nodeId, 1);
     }
 
-    /** Some instances from their beginning to their end. */
-    void round()
+    /** Runs some instances from start to end. */
+    void runInstances()
     {
         final int first = nextUser;
         nextUser = (nextUser + INSTANCES * SEATS) % (USERS - INSTANCES * SEATS);
-        begin(SESSION_NODE, INSTANCES);
+        enterAll(SESSION_NODE, INSTANCES);
         for (int i = 0; i < INSTANCES; i++)
         {
             final long user = userOf(first, i, 0);
             put(request(user).create(game, SEATS) - HEADER);
         }
         end(SESSION_NODE, INSTANCES);
-        begin(GAME_NODE, 2 * INSTANCES);
+        enterAll(GAME_NODE, 2 * INSTANCES);
         for (int i = 0; i < INSTANCES; i++)
         {
             started.wrapAndApplyHeader(command, 0, header).instanceId(instances + 1 + i);
@@ -125,14 +139,14 @@ final class Workload
 
     private void joinAll(final int first)
     {
-        begin(SESSION_NODE, (SEATS - 1) * INSTANCES);
+        enterAll(SESSION_NODE, (SEATS - 1) * INSTANCES);
         for (int i = 0; i < (SEATS - 1) * INSTANCES; i++)
         {
             final long user = userOf(first, i / (SEATS - 1), 1 + i % (SEATS - 1));
             put(request(user).join(instances + 1 + i / (SEATS - 1)) - HEADER);
         }
         end(SESSION_NODE, (SEATS - 1) * INSTANCES);
-        begin(GAME_NODE, (SEATS - 1) * INSTANCES);
+        enterAll(GAME_NODE, (SEATS - 1) * INSTANCES);
         for (int i = 0; i < (SEATS - 1) * INSTANCES; i++)
         {
             accept(first, i / (SEATS - 1), 1 + i % (SEATS - 1));
@@ -142,7 +156,7 @@ final class Workload
 
     private void leaveAll(final int first)
     {
-        begin(SESSION_NODE, SEATS * INSTANCES);
+        enterAll(SESSION_NODE, SEATS * INSTANCES);
         for (int i = 0; i < SEATS * INSTANCES; i++)
         {
             final long user = userOf(first, i / SEATS, i % SEATS);
@@ -151,7 +165,7 @@ final class Workload
         end(SESSION_NODE, SEATS * INSTANCES);
     }
 
-    /** Every request is granted and has one answer, so the events have the numbers of the requests. */
+    /** Every request is granted and has one reply, so event numbers equal request numbers. */
     private UserRequestWriter request(final long user)
     {
         final long received = requestSeqs[(int)user]++;
@@ -165,16 +179,16 @@ final class Workload
         put(accepted.encodedLength());
     }
 
-    /** Ids are given from 1 on, in the order in which users came in. */
+    /** User ids are assigned from 1, in the order of the logins. */
     private static long userOf(final int first, final int instance, final int seat)
     {
         return first + instance * SEATS + seat + 1;
     }
 
-    private void begin(final int nodeId, final int count)
+    private void enterAll(final int nodeId, final int count)
     {
         commands = batch.wrapAndApplyHeader(buffer, 0, header)
-            .incarnation(1).firstCommandSeq(nextCommandSeqs[nodeId]).ackedEventSeq(said(nodeId)).nodeId(nodeId)
+            .incarnation(1).firstCommandSeq(nextCommandSeqs[nodeId]).ackedEventSeq(lastEventSeq(nodeId)).nodeId(nodeId)
             .commandsCount(count);
     }
 
@@ -189,9 +203,9 @@ final class Workload
         sink.batch(buffer, HEADER + batch.encodedLength());
     }
 
-    private long said(final int nodeId)
+    private long lastEventSeq(final int nodeId)
     {
-        final Nodes nodes = engine.nodes();
+        final NodeView nodes = engine.nodes();
         for (int slot = 0; slot < nodes.slotsUsed(); slot++)
         {
             if (nodes.isTaken(slot) && nodes.nodeId(slot) == nodeId)

@@ -1,12 +1,12 @@
 package io.muster.replay.build;
 
 import io.muster.master.engine.Engine;
-import io.muster.master.engine.command.Outcome;
+import io.muster.master.engine.command.ApplyResult;
 import io.muster.master.engine.snapshot.SnapshotException;
 import io.muster.node.error.CodedException;
 import io.muster.replay.state.ReplayedMaster;
-import io.muster.replay.state.Said;
-import io.muster.replay.text.MessageText;
+import io.muster.replay.state.OutboxPoller;
+import io.muster.replay.text.MessagePrinter;
 import org.agrona.DirectBuffer;
 
 import java.io.IOException;
@@ -14,62 +14,62 @@ import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Gives a log to this build's engine and to another one's, until one of them does something else. */
+/** Applies one log to this build's engine and to another build's, until their results differ. */
 public final class BuildDiff implements AutoCloseable
 {
-    private final List<String> ours = new ArrayList<>();
-    private final List<String> theirs = new ArrayList<>();
-    private final Said said = new Said();
+    private final List<String> ownEvents = new ArrayList<>();
+    private final List<String> foreignEvents = new ArrayList<>();
+    private final OutboxPoller outboxes = new OutboxPoller();
     private final ReplayedMaster master;
     private final BuildLoader loader;
-    private final OtherEngine other;
+    private final ForeignEngine other;
     private final boolean isComparable;
-    private String outcome = "";
+    private String outcomeDifference = "";
 
     /**
-     * Both are where a replay begins.
+     * Starts both engines at the replay's present position.
      *
-     * @param paths as a class path: the other build's master, and its codecs.
-     * @throws CodedException ASKED_WRONGLY, BUILD_UNUSABLE.
+     * @param paths class path of the other build: its master, and its codecs.
+     * @throws CodedException OPTION_INVALID, BUILD_UNUSABLE.
      */
     public BuildDiff(final ReplayedMaster master, final String paths)
     {
         this.master = master;
         loader = BuildLoader.of(paths);
-        other = new OtherEngine(loader, master.engine().settings().inForce());
+        other = new ForeignEngine(loader, master.engine().settings().inForce());
         if (master.position() > 0)
         {
             other.restore(master.engine());
         }
         isComparable = master.engine().digest() == other.digest();
-        said.begin(master.engine());
+        outboxes.reset(master.engine());
     }
 
-    /** Whether the two builds make the same digest of the same state; if not, only what is told is compared. */
+    /** True if both builds compute the same digest of the same state; if not, only their events are compared. */
     public boolean isComparable()
     {
         return isComparable;
     }
 
     /**
-     * Go on until an entry comes to something else.
+     * Applies entries until the results differ.
      *
-     * @return false when none does.
+     * @return false if the end of the log was reached without a difference.
      */
-    public boolean toFirstDifference()
+    public boolean findFirstDifference()
     {
         while (master.step())
         {
-            final String theirOutcome = other.apply(master.entry());
-            final Outcome ourOutcome = master.outcome();
-            final boolean isOutcomeAlike = ourOutcome == null || ourOutcome.toString().equals(theirOutcome);
+            final String otherOutcome = other.apply(master.entry());
+            final ApplyResult outcome = master.outcome();
+            final boolean isOutcomeAlike = outcome == null || outcome.toString().equals(otherOutcome);
             final boolean isAlike = isStateAlike();
             if (!isOutcomeAlike || !isAlike)
             {
-                outcome = isOutcomeAlike ? "" : "here " + ourOutcome + ", there " + theirOutcome;
+                outcomeDifference = isOutcomeAlike ? "" : "here " + outcome + ", there " + otherOutcome;
                 return true;
             }
-            said.skip(master.engine());
+            outboxes.skip(master.engine());
         }
         return false;
     }
@@ -79,43 +79,43 @@ public final class BuildDiff implements AutoCloseable
         final boolean isDigestAlike = isComparable && master.engine().digest() == other.digest();
         if (!isDigestAlike)
         {
-            ours.clear();
-            theirs.clear();
-            other.said(said, (nodeId, eventSeq, buffer, offset, length) ->
-                theirs.add(text(nodeId, eventSeq, buffer, offset, length)));
-            said.poll(master.engine(), (nodeId, eventSeq, buffer, offset, length) ->
-                ours.add(text(nodeId, eventSeq, buffer, offset, length)));
+            ownEvents.clear();
+            foreignEvents.clear();
+            other.pollEvents(outboxes, (nodeId, eventSeq, buffer, offset, length) ->
+                foreignEvents.add(text(nodeId, eventSeq, buffer, offset, length)));
+            outboxes.poll(master.engine(), (nodeId, eventSeq, buffer, offset, length) ->
+                ownEvents.add(text(nodeId, eventSeq, buffer, offset, length)));
         }
-        return isDigestAlike || !isComparable && ours.equals(theirs);
+        return isDigestAlike || !isComparable && ownEvents.equals(foreignEvents);
     }
 
     private String text(
         final int nodeId, final long eventSeq, final DirectBuffer buffer, final int offset, final int length)
     {
         final StringBuilder text = new StringBuilder("node ").append(nodeId).append(" #").append(eventSeq).append("  ");
-        new MessageText(text, false).write(buffer, offset, length);
+        new MessagePrinter(text, false).print(buffer, offset, length);
         return text.toString();
     }
 
-    /** What became of the entry, if the builds do not agree on that; or empty. */
-    public String outcome()
+    /** The two outcomes of the entry, if the builds disagree on it; or empty. */
+    public String outcomeDifference()
     {
-        return outcome;
+        return outcomeDifference;
     }
 
-    /** What this build told nodes because of the entry, a line each. */
-    public List<String> ours()
+    /** Events that this build sent because of the entry, one per line. */
+    public List<String> ownEvents()
     {
-        return ours;
+        return ownEvents;
     }
 
-    /** What the other build told. */
-    public List<String> theirs()
+    /** Events that the other build sent because of the entry. */
+    public List<String> foreignEvents()
     {
-        return theirs;
+        return foreignEvents;
     }
 
-    /** Records that differ now, as far as this build can read the other one's. */
+    /** Records that differ now, as far as this build can read those of the other. */
     public List<String> records(final int max)
     {
         final Engine copy = master.newEngine();
@@ -126,7 +126,7 @@ public final class BuildDiff implements AutoCloseable
         }
         catch (final SnapshotException | CodedException ex)
         {
-            return List.of("the other build's records cannot be read by this one: " + ex.getMessage());
+            return List.of("this build cannot read the records of the other: " + ex.getMessage());
         }
     }
 

@@ -10,8 +10,8 @@ import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Takes the engine and its codecs from another build, and everything else from this one. */
-final class BuildLoader extends URLClassLoader
+/** Loads the engine and its codecs from another build, and everything else from this one. */
+public final class BuildLoader extends URLClassLoader
 {
     private static final String ENGINE = "io.muster.master.engine.";
     private static final String CODECS = "io.muster.codecs.";
@@ -22,10 +22,10 @@ final class BuildLoader extends URLClassLoader
     }
 
     /**
-     * @param paths jars or folders of classes, as in a class path: the master's, and the codecs' if they are others.
-     * @throws CodedException ASKED_WRONGLY when one is not there.
+     * @param paths jars or folders of classes, as in a class path: the master's, and the codecs' if they differ.
+     * @throws CodedException OPTION_INVALID if one does not exist.
      */
-    static BuildLoader of(final String paths)
+    public static BuildLoader of(final String paths)
     {
         final String[] parts = paths.split(File.pathSeparator);
         final URL[] urls = new URL[parts.length];
@@ -34,7 +34,7 @@ final class BuildLoader extends URLClassLoader
             final Path path = Path.of(parts[i]);
             if (!Files.exists(path))
             {
-                throw ErrorCode.OPTION_REFUSED.because("--engine-jar: there is no " + path);
+                throw ErrorCode.OPTION_INVALID.exception("--engine-jar: " + path + " does not exist");
             }
             try
             {
@@ -42,7 +42,7 @@ final class BuildLoader extends URLClassLoader
             }
             catch (final MalformedURLException ex)
             {
-                throw ErrorCode.OPTION_REFUSED.because("--engine-jar: " + path + " cannot be loaded from");
+                throw ErrorCode.OPTION_INVALID.exception("--engine-jar: " + path + " is not a valid path of a jar");
             }
         }
         return new BuildLoader(urls);
@@ -66,7 +66,7 @@ final class BuildLoader extends URLClassLoader
             {
                 return findClass(name);
             }
-            catch (final ClassNotFoundException notThere)
+            catch (final ClassNotFoundException ofThisBuild)
             {
                 return super.loadClass(name, resolve);
             }

@@ -1,4 +1,4 @@
 /**
- * Two builds of the engine on one log: what would have happened with the other one. Owned by the tool's only thread.
+ * Compares two builds of the engine on one log. Owned by the tool's only thread.
  */
 package io.muster.replay.build;

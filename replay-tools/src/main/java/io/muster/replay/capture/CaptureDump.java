@@ -4,8 +4,8 @@ import io.muster.codecs.CaptureWay;
 import io.muster.node.capture.CaptureReader;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
-import io.muster.replay.text.DumpText;
-import io.muster.replay.text.MessageText;
+import io.muster.replay.text.DumpWriter;
+import io.muster.replay.text.MessagePrinter;
 
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -14,64 +14,65 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 
-/** Writes what a node has captured, a line a message, or a line for each command and event of a batch. */
+/** Prints the capture of a node: a line per message, or per command and event of a batch. */
 public final class CaptureDump
 {
     private static final DateTimeFormatter TIME =
         DateTimeFormatter.ofPattern("HH:mm:ss.SSSSSS", Locale.ROOT).withZone(ZoneOffset.UTC);
     private static final long NS_PER_MS = 1_000_000;
 
-    private final DumpText written;
+    private final DumpWriter written;
     private final CaptureFilter filter;
     private final boolean isJson;
     private final StringBuilder lines;
     private final StringBuilder text = new StringBuilder();
-    private final MessageText message;
-    private final Account account = new Account();
+    private final MessagePrinter message;
+    private final CaptureSummary summary = new CaptureSummary();
 
     public CaptureDump(final Appendable out, final CaptureFilter filter, final boolean isJson)
     {
-        written = new DumpText(out);
+        written = new DumpWriter(out);
         lines = written.lines();
         this.filter = filter;
         this.isJson = isJson;
-        message = new MessageText(text, isJson);
+        message = new MessagePrinter(text, isJson);
     }
 
     /**
-     * Write what a directory has of it.
+     * Prints the capture in a directory.
      *
-     * @param isSalvaged go on behind what is damaged.
-     * @param err        is told what it came to.
-     * @throws CodedException LOG_DAMAGED after all that could be written, SCHEMA_LATER.
+     * @param isSalvaged true to continue after corrupt bytes.
+     * @param err        receives the summary.
+     * @throws CodedException LOG_CORRUPT once everything readable is printed, SCHEMA_TOO_NEW.
      */
     public void print(final Path dir, final boolean isSalvaged, final PrintWriter err)
     {
-        try (Passage passage = new Passage(dir, isSalvaged))
+        try (CaptureCursor cursor = new CaptureCursor(dir, isSalvaged))
         {
-            run(passage);
-            final CaptureReader reader = passage.reader();
-            err.println(account.summary() + (filter.isAll() ? "" : "; --all shows heartbeats too"));
-            if (reader.isCutShort())
+            run(cursor);
+            final CaptureReader reader = cursor.reader();
+            err.println(summary.summary() + (filter.isAll() ? "" : "; --all shows heartbeats too"));
+            if (reader.isTruncated())
             {
-                err.println("the capture is cut short: its process was killed, or writes still; what was complete is" +
-                    " there");
+                err.println("the capture ends within a write: its process was killed or is still writing; every" +
+                    " complete message is printed");
             }
-            if (reader.damage() != null)
+            if (reader.corruption() != null)
             {
-                throw ErrorCode.LOG_DAMAGED.because(reader.damage() + (isSalvaged ?
-                    "; damage was met " + reader.damages() + " times" : " (--salvage goes on behind it)"));
+                throw ErrorCode.LOG_CORRUPT.exception(reader.corruption() + (isSalvaged ?
+                    "; corrupt bytes were skipped " + reader.corruptions() + " times" :
+                    " (--salvage continues after it)"));
             }
         }
     }
 
-    private void run(final Passage passage)
+    private void run(final CaptureCursor cursor)
     {
         try
         {
-            while (passage.next())
+            while (cursor.next())
             {
-                write(passage);
+                write(cursor);
                 written.flushIfLong();
             }
         }
@@ -81,16 +82,16 @@ public final class CaptureDump
         }
     }
 
-    private void write(final Passage passage)
+    private void write(final CaptureCursor cursor)
     {
-        final CaptureReader reader = passage.reader();
-        final boolean isFirst = passage.messages() != account.messages();
-        final boolean isTaken = filter.takesPosition(reader);
+        final CaptureReader reader = cursor.reader();
+        final boolean isFirst = cursor.messages() != summary.messages();
+        final boolean isTaken = filter.acceptsPosition(reader);
         if (isFirst)
         {
-            account.take(reader);
+            summary.addMessage(reader);
         }
-        account.takePart(passage.kind());
+        summary.addPart(cursor.kind());
         if (!isTaken)
         {
             return;
@@ -100,38 +101,38 @@ public final class CaptureDump
             writeMarks();
         }
         text.setLength(0);
-        message.forget();
-        final String type = writeMessage(passage);
-        if (filter.takes(passage, message, type))
+        message.reset();
+        final String type = writeMessage(cursor);
+        if (filter.accepts(cursor, message, type))
         {
-            begin(passage);
+            begin(cursor);
             lines.append(text).append(isJson ? "}\n" : "\n");
-            account.shown();
+            summary.addLine();
         }
     }
 
-    /** What happened between two messages is told even if only some are asked for: it may be why one is missing. */
+    /** Prints marks even with a filter, since one may explain why a message is missing. */
     private void writeMarks()
     {
-        if (account.isDamageMet())
+        if (summary.isAfterCorruption())
         {
-            mark("damaged", "damage was met here, and this is what is whole behind it", 0);
+            mark("damaged", "corrupt bytes were skipped here", 0);
         }
-        if (account.isBegunAnew())
+        if (summary.isAfterRestart())
         {
-            mark("began-anew", "the process began anew", 0);
+            mark("restarted", "the process restarted", 0);
         }
-        if (account.missing() > 0)
+        if (summary.missing() > 0)
         {
-            mark("not-captured", account.missing() + " messages were not captured here", account.missing());
+            mark("not-captured", summary.missing() + " messages were not captured", summary.missing());
         }
     }
 
-    private void mark(final String word, final String sentence, final long missing)
+    private void mark(final String name, final String sentence, final long missing)
     {
         if (isJson)
         {
-            lines.append("{\"mark\":\"").append(word).append('"')
+            lines.append("{\"mark\":\"").append(name).append('"')
                 .append(missing == 0 ? "" : ",\"messages\":" + missing).append("}\n");
         }
         else
@@ -140,53 +141,53 @@ public final class CaptureDump
         }
     }
 
-    /** @return what it is. */
-    private String writeMessage(final Passage passage)
+    /** @return the type of the message. */
+    private String writeMessage(final CaptureCursor cursor)
     {
-        switch (passage.kind())
+        switch (cursor.kind())
         {
-            case MOMENT:
-                text.append(isJson ? "{\"type\":\"" + passage.word() + "\"}" : "");
-                return passage.word();
+            case CONNECTION:
+                text.append(isJson ? "{\"type\":\"" + cursor.wayName() + "\"}" : "");
+                return cursor.wayName();
 
             case HEARTBEAT:
-                text.append(isJson ? "{\"type\":\"heartbeat\",\"" : "heartbeat ").append(passage.acked())
-                    .append(isJson ? "\":" : "=").append(passage.ackedSeq()).append(isJson ? "}" : "");
+                text.append(isJson ? "{\"type\":\"heartbeat\",\"" : "heartbeat ").append(cursor.ackedField())
+                    .append(isJson ? "\":" : "=").append(cursor.ackedSeq()).append(isJson ? "}" : "");
                 return CaptureFilter.HEARTBEAT;
 
             default:
-                message.write(passage.buffer(), passage.offset(), passage.length());
+                message.print(cursor.buffer(), cursor.offset(), cursor.length());
                 return message.type();
         }
     }
 
-    private void begin(final Passage passage)
+    private void begin(final CaptureCursor cursor)
     {
-        final CaptureReader reader = passage.reader();
+        final CaptureReader reader = cursor.reader();
         final long timeNs = reader.captured().timeNs();
         if (isJson)
         {
             lines.append("{\"position\":").append(reader.captured().position())
                 .append(",\"timeNs\":").append(timeNs)
                 .append(",\"node\":").append(reader.nodeId())
-                .append(",\"way\":\"").append(passage.word()).append('"');
-            beginPart(passage, ",\"", "\":", ",\"userId\":");
+                .append(",\"way\":\"").append(cursor.wayName()).append('"');
+            beginPart(cursor, ",\"", "\":", ",\"userId\":");
             lines.append(",\"message\":");
             return;
         }
-        written.day(Math.floorDiv(timeNs, NS_PER_MS));
+        written.appendDay(Math.floorDiv(timeNs, NS_PER_MS));
         lines.append(String.format(Locale.ROOT,
             "%13d  %s  %-11s", reader.captured().position(), TIME.format(instant(timeNs)),
-            passage.word()));
-        beginPart(passage, " ", " ", " user ");
+            cursor.wayName()));
+        beginPart(cursor, " ", " ", " user ");
         lines.append(text.isEmpty() ? "" : "  ");
     }
 
-    private void beginPart(final Passage passage, final String before, final String after, final String user)
+    private void beginPart(final CaptureCursor cursor, final String before, final String after, final String user)
     {
-        final CaptureReader reader = passage.reader();
-        final String peer = passage.isOfPlayer() ? "connection" :
-            reader.way() == CaptureWay.JOURNAL ? "instance" : "peer";
+        final CaptureReader reader = cursor.reader();
+        final String peer = cursor.isPlayerConnection() ? "connection" :
+            reader.direction() == CaptureWay.JOURNAL ? "instance" : "peer";
         if (reader.captured().peer() != 0)
         {
             lines.append(before).append(peer).append(after).append(reader.captured().peer());
@@ -195,14 +196,14 @@ public final class CaptureDump
         {
             lines.append(user).append(reader.captured().userId());
         }
-        if (isJson && passage.incarnation() != 0)
+        if (isJson && cursor.incarnation() != 0)
         {
-            lines.append(",\"incarnation\":").append(passage.incarnation());
+            lines.append(",\"incarnation\":").append(cursor.incarnation());
         }
-        if (passage.seq() != 0)
+        if (cursor.seq() != 0)
         {
-            lines.append(!isJson ? " #" : passage.kind() == Passage.Kind.COMMAND ? ",\"commandSeq\":" :
-                ",\"eventSeq\":").append(passage.seq());
+            lines.append(!isJson ? " #" : cursor.kind() == CaptureCursor.CaptureItemKind.COMMAND ? ",\"commandSeq\":" :
+                ",\"eventSeq\":").append(cursor.seq());
         }
     }
 

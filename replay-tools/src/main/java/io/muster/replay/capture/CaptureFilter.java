@@ -4,51 +4,51 @@ import io.muster.codecs.CaptureWay;
 import io.muster.node.capture.CaptureReader;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
-import io.muster.replay.text.MessageText;
+import io.muster.replay.text.MessagePrinter;
 import io.muster.replay.text.MessageNames;
 
 import java.util.List;
 
 /**
- * Which messages of a capture are shown: those that meet all that is said.
+ * Selects the messages of a capture that meet all conditions.
  *
- * @param from       lowest position of the log that was known then.
- * @param to         highest.
- * @param people     from, for or about whom; null: anybody.
- * @param instanceId or 0: of any.
- * @param nodeId     that captured it or is named in it, or 0: any.
+ * @param from       lowest known log position at the time of the capture.
+ * @param to         highest known log position.
+ * @param user     the user whose messages are selected; null: any.
+ * @param instanceId of the instance; 0: any.
+ * @param nodeId     of the node that captured the message or is named in it; 0: any.
  * @param type       name of a message, or one of the words of {@link #typeNamed}; null: any.
- * @param isAll      whether heartbeats are shown, too.
+ * @param isAll      true to include heartbeats.
  */
 public record CaptureFilter(
-    long from, long to, People people, long instanceId, int nodeId, String type, boolean isAll)
+    long from, long to, CaptureUser user, long instanceId, int nodeId, String type, boolean isAll)
 {
     static final String HEARTBEAT = "heartbeat";
 
-    private static final List<String> WORDS = List.of(HEARTBEAT, MessageText.MALFORMED, MessageText.UNKNOWN,
-        Passage.word(CaptureWay.PLAYER_CAME), Passage.word(CaptureWay.PLAYER_WENT));
+    private static final List<String> WORDS = List.of(HEARTBEAT, MessagePrinter.MALFORMED, MessagePrinter.UNKNOWN,
+        CaptureCursor.wayName(CaptureWay.PLAYER_CAME), CaptureCursor.wayName(CaptureWay.PLAYER_WENT));
 
-    /** @throws CodedException ASKED_WRONGLY. */
+    /** @throws CodedException OPTION_INVALID if there is no such type. */
     public static String typeNamed(final String type)
     {
         return type == null || WORDS.contains(type) ? type : MessageNames.find(type).orElseThrow(() ->
-            ErrorCode.OPTION_REFUSED.because("--type: the schema has no message " + type + ", and it is none of " +
+            ErrorCode.OPTION_INVALID.exception("--type: the schema has no message " + type + ", and it is not one of " +
                 String.join(", ", WORDS)));
     }
 
-    /** Whether what was captured then is looked at. */
-    boolean takesPosition(final CaptureReader reader)
+    /** True if the log position known at the time is in the range. */
+    boolean acceptsPosition(final CaptureReader reader)
     {
         return reader.captured().position() >= from && reader.captured().position() <= to;
     }
 
-    /** @param typeIs what it is. */
-    boolean takes(final Passage passage, final MessageText message, final String typeIs)
+    /** @param typeIs type of the message. */
+    boolean accepts(final CaptureCursor item, final MessagePrinter message, final String typeIs)
     {
         return takesType(typeIs) &&
-            (instanceId == 0 || isOfInstance(passage.reader(), message)) &&
-            (nodeId == 0 || nodeId == passage.reader().nodeId() || message.namesNode(nodeId)) &&
-            (people == null || people.areIn(passage, message));
+            (instanceId == 0 || isOfInstance(item.reader(), message)) &&
+            (nodeId == 0 || nodeId == item.reader().nodeId() || message.namesNode(nodeId)) &&
+            (user == null || user.matches(item, message));
     }
 
     private boolean takesType(final String typeIs)
@@ -56,9 +56,9 @@ public record CaptureFilter(
         return type == null ? isAll || !typeIs.equals(HEARTBEAT) : type.equals(typeIs);
     }
 
-    private boolean isOfInstance(final CaptureReader reader, final MessageText message)
+    private boolean isOfInstance(final CaptureReader reader, final MessagePrinter message)
     {
         return message.namesInstance(instanceId) ||
-            reader.way() == CaptureWay.JOURNAL && reader.captured().peer() == instanceId;
+            reader.direction() == CaptureWay.JOURNAL && reader.captured().peer() == instanceId;
     }
 }

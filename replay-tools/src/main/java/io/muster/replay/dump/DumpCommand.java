@@ -4,9 +4,9 @@ import io.muster.master.recording.ReplicaFiles;
 import io.muster.node.error.ErrorCode;
 import io.muster.replay.capture.CaptureDump;
 import io.muster.replay.capture.CaptureFilter;
-import io.muster.replay.capture.People;
-import io.muster.replay.log.EntryKind;
-import io.muster.replay.log.Lockstep;
+import io.muster.replay.capture.CaptureUser;
+import io.muster.replay.log.LogEntryKind;
+import io.muster.replay.log.LogComparison;
 import io.muster.replay.log.LogDirectory;
 import io.muster.replay.log.LogReader;
 import io.muster.replay.text.MessageNames;
@@ -28,17 +28,17 @@ import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 
-/** Prints a log. */
+/** The command {@code log dump}. */
 @Command(
     name = "dump",
-    header = "Print the log of a replica, or what a node has captured, a line a message, oldest first.",
+    header = "Print the log of a replica, or the capture of a node, a line per message, oldest first.",
     description = {
-        "Reads the directory of a replica that is stopped, was killed or still runs, or a copy of one, and changes" +
-            " nothing in it. Each line has the position after the message, the leader's time (UTC), the leadership" +
-            " term, the node, and the message as the schema names it. Ticks and heartbeats are left out unless asked" +
-            " for. One replica's log may end with what was never committed; --with the others, that is marked.",
-        "Of a session or game node it reads what was captured: the position of the log that was known then, the" +
-            " machine's time, from whom or to whom, the connection or instance, the user, the message."
+        "Reads the directory of a replica that is stopped, was killed or is still running, or a copy of it, and" +
+            " changes nothing there. Each line has the position after the message, the leader's time (UTC), the" +
+            " leadership term, the node, and the message as the schema names it. The end of one replica's log may" +
+            " never have been committed: with --with and the other replicas, that part is marked.",
+        "For the capture of a session or game node, a line has the log position known at that time, the time of" +
+            " the machine, the direction, the connection or instance, the user and the message."
     },
     footer = {
         "  ./muster log dump data/master-0",
@@ -51,29 +51,29 @@ public final class DumpCommand implements Callable<Integer>
     @Spec
     private CommandSpec spec;
 
-    @Parameters(index = "0", paramLabel = "DIR", description = "a replica's directory, or a node's capture")
+    @Parameters(index = "0", paramLabel = "DIR", description = "directory of a replica, or of a node's capture")
     private Path dir;
 
-    @Option(names = "--from", paramLabel = "POS", description = "only what ends after this position; of a" +
-        " capture, what passed when the log was known up to there or beyond")
+    @Option(names = "--from", paramLabel = "POS", description = "only entries that end after this position; of a" +
+        " capture, messages at a known log position of POS or higher")
     private Long from;
 
-    @Option(names = "--to", paramLabel = "POS", description = "only what ends at or before this position; of" +
-        " a capture, what passed when the log was known no further")
+    @Option(names = "--to", paramLabel = "POS", description = "only entries that end at or before this position; of" +
+        " a capture, messages at a known log position of POS or lower")
     private Long to;
 
-    @Option(names = "--user", paramLabel = "U", description = "only what is about this user: an id, or" +
-        " a player's name, for which all is gone through first")
+    @Option(names = "--user", paramLabel = "U", description = "only messages about this user: an id, or a player's" +
+        " name, which needs a first pass over all messages")
     private String user;
 
-    @Option(names = "--instance", paramLabel = "I", description = "only what names this instance")
+    @Option(names = "--instance", paramLabel = "I", description = "only messages that name this instance")
     private long instanceId;
 
-    @Option(names = "--node", paramLabel = "N", description = "only what this node sent; of a capture," +
-        " what names it")
+    @Option(names = "--node", paramLabel = "N", description = "only messages that this node sent; of a capture," +
+        " that name it")
     private int nodeId;
 
-    @Option(names = "--type", paramLabel = "T", description = "only this message, such as UserRequest; or a word:" +
+    @Option(names = "--type", paramLabel = "T", description = "only this message, such as UserRequest, or one of:" +
         " tick, term, session-open, session-close, action; of a capture player-came, player-went, heartbeat," +
         " malformed, unknown")
     private String type;
@@ -84,10 +84,10 @@ public final class DumpCommand implements Callable<Integer>
     @Option(names = "--with", paramLabel = "DIR", description = "another replica of the same cluster; may be repeated")
     private List<Path> others = List.of();
 
-    @Option(names = "--salvage", description = "print what is whole of what is damaged")
+    @Option(names = "--salvage", description = "continue after corrupt data, as far as possible")
     private boolean isSalvage;
 
-    @Option(names = "--json", description = "a JSON object a line")
+    @Option(names = "--json", description = "print a JSON object per line")
     private boolean isJson;
 
     @Override
@@ -109,19 +109,19 @@ public final class DumpCommand implements Callable<Integer>
             reader.seek(from);
         }
         final PrintWriter out = spec.commandLine().getOut();
-        final Dump dump = new Dump(out, filter(files), isJson, committed(files));
+        final LogDump dump = new LogDump(out, filter(files), isJson, committed(files));
         dump.run(reader, to == null ? Long.MAX_VALUE : to);
         out.flush();
         final PrintWriter err = spec.commandLine().getErr();
         err.printf(Locale.ROOT, "%,d lines of %,d entries with %,d commands%s%n", dump.shown(), dump.entries(),
             dump.commands(), isAll ? "" : "; --all shows ticks and heartbeats too");
-        if (reader.torn() != null)
+        if (reader.tornWrite() != null)
         {
-            err.println(reader.torn());
+            err.println(reader.tornWrite());
         }
-        if (reader.damage() != null)
+        if (reader.corruption() != null)
         {
-            throw ErrorCode.LOG_DAMAGED.because(reader.damage());
+            throw ErrorCode.LOG_CORRUPT.exception(reader.corruption());
         }
         return 0;
     }
@@ -130,8 +130,8 @@ public final class DumpCommand implements Callable<Integer>
     {
         if (!Files.isDirectory(dir.resolve("archive")))
         {
-            throw ErrorCode.NO_LOG.because(dir + " is neither the directory of a master, which has an archive," +
-                " nor what a node has captured, which has files *.cq4");
+            throw ErrorCode.NO_LOG.exception(dir + " is neither the directory of a master, which has an archive," +
+                " nor the capture of a node, which has files *.cq4");
         }
         return LogDirectory.open(dir);
     }
@@ -140,33 +140,34 @@ public final class DumpCommand implements Callable<Integer>
     {
         if (!others.isEmpty())
         {
-            throw ErrorCode.OPTION_REFUSED.because("--with is for logs, and " + dir + " is what a node has captured");
+            throw ErrorCode.OPTION_INVALID.exception("--with is for logs, and " + dir + " is the capture of a node");
         }
         final PrintWriter err = spec.commandLine().getErr();
         try
         {
             final String typeIs = CaptureFilter.typeNamed(type);
-            final People people = user == null ? null : People.of(dir, user);
-            if (people != null && people.areUnknown())
+            final CaptureUser captureUser = user == null ? null : CaptureUser.of(dir, user);
+            if (captureUser != null && captureUser.isUnknown())
             {
-                err.println("no user in " + dir + " is known to have had the name " + user);
+                err.println("no user in " + dir + " had the name " + user);
             }
             new CaptureDump(spec.commandLine().getOut(), new CaptureFilter(from == null ? Long.MIN_VALUE : from,
-                to == null ? Long.MAX_VALUE : to, people, instanceId, nodeId, typeIs, isAll), isJson)
+                to == null ? Long.MAX_VALUE : to, captureUser, instanceId, nodeId, typeIs, isAll), isJson)
                 .print(dir, isSalvage, err);
         }
         catch (final UncheckedIOException ex)
         {
-            throw ErrorCode.LOG_DAMAGED.because(dir + " cannot be read: " + ex.getCause() +
-                " (a running node deletes its oldest files; ask again)");
+            throw ErrorCode.LOG_CORRUPT.exception(dir + " cannot be read: " + ex.getCause() +
+                " (a running node deletes its oldest files; try again)");
         }
     }
 
-    private Filter filter(final ReplicaFiles files)
+    private LogFilter filter(final ReplicaFiles files)
     {
         final boolean isId = user != null && user.matches("\\d{1,18}");
-        final Set<Long> ids = user == null ? null : isId ? Set.of(Long.parseLong(user)) : UserIds.named(user, files);
-        return new Filter(ids, isId ? null : user, instanceId, nodeId, typeNamed(type), isAll);
+        final Set<Long> ids = user == null ? null : isId ? Set.of(Long.parseLong(user)) : UserIdLookup.named(user,
+            files);
+        return new LogFilter(ids, isId ? null : user, instanceId, nodeId, typeNamed(type), isAll);
     }
 
     private static String typeNamed(final String type)
@@ -175,13 +176,13 @@ public final class DumpCommand implements Callable<Integer>
         {
             return null;
         }
-        final boolean isWord = Stream.of(EntryKind.values())
-            .anyMatch((kind) -> kind != EntryKind.BATCH && kind.word().equals(type));
-        return isWord ? type : MessageNames.find(type).orElseThrow(() -> ErrorCode.OPTION_REFUSED.because(
-            "--type: the schema has no message " + type + ", and an entry is no " + type));
+        final boolean isWord = Stream.of(LogEntryKind.values())
+            .anyMatch((kind) -> kind != LogEntryKind.BATCH && kind.label().equals(type));
+        return isWord ? type : MessageNames.find(type).orElseThrow(() -> ErrorCode.OPTION_INVALID.exception(
+            "--type: " + type + " is neither a message of the schema nor a kind of entry"));
     }
 
-    /** Up to where a quorum of the replicas given has what this one has. */
+    /** Returns the position up to which a quorum of the given replicas has the same log as this one. */
     private long committed(final ReplicaFiles files)
     {
         if (others.isEmpty())
@@ -190,7 +191,8 @@ public final class DumpCommand implements Callable<Integer>
         }
         final List<Long> ends = new ArrayList<>();
         ends.add(files.log().stopPosition());
-        others.forEach((other) -> ends.add(new Lockstep(files, LogDirectory.open(other)).toFirstDifference().end()));
+        others.forEach((other) -> ends.add(new LogComparison(files,
+            LogDirectory.open(other)).findFirstDifference().commonEnd()));
         ends.sort(Comparator.reverseOrder());
         return ends.get(ends.size() / 2);
     }

@@ -10,14 +10,14 @@ import picocli.CommandLine.Spec;
 import java.util.List;
 import java.util.Optional;
 
-/** {@code muster log}: what is read and not replayed. */
+/** The command {@code log}, whose subcommands read a log without replaying it. */
 @Command(
     name = "log",
-    header = "Look into the log of a replica of the master, or into what a node has captured.",
+    header = "Print the log of a master's replica, or the capture of a node.",
     subcommands = {DumpCommand.class, StatCommand.class},
     footer = {
-        "  ./muster log dump data/master-0            a line a message",
-        "  ./muster log stat data/master-0            terms, leaders, messages, rates"
+        "  ./muster log dump data/master-0   messages, one per line",
+        "  ./muster log stat data/master-0   terms, leaders, message counts, rates"
     })
 public final class LogCommand implements MusterCommand
 {
@@ -33,6 +33,6 @@ public final class LogCommand implements MusterCommand
     @Override
     public Integer call()
     {
-        throw new ParameterException(spec.commandLine(), "dump or stat? See --help");
+        throw new ParameterException(spec.commandLine(), "a subcommand is missing: dump or stat; see --help");
     }
 }

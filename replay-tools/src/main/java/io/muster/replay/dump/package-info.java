@@ -1,2 +1,2 @@
-/** {@code muster log dump}: what is in a log, a line a message. Owned by the tool's only thread. */
+/** {@code muster log dump}: prints a log, a line per message. Owned by the tool's only thread. */
 package io.muster.replay.dump;

@@ -4,11 +4,11 @@ import io.muster.master.recording.ReplicaFiles;
 import io.muster.master.settings.EngineSettingsParser;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
-import io.muster.replay.incident.Incident.Recorded;
-import io.muster.replay.log.Entry;
-import io.muster.replay.log.EntryKind;
+import io.muster.replay.incident.Incident.IncidentEntry;
+import io.muster.replay.log.LogEntry;
+import io.muster.replay.log.LogEntryKind;
 import io.muster.replay.log.LogDirectory;
-import io.muster.replay.log.Positions;
+import io.muster.replay.log.EntrySearch;
 import io.muster.replay.state.ReplayedMaster;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -19,6 +19,7 @@ import picocli.CommandLine.Spec;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,17 +27,17 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.Callable;
 
-/** Cuts an incident out of a log. */
+/** The command {@code replay extract}. */
 @Command(
     name = "extract",
-    header = "Cut a stretch out of a log, with the state before it, into a file that a unit test can run.",
+    header = "Write a part of a log, and the state before it, to a file that a unit test can replay.",
     footer = "  ./muster replay extract data/master-0 --around 65536 --out incident.muster")
 public final class ExtractCommand implements Callable<Integer>
 {
     @Spec
     private CommandSpec spec;
 
-    @Parameters(index = "0", paramLabel = "DIR", description = "a replica's directory")
+    @Parameters(index = "0", paramLabel = "DIR", description = "directory of a replica")
     private Path dir;
 
     @Option(names = "--around", required = true, paramLabel = "POS", description = "a position of the log")
@@ -48,11 +49,11 @@ public final class ExtractCommand implements Callable<Integer>
     @Option(names = "--after", paramLabel = "N", defaultValue = "200", description = "entries after it")
     private int after;
 
-    @Option(names = "--out", required = true, paramLabel = "FILE", description = "what is written")
+    @Option(names = "--out", required = true, paramLabel = "FILE", description = "file to write")
     private Path out;
 
     @Option(
-        names = "--set", paramLabel = "NAME=VALUE", description = "a limit or time instead of that of the log")
+        names = "--set", paramLabel = "NAME=VALUE", description = "overrides a limit or time of the log")
     private Map<String, String> overrides = Map.of();
 
     @Override
@@ -60,10 +61,10 @@ public final class ExtractCommand implements Callable<Integer>
     {
         if (before < 0 || after < 0)
         {
-            throw ErrorCode.OPTION_REFUSED.because("--before and --after are not negative");
+            throw ErrorCode.OPTION_INVALID.exception("--before and --after must not be negative");
         }
         final ReplicaFiles files = LogDirectory.open(dir);
-        LogDirectory.refuseInside(dir, out);
+        LogDirectory.rejectInside(dir, out);
         try (ReplayedMaster master = new ReplayedMaster(files, EngineSettingsParser.override(overrides)))
         {
             final Incident incident = extract(master, around, before, after);
@@ -79,7 +80,7 @@ public final class ExtractCommand implements Callable<Integer>
     }
 
     /**
-     * What is around a position.
+     * Returns the entries around a position, and the state before them.
      *
      * @throws CodedException NOT_IN_LOG.
      */
@@ -87,23 +88,23 @@ public final class ExtractCommand implements Callable<Integer>
     {
         if (around < master.firstPosition() || around > master.lastPosition())
         {
-            throw ErrorCode.NOT_IN_LOG.because("position " + around + " cannot be shown: from " +
-                master.firstPosition() + " to " + master.lastPosition() + " can");
+            throw ErrorCode.NOT_IN_LOG.exception("position " + around + " cannot be shown: the log has positions " +
+                master.firstPosition() + " to " + master.lastPosition());
         }
-        master.seek(Positions.before(
+        master.seek(EntrySearch.before(
             master.files(), master.firstPosition(), around, before, (entry) -> true));
         final long from = master.position();
         final List<byte[]> state = new ArrayList<>();
         if (from > 0)
         {
-            master.engine().snapshotTo((buffer, offset, length) ->
+            master.engine().writeSnapshot((buffer, offset, length) ->
             {
                 final byte[] record = new byte[length];
                 buffer.getBytes(offset, record);
                 state.add(record);
             });
         }
-        final List<Recorded> entries = new ArrayList<>();
+        final List<IncidentEntry> entries = new ArrayList<>();
         int behind = 0;
         while (master.stepUpTo(around))
         {
@@ -117,13 +118,22 @@ public final class ExtractCommand implements Callable<Integer>
         return new Incident(from, state, entries, master.engine().digest());
     }
 
-    private static void add(final List<Recorded> entries, final Entry entry)
+    private static void add(final List<IncidentEntry> entries, final LogEntry entry)
     {
-        if (entry.kind() == EntryKind.BATCH || entry.kind() == EntryKind.TICK)
+        final byte[] bytes = switch (entry.kind())
         {
-            final byte[] bytes = new byte[entry.kind() == EntryKind.BATCH ? entry.length() : 0];
+            case BATCH -> new byte[entry.length()];
+            case TICK -> new byte[0];
+            case TERM -> ByteBuffer.allocate(Integer.BYTES).putInt(entry.leaderId()).array();
+            default -> null;
+        };
+        if (entry.kind() == LogEntryKind.BATCH)
+        {
             entry.buffer().getBytes(entry.offset(), bytes);
-            entries.add(new Recorded(entry.kind(), entry.position(), entry.timestampMs(), bytes));
+        }
+        if (bytes != null)
+        {
+            entries.add(new IncidentEntry(entry.kind(), entry.position(), entry.timestampMs(), bytes));
         }
     }
 }

@@ -1,11 +1,12 @@
 package io.muster.replay.incident;
 
+import io.muster.console.find.Records;
 import io.muster.master.engine.Engine;
 import io.muster.master.engine.settings.EngineSettings;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
-import io.muster.replay.log.EntryKind;
-import io.muster.replay.state.Records;
+import io.muster.replay.log.LogEntryKind;
+import io.muster.replay.state.ReplayedMaster;
 import org.agrona.concurrent.UnsafeBuffer;
 
 import java.io.BufferedInputStream;
@@ -14,6 +15,7 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -22,95 +24,96 @@ import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 
 /**
- * A stretch of a log by itself: the state before it, its entries, and the digest that the master came to. In a test:
+ * A part of a log in a file of its own: the state before it, its entries, and the digest after them. In a test:
  * <pre>{@code
- * final Incident.Replayed end = Incident.read(Path.of("incident.muster")).replay();
- * assertEquals(end.recordedDigest(), end.digest());
- * assertEquals("seated", end.records().user("alice").orElseThrow().path("state").asText());
+ *     final Incident.ReplayResult end = Incident.read(Path.of("incident.muster")).replay();
+ *     assertEquals(end.recordedDigest(), end.digest());
+ *     assertEquals("seated", end.records().user("alice").orElseThrow().path("state").asText());
  * }</pre>
  *
  * @param from    position before the first entry.
- * @param state    records of a snapshot of that position; none at the log's beginning.
- * @param entries  in order.
- * @param digest   that the build which extracted it came to after the last of them.
+ * @param state   records of a snapshot at that position; none at the beginning of the log.
+ * @param entries in order.
+ * @param digest  after the last entry, as the build that extracted the incident computed it.
  */
-public record Incident(long from, List<byte[]> state, List<Recorded> entries, long digest)
+public record Incident(long from, List<byte[]> state, List<IncidentEntry> entries, long digest)
 {
     private static final long MAGIC = 0x6D75_7374_6572_2D69L;
     private static final int VERSION = 2;
+    /** The kinds of entries by their numbers in a file. */
+    private static final List<LogEntryKind> KINDS =
+        List.of(LogEntryKind.BATCH, LogEntryKind.TICK, LogEntryKind.TERM);
     private static final int BYTES_MAX = 1 << 24;
 
     /**
-     * One entry.
+     * An entry.
      *
-     * @param kind     BATCH or TICK; others change nothing and are left out.
-     * @param position after it.
-     * @param bytes    that a node sent; none for a tick.
+     * @param kind     BATCH, TICK or TERM; other kinds change no state and are left out.
+     * @param position after the entry.
+     * @param bytes    that a node sent; the leader's member id for a term; none for a tick.
      */
-    public record Recorded(EntryKind kind, long position, long timestampMs, byte[] bytes)
+    public record IncidentEntry(LogEntryKind kind, long position, long timestampMs, byte[] bytes)
     {
     }
 
     /**
-     * Where a replay has come to.
+     * The result of a replay.
      *
-     * @param engine         as it is there.
-     * @param position       there.
-     * @param recordedDigest that the build which extracted it came to at the end of the incident.
+     * @param engine         with the state at the position.
+     * @param position       of the last entry that was applied.
+     * @param recordedDigest after the last entry of the incident, as the build that extracted it computed it.
      */
-    public record Replayed(Engine engine, long position, long recordedDigest)
+    public record ReplayResult(Engine engine, long position, long recordedDigest)
     {
-        /** Of the engine's state. */
+        /** Digest of the engine's state. */
         public long digest()
         {
             return engine.digest();
         }
 
-        /** What can be looked up. */
+        /** Returns the records at this position. */
         public Records records()
         {
-            return new Records(engine, position);
+            return ReplayedMaster.records(engine, position);
         }
     }
 
-    /** Apply everything. */
-    public Replayed replay()
+    /** Applies all entries. */
+    public ReplayResult replay()
     {
         return replayTo(Long.MAX_VALUE);
     }
 
-    /** Apply what ends at or before a position. */
-    public Replayed replayTo(final long position)
+    /** Applies the entries that end at or before a position. */
+    public ReplayResult replayTo(final long position)
     {
         final Engine engine = new Engine(EngineSettings.DEFAULT);
         state.forEach((record) -> engine.restore(new UnsafeBuffer(record), 0, record.length));
         if (!state.isEmpty())
         {
-            engine.restored();
+            engine.finishRestore();
         }
         long at = from;
-        for (final Recorded entry : entries)
+        for (final IncidentEntry entry : entries)
         {
             if (entry.position > position)
             {
                 break;
             }
-            if (entry.kind == EntryKind.TICK)
+            switch (entry.kind)
             {
-                engine.tick(entry.timestampMs, entry.position);
-            }
-            else
-            {
-                engine.apply(
+                case TICK -> engine.tick(entry.timestampMs, entry.position);
+                case TERM -> engine.onLeader(entry.timestampMs, entry.position, ByteBuffer.wrap(entry.bytes).getInt());
+                default -> engine.apply(
                     entry.timestampMs, entry.position, new UnsafeBuffer(entry.bytes), 0, entry.bytes.length);
             }
             at = entry.position;
         }
-        return new Replayed(engine, at, digest);
+        return new ReplayResult(engine, at, digest);
     }
 
     /**
-     * Write it, compressed.
+     * Writes a compressed file.
      *
      * @throws CodedException FILE_UNWRITABLE.
      */
@@ -128,9 +131,9 @@ public record Incident(long from, List<byte[]> state, List<Recorded> entries, lo
                 write(out, record);
             }
             out.writeInt(entries.size());
-            for (final Recorded entry : entries)
+            for (final IncidentEntry entry : entries)
             {
-                out.writeBoolean(entry.kind == EntryKind.TICK);
+                out.writeByte(KINDS.indexOf(entry.kind));
                 out.writeLong(entry.position);
                 out.writeLong(entry.timestampMs);
                 write(out, entry.bytes);
@@ -139,7 +142,7 @@ public record Incident(long from, List<byte[]> state, List<Recorded> entries, lo
         }
         catch (final IOException ex)
         {
-            throw ErrorCode.FILE_UNWRITABLE.because("cannot write " + file + ": " + ex);
+            throw ErrorCode.FILE_UNWRITABLE.exception("cannot write " + file + ": " + ex);
         }
     }
 
@@ -150,9 +153,9 @@ public record Incident(long from, List<byte[]> state, List<Recorded> entries, lo
     }
 
     /**
-     * Read one.
+     * Reads a file.
      *
-     * @throws CodedException INCIDENT_DAMAGED.
+     * @throws CodedException INCIDENT_CORRUPT.
      */
     public static Incident read(final Path file)
     {
@@ -162,50 +165,51 @@ public record Incident(long from, List<byte[]> state, List<Recorded> entries, lo
         }
         catch (final IOException ex)
         {
-            throw ErrorCode.INCIDENT_DAMAGED.because("cannot read " + file + ": " + ex);
+            throw ErrorCode.INCIDENT_CORRUPT.exception("cannot read " + file + ": " + ex);
         }
     }
 
     /**
-     * Read one.
+     * Reads an incident from a stream.
      *
-     * @param name for what is said when it is none.
-     * @throws CodedException INCIDENT_DAMAGED.
+     * @param name of the source, for error messages.
+     * @throws CodedException INCIDENT_CORRUPT.
      */
     public static Incident read(final InputStream stream, final String name)
     {
         try (DataInputStream in = new DataInputStream(new GZIPInputStream(new BufferedInputStream(stream))))
         {
-            require(in.readLong() == MAGIC, name + " is no incident");
+            require(in.readLong() == MAGIC, name + " is not an incident");
             final int version = in.readInt();
-            require(version == VERSION, name + " is of version " + version + ", and this build knows " + VERSION);
+            require(version == VERSION, name + " has version " + version + ", and this build supports " + VERSION);
             final long from = in.readLong();
             final List<byte[]> state = new ArrayList<>();
             for (int left = in.readInt(); left > 0; left--)
             {
                 state.add(bytes(in, name));
             }
-            final List<Recorded> entries = new ArrayList<>();
+            final List<IncidentEntry> entries = new ArrayList<>();
             for (int left = in.readInt(); left > 0; left--)
             {
-                final EntryKind kind = in.readBoolean() ? EntryKind.TICK : EntryKind.BATCH;
-                entries.add(new Recorded(kind, in.readLong(), in.readLong(), bytes(in, name)));
+                final int kind = in.readUnsignedByte();
+                require(kind < KINDS.size(), name + " has an unknown kind of entry");
+                entries.add(new IncidentEntry(KINDS.get(kind), in.readLong(), in.readLong(), bytes(in, name)));
             }
             final long digest = in.readLong();
-            // Behind the end is the checksum of all of it, which is looked at here.
-            require(in.read() < 0, name + " goes on after its end");
+            // Reading up to the end also verifies gzip's checksum.
+            require(in.read() < 0, name + " has data after its end");
             return new Incident(from, state, entries, digest);
         }
         catch (final IOException | IllegalArgumentException ex)
         {
-            throw ErrorCode.INCIDENT_DAMAGED.because(name + " is no incident, or damaged: " + ex);
+            throw ErrorCode.INCIDENT_CORRUPT.exception(name + " is not an incident, or is corrupt: " + ex);
         }
     }
 
     private static byte[] bytes(final DataInputStream in, final String name) throws IOException
     {
         final int length = in.readInt();
-        require(length >= 0 && length <= BYTES_MAX, name + " is damaged: an entry of " + length + " bytes");
+        require(length >= 0 && length <= BYTES_MAX, name + " is corrupt: it has an entry of " + length + " bytes");
         final byte[] bytes = new byte[length];
         in.readFully(bytes);
         return bytes;
@@ -215,7 +219,7 @@ public record Incident(long from, List<byte[]> state, List<Recorded> entries, lo
     {
         if (!holds)
         {
-            throw ErrorCode.INCIDENT_DAMAGED.because(otherwise);
+            throw ErrorCode.INCIDENT_CORRUPT.exception(otherwise);
         }
     }
 }

@@ -16,20 +16,20 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Compares two games of one class, field by field, down to numbers and text. */
+/** Compares two games of one class field by field, down to numbers and text. */
 final class FieldDiff
 {
     private static final int SHOWN_MAX = 16;
-    /** Long lists of a game's own are followed no further. */
+    /** Linked objects of a game are followed no deeper than this. */
     private static final int DEPTH_MAX = 500;
 
-    /** Two objects that were compared; by identity, for they may be alike and be compared to others, too. */
-    private record Pair(Object a, Object b)
+    /** Two objects that were compared. Equality is identity, since equal objects may be compared with others too. */
+    private record ObjectPair(Object a, Object b)
     {
         @Override
         public boolean equals(final Object other)
         {
-            return other instanceof final Pair pair && pair.a == a && pair.b == b;
+            return other instanceof final ObjectPair pair && pair.a == a && pair.b == b;
         }
 
         @Override
@@ -40,7 +40,7 @@ final class FieldDiff
     }
 
     private final List<String> differences = new ArrayList<>();
-    private final Set<Pair> visited = new HashSet<>();
+    private final Set<ObjectPair> visited = new HashSet<>();
     private final String one;
     private final String other;
     private int depth;
@@ -51,7 +51,7 @@ final class FieldDiff
         this.other = other;
     }
 
-    /** @return a line for each field that differs, the first few: {@code Arena.x[3]: live 17, now 18}. */
+    /** @return a line for each of the first fields that differ: {@code Arena.x[3]: live 17, now 18}. */
     static List<String> between(final String one, final Object a, final String other, final Object b)
     {
         final FieldDiff diff = new FieldDiff(one, other);
@@ -73,7 +73,7 @@ final class FieldDiff
         {
             compareValues(path, a, b);
         }
-        else if (depth < DEPTH_MAX && visited.add(new Pair(a, b)))
+        else if (depth < DEPTH_MAX && visited.add(new ObjectPair(a, b)))
         {
             depth++;
             compareInside(path, a, b);
@@ -115,7 +115,7 @@ final class FieldDiff
         }
     }
 
-    /** What is compared by identity only says nothing of its value. */
+    /** Skips objects that compare by identity only, since that does not show their value. */
     private void compareValues(final String path, final Object a, final Object b)
     {
         if (hasValue(a) && !a.equals(b))

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.game.GameType;
 import io.muster.game.jar.GameJar;
-import io.muster.game.journal.Rerun;
+import io.muster.game.journal.JournalReplay;
 import io.muster.node.error.ErrorCode;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -23,14 +23,14 @@ import java.util.Locale;
 import java.util.ServiceLoader;
 import java.util.concurrent.Callable;
 
-/** Runs a game instance again, or lists those that can be. */
+/** The command {@code replay instance}. */
 @Command(
     name = "instance",
-    header = "Run one game instance again from its node's capture, and compare it with what it did live.",
+    header = "Replay a game instance from its node's capture, and compare it with the live run.",
     description = {
-        "The game is called in this process with what it was called with then, and every word and every captured" +
-            " state is compared. Without --instance: which instances there are. To stop at a breakpoint, use" +
-            " InstanceReplay in a test. Exit status 1: the game did otherwise, 3: the capture cannot be used."
+        "Calls the game in this process with everything that it received live, and compares each output and each" +
+            " captured state. Without --instance it lists the instances. To stop at a breakpoint, use InstanceReplay" +
+            " in a test. Exit status 1: the game behaved differently, 3: the capture cannot be used."
     },
     footer = {
         "  ./muster replay instance data/game-1",
@@ -43,22 +43,22 @@ public final class InstanceCommand implements Callable<Integer>
     @Spec
     private CommandSpec spec;
 
-    @Parameters(paramLabel = "CAPTURE", description = "the directory in which a game node captured (capture.dir)")
+    @Parameters(paramLabel = "CAPTURE", description = "directory of a game node's capture (capture.dir)")
     private Path capture;
 
-    @Option(names = "--instance", paramLabel = "ID", description = "which one; otherwise they are listed")
+    @Option(names = "--instance", paramLabel = "ID", description = "instance to replay; without it, list them")
     private Long instanceId;
 
-    @Option(names = "--to-tick", paramLabel = "T", description = "the last tick that is run (default: all)")
+    @Option(names = "--to-tick", paramLabel = "T", description = "last tick to replay (default: all)")
     private Long toTick;
 
-    @Option(names = "--games", paramLabel = "JAR", split = ",", description = "where games are that are not Muster's")
+    @Option(names = "--games", paramLabel = "JAR", split = ",", description = "jars of games that are not Muster's")
     private List<Path> games = List.of();
 
-    @Option(names = "--salvage", description = "go on behind what is damaged or missing, from the next state")
+    @Option(names = "--salvage", description = "continue after corrupt or missing data, from the next captured state")
     private boolean isSalvage;
 
-    @Option(names = "--json", description = "an object instead of lines")
+    @Option(names = "--json", description = "print an object instead of lines")
     private boolean isJson;
 
     @Override
@@ -94,7 +94,7 @@ public final class InstanceCommand implements Callable<Integer>
         {
             if (!Files.isReadable(jar))
             {
-                throw ErrorCode.OPTION_REFUSED.because("there is no " + jar);
+                throw ErrorCode.OPTION_INVALID.exception("there is no " + jar);
             }
             types.addAll(new GameJar(jar).types());
         }
@@ -120,60 +120,61 @@ public final class InstanceCommand implements Callable<Integer>
                 "steps");
             list.instances().forEach((it) -> out.printf(Locale.ROOT, "%10d  %-16s  %5d  %,10d  %,10d  %,10d%s%s%n",
                 it.id, it.gameType, it.seatsMax, it.firstTick, it.lastTick, it.steps,
-                it.isOver ? "  over" : "", it.hasBeginning ? "" : "  its beginning is gone"));
+                it.isOver ? "  over" : "", it.hasBeginning ? "" : "  its first steps are missing"));
         }
-        if (list.damage() != null)
+        if (list.corruption() != null)
         {
-            throw ErrorCode.LOG_DAMAGED.because(list.damage());
+            throw ErrorCode.LOG_CORRUPT.exception(list.corruption());
         }
         return 0;
     }
 
     private static void print(final PrintWriter out, final InstanceReplay replay)
     {
-        final Rerun rerun = replay.rerun();
+        final JournalReplay rerun = replay.rerun();
         replay.notes().forEach((note) -> out.println("-- " + note));
-        out.printf(Locale.ROOT, "%s, tick %,d to %,d: %,d calls made, %,d words and %,d states compared%n",
-            rerun.type().name(), replay.firstTick(), rerun.tick(), rerun.calls(), rerun.words(), rerun.states());
+        out.printf(Locale.ROOT, "%s, tick %,d to %,d: %,d calls made, %,d outputs and %,d states compared%n",
+            rerun.type().name(), replay.firstTick(), rerun.tick(), rerun.calls(), rerun.outputsCompared(),
+                rerun.states());
         if (replay.difference() == null)
         {
-            out.println("the same as live");
+            out.println("identical to the live run");
             return;
         }
-        out.println(ErrorCode.INSTANCE_DIFFERS.because("it differs at " + replay.difference()).getMessage());
+        out.println(ErrorCode.INSTANCE_DIFFERS.exception("first difference at " + replay.difference()).getMessage());
         replay.fields().forEach((field) -> out.println("    " + field));
-        if (replay.chance() == null)
+        if (replay.nondeterminism() == null)
         {
-            out.println("run twice more, it does the same both times: what differs is the build, or what it found" +
-                " outside when it ran live");
+            out.println("two more runs are identical: the difference comes from the build, or from something outside" +
+                " the game that it read when it ran live");
         }
         else
         {
-            out.println("run twice more, it differs from itself at " + replay.chance() +
-                ": the game takes something from elsewhere than its seed, its players and its ticks");
-            replay.chanceFields().forEach((field) -> out.println("    " + field));
+            out.println("two more runs differ from each other at " + replay.nondeterminism() +
+                ": the game depends on something other than its seed, its players and its ticks");
+            replay.nondeterministicFields().forEach((field) -> out.println("    " + field));
         }
     }
 
     private ObjectNode json(final InstanceReplay replay)
     {
-        final Rerun rerun = replay.rerun();
+        final JournalReplay rerun = replay.rerun();
         final ObjectNode root = mapper.createObjectNode()
             .put("instance", instanceId)
             .put("gameType", rerun.type().name())
             .put("firstTick", replay.firstTick())
             .put("lastTick", rerun.tick())
             .put("calls", rerun.calls())
-            .put("words", rerun.words())
+            .put("outputs", rerun.outputsCompared())
             .put("states", rerun.states())
             .put("same", replay.difference() == null);
         if (rerun.difference() != null)
         {
             root.putObject("difference").put("tick", rerun.difference().tick()).put("step", rerun.difference().step())
-                .put("call", rerun.difference().call()).put("what", rerun.difference().what());
+                .put("call", rerun.difference().call()).put("difference", rerun.difference().what());
             replay.fields().forEach(root.putArray("fields")::add);
-            root.put("differsFromItselfAt", replay.chance());
-            replay.chanceFields().forEach(root.putArray("fieldsOfChance")::add);
+            root.put("nondeterministicAt", replay.nondeterminism());
+            replay.nondeterministicFields().forEach(root.putArray("nondeterministicFields")::add);
         }
         replay.notes().forEach(root.putArray("notes")::add);
         return root;

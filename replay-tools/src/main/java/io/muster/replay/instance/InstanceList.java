@@ -12,11 +12,11 @@ import java.nio.file.Path;
 import java.util.Collection;
 import java.util.TreeMap;
 
-/** The instances whose journals are in a capture. */
+/** Lists the instances whose journals are in a capture. */
 final class InstanceList
 {
-    /** One instance. */
-    static final class Found
+    /** An instance, and the part of its journal that was found. */
+    static final class JournaledInstance
     {
         final long id;
         String gameType = "";
@@ -27,7 +27,7 @@ final class InstanceList
         boolean hasBeginning;
         boolean isOver;
 
-        Found(final long id)
+        JournaledInstance(final long id)
         {
             this.id = id;
         }
@@ -37,26 +37,26 @@ final class InstanceList
     private final GameTickedDecoder any = new GameTickedDecoder();
     private final GameBegunDecoder begun = new GameBegunDecoder();
     private final GameStateDecoder state = new GameStateDecoder();
-    private final TreeMap<Long, Found> found = new TreeMap<>();
-    private String damage;
+    private final TreeMap<Long, JournaledInstance> found = new TreeMap<>();
+    private String corruption;
 
-    /** @param isSalvaged read behind damage, too. */
+    /** @param isSalvaged true to continue after corrupt bytes. */
     InstanceList(final Path capture, final boolean isSalvaged)
     {
         try (CaptureReader reader = new CaptureReader(capture, isSalvaged))
         {
             while (reader.next())
             {
-                if (reader.way() == CaptureWay.JOURNAL)
+                if (reader.direction() == CaptureWay.JOURNAL)
                 {
-                    take(reader, found.computeIfAbsent(reader.captured().peer(), Found::new));
+                    take(reader, found.computeIfAbsent(reader.captured().peer(), JournaledInstance::new));
                 }
             }
-            damage = reader.damage();
+            corruption = reader.corruption();
         }
     }
 
-    private void take(final CaptureReader reader, final Found instance)
+    private void take(final CaptureReader reader, final JournaledInstance instance)
     {
         header.wrap(reader.buffer(), reader.offset());
         any.wrap(reader.buffer(), reader.offset() + MessageHeaderDecoder.ENCODED_LENGTH, header.blockLength(),
@@ -82,20 +82,20 @@ final class InstanceList
             case GameTerminatedDecoder.TEMPLATE_ID -> instance.isOver = true;
             default ->
             {
-                // A call or a word.
+                // A call or an output.
             }
         }
     }
 
-    /** By their ids. */
-    Collection<Found> instances()
+    /** Returns the instances, ordered by id. */
+    Collection<JournaledInstance> instances()
     {
         return found.values();
     }
 
-    /** What ended the reading early, or null. */
-    String damage()
+    /** Describes the corruption that ended the capture early, or null. */
+    String corruption()
     {
-        return damage;
+        return corruption;
     }
 }

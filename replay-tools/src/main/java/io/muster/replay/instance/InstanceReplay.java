@@ -5,7 +5,7 @@ import io.muster.codecs.GameTickedDecoder;
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.game.GameType;
 import io.muster.game.journal.JournalException;
-import io.muster.game.journal.Rerun;
+import io.muster.game.journal.JournalReplay;
 import io.muster.node.capture.CaptureReader;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
@@ -18,12 +18,12 @@ import java.util.List;
 import java.util.ServiceLoader;
 
 /**
- * Runs one instance again from a capture of its game node, in this thread. In a unit test, or under a debugger:
+ * Replays one instance from the capture of its game node, in the caller's thread. In a unit test, or under a debugger:
  * <pre>
- *   final InstanceReplay replay = new InstanceReplay(Path.of("data/game-1"), 42).run();
- *   assertNull(replay.difference());
+ *     final InstanceReplay replay = new InstanceReplay(Path.of("data/game-1"), 42).run();
+ *     assertNull(replay.difference());
  * </pre>
- * The capture may be a copy, and may still be written to; it is not changed.
+ * The capture may be a copy, or still be written to; it is not changed.
  */
 public final class InstanceReplay
 {
@@ -35,20 +35,20 @@ public final class InstanceReplay
     private final Collection<GameType> types;
     private long toTick = Long.MAX_VALUE;
     private boolean isSalvaged;
-    private Rerun rerun;
-    private Twins twins;
+    private JournalReplay rerun;
+    private DeterminismCheck determinismCheck;
     private long messages;
     private boolean isPassed;
     private long firstTick;
 
-    /** Of the games on the class path. */
+    /** Uses the games on the class path. */
     public InstanceReplay(final Path capture, final long instanceId)
     {
         this(capture, instanceId,
             ServiceLoader.load(GameType.class).stream().map(ServiceLoader.Provider::get).toList());
     }
 
-    /** @param types among which the game of the instance must be. */
+    /** @param types must include the game of the instance. */
     public InstanceReplay(final Path capture, final long instanceId, final Collection<GameType> types)
     {
         this.capture = capture;
@@ -56,19 +56,19 @@ public final class InstanceReplay
         this.types = types;
         if (!CaptureReader.isCapture(capture))
         {
-            throw ErrorCode.NO_LOG.because(Files.isDirectory(capture) ?
-                capture + " is no capture: it has no file that ends in .cq4" : "there is no directory " + capture);
+            throw ErrorCode.NO_LOG.exception(Files.isDirectory(capture) ?
+                capture + " is not a capture: it has no file that ends in .cq4" : capture + " does not exist");
         }
     }
 
-    /** Stop before anything that belongs to a later tick. */
+    /** Sets the last tick to replay. */
     public InstanceReplay toTick(final long lastTick)
     {
         toTick = lastTick;
         return this;
     }
 
-    /** Go on behind what is damaged or missing, from the next state that was captured. */
+    /** Continues after corrupt or missing data, from the next captured state. */
     public InstanceReplay salvage()
     {
         isSalvaged = true;
@@ -76,57 +76,58 @@ public final class InstanceReplay
     }
 
     /**
-     * Run it.
+     * Replays the instance. If it behaves differently from the live run, it is replayed twice more, to find out whether
+     * the game is deterministic.
      *
-     * @throws CodedException LOG_DAMAGED, NO_INSTANCE, JOURNAL_GAPPED, NO_GAME.
+     * @throws CodedException LOG_CORRUPT, NO_INSTANCE, JOURNAL_INCOMPLETE, NO_GAME.
      */
     public InstanceReplay run()
     {
-        rerun = new Rerun(types);
+        rerun = new JournalReplay(types);
         read(this::take);
         if (messages == 0 && isPassed)
         {
-            throw ErrorCode.NOT_IN_LOG.because("instance " + instanceId + " is in the capture after tick " + toTick);
+            throw ErrorCode.NOT_IN_LOG.exception("instance " + instanceId + " begins after tick " + toTick);
         }
         if (messages == 0)
         {
-            throw ErrorCode.NO_INSTANCE.because("instance " + instanceId + " is not in " + capture +
-                "; --instance left out, muster replay instance lists those that are");
+            throw ErrorCode.NO_INSTANCE.exception("instance " + instanceId + " is not in " + capture +
+                "; muster replay instance without --instance lists those that are");
         }
         if (rerun.game() == null && rerun.difference() == null)
         {
-            throw ErrorCode.JOURNAL_GAPPED.because("the beginning of instance " + instanceId +
-                " is gone from the capture, and no state of it was captured");
+            throw ErrorCode.JOURNAL_INCOMPLETE.exception("the first steps of instance " + instanceId +
+                " are missing from the capture, and no state of it was captured");
         }
         if (rerun.difference() != null)
         {
-            twins = new Twins(types);
-            read(this::takeTwice);
+            determinismCheck = new DeterminismCheck(types);
+            read(this::applyTwice);
         }
         return this;
     }
 
-    private interface Hearer
+    private interface JournalHandler
     {
-        boolean hear(CaptureReader reader);
+        boolean onMessage(CaptureReader reader);
     }
 
-    /** Give the instance's journal to somebody, until that one has heard enough. */
-    private void read(final Hearer hearer)
+    /** Passes the instance's journal to a handler, until it returns false. */
+    private void read(final JournalHandler handler)
     {
         try (CaptureReader reader = new CaptureReader(capture, isSalvaged))
         {
-            boolean isOn = true;
-            while (isOn && reader.next())
+            boolean hasNext = true;
+            while (hasNext && reader.next())
             {
-                if (reader.way() == CaptureWay.JOURNAL && reader.captured().peer() == instanceId)
+                if (reader.direction() == CaptureWay.JOURNAL && reader.captured().peer() == instanceId)
                 {
-                    isOn = hearer.hear(reader);
+                    hasNext = handler.onMessage(reader);
                 }
             }
-            if (reader.damage() != null && !isSalvaged && rerun.difference() == null)
+            if (reader.corruption() != null && !isSalvaged && rerun.difference() == null)
             {
-                throw ErrorCode.LOG_DAMAGED.because(reader.damage() + " (--salvage goes on behind it)");
+                throw ErrorCode.LOG_CORRUPT.exception(reader.corruption() + " (--salvage continues after it)");
             }
         }
         catch (final JournalException ex)
@@ -148,13 +149,13 @@ public final class InstanceReplay
         }
         if (messages++ == 0 && any.step() > 1)
         {
-            notes.add("the first " + (any.step() - 1) + " steps are gone from the capture");
+            notes.add("the first " + (any.step() - 1) + " steps are missing from the capture");
         }
         try
         {
-            final boolean wasBegun = rerun.game() != null;
-            rerun.take(reader.buffer(), reader.offset());
-            firstTick = wasBegun ? firstTick : rerun.tick();
+            final boolean hasStarted = rerun.game() != null;
+            rerun.replay(reader.buffer(), reader.offset());
+            firstTick = hasStarted ? firstTick : rerun.tick();
             return !rerun.isDone();
         }
         catch (final JournalException ex)
@@ -167,24 +168,24 @@ public final class InstanceReplay
             {
                 throw ex;
             }
-            notes.add(ex.getMessage() + "; what was captured of the game's state next is where it begins anew");
-            rerun = new Rerun(types);
-            rerun.take(reader.buffer(), reader.offset());
+            notes.add(ex.getMessage() + "; continued from the next captured state");
+            rerun = new JournalReplay(types);
+            rerun.replay(reader.buffer(), reader.offset());
             return true;
         }
     }
 
-    private boolean takeTwice(final CaptureReader reader)
+    private boolean applyTwice(final CaptureReader reader)
     {
         try
         {
-            return twins.take(reader.buffer(), reader.offset());
+            return determinismCheck.apply(reader.buffer(), reader.offset());
         }
         catch (final JournalException gap)
         {
-            // The first run has come to it, too.
-            twins = isSalvaged ? new Twins(types) : twins;
-            return isSalvaged && twins.take(reader.buffer(), reader.offset());
+            // The first run has reported this gap.
+            determinismCheck = isSalvaged ? new DeterminismCheck(types) : determinismCheck;
+            return isSalvaged && determinismCheck.apply(reader.buffer(), reader.offset());
         }
     }
 
@@ -192,53 +193,51 @@ public final class InstanceReplay
     {
         return switch (ex.reason())
         {
-            case GAP -> ErrorCode.JOURNAL_GAPPED.because(ex.getMessage() +
-                ": the capture could not keep up there, or was damaged (--salvage begins anew behind it)");
-            case GAME_UNKNOWN -> ErrorCode.NO_GAME.because(ex.getMessage());
-            case FOREIGN -> ErrorCode.LOG_DAMAGED.because(ex.getMessage());
+            case GAP -> ErrorCode.JOURNAL_INCOMPLETE.exception(ex.getMessage() +
+                ": messages were dropped there, or the capture is corrupt (--salvage continues after it)");
+            case GAME_UNKNOWN -> ErrorCode.NO_GAME.exception(ex.getMessage());
+            case FOREIGN -> ErrorCode.LOG_CORRUPT.exception(ex.getMessage());
         };
     }
 
-    /** Where the game first did otherwise than live, as words; or null: it did all that it did. */
+    /** Describes the first difference from the live run, or null if there is none. */
     public String difference()
     {
         return rerun.difference() == null ? null : rerun.difference().toString();
     }
 
-    /**
-     * Which fields of the game differ from what they were live, when its state was captured next after the difference.
-     */
+    /** The fields of the game that differ from the first live state captured after the difference. */
     public List<String> fields()
     {
-        return rerun.liveGame() == null || rerun.likeGame() == null ? List.of() :
-            FieldDiff.between("live", rerun.liveGame(), "now", rerun.likeGame());
+        return rerun.liveGame() == null || rerun.replayedGame() == null ? List.of() :
+            FieldDiff.between("live", rerun.liveGame(), "now", rerun.replayedGame());
     }
 
-    /** If two runs of now differ from each other: the game is not a function of what it hears. Where, or null. */
-    public String chance()
+    /** Describes the first difference between two runs of this build, or null: the game is not deterministic. */
+    public String nondeterminism()
     {
-        return twins == null ? null : twins.where();
+        return determinismCheck == null ? null : determinismCheck.difference();
     }
 
-    /** The fields in which two runs of now differ. */
-    public List<String> chanceFields()
+    /** The fields in which those two runs differ. */
+    public List<String> nondeterministicFields()
     {
-        return twins == null ? List.of() : twins.fields();
+        return determinismCheck == null ? List.of() : determinismCheck.fields();
     }
 
-    /** What is to be said besides. */
+    /** Returns remarks about missing steps. */
     public List<String> notes()
     {
         return notes;
     }
 
-    /** How far it came. */
-    public Rerun rerun()
+    /** Returns the replay, with its counts and the last tick. */
+    public JournalReplay rerun()
     {
         return rerun;
     }
 
-    /** The tick at which it began. */
+    /** The first tick that was replayed. */
     public long firstTick()
     {
         return firstTick;

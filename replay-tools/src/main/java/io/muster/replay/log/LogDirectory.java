@@ -1,6 +1,6 @@
 package io.muster.replay.log;
 
-import io.muster.master.recording.DamageException;
+import io.muster.master.recording.CorruptionException;
 import io.muster.master.recording.ReplicaFiles;
 import io.muster.node.capture.CaptureReader;
 import io.muster.node.error.CodedException;
@@ -9,7 +9,7 @@ import io.muster.node.error.ErrorCode;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 
-/** The directory of a replica, as it is named on a command line. */
+/** Opens the directory of a replica that is named on a command line. */
 public final class LogDirectory
 {
     private LogDirectory()
@@ -23,18 +23,18 @@ public final class LogDirectory
         {
             return ReplicaFiles.open(dir);
         }
-        catch (final DamageException ex)
+        catch (final CorruptionException ex)
         {
             if (isCapture(dir))
             {
-                throw ErrorCode.NO_LOG.because(dir + " is what a session or game node has captured, and not the log" +
-                    " of a master; './muster log dump " + dir + "' prints it");
+                throw ErrorCode.NO_LOG.exception(dir + " is the capture of a session or game node, not the log of a" +
+                    " master; './muster log dump " + dir + "' prints it");
             }
-            throw ErrorCode.NO_LOG.because(ex.getMessage(), ex);
+            throw ErrorCode.NO_LOG.exception(ex.getMessage(), ex);
         }
     }
 
-    /** Whether a directory is what a session or game node has captured. */
+    /** True if a directory holds the capture of a session or game node. */
     public static boolean isCapture(final Path dir)
     {
         try
@@ -43,16 +43,16 @@ public final class LogDirectory
         }
         catch (final UncheckedIOException ex)
         {
-            throw ErrorCode.NO_LOG.because(dir + " cannot be read: " + ex.getCause());
+            throw ErrorCode.NO_LOG.exception(dir + " cannot be read: " + ex.getCause());
         }
     }
 
-    /** @throws CodedException ASKED_WRONGLY when a file is to be written into a directory that is read. */
-    public static void refuseInside(final Path dir, final Path file)
+    /** @throws CodedException OPTION_INVALID if an output file is inside the directory that is read. */
+    public static void rejectInside(final Path dir, final Path file)
     {
         if (file != null && file.toAbsolutePath().normalize().startsWith(dir.toAbsolutePath().normalize()))
         {
-            throw ErrorCode.OPTION_REFUSED.because(file + " is in " + dir + ", and nothing is written there");
+            throw ErrorCode.OPTION_INVALID.exception(file + " is inside " + dir + ", which is never written to");
         }
     }
 }

@@ -1,40 +1,38 @@
 package io.muster.replay.log;
 
-import io.muster.master.recording.DamageException;
-import io.muster.master.recording.Extent;
-import io.muster.master.recording.RecordedMessages;
+import io.muster.master.recording.CorruptionException;
+import io.muster.master.recording.RecordingLayout;
+import io.muster.master.recording.RecordedMessageReader;
 import io.muster.master.recording.ReplicaFiles;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 
-/**
- * Goes through the log of one replica, in order. Memory is what one term buffer of the log takes, however long it is.
- */
+/** Reads the log of one replica entry by entry. It needs the memory of one term buffer for a log of any length. */
 public final class LogReader
 {
-    /** The archive writes and syncs no more at a time, so what is torn is no longer. */
+    /** The archive writes and syncs at most this much at a time, so a torn write is no longer. */
     private static final long BLOCK_BYTES = 1 << 20;
 
-    private final RecordedMessages messages;
-    private final Extent log;
+    private final RecordedMessageReader messages;
+    private final RecordingLayout log;
     private final boolean isEndedInOrder;
-    private final Entry entry = new Entry();
+    private final LogEntry entry = new LogEntry();
     private boolean isWholeOnly = true;
     private long from;
     private long end;
-    private String damage;
-    private String torn;
+    private String corruption;
+    private String tornWrite;
 
-    /** At the log's beginning. */
+    /** Starts at the beginning of the log. */
     public LogReader(final ReplicaFiles files)
     {
         log = files.log();
         messages = files.messages(log);
-        isEndedInOrder = files.isEndedInOrder();
+        isEndedInOrder = files.isStoppedCleanly();
         seek(log.startPosition());
     }
 
-    /** From here on damage ends the log, and is told by {@link #damage}. */
+    /** From now on a corrupt entry ends the log without an exception, and {@link #corruption} describes it. */
     public LogReader salvage()
     {
         isWholeOnly = false;
@@ -42,7 +40,7 @@ public final class LogReader
     }
 
     /**
-     * Go to a position: the next entry is the first one that ends after it.
+     * Moves to a position: the next entry is the first one that ends after it.
      *
      * @throws CodedException NOT_IN_LOG.
      */
@@ -50,14 +48,14 @@ public final class LogReader
     {
         if (position < log.startPosition() || position > log.stopPosition())
         {
-            throw ErrorCode.NOT_IN_LOG.because("position " + position + " is not in the log, which goes from " +
+            throw ErrorCode.NOT_IN_LOG.exception("position " + position + " is not in the log, which has positions " +
                 log.startPosition() + " to " + log.stopPosition());
         }
-        // A message does not go beyond its term buffer, so each of those begins with one.
+        // No message spans two term buffers, so each of them begins with a message.
         begin(Math.max(log.startPosition(), position - log.termOffset(position)), position);
     }
 
-    /** Go to where an entry has ended: what is before it is not read again. */
+    /** Moves to the end of an entry, without reading the entries before it. */
     public void seekEnd(final long position)
     {
         begin(position, position);
@@ -68,21 +66,21 @@ public final class LogReader
         messages.begin(log, at);
         from = position;
         end = at;
-        damage = null;
-        torn = null;
+        corruption = null;
+        tornWrite = null;
     }
 
     /**
-     * Go to the next entry.
+     * Reads the next entry.
      *
-     * @return false at the log's end.
-     * @throws CodedException LOG_DAMAGED, unless it is salvaged.
+     * @return false at the end of the log.
+     * @throws CodedException LOG_CORRUPT, unless the reader salvages.
      */
     public boolean next()
     {
         try
         {
-            while (damage == null && torn == null && messages.next())
+            while (corruption == null && tornWrite == null && messages.next())
             {
                 if (messages.position() > from)
                 {
@@ -92,7 +90,7 @@ public final class LogReader
             }
             return false;
         }
-        catch (final DamageException ex)
+        catch (final CorruptionException ex)
         {
             return onDamage(ex.getMessage());
         }
@@ -108,38 +106,38 @@ public final class LogReader
         return true;
     }
 
-    /** What a kill leaves half written was never counted by anybody. */
+    /** A write that a crash left incomplete was never acknowledged, so it is no corruption. */
     private boolean onDamage(final String sentence)
     {
         if (!isEndedInOrder && log.stopPosition() - end <= BLOCK_BYTES)
         {
-            torn = "the replica was killed, or writes still, and its log ends within a write: " + sentence +
-                "; whole up to position " + end;
+            tornWrite = "the replica was killed or is still writing, and its log ends within a write: " + sentence +
+                "; complete up to position " + end;
             return false;
         }
-        damage = sentence + "; whole up to position " + end;
+        corruption = sentence + "; complete up to position " + end;
         if (isWholeOnly)
         {
-            throw ErrorCode.LOG_DAMAGED.because(damage + " (--salvage reads up to there)");
+            throw ErrorCode.LOG_CORRUPT.exception(corruption + " (--salvage reads up to that position)");
         }
         return false;
     }
 
-    /** The entry that was gone to. */
-    public Entry entry()
+    /** The last entry read. */
+    public LogEntry entry()
     {
         return entry;
     }
 
-    /** What ended the log early, or null. */
-    public String damage()
+    /** Describes the corruption that ended the log early, or null. */
+    public String corruption()
     {
-        return damage;
+        return corruption;
     }
 
-    /** How the log of a replica that was killed ends, if that is in the middle of a write; or null. */
-    public String torn()
+    /** Describes the incomplete write at the end of a killed replica's log, or null. */
+    public String tornWrite()
     {
-        return torn;
+        return tornWrite;
     }
 }

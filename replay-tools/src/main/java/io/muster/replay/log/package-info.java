@@ -1,2 +1,2 @@
-/** The master's log, entry by entry, as one replica has recorded it. Owned by the tool's only thread. */
+/** Reads the master's log, entry by entry, as one replica recorded it. Owned by the tool's only thread. */
 package io.muster.replay.log;

@@ -34,14 +34,14 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
-/** Brings the master back to where it was, and looks around there. */
+/** The command {@code replay}. */
 @Command(
     name = "replay",
-    header = "Bring the master back to any position of a replica's log, and look around.",
+    header = "Replay the log of a master's replica to any position, and inspect the state there.",
     description = {
-        "The real engine is given the log again, from the nearest snapshot on, so it does what it did. Then there is" +
-            " a prompt, or --command says what to do. Nothing in the directory is changed; a copy of it will do, and" +
-            " so will that of a replica that was killed or still runs."
+        "Applies the log with the real engine, from the nearest snapshot, so the state is the one that the master" +
+            " had. Then reads commands from a prompt, or from --command. The directory is not changed; it may be" +
+            " a copy, or that of a replica that was killed or is still running."
     },
     subcommands = {
         InstanceCommand.class, ServeCommand.class, VerifyCommand.class, DiffCommand.class, ExtractCommand.class
@@ -58,33 +58,33 @@ public final class ReplayCommand implements MusterCommand
     @Spec
     private CommandSpec spec;
 
-    @Parameters(index = "0", arity = "0..1", paramLabel = "DIR", description = "a replica's directory")
+    @Parameters(index = "0", arity = "0..1", paramLabel = "DIR", description = "directory of a replica")
     private Path dir;
 
-    @Option(names = "--to", paramLabel = "POS", description = "begin at this position (default: the last)")
+    @Option(names = "--to", paramLabel = "POS", description = "start at this position (default: the last)")
     private Long to;
 
     @Option(
-        names = "--until", paramLabel = "EXPRESSION", description = "begin where this is so first: 'users>=100'")
+        names = "--until", paramLabel = "EXPRESSION", description = "start at the first match, such as 'users>=100'")
     private String until;
 
-    @Option(names = "--break", paramLabel = "EXPRESSION", description = "where run stops; may be repeated")
+    @Option(names = "--break", paramLabel = "EXPRESSION", description = "a breakpoint for run; may be repeated")
     private List<String> breaks = List.of();
 
     @Option(
-        names = "--command", paramLabel = "LINE", description = "instead of a prompt do this; may be repeated")
+        names = "--command", paramLabel = "LINE", description = "execute this instead of a prompt; may be repeated")
     private List<String> commands = List.of();
 
-    @Option(names = "--json", description = "answers as JSON, an object a line")
+    @Option(names = "--json", description = "print a JSON object per line")
     private boolean isJson;
 
-    @Option(names = "--salvage", description = "end where the log is damaged")
+    @Option(names = "--salvage", description = "treat corrupt data as the end of the log")
     private boolean isSalvage;
 
     @Option(
         names = "--set",
         paramLabel = "NAME=VALUE",
-        description = "a limit or time instead of that of the log, such as master.usersMax=5000")
+        description = "overrides a limit or time of the log, such as master.usersMax=5000")
     private Map<String, String> overrides = Map.of();
 
     @Override
@@ -98,7 +98,7 @@ public final class ReplayCommand implements MusterCommand
     {
         if (dir == null)
         {
-            throw ErrorCode.OPTION_REFUSED.because("which log? muster replay DIR; see --help");
+            throw ErrorCode.OPTION_INVALID.exception("no log given; usage: muster replay DIR, see --help");
         }
         final ReplicaFiles files = LogDirectory.open(dir);
         final PrintWriter err = spec.commandLine().getErr();
@@ -108,12 +108,13 @@ public final class ReplayCommand implements MusterCommand
             {
                 master.salvage();
             }
-            master.keepCheckpoints().progress((position) ->
+            master.withCheckpoints().onProgress((position) ->
             {
                 err.printf(Locale.ROOT, "replaying, position %,d of %,d\r", position, master.lastPosition());
                 err.flush();
             });
-            final Prompt prompt = new Prompt(master, new Screen(spec.commandLine().getOut(), isJson));
+            final ReplayPrompt prompt = new ReplayPrompt(master, new ReplayPrinter(spec.commandLine().getOut(),
+                isJson));
             begin(master, prompt);
             master.warnings().forEach((warning) -> err.println("muster: " + warning));
             if (!commands.isEmpty())
@@ -128,7 +129,7 @@ public final class ReplayCommand implements MusterCommand
         return 0;
     }
 
-    private void begin(final ReplayedMaster master, final Prompt prompt)
+    private void begin(final ReplayedMaster master, final ReplayPrompt prompt)
     {
         breaks.forEach((it) -> prompt.execute("break " + it));
         if (to != null || until == null)
@@ -141,7 +142,7 @@ public final class ReplayCommand implements MusterCommand
         }
     }
 
-    private void execute(final Prompt prompt)
+    private void execute(final ReplayPrompt prompt)
     {
         for (final String command : commands)
         {
@@ -152,15 +153,15 @@ public final class ReplayCommand implements MusterCommand
         }
     }
 
-    /** History is kept in the home directory, as the other tools of a developer do. */
-    private static void prompt(final Prompt prompt, final PrintWriter err)
+    /** The history of the prompt is stored in the home directory, as by other tools for developers. */
+    private static void prompt(final ReplayPrompt prompt, final PrintWriter err)
     {
         try (Terminal terminal = TerminalBuilder.builder().system(true).dumb(true).build())
         {
             final LineReader reader = LineReaderBuilder.builder()
                 .terminal(terminal)
                 .appName("muster")
-                .completer(new StringsCompleter(Prompt.WORDS))
+                .completer(new StringsCompleter(ReplayPrompt.COMPLETIONS))
                 .variable(LineReader.HISTORY_FILE, Path.of(System.getProperty("user.home"), ".muster-history"))
                 .build();
             boolean isOn = true;
@@ -171,7 +172,7 @@ public final class ReplayCommand implements MusterCommand
         }
         catch (final EndOfFileException | UserInterruptException end)
         {
-            // The person at the keyboard has had enough.
+            // End of input.
         }
         catch (final IOException ex)
         {
@@ -179,7 +180,7 @@ public final class ReplayCommand implements MusterCommand
         }
     }
 
-    private static boolean execute(final Prompt prompt, final String line, final PrintWriter err)
+    private static boolean execute(final ReplayPrompt prompt, final String line, final PrintWriter err)
     {
         try
         {

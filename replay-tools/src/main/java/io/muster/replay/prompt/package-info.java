@@ -1,5 +1,4 @@
 /**
- * {@code muster replay DIR}: the prompt at which the past is looked at, and its commands.
- * Owned by the tool's only thread.
+ * {@code muster replay DIR}: the prompt and its commands. Owned by the tool's only thread.
  */
 package io.muster.replay.prompt;

@@ -17,11 +17,11 @@ import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 
-/** Serves a log until it is interrupted. */
+/** The command {@code replay serve}, which runs until it is interrupted. */
 @Command(
     name = "serve",
-    header = "Show the past in a browser: rates, elections, snapshots, and the directories at any position.",
-    description = {"A page on this machine's loopback only. It needs nothing from the network."},
+    header = "Show a log in a browser: rates, elections, snapshots, and the records at any position.",
+    description = {"Serves a page on this machine's loopback interface only. The page needs no other network."},
     footer = "  ./muster replay serve data/master-0")
 public final class ServeCommand implements Callable<Integer>
 {
@@ -30,15 +30,16 @@ public final class ServeCommand implements Callable<Integer>
     @Spec
     private CommandSpec spec;
 
-    @Parameters(index = "0", paramLabel = "DIR", description = "a replica's directory")
+    @Parameters(index = "0", paramLabel = "DIR", description = "directory of a replica")
     private Path dir;
 
     @Option(
-        names = "--port", paramLabel = "PORT", defaultValue = "0", description = "to listen at (default: a free one)")
+        names = "--port", paramLabel = "PORT", defaultValue = "0",
+            description = "port of the page (default: a free one)")
     private int port;
 
     @Option(
-        names = "--set", paramLabel = "NAME=VALUE", description = "a limit or time instead of that of the log")
+        names = "--set", paramLabel = "NAME=VALUE", description = "overrides a limit or time of the log")
     private Map<String, String> overrides = Map.of();
 
     @Override
@@ -46,17 +47,17 @@ public final class ServeCommand implements Callable<Integer>
     {
         if (port < 0 || port > PORT_MAX)
         {
-            throw ErrorCode.OPTION_REFUSED.because("--port is from 0 to 65535, not " + port);
+            throw ErrorCode.OPTION_INVALID.exception("--port is from 0 to 65535, not " + port);
         }
         final ReplicaFiles files = LogDirectory.open(dir);
         final PrintWriter out = spec.commandLine().getOut();
         out.println("reading " + dir);
         out.flush();
-        final ReplayedMaster past = new ReplayedMaster(files, EngineSettingsParser.override(overrides));
-        try (ReplayedMaster master = past.salvage().keepCheckpoints();
-            PastServer server = new PastServer(master, port))
+        final ReplayedMaster replay = new ReplayedMaster(files, EngineSettingsParser.override(overrides));
+        try (ReplayedMaster master = replay.salvage().withCheckpoints();
+            ReplayServer server = new ReplayServer(master, port))
         {
-            out.println("http://127.0.0.1:" + server.port() + "/ shows " + dir + "; interrupt to end");
+            out.println(server.url() + " shows " + dir + "; press Ctrl-C to stop");
             out.flush();
             final CountDownLatch isOver = new CountDownLatch(1);
             Runtime.getRuntime().addShutdownHook(new Thread(isOver::countDown, "stop-serving"));

@@ -1,5 +1,5 @@
 /**
- * {@code muster replay serve}: the past as a page in a browser. The server's one thread owns the master that is
- * replayed and answers one question at a time.
+ * {@code muster replay serve}: shows a log on a page in a browser. The server's only thread owns the replayed master
+ * and handles one request at a time.
  */
 package io.muster.replay.serve;

@@ -1,12 +1,12 @@
 package io.muster.replay.stat;
 
-import io.muster.master.recording.TakenSnapshots.Taken;
+import io.muster.master.recording.ValidSnapshots.SnapshotPair;
 
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 
-/** Commands a second over the time of a log, with its terms, snapshots and silences, as SVG. */
+/** Draws the commands per second of a log over time, with its terms, snapshots and gaps, as SVG. */
 final class RatePlot
 {
     private static final int WIDTH = 1_000;
@@ -18,18 +18,18 @@ final class RatePlot
     private static final int LINES = 4;
 
     private final StringBuilder svg = new StringBuilder();
-    private final Statistics statistics;
-    private final double most;
+    private final LogStatistics statistics;
+    private final double max;
     private final double spanMs;
 
-    RatePlot(final Statistics statistics)
+    RatePlot(final LogStatistics statistics)
     {
         this.statistics = statistics;
-        most = nice(Math.max(1, statistics.rates().mostPerSecond()));
-        spanMs = Math.max(1, statistics.rates().size() * (double)statistics.rates().stretchMs());
+        max = nice(Math.max(1, statistics.rates().maxPerSecond()));
+        spanMs = Math.max(1, statistics.rates().size() * (double)statistics.rates().intervalMs());
     }
 
-    /** A round number not below another. */
+    /** Returns the next round number. */
     private static double nice(final double value)
     {
         final double power = Math.pow(10, Math.floor(Math.log10(value)));
@@ -37,20 +37,20 @@ final class RatePlot
         return power * (digits <= 1 ? 1 : digits <= 2 ? 2 : digits <= 5 ? 5 : 10);
     }
 
-    /** The picture. @param title names the log. */
-    String draw(final String title, final List<Taken> snapshots)
+    /** Returns the drawing. @param title names the log. */
+    String draw(final String title, final List<SnapshotPair> snapshots)
     {
         add("<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 %d %d\" width=\"%d\" height=\"%d\" " +
             "font-family=\"Helvetica, Arial, sans-serif\">%n", WIDTH, HEIGHT, WIDTH, HEIGHT);
         add("<rect width=\"%d\" height=\"%d\" fill=\"#ffffff\"/>%n", WIDTH, HEIGHT);
         add("<text x=\"%d\" y=\"34\" font-size=\"19\" fill=\"#1a1a1a\">%s</text>%n", LEFT, escaped(title));
-        text(LEFT, 58, "start", String.format(Locale.ROOT, "commands a second, each point %,d s; red: a leader begins" +
-            " its term, green: a snapshot, grey: nothing was recorded", statistics.rates().stretchMs() / 1_000));
+        text(LEFT, 58, "start", String.format(Locale.ROOT, "commands per second, in intervals of %,d s; red: start of" +
+            " a term, green: a snapshot, grey: nothing was recorded", statistics.rates().intervalMs() / 1_000));
         grid();
         silences();
         line();
         statistics.terms().forEach((term) -> mark(x(term.timeMs()), "#d55e00", "t" + term.termId()));
-        snapshots.forEach((taken) -> mark(x(taken.ofModule().timestamp()), "#009e73", ""));
+        snapshots.forEach((taken) -> mark(x(taken.consensusModule().timestamp()), "#009e73", ""));
         svg.append("</svg>\n");
         return svg.toString();
     }
@@ -59,7 +59,7 @@ final class RatePlot
     {
         for (int i = 0; i <= LINES; i++)
         {
-            final double value = most * i / LINES;
+            final double value = max * i / LINES;
             add("<line x1=\"%d\" y1=\"%.1f\" x2=\"%d\" y2=\"%.1f\" stroke=\"#d9d9d9\"/>%n",
                 LEFT, y(value), RIGHT, y(value));
             text(LEFT - 10, y(value) + 4, "end", String.format(Locale.ROOT, "%,.0f", value));
@@ -67,13 +67,13 @@ final class RatePlot
             text(LEFT + (double)(RIGHT - LEFT) * i / LINES, BOTTOM + 26, "middle",
                 Instant.ofEpochMilli((long)timeMs).toString().replaceAll("^.*T|\\..*|Z$", ""));
         }
-        text((LEFT + RIGHT) / 2.0, BOTTOM + 52, "middle", "the log's time (UTC), from " +
+        text((LEFT + RIGHT) / 2.0, BOTTOM + 52, "middle", "time of the log (UTC), from " +
             Instant.ofEpochMilli(statistics.firstMs()) + " to " + Instant.ofEpochMilli(statistics.lastMs()));
     }
 
     private void silences()
     {
-        for (final Statistics.Silence silence : statistics.silences())
+        for (final LogStatistics.RecordingGap silence : statistics.gaps())
         {
             final double from = x(silence.timeMs());
             add("<rect x=\"%.1f\" y=\"%d\" width=\"%.1f\" height=\"%d\" fill=\"#e6e6e6\"/>%n", from, TOP,
@@ -84,10 +84,10 @@ final class RatePlot
     private void line()
     {
         add("<polyline fill=\"none\" stroke=\"#0072b2\" stroke-width=\"1.6\" points=\"");
-        final Rates rates = statistics.rates();
+        final CommandRates rates = statistics.rates();
         for (int i = 0; i < rates.size(); i++)
         {
-            add("%.1f,%.1f ", x(rates.beginMs() + (i + 0.5) * rates.stretchMs()), y(rates.perSecond(i)));
+            add("%.1f,%.1f ", x(rates.beginMs() + (i + 0.5) * rates.intervalMs()), y(rates.perSecond(i)));
         }
         add("\"/>%n");
     }
@@ -107,7 +107,7 @@ final class RatePlot
 
     private double y(final double value)
     {
-        return BOTTOM - value / most * (BOTTOM - TOP);
+        return BOTTOM - value / max * (BOTTOM - TOP);
     }
 
     private void text(final double x, final double y, final String anchor, final String words)

@@ -3,11 +3,11 @@ package io.muster.replay.stat;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.muster.master.recording.DamageException;
+import io.muster.master.recording.CorruptionException;
 import io.muster.master.recording.ReplicaFiles;
-import io.muster.master.recording.TakenSnapshots.Taken;
+import io.muster.master.recording.ValidSnapshots.SnapshotPair;
 import io.muster.node.error.ErrorCode;
-import io.muster.replay.log.EntryKind;
+import io.muster.replay.log.LogEntryKind;
 import io.muster.replay.log.LogDirectory;
 import io.muster.replay.log.LogReader;
 import picocli.CommandLine.Command;
@@ -27,10 +27,10 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.Callable;
 
-/** Tells what a log comes to. */
+/** The command {@code log stat}. */
 @Command(
     name = "stat",
-    header = "Tell what is in the log of a replica: terms, leaders, messages, rates, silences, snapshots.",
+    header = "Summarize the log of a replica: terms, leaders, messages, rates, gaps, snapshots.",
     footer = {
         "  ./muster log stat data/master-0",
         "  ./muster log stat data/master-0 --plot rates.svg --json stat.json"
@@ -42,30 +42,30 @@ public final class StatCommand implements Callable<Integer>
     @Spec
     private CommandSpec spec;
 
-    @Parameters(index = "0", paramLabel = "DIR", description = "a replica's directory")
+    @Parameters(index = "0", paramLabel = "DIR", description = "directory of a replica")
     private Path dir;
 
-    @Option(names = "--plot", paramLabel = "FILE", description = "draw commands a second over time there, as SVG")
+    @Option(names = "--plot", paramLabel = "FILE", description = "write a plot of the commands per second, as SVG")
     private Path plot;
 
-    @Option(names = "--json", paramLabel = "FILE", description = "write the numbers there too")
+    @Option(names = "--json", paramLabel = "FILE", description = "write the numbers to a file as well")
     private Path json;
 
-    @Option(names = "--salvage", description = "tell of what is whole of a damaged log")
+    @Option(names = "--salvage", description = "summarize the log up to the first corrupt entry")
     private boolean isSalvage;
 
     @Override
     public Integer call()
     {
-        LogDirectory.refuseInside(dir, plot);
-        LogDirectory.refuseInside(dir, json);
+        LogDirectory.rejectInside(dir, plot);
+        LogDirectory.rejectInside(dir, json);
         final ReplicaFiles files = LogDirectory.open(dir);
         final LogReader reader = new LogReader(files);
         if (isSalvage)
         {
             reader.salvage();
         }
-        final Statistics statistics = new Statistics();
+        final LogStatistics statistics = new LogStatistics();
         statistics.read(reader);
         print(spec.commandLine().getOut(), files, statistics);
         if (plot != null)
@@ -76,21 +76,21 @@ public final class StatCommand implements Callable<Integer>
         {
             write(json, object(files, statistics).toPrettyString() + "\n");
         }
-        if (reader.torn() != null)
+        if (reader.tornWrite() != null)
         {
-            spec.commandLine().getErr().println(reader.torn());
+            spec.commandLine().getErr().println(reader.tornWrite());
         }
-        if (reader.damage() != null)
+        if (reader.corruption() != null)
         {
-            throw ErrorCode.LOG_DAMAGED.because(reader.damage());
+            throw ErrorCode.LOG_CORRUPT.exception(reader.corruption());
         }
         return 0;
     }
 
-    private static void print(final PrintWriter out, final ReplicaFiles files, final Statistics of)
+    private static void print(final PrintWriter out, final ReplicaFiles files, final LogStatistics of)
     {
         out.printf(Locale.ROOT, "%s: positions %,d to %,d%s%n", files.dir(), files.log().startPosition(),
-            files.log().stopPosition(), files.isEndedInOrder() ? "" : ", and not ended in order: killed, or it runs");
+            files.log().stopPosition(), files.isStoppedCleanly() ? "" : "; the replica was killed or is still running");
         if (of.entries() == 0)
         {
             out.println("the log is empty");
@@ -99,22 +99,22 @@ public final class StatCommand implements Callable<Integer>
         final double seconds = Math.max(0.001, (of.lastMs() - of.firstMs()) / 1_000.0);
         out.printf(Locale.ROOT, "%s to %s (UTC), %s%n", Instant.ofEpochMilli(of.firstMs()),
             Instant.ofEpochMilli(of.lastMs()), Duration.ofMillis(of.lastMs() - of.firstMs()));
-        out.printf(Locale.ROOT, "%,d entries, %,d commands: %,.1f a second, %,.1f in the busiest stretch%n%n",
-            of.entries(), of.commands(), of.commands() / seconds, of.rates().mostPerSecond());
-        out.println("term  leader  from position        begun (UTC)              entries     commands");
+        out.printf(Locale.ROOT, "%,d entries, %,d commands: %,.1f per second, at most %,.1f in an interval%n%n",
+            of.entries(), of.commands(), of.commands() / seconds, of.rates().maxPerSecond());
+        out.println("term  leader  from position  start (UTC)               entries     commands");
         of.terms().forEach((term) -> out.printf(Locale.ROOT, "%4d  %6d  %,13d  %-25s  %,11d  %,11d%n", term.termId(),
             term.leaderId(), term.position(), Instant.ofEpochMilli(term.timeMs()), term.entries(), term.commands()));
         out.println();
         of.commandsByName().entrySet().stream().sorted(Map.Entry.<String, Long>comparingByValue().reversed())
             .forEach((it) -> out.printf(Locale.ROOT, "%-28s %,12d%n", it.getKey(), it.getValue()));
         out.printf(Locale.ROOT, "%-28s %,12d%n%-28s %,12d%n", "heartbeats", of.heartbeats(), "ticks",
-            of.of(EntryKind.TICK));
-        out.printf(Locale.ROOT, "%-28s %,12d%n%-28s %,12d%n", "sessions opened", of.of(EntryKind.SESSION_OPEN),
-            "sessions closed", of.of(EntryKind.SESSION_CLOSE));
-        out.printf(Locale.ROOT, "%-28s %,12d%n%-28s %,12d%n", "batches that are malformed", of.malformed(),
-            "times the clock went back", of.backwards());
+            of.count(LogEntryKind.TICK));
+        out.printf(Locale.ROOT, "%-28s %,12d%n%-28s %,12d%n", "sessions opened", of.count(LogEntryKind.SESSION_OPEN),
+            "sessions closed", of.count(LogEntryKind.SESSION_CLOSE));
+        out.printf(Locale.ROOT, "%-28s %,12d%n%-28s %,12d%n", "malformed batches", of.malformed(),
+            "steps back of the clock", of.clockStepsBack());
         printSnapshots(out, files);
-        printSilences(out, of.silences());
+        printSilences(out, of.gaps());
         out.flush();
     }
 
@@ -123,43 +123,44 @@ public final class StatCommand implements Callable<Integer>
         out.printf(Locale.ROOT, "%nsnapshots: %s%n", files.snapshots().isEmpty() ? "none" : "");
         files.snapshots().forEach((taken) -> out.printf(Locale.ROOT,
             "  position %,d, term %d, recordings %d and %d, digest %s%n", taken.position(),
-            taken.ofModule().leadershipTermId(), taken.ofModule().recordingId(), taken.ofService().recordingId(),
+            taken.consensusModule().leadershipTermId(), taken.consensusModule().recordingId(),
+                taken.service().recordingId(),
             digest(files, taken)));
     }
 
-    private static String digest(final ReplicaFiles files, final Taken taken)
+    private static String digest(final ReplicaFiles files, final SnapshotPair taken)
     {
         try
         {
             return Long.toHexString(files.digestOf(taken));
         }
-        catch (final DamageException ex)
+        catch (final CorruptionException ex)
         {
             return "unknown: " + ex.getMessage();
         }
     }
 
-    private static void printSilences(final PrintWriter out, final List<Statistics.Silence> silences)
+    private static void printSilences(final PrintWriter out, final List<LogStatistics.RecordingGap> silences)
     {
         out.printf(Locale.ROOT,
-            "silences of more than half a second: %s%n", silences.isEmpty() ? "none" : silences.size());
+            "gaps of more than half a second: %s%n", silences.isEmpty() ? "none" : silences.size());
         silences.stream().sorted((a, b) -> Long.compare(b.lengthMs(), a.lengthMs())).limit(SILENCES_SHOWN)
-            .forEach((it) -> out.printf(Locale.ROOT, "  %,d ms from %s on, ended at position %,d%n", it.lengthMs(),
+            .forEach((it) -> out.printf(Locale.ROOT, "  %,d ms from %s, up to position %,d%n", it.lengthMs(),
                 Instant.ofEpochMilli(it.timeMs()), it.position()));
     }
 
-    private static ObjectNode object(final ReplicaFiles files, final Statistics of)
+    private static ObjectNode object(final ReplicaFiles files, final LogStatistics of)
     {
         final ObjectNode root = new ObjectMapper().createObjectNode()
             .put("startPosition", files.log().startPosition())
             .put("stopPosition", files.log().stopPosition())
-            .put("endedInOrder", files.isEndedInOrder())
+            .put("stoppedCleanly", files.isStoppedCleanly())
             .put("firstMs", of.firstMs())
             .put("lastMs", of.lastMs())
             .put("entries", of.entries())
             .put("commands", of.commands())
             .put("heartbeats", of.heartbeats())
-            .put("ticks", of.of(EntryKind.TICK))
+            .put("ticks", of.count(LogEntryKind.TICK))
             .put("malformed", of.malformed());
         final ObjectNode byName = root.putObject("commandsByName");
         of.commandsByName().forEach(byName::put);
@@ -169,9 +170,9 @@ public final class StatCommand implements Callable<Integer>
             .put("commands", term.commands()));
         final ArrayNode snapshots = root.putArray("snapshots");
         files.snapshots().forEach((taken) -> snapshots.addObject().put("position", taken.position())
-            .put("term", taken.ofModule().leadershipTermId()).put("digest", digest(files, taken)));
-        final ArrayNode silences = root.putArray("silences");
-        of.silences().forEach((it) -> silences.addObject().put("position", it.position())
+            .put("term", taken.consensusModule().leadershipTermId()).put("digest", digest(files, taken)));
+        final ArrayNode gaps = root.putArray("gaps");
+        of.gaps().forEach((it) -> gaps.addObject().put("position", it.position())
             .put("fromMs", it.timeMs()).put("lengthMs", it.lengthMs()));
         return root;
     }
@@ -184,7 +185,7 @@ public final class StatCommand implements Callable<Integer>
         }
         catch (final IOException ex)
         {
-            throw ErrorCode.FILE_UNWRITABLE.because("cannot write " + file + ": " + ex);
+            throw ErrorCode.FILE_UNWRITABLE.exception("cannot write " + file + ": " + ex);
         }
     }
 }

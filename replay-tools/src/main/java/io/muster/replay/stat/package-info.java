@@ -1,2 +1,2 @@
-/** {@code muster log stat}: what is in a log, in numbers and as a picture. Owned by the tool's only thread. */
+/** {@code muster log stat}: summarizes a log in numbers and as a plot. Owned by the tool's only thread. */
 package io.muster.replay.stat;

@@ -17,8 +17,8 @@ import java.nio.file.Path;
 import java.util.TreeMap;
 
 /**
- * Engines that were passed by, kept in temporary files, so that no place of a long log is far from one: about
- * {@value #COUNT} of them, evenly spread over the positions gone through.
+ * Snapshots of the replayed engine in temporary files, so that no position of a long log is far from one: about {@value
+ * #COUNT} of them, evenly spaced.
  */
 final class Checkpoints implements AutoCloseable
 {
@@ -29,8 +29,8 @@ final class Checkpoints implements AutoCloseable
     private Path folder;
     private boolean isGivenUp;
 
-    /** Keep this one, if there is none near before it. @param span of all positions. */
-    void consider(final Engine engine, final long position, final long span)
+    /** Saves the engine, if there is no checkpoint shortly before it. @param span length of all positions. */
+    void saveIfDue(final Engine engine, final long position, final long span)
     {
         final Long before = files.floorKey(position);
         if (isGivenUp || position - (before == null ? 0 : before) < Math.max(1, span / COUNT))
@@ -43,7 +43,7 @@ final class Checkpoints implements AutoCloseable
         }
         catch (final IOException | UncheckedIOException full)
         {
-            // It is slower without them, and that is all.
+            // Seeking is only slower without checkpoints.
             isGivenUp = true;
         }
     }
@@ -62,7 +62,7 @@ final class Checkpoints implements AutoCloseable
             new DataOutputStream(new BufferedOutputStream(Files.newOutputStream(file), STREAM_BYTES)))
         {
             final byte[] record = new byte[STREAM_BYTES];
-            engine.snapshotTo((buffer, offset, length) ->
+            engine.writeSnapshot((buffer, offset, length) ->
             {
                 buffer.getBytes(offset, record, 0, length);
                 write(out, record, length);
@@ -84,14 +84,14 @@ final class Checkpoints implements AutoCloseable
         }
     }
 
-    /** Of the last one that is not after a position; 0 when there is none. */
+    /** Position of the last checkpoint that is not after a position, or 0. */
     long nearest(final long position)
     {
         final Long nearest = files.floorKey(position);
         return nearest == null ? 0 : nearest;
     }
 
-    /** Put one into an engine that has nothing yet. */
+    /** Restores a checkpoint in a new engine. */
     void restore(final long position, final Engine engine)
     {
         try (DataInputStream in =
@@ -108,7 +108,7 @@ final class Checkpoints implements AutoCloseable
         }
         catch (final EOFException end)
         {
-            engine.restored();
+            engine.finishRestore();
         }
         catch (final IOException ex)
         {

@@ -1,28 +1,31 @@
 package io.muster.replay.state;
 
 import io.muster.codecs.MessageHeaderDecoder;
+import io.muster.console.find.Records;
 import io.muster.master.engine.Engine;
-import io.muster.master.engine.command.Outcome;
+import io.muster.master.engine.command.ApplyResult;
 import io.muster.master.engine.settings.EngineSettings;
 import io.muster.master.engine.snapshot.SnapshotException;
-import io.muster.master.recording.DamageException;
+import io.muster.master.recording.CorruptionException;
 import io.muster.master.recording.ReplicaFiles;
-import io.muster.master.recording.TakenSnapshots.Taken;
+import io.muster.master.recording.ValidSnapshots.SnapshotPair;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
-import io.muster.replay.log.Entry;
-import io.muster.replay.log.EntryKind;
+import io.muster.replay.log.LogEntry;
+import io.muster.replay.log.LogEntryKind;
 import io.muster.replay.log.LogReader;
+import org.agrona.concurrent.UnsafeBuffer;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongConsumer;
 import java.util.function.UnaryOperator;
 
 /**
- * The engine at a position of the log: stepped entry by entry, or sent to a position, forwards or back. What it does is
- * what the replica did, since it is the same engine with the same input.
+ * Replays the log of a replica with the engine of the master, and stops at any position, forwards or backwards. It
+ * reaches the state that the replica had there, since the same engine gets the same input.
  */
 public final class ReplayedMaster implements AutoCloseable
 {
@@ -33,20 +36,20 @@ public final class ReplayedMaster implements AutoCloseable
     private final UnaryOperator<EngineSettings> override;
     private final LogReader reader;
     private final Checkpoints checkpoints = new Checkpoints();
-    private final List<Taken> snapshots;
+    private final List<SnapshotPair> snapshots;
     private final List<String> warnings = new ArrayList<>();
-    private boolean keepsCheckpoints;
-    private LongConsumer progress = (position) -> {};
+    private boolean hasCheckpoints;
+    private LongConsumer onProgress = (position) -> {};
     private Engine engine;
     private long position;
-    private Outcome outcome;
+    private ApplyResult outcome;
     private long entries;
     private long commandsBefore;
 
     /**
-     * At the first position that can be shown: the log's beginning, or the oldest snapshot if that was purged.
+     * Starts at the first available position: the start of the log, or the oldest snapshot if that was purged.
      *
-     * @param override replaces limits and times of the log.
+     * @param override replaces settings of the engine that the log contains.
      * @throws CodedException NOT_IN_LOG, SNAPSHOT_UNUSABLE.
      */
     public ReplayedMaster(final ReplicaFiles files, final UnaryOperator<EngineSettings> override)
@@ -55,31 +58,31 @@ public final class ReplayedMaster implements AutoCloseable
         this.override = override;
         reader = new LogReader(files);
         snapshots = new ArrayList<>(files.snapshots());
-        begin(firstPosition());
+        restart(firstPosition());
     }
 
-    /** Damage ends the log, and is no refusal. */
+    /** Reads a damaged log up to the damage, instead of refusing it. */
     public ReplayedMaster salvage()
     {
         reader.salvage();
         return this;
     }
 
-    /** On long ways engines are kept in temporary files, so that no position is far from one. */
-    public ReplayedMaster keepCheckpoints()
+    /** Saves checkpoints of the engine in temporary files during long replays, to seek backwards faster. */
+    public ReplayedMaster withCheckpoints()
     {
-        keepsCheckpoints = true;
+        hasCheckpoints = true;
         return this;
     }
 
-    /** Who wants to know how far a long way has been gone. */
-    public ReplayedMaster progress(final LongConsumer listener)
+    /** Sets a listener for the position that a long replay has reached. */
+    public ReplayedMaster onProgress(final LongConsumer listener)
     {
-        progress = listener;
+        onProgress = listener;
         return this;
     }
 
-    /** The first position that can be shown. */
+    /** Returns the first available position. */
     public long firstPosition()
     {
         final long start = files.log().startPosition();
@@ -87,31 +90,31 @@ public final class ReplayedMaster implements AutoCloseable
         {
             return 0;
         }
-        return snapshots.stream().mapToLong(Taken::position).filter((it) -> it >= start).min().orElseThrow(
-            () -> ErrorCode.SNAPSHOT_UNUSABLE.because("the log begins at " + start + ", and no snapshot is left of " +
-                "there or later" + (warnings.isEmpty() ? "" : ": " + String.join("; ", warnings))));
+        return snapshots.stream().mapToLong(SnapshotPair::position).filter((it) -> it >= start).min().orElseThrow(
+            () -> ErrorCode.SNAPSHOT_UNUSABLE.exception("the log begins at " + start + ", and there is no usable " +
+                "snapshot from there on" + (warnings.isEmpty() ? "" : ": " + String.join("; ", warnings))));
     }
 
-    /** The last position that can be shown. */
+    /** Returns the last available position. */
     public long lastPosition()
     {
         return files.log().stopPosition();
     }
 
-    /** Apply the next entry. @return false at the end of the log. */
+    /** Applies the next entry. @return false at the end of the log. */
     public boolean step()
     {
         return stepUpTo(Long.MAX_VALUE);
     }
 
-    /** Apply the next entry if it ends at or before a position. @return whether there was one. */
-    public boolean stepUpTo(final long wanted)
+    /** Applies the next entry if it ends at or before a position. @return false if it does not, or at the end. */
+    public boolean stepUpTo(final long target)
     {
         if (!reader.next())
         {
             return false;
         }
-        if (reader.entry().position() > wanted)
+        if (reader.entry().position() > target)
         {
             reader.seekEnd(position);
             return false;
@@ -120,32 +123,36 @@ public final class ReplayedMaster implements AutoCloseable
         return true;
     }
 
-    private void apply(final Entry entry)
+    private void apply(final LogEntry entry)
     {
         outcome = null;
-        if (entry.kind() == EntryKind.BATCH)
+        if (entry.kind() == LogEntryKind.BATCH)
         {
-            refuseLater(entry);
+            checkVersion(entry);
             outcome = engine.apply(
                 entry.timestampMs(), entry.position(), entry.buffer(), entry.offset(), entry.length());
         }
-        else if (entry.kind() == EntryKind.TICK)
+        else if (entry.kind() == LogEntryKind.TICK)
         {
             engine.tick(entry.timestampMs(), entry.position());
+        }
+        else if (entry.kind() == LogEntryKind.TERM)
+        {
+            engine.onLeader(entry.timestampMs(), entry.position(), entry.leaderId());
         }
         position = entry.position();
         if (++entries % PROGRESS_ENTRIES == 0)
         {
-            progress.accept(position);
-            if (keepsCheckpoints)
+            onProgress.accept(position);
+            if (hasCheckpoints)
             {
-                checkpoints.consider(engine, position, lastPosition() - firstPosition());
+                checkpoints.saveIfDue(engine, position, lastPosition() - firstPosition());
             }
         }
     }
 
-    /** What a later build meant, this one would not do. */
-    private void refuseLater(final Entry entry)
+    /** Refuses an entry of a later build, which may apply it differently. */
+    private void checkVersion(final LogEntry entry)
     {
         if (entry.length() < MessageHeaderDecoder.ENCODED_LENGTH)
         {
@@ -156,81 +163,81 @@ public final class ReplayedMaster implements AutoCloseable
             header.version() > MessageHeaderDecoder.SCHEMA_VERSION)
         {
             reader.seekEnd(position);
-            throw ErrorCode.SCHEMA_LATER.because("after position " + position + " the log is of schema version " +
-                header.version() + ", and this build knows " + MessageHeaderDecoder.SCHEMA_VERSION +
+            throw ErrorCode.SCHEMA_TOO_NEW.exception("after position " + position + " the log has schema version " +
+                header.version() + ", and this build supports " + MessageHeaderDecoder.SCHEMA_VERSION +
                 "; use the build that wrote it, or a later one");
         }
     }
 
     /**
-     * Go to a position: everything up to it is applied, and nothing after it.
+     * Moves to a position: applies all entries up to it, and none after it.
      *
      * @throws CodedException NOT_IN_LOG.
      */
-    public void seek(final long wanted)
+    public void seek(final long target)
     {
-        require(wanted);
-        final long nearest = nearest(wanted);
-        if (wanted < position || nearest > position)
+        checkRange(target);
+        final long nearest = nearest(target);
+        if (target < position || nearest > position)
         {
-            begin(nearest);
-            // A snapshot that cannot be restored may have been the first position until now.
-            require(wanted);
+            restart(nearest);
+            // If the first snapshot cannot be restored, the first available position has changed.
+            checkRange(target);
         }
-        boolean isOn = true;
-        while (isOn && position < wanted)
+        boolean hasNext = true;
+        while (hasNext && position < target)
         {
-            isOn = stepUpTo(wanted);
+            hasNext = stepUpTo(target);
         }
     }
 
-    private void require(final long wanted)
+    private void checkRange(final long target)
     {
-        if (wanted < firstPosition() || wanted > lastPosition())
+        if (target < firstPosition() || target > lastPosition())
         {
-            throw ErrorCode.NOT_IN_LOG.because("position " + wanted + " cannot be shown: from " + firstPosition() +
-                " to " + lastPosition() + " can");
+            throw ErrorCode.NOT_IN_LOG.exception("position " + target + " is not available: the log has positions " +
+                firstPosition() + " to " + lastPosition());
         }
     }
 
-    private long nearest(final long wanted)
+    private long nearest(final long target)
     {
         final long snapshot =
-            snapshots.stream().mapToLong(Taken::position).filter((it) -> it <= wanted).max().orElse(0);
-        return Math.max(firstPosition(), Math.max(snapshot, checkpoints.nearest(wanted)));
+            snapshots.stream().mapToLong(SnapshotPair::position).filter((it) -> it <= target).max().orElse(0);
+        return Math.max(firstPosition(), Math.max(snapshot, checkpoints.nearest(target)));
     }
 
-    private void begin(final long from)
+    private void restart(final long start)
     {
         commandsBefore += engine == null ? 0 : engine.commandsApplied();
         engine = newEngine();
-        final Optional<Taken> snapshot = snapshots.stream().filter((it) -> it.position() == from).findFirst();
+        final Optional<SnapshotPair> snapshot = snapshots.stream().filter((it) -> it.position() == start).findFirst();
         if (snapshot.isPresent())
         {
             if (!restore(snapshot.get()))
             {
-                begin(nearest(from));
+                restart(nearest(start));
                 return;
             }
         }
-        else if (from > 0)
+        else if (start > 0)
         {
-            checkpoints.restore(from, engine);
+            checkpoints.restore(start, engine);
         }
-        position = from;
+        position = start;
         outcome = null;
-        reader.seekEnd(from);
+        reader.seekEnd(start);
     }
 
-    /** One that is not whole is as good as none. */
-    private boolean restore(final Taken snapshot)
+    /** Restores a snapshot. @return false if it is damaged; it is then ignored from now on. */
+    private boolean restore(final SnapshotPair snapshot)
     {
         try
         {
             files.restore(snapshot, engine);
             return true;
         }
-        catch (final DamageException | SnapshotException ex)
+        catch (final CorruptionException | SnapshotException ex)
         {
             snapshots.remove(snapshot);
             warnings.add("the snapshot at position " + snapshot.position() + " cannot be restored: " + ex.getMessage());
@@ -238,52 +245,52 @@ public final class ReplayedMaster implements AutoCloseable
         }
     }
 
-    /** Of snapshots that could not be used. */
+    /** Returns a warning for each snapshot that could not be restored. */
     public List<String> warnings()
     {
         return warnings;
     }
 
-    /** The engine as it is at {@link #position}. Another object after {@link #seek}. */
+    /** Returns the engine with the state at {@link #position}. {@link #seek} may replace the engine. */
     public Engine engine()
     {
         return engine;
     }
 
-    /** Of the log, up to which all is applied. */
+    /** Returns the position up to which all entries are applied. */
     public long position()
     {
         return position;
     }
 
-    /** The entry that was applied last, by {@link #step}. */
-    public Entry entry()
+    /** Returns the entry that {@link #step} has applied last. */
+    public LogEntry entry()
     {
         return reader.entry();
     }
 
-    /** What became of it, if it was a batch; or null. */
-    public Outcome outcome()
+    /** Returns the result of the last entry if that was a batch, or null. */
+    public ApplyResult outcome()
     {
         return outcome;
     }
 
-    /** Commands applied in all, going there and back included. */
+    /** Returns the number of commands applied, including those applied again after a seek. */
     public long commandsApplied()
     {
         return commandsBefore + engine.commandsApplied();
     }
 
-    /** What ended the log early, or null. */
-    public String damage()
+    /** Returns the damage that ended the log early, or null. */
+    public String corruption()
     {
-        return reader.damage();
+        return reader.corruption();
     }
 
-    /** How the log of a replica that was killed ends, if that is in the middle of a write and was met; or null. */
-    public String torn()
+    /** Describes the incomplete write at the end of a killed replica's log, once the replay has reached it; or null. */
+    public String tornWrite()
     {
-        return reader.torn();
+        return reader.tornWrite();
     }
 
     public ReplicaFiles files()
@@ -291,12 +298,26 @@ public final class ReplayedMaster implements AutoCloseable
         return files;
     }
 
-    /** Returns an engine without any state, for a copy of this one or a snapshot. */
+    /** Returns the records at the current position. */
+    public Records records()
+    {
+        return records(engine(), position());
+    }
+
+    /** Returns the records of an engine that is at a position. */
+    public static Records records(final Engine engine, final long position)
+    {
+        final UnsafeBuffer result = new UnsafeBuffer(new byte[Engine.RESULT_BYTES_MAX]);
+        return new Records((query) -> Arrays.copyOf(result.byteArray(),
+            engine.query(new UnsafeBuffer(query), 0, query.length, position, result)));
+    }
+
+    /** Returns an empty engine, to restore a snapshot or a copy of this one. */
     public Engine newEngine()
     {
-        final Engine fresh = new Engine(EngineSettings.DEFAULT);
-        fresh.override(override);
-        return fresh;
+        final Engine newEngine = new Engine(EngineSettings.DEFAULT);
+        newEngine.override(override);
+        return newEngine;
     }
 
     @Override

@@ -9,8 +9,8 @@ import org.agrona.DirectBuffer;
 import static io.muster.codecs.frame.MusterFrames.FRAMES;
 
 /**
- * The messages in a CommandBatch or an EventBatch: call {@link #wrapCommands} or {@link #wrapEvents}, then {@link
- * #next} before each message. The batch is whole; its messages may be any bytes.
+ * Iterates over the messages of a CommandBatch or an EventBatch: call {@link #wrapCommands} or {@link #wrapEvents},
+ * then {@link #next} before each message. The batch is complete; its messages may be any bytes.
  */
 public final class BatchedMessages
 {
@@ -31,7 +31,7 @@ public final class BatchedMessages
     private int offset;
     private int length;
 
-    /** @return false when the bytes are not a whole CommandBatch. */
+    /** @return false if the bytes are not a complete CommandBatch. */
     public boolean wrapCommands(final DirectBuffer source, final int at, final int bytes)
     {
         if (!wrap(CommandBatchDecoder.TEMPLATE_ID, source, at, bytes))
@@ -49,7 +49,7 @@ public final class BatchedMessages
         return true;
     }
 
-    /** @return false when the bytes are not a whole EventBatch. */
+    /** @return false if the bytes are not a complete EventBatch. */
     public boolean wrapEvents(final DirectBuffer source, final int at, final int bytes)
     {
         if (!wrap(EventBatchDecoder.TEMPLATE_ID, source, at, bytes))
@@ -75,7 +75,7 @@ public final class BatchedMessages
         return FRAMES.isWhole(source, at, bytes) && FrameSchema.templateId(source, at) == templateId;
     }
 
-    /** Goes to the next message. @return false when there is none. */
+    /** Moves to the next message. @return false if there is none. */
     public boolean next()
     {
         if (index + 1 >= count)
@@ -121,25 +121,25 @@ public final class BatchedMessages
         return ackedSeq;
     }
 
-    /** Messages in the batch; 0 in a heartbeat. */
+    /** Number of messages in the batch; 0 for a heartbeat. */
     public int count()
     {
         return count;
     }
 
-    /** Number of the message among all commands or events of the incarnation. */
+    /** Sequence number of the message among all commands or events of the incarnation. */
     public long seq()
     {
         return firstSeq + index;
     }
 
-    /** Holds the message. */
+    /** Buffer of the message. */
     public DirectBuffer buffer()
     {
         return buffer;
     }
 
-    /** Where the message begins, header first. */
+    /** Offset of the message, which begins with its header. */
     public int offset()
     {
         return offset;
@@ -151,7 +151,7 @@ public final class BatchedMessages
         return length;
     }
 
-    /** Template id of the message, or 0 when it is shorter than a header. */
+    /** Template id of the message, or 0 if it is shorter than a header. */
     public int templateId()
     {
         return length < MessageHeaderDecoder.ENCODED_LENGTH ? 0 : FrameSchema.templateId(buffer, offset);

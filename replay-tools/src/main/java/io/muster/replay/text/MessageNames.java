@@ -5,7 +5,7 @@ import java.util.stream.IntStream;
 
 import static io.muster.codecs.frame.MusterFrames.FRAMES;
 
-/** Names of the schema's messages, as users give them. */
+/** Finds messages of the schema by name. */
 public final class MessageNames
 {
     private static final int TEMPLATE_ID_MAX = 0xFFFF;
@@ -14,7 +14,7 @@ public final class MessageNames
     {
     }
 
-    /** Returns the name as the schema spells it; upper and lower case do not matter. */
+    /** Returns the name as the schema spells it; case does not matter. */
     public static Optional<String> find(final String name)
     {
         return IntStream.rangeClosed(0, TEMPLATE_ID_MAX).mapToObj(FRAMES::nameOf)

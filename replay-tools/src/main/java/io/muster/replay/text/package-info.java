@@ -1,2 +1,2 @@
-/** Messages in words, as the schema names them. Owned by the tool's only thread. */
+/** Prints messages as the schema names them. Owned by the tool's only thread. */
 package io.muster.replay.text;

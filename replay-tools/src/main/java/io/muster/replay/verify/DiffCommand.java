@@ -4,7 +4,7 @@ import io.muster.master.recording.ReplicaFiles;
 import io.muster.master.settings.EngineSettingsParser;
 import io.muster.node.error.ErrorCode;
 import io.muster.replay.build.BuildDiff;
-import io.muster.replay.log.Lockstep;
+import io.muster.replay.log.LogComparison;
 import io.muster.replay.log.LogDirectory;
 import io.muster.replay.state.ReplayedMaster;
 import picocli.CommandLine.Command;
@@ -21,14 +21,14 @@ import java.util.concurrent.Callable;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Two replicas, or two positions. */
+/** The command {@code replay diff}. */
 @Command(
     name = "diff",
-    header = "Tell where two replicas part, or what is different at two positions.",
+    header = "Compare two replicas, two positions, or two builds.",
     description = {
-        "Each of the two is the directory of a replica, and after an @ a position if it is not to be the last one." +
-            " Without positions both logs are gone through together: the first entry that differs is told, and the" +
-            " records that differ at the last position up to which both have the same."
+        "A and B are directories of replicas, each with an optional @POSITION. Without positions, both logs are" +
+            " compared entry by entry; the output is the first entry that differs, and the records that differ at" +
+            " the last position up to which both logs are equal."
     },
     footer = {
         "  ./muster replay diff data/master-0 data/master-1",
@@ -37,41 +37,41 @@ import java.util.regex.Pattern;
     })
 public final class DiffCommand implements Callable<Integer>
 {
-    private static final Pattern PLACE = Pattern.compile("(.+)@(\\d[\\d,_]{0,17})");
+    private static final Pattern REPLICA_POSITION = Pattern.compile("(.+)@(\\d[\\d,_]{0,17})");
 
     @Spec
     private CommandSpec spec;
 
-    @Parameters(index = "0", paramLabel = "A", description = "a replica's directory, perhaps with @POSITION")
+    @Parameters(index = "0", paramLabel = "A", description = "directory of a replica, optionally with @POSITION")
     private String one;
 
     @Parameters(
-        index = "1", arity = "0..1", paramLabel = "B", description = "another, or the same at another position")
+        index = "1", arity = "0..1", paramLabel = "B", description = "another one, or the same at another position")
     private String other;
 
     @Option(
         names = "--engine-jar",
         paramLabel = "PATH",
-        description = "instead of B: give A's log to the engine of another build as well; its jar of the master, and" +
-            " of the codecs if they are others, as in a class path")
+        description = "instead of B: apply A's log with the engine of another build too; the class path of its" +
+            " master, and of its codecs if they differ")
     private String engineJar;
 
-    @Option(names = "--max", paramLabel = "N", defaultValue = "50", description = "records told of at most")
+    @Option(names = "--max", paramLabel = "N", defaultValue = "50", description = "records to print at most")
     private int max;
 
     @Option(
-        names = "--set", paramLabel = "NAME=VALUE", description = "a limit or time instead of that of the log")
+        names = "--set", paramLabel = "NAME=VALUE", description = "overrides a limit or time of the log")
     private Map<String, String> overrides = Map.of();
 
-    private record Place(ReplicaFiles files, Long position)
+    private record ReplicaPosition(ReplicaFiles files, Long position)
     {
-        static Place of(final String text)
+        static ReplicaPosition of(final String text)
         {
-            final Matcher matcher = PLACE.matcher(text);
+            final Matcher matcher = REPLICA_POSITION.matcher(text);
             return matcher.matches() ?
-                new Place(LogDirectory.open(Path.of(matcher.group(1))),
+                new ReplicaPosition(LogDirectory.open(Path.of(matcher.group(1))),
                     Long.parseLong(matcher.group(2).replaceAll("[,_]", ""))) :
-                new Place(LogDirectory.open(Path.of(text)), null);
+                new ReplicaPosition(LogDirectory.open(Path.of(text)), null);
         }
     }
 
@@ -80,82 +80,86 @@ public final class DiffCommand implements Callable<Integer>
     {
         if (max < 1)
         {
-            throw ErrorCode.OPTION_REFUSED.because("--max is at least 1, not " + max);
+            throw ErrorCode.OPTION_INVALID.exception("--max is at least 1, not " + max);
         }
         if ((other == null) == (engineJar == null))
         {
-            throw ErrorCode.OPTION_REFUSED.because("with what? B, or --engine-jar");
+            throw ErrorCode.OPTION_INVALID.exception("give either B or --engine-jar");
         }
-        return engineJar == null ? compare(Place.of(one), Place.of(other)) : compareBuilds(Place.of(one));
+        return engineJar == null ? compare(ReplicaPosition.of(one), ReplicaPosition.of(other)) :
+            compareBuilds(ReplicaPosition.of(one));
     }
 
-    private int compareBuilds(final Place here)
+    private int compareBuilds(final ReplicaPosition first)
     {
         final PrintWriter out = spec.commandLine().getOut();
-        try (ReplayedMaster master = open(here);
+        try (ReplayedMaster master = open(first);
             BuildDiff diff = new BuildDiff(master, engineJar))
         {
             if (!diff.isComparable())
             {
-                out.println("the two builds make different digests, so only what they tell nodes is compared");
+                out.println("the two builds compute different digests, so only their events are compared");
             }
-            if (!diff.toFirstDifference())
+            if (!diff.findFirstDifference())
             {
-                out.println("both builds do the same up to position " + master.position());
+                out.println("both builds have the same results up to position " + master.position());
                 return 0;
             }
-            out.println("they part at position " + master.position() + ": [" +
-                Comparison.text(master.entry()) + "] " + diff.outcome());
-            diff.ours().forEach((line) -> out.println("    told here   " + line));
-            diff.theirs().forEach((line) -> out.println("    told there  " + line));
+            out.println("the builds differ at position " + master.position() + ": [" +
+                ReplicaComparison.text(master.entry()) + "] " + diff.outcomeDifference());
+            diff.ownEvents().forEach((line) -> out.println("    sent here   " + line));
+            diff.foreignEvents().forEach((line) -> out.println("    sent there  " + line));
             diff.records(max).forEach(out::println);
-            return ErrorCode.DIFFERENT.exitStatus();
+            return ErrorCode.RESULTS_DIFFER.exitStatus();
         }
     }
 
-    private int compare(final Place here, final Place there)
+    private int compare(final ReplicaPosition first, final ReplicaPosition second)
     {
         final PrintWriter out = spec.commandLine().getOut();
-        final boolean isBoth = here.position == null && there.position == null;
-        final Lockstep lockstep = isBoth ? new Lockstep(here.files, there.files).toFirstDifference() : null;
+        final boolean isBoth = first.position == null && second.position == null;
+        final LogComparison comparison =
+            isBoth ? new LogComparison(first.files, second.files).findFirstDifference() : null;
         if (isBoth)
         {
-            tell(lockstep, out);
+            printDifferences(comparison, out);
         }
-        try (ReplayedMaster master = open(here);
-            ReplayedMaster otherMaster = open(there))
+        try (ReplayedMaster master = open(first);
+            ReplayedMaster otherMaster = open(second))
         {
-            master.seek(isBoth ? lockstep.end() : here.position == null ? master.lastPosition() : here.position);
-            otherMaster.seek(
-                isBoth ? lockstep.end() : there.position == null ? otherMaster.lastPosition() : there.position);
-            final boolean isAlike = tell(master, otherMaster, out);
-            return isAlike && (!isBoth || !lockstep.isDifferent()) ? 0 : ErrorCode.DIFFERENT.exitStatus();
+            master.seek(isBoth ? comparison.commonEnd() :
+                first.position == null ? master.lastPosition() : first.position);
+            otherMaster.seek(isBoth ? comparison.commonEnd() :
+                second.position == null ? otherMaster.lastPosition() : second.position);
+            final boolean isAlike = printDifferences(master, otherMaster, out);
+            return isAlike && (!isBoth || !comparison.isDifferent()) ? 0 : ErrorCode.RESULTS_DIFFER.exitStatus();
         }
     }
 
-    private ReplayedMaster open(final Place place)
+    private ReplayedMaster open(final ReplicaPosition replica)
     {
-        return new ReplayedMaster(place.files, EngineSettingsParser.override(overrides));
+        return new ReplayedMaster(replica.files, EngineSettingsParser.override(overrides));
     }
 
-    private static void tell(final Lockstep lockstep, final PrintWriter out)
+    private static void printDifferences(final LogComparison comparison, final PrintWriter out)
     {
-        out.println(lockstep.isDifferent() ? "the first entry that differs comes after position " + lockstep.end() +
-            ": [" + Comparison.text(lockstep.one()) + "] and [" + Comparison.text(lockstep.other()) + "]" :
-            "all entries that both have are the same");
+        out.println(comparison.isDifferent() ? "the first difference is after position " + comparison.commonEnd() +
+            ": [" + ReplicaComparison.text(comparison.one()) + "] and [" + ReplicaComparison.text(comparison.other()) +
+                "]" :
+            "the logs are equal up to the end of the shorter one");
     }
 
-    private boolean tell(final ReplayedMaster here, final ReplayedMaster there, final PrintWriter out)
+    private boolean printDifferences(final ReplayedMaster first, final ReplayedMaster second, final PrintWriter out)
     {
-        final List<String> differences = here.engine().differencesFrom(there.engine(), max);
+        final List<String> differences = first.engine().differencesFrom(second.engine(), max);
         differences.forEach(out::println);
-        out.println((differences.isEmpty() ? "no record is different" : differences.size() < max ?
-            differences.size() + " records are different" : "the first " + max + " records that are different") +
-            "; here is " + place(here) + ", there is " + place(there));
-        return here.engine().digest() == there.engine().digest();
+        out.println((differences.isEmpty() ? "no record differs" : differences.size() < max ?
+            differences.size() + " records differ" : "the first " + max + " records that differ") +
+            "; here is " + describe(first) + ", there is " + describe(second));
+        return first.engine().digest() == second.engine().digest();
     }
 
-    private static String place(final ReplayedMaster master)
+    private static String describe(final ReplayedMaster master)
     {
         return master.files().dir() + " at " + master.position() + ", digest " +
             Long.toHexString(master.engine().digest());

@@ -2,21 +2,21 @@ package io.muster.replay.verify;
 
 import io.muster.master.engine.log.Digest;
 import io.muster.master.recording.ReplicaFiles;
-import io.muster.replay.log.Entry;
+import io.muster.replay.log.LogEntry;
 import io.muster.replay.log.LogReader;
 
 import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * A hash over all entries of each leadership term between two positions: what they are, where they end, when they were
- * recorded, and every byte that a node sent. Frames of two replicas may differ in their headers; this does not.
+ * Hashes all entries of each leadership term between two positions: their kinds, positions and times, and every byte
+ * that a node sent. Frame headers are left out, since they may differ between replicas.
  */
 public final class TermHashes
 {
     private final SortedMap<Long, Long> byTerm = new TreeMap<>();
-    private final String damage;
-    private final String torn;
+    private final String corruption;
+    private final String tornWrite;
 
     private TermHashes(final LogReader reader, final long to)
     {
@@ -24,10 +24,10 @@ public final class TermHashes
         long termId = -1;
         while (reader.next())
         {
-            final Entry entry = reader.entry();
+            final LogEntry entry = reader.entry();
             if (entry.position() > to)
             {
-                // Read all the same: every frame is to be checked.
+                // Reading on verifies the checksums of the remaining frames.
                 continue;
             }
             if (entry.termId() != termId)
@@ -38,11 +38,11 @@ public final class TermHashes
             add(digest, entry);
             byTerm.put(termId, digest.value());
         }
-        damage = reader.damage();
-        torn = reader.torn();
+        corruption = reader.corruption();
+        tornWrite = reader.tornWrite();
     }
 
-    /** Read a log to its end, and hash it to a position. Damage ends it, and is told by {@link #damage}. */
+    /** Reads a log to its end, and hashes it up to a position. Corruption ends it, see {@link #corruption}. */
     public static TermHashes of(final ReplicaFiles files, final long from, final long to)
     {
         final LogReader reader = new LogReader(files).salvage();
@@ -50,7 +50,7 @@ public final class TermHashes
         return new TermHashes(reader, to);
     }
 
-    private static void add(final Digest digest, final Entry entry)
+    private static void add(final Digest digest, final LogEntry entry)
     {
         digest.add(entry.kind().ordinal());
         digest.add(entry.position());
@@ -64,15 +64,15 @@ public final class TermHashes
         return byTerm;
     }
 
-    /** What ended the log early, or null. */
-    String damage()
+    /** Describes the corruption that ended the log early, or null. */
+    String corruption()
     {
-        return damage;
+        return corruption;
     }
 
-    /** How the log of a replica that was killed ends, if that is in the middle of a write; or null. */
-    String torn()
+    /** Describes the incomplete write at the end of a killed replica's log, or null. */
+    String tornWrite()
     {
-        return torn;
+        return tornWrite;
     }
 }

@@ -19,15 +19,15 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.Callable;
 
-/** Compares the replicas of a cluster. */
+/** The command {@code replay verify}. */
 @Command(
     name = "verify",
-    header = "Check the directories of replicas: logs against each other, snapshots against logs.",
+    header = "Compare the replicas of a cluster: their logs, and their snapshots with the logs.",
     description = {
-        "Every frame is read and its checksum checked. The logs are compared entry by entry; each is replayed, and" +
-            " the state that it comes to is compared by its digest, at each snapshot with the snapshot and at the" +
-            " last common position with the others. Where three or more are given, the one that is odd is named." +
-            " --json has a hash of each leadership term. Exit status 1: something is different, 3: damaged."
+        "Reads every frame and verifies its checksum. Compares the logs entry by entry, replays each, and compares" +
+            " the digest of the state with each snapshot and, at the last common position, with the other replicas." +
+            " With three or more replicas it names the one that differs. --json has a hash of each leadership" +
+            " term. Exit status 1: there is a difference, 3: a file is corrupt."
     },
     footer = "  ./muster replay verify data/master-0 data/master-1 data/master-2")
 public final class VerifyCommand implements Callable<Integer>
@@ -39,7 +39,7 @@ public final class VerifyCommand implements Callable<Integer>
     private List<Path> dirs;
 
     @Option(
-        names = "--set", paramLabel = "NAME=VALUE", description = "a setting that the replicas had and did not note")
+        names = "--set", paramLabel = "NAME=VALUE", description = "a setting that the replicas had and did not record")
     private Map<String, String> overrides = Map.of();
 
     @Option(names = "--json", description = "print an object instead of lines")
@@ -54,28 +54,28 @@ public final class VerifyCommand implements Callable<Integer>
         final long end = members.stream().mapToLong((it) -> it.log().stopPosition()).min().orElseThrow();
         if (from > end)
         {
-            throw ErrorCode.MEMBERS_FOREIGN.because("the logs have nothing in common: one begins at " + from +
+            throw ErrorCode.CLUSTERS_DIFFER.exception("the logs do not overlap: one begins at " + from +
                 ", another ends at " + end);
         }
         final PrintWriter err = spec.commandLine().getErr();
         err.println("comparing the logs");
-        final Comparison comparison = new Comparison(members);
+        final ReplicaComparison comparison = new ReplicaComparison(members);
         final long to = comparison.commonEnd();
-        final List<MemberCheck> checks = new ArrayList<>();
+        final List<ReplicaCheck> checks = new ArrayList<>();
         for (final ReplicaFiles member : members)
         {
             err.println("checking and replaying " + member.dir());
-            checks.add(new MemberCheck(member, overrides).run(from, to));
+            checks.add(new ReplicaCheck(member, overrides).run(from, to));
         }
         comparison.compare(checks);
         print(spec.commandLine().getOut(), checks, comparison, from, to);
-        return checks.stream().anyMatch(MemberCheck::isDamaged) ? 3 : comparison.findings().isEmpty() ? 0 : 1;
+        return checks.stream().anyMatch(ReplicaCheck::isCorrupt) ? 3 : comparison.differences().isEmpty() ? 0 : 1;
     }
 
     private void print(
         final PrintWriter out,
-        final List<MemberCheck> checks,
-        final Comparison comparison,
+        final List<ReplicaCheck> checks,
+        final ReplicaComparison comparison,
         final long from,
         final long to)
     {
@@ -83,19 +83,19 @@ public final class VerifyCommand implements Callable<Integer>
         {
             final ObjectNode root = new ObjectMapper().createObjectNode().put("from", from).put("to", to);
             checks.forEach((check) -> root.withArray("members").add(check.json()));
-            comparison.findings().forEach(root.withArray("findings")::add);
+            comparison.differences().forEach(root.withArray("findings")::add);
             comparison.notes().forEach(root.withArray("notes")::add);
             out.println(root.toPrettyString());
             return;
         }
-        out.printf(Locale.ROOT, "all have positions %,d to %,d%n", from, to);
+        out.printf(Locale.ROOT, "all replicas have positions %,d to %,d%n", from, to);
         checks.forEach((check) -> check.lines().forEach(out::println));
         comparison.notes().forEach(out::println);
-        comparison.findings().forEach((finding) -> out.println("DIFFERENT: " + finding));
-        if (comparison.findings().isEmpty())
+        comparison.differences().forEach((finding) -> out.println("DIFFERENT: " + finding));
+        if (comparison.differences().isEmpty())
         {
-            out.println(checks.stream().anyMatch(MemberCheck::isDamaged) ? "DAMAGED: see above" :
-                "ok: the same entries, the same state");
+            out.println(checks.stream().anyMatch(ReplicaCheck::isCorrupt) ? "CORRUPT: see above" :
+                "ok: all replicas have the same entries and the same state");
         }
     }
 }

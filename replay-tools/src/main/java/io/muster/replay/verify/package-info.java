@@ -1,2 +1,2 @@
-/** Whether replicas, positions and builds that should be alike are. Owned by the tool's only thread. */
+/** Compares replicas, positions and builds that should be equal. Owned by the tool's only thread. */
 package io.muster.replay.verify;

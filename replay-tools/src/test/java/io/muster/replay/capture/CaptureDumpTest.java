@@ -19,31 +19,31 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 class CaptureDumpTest
 {
-    private final Tool tool = new Tool();
+    private final CommandRunner tool = new CommandRunner();
 
     @TempDir
     private Path dir;
     private String hashes;
 
-    /** Ada, 17, by connection 5; someone whose name is taken, 6; Bob, 18, by 7; and Ada's game. */
+    /** Ada is user 17 on connection 5, Bob user 18 on 7; a login on 6 uses Ada's name. Ada plays a game. */
     @BeforeEach
     void make() throws IOException
     {
-        try (MadeCapture made = MadeCapture.session(dir))
+        try (GeneratedCapture made = GeneratedCapture.session(dir))
         {
-            made.moment(CaptureWay.PLAYER_CAME, 5).login(5, "Ada").commands(5, "Ada", 99).position(400)
+            made.connection(CaptureWay.PLAYER_CAME, 5).login(5, "Ada").commands(5, "Ada", 99).position(400)
                 .events(5, 17, 201).welcome(5, 17).input(5, 17, 44)
                 .position(800).login(6, "Ada").login(7, "Bob").commands(7, "Bob", 98).events(7, 18, 0).welcome(7, 18)
-                .input(7, 18, 44).heartbeat().say(CaptureWay.FROM_PLAYER, (byte)0xCA, (byte)0xFE)
-                .moment(CaptureWay.PLAYER_WENT, 5).game(44, 17, "Ada");
+                .input(7, 18, 44).heartbeat().message(CaptureWay.FROM_PLAYER, (byte)0xCA, (byte)0xFE)
+                .connection(CaptureWay.PLAYER_WENT, 5).game(44, 17, "Ada");
         }
-        hashes = Tool.hashes(dir);
+        hashes = CommandRunner.hashes(dir);
     }
 
     @AfterEach
     void expectUnchanged() throws IOException
     {
-        assertEquals(hashes, Tool.hashes(dir));
+        assertEquals(hashes, CommandRunner.hashes(dir));
     }
 
     private List<String> dump(final String... arguments)
@@ -60,20 +60,20 @@ class CaptureDumpTest
     }
 
     @Test
-    void shouldWriteALineAMessageForPeople()
+    void shouldPrintALinePerMessage()
     {
         final List<String> lines = dump();
         final String begin = "            0  to-master   ";
 
         assertEquals("            0  player-came connection 5", lines.get(0));
-        assertEquals("            0  from-player connection 5  Login clientId=1 name=Ada", lines.get(1));
-        assertEquals(begin + "#11  UserEnter connectionId=5 clientId=0 userId=0 eventSeq=0 name=Ada",
-            lines.get(2));
+        assertEquals("            0  from-player connection 5  Login clientId=hidden-8-bytes name=Ada", lines.get(1));
+        assertEquals(begin + "#11  UserEnter connectionId=5 clientId=hidden-8-bytes userId=0 eventSeq=0 " +
+            "nameKeyHigh=0 nameKeyLow=0 clusterId=0 keyGeneration=0 name=Ada", lines.get(2));
         assertEquals(begin + "#12  SeatAccepted instanceId=44 userId=99", lines.get(3));
         assertTrue(lines.get(4).startsWith("          400  from-master #21  UserEntered connectionId=5 userId=17 "));
         assertEquals("          400  from-master #22  UserRefused connectionId=6 code=NAME_TAKEN", lines.get(5));
         assertEquals("          400  from-player connection 5 user 17  Input instanceId=44 inputSeq=1" +
-            " ackedOutputSeq=0 ackedStateSeq=0 payload=0102", lines.get(7));
+            " ackedOutputSeq=0 ackedStateSeq=0 eventSeq=0 payload=0102", lines.get(7));
         assertTrue(lines.contains("          800  from-player connection 5  malformed cafe"), tool::text);
         assertTrue(lines.contains("          800  journal     instance 44  GameTicked instanceId=44 step=3 tick=1"));
         assertTrue(tool.out().matches("(?s)--- \\d{4}-\\d\\d-\\d\\d \\(UTC\\)\n.*"), tool::text);
@@ -106,7 +106,7 @@ class CaptureDumpTest
     }
 
     @Test
-    void shouldShowWhatWasKnownUpToPositions()
+    void shouldSelectMessagesByPosition()
     {
         assertEquals(4, dump("--to", "399").size());
         assertEquals(dump("--from", "400", "--to", "400"), dump("--from", "1", "--to", "799"));
@@ -114,9 +114,9 @@ class CaptureDumpTest
         assertEquals(dump().size(), dump("--from", "0").size());
     }
 
-    /** Also what was said before it was known who says it, and by whom it was said that the name was already taken. */
+    /** The user's messages include those before its id was known, and the refusal of its name to another. */
     @Test
-    void shouldTellTheStoryOfAPlayer()
+    void shouldSelectTheMessagesOfAUser()
     {
         final List<String> story = List.of("player-came", "Login", "UserEnter", "UserEntered", "Welcome", "Input");
 
@@ -128,11 +128,11 @@ class CaptureDumpTest
         assertEquals(List.of("Login", "UserEnter", "UserEntered", "Welcome", "Input"), types("--user", "Bob"));
         assertEquals(List.of("SeatAccepted"), types("--user", "99"));
         assertTrue(types("--user", "Eve").isEmpty());
-        assertTrue(tool.err().contains("no user in " + dir + " is known to have had the name Eve"), tool::text);
+        assertTrue(tool.err().contains("no user in " + dir + " had the name Eve"), tool::text);
     }
 
     @Test
-    void shouldShowWhatIsAboutAnInstanceANodeOrOfAType()
+    void shouldSelectByInstanceNodeAndType()
     {
         assertEquals(List.of("SeatAccepted", "Input", "SeatAccepted", "Input", "GameBegun", "GameJoined", "GameTicked"),
             types("--instance", "44"));
@@ -148,30 +148,31 @@ class CaptureDumpTest
     }
 
     @Test
-    void shouldMarkWhereSomethingIsMissingAndWhereAnotherProcessBegan(@TempDir final Path own) throws IOException
+    void shouldMarkMissingMessagesAndRestarts(@TempDir final Path own) throws IOException
     {
-        try (MadeCapture made = MadeCapture.session(own))
+        try (GeneratedCapture made = GeneratedCapture.session(own))
         {
             made.login(1, "Ada").drop(12).login(2, "Bob").login(3, "Eve").drop(1);
         }
-        try (MadeCapture made = new MadeCapture(own, NodeKind.SESSION, MadeCapture.NODE, 1_700_000_060_000L))
+        try (GeneratedCapture made = new GeneratedCapture(own, NodeKind.SESSION, GeneratedCapture.NODE,
+            1_700_000_060_000L))
         {
             made.drop(2).login(1, "Ada");
         }
         assertEquals(0, tool.run(own, "--type", "Login"), tool::text);
 
-        assertTrue(tool.out().matches("(?s)---[^\n]*\n[^\n]*Ada\n-- 12 messages were not captured here\n[^\n]*Bob\n" +
-            "[^\n]*Eve\n-- the process began anew\n-- 2 messages were not captured here\n[^\n]*Ada\n"), tool::text);
-        assertTrue(tool.err().contains("; the process began anew 1 times; 14 messages were not captured"), tool::text);
+        assertTrue(tool.out().matches("(?s)---[^\n]*\n[^\n]*Ada\n-- 12 messages were not captured\n[^\n]*Bob\n" +
+            "[^\n]*Eve\n-- the process restarted\n-- 2 messages were not captured\n[^\n]*Ada\n"), tool::text);
+        assertTrue(tool.err().contains("; the process restarted 1 times; 14 messages were not captured"), tool::text);
         final List<JsonNode> objects = tool.objects(own, "--json");
         assertEquals("{\"mark\":\"not-captured\",\"messages\":12}", objects.get(1).toString());
-        assertEquals("{\"mark\":\"began-anew\"}", objects.get(4).toString());
+        assertEquals("{\"mark\":\"restarted\"}", objects.get(4).toString());
     }
 
     @Test
-    void shouldReadWhatIsStillWritten(@TempDir final Path own)
+    void shouldReadACaptureThatIsStillWritten(@TempDir final Path own)
     {
-        try (MadeCapture made = MadeCapture.session(own))
+        try (GeneratedCapture made = GeneratedCapture.session(own))
         {
             made.login(1, "Ada");
             assertEquals(0, tool.run(own), tool::text);
@@ -180,13 +181,13 @@ class CaptureDumpTest
     }
 
     @Test
-    void shouldSayWhatItIsWhereALogIsWanted(@TempDir final Path nothing) throws IOException
+    void shouldNameTheRightCommandIfALogIsExpected(@TempDir final Path nothing) throws IOException
     {
         for (final String[] arguments : List.of(new String[]{"log", "stat", dir.toString()},
             new String[]{"replay", dir.toString()}, new String[]{"replay", "serve", dir.toString()}))
         {
             assertEquals(3, tool.runAll(arguments), tool::text);
-            assertTrue(tool.err().contains("M0231 " + dir + " is what a session or game node has captured, and not" +
+            assertTrue(tool.err().contains("M0231 " + dir + " is the capture of a session or game node, not" +
                 " the log of a master; './muster log dump " + dir + "' prints it"), tool::text);
         }
         assertEquals(2, tool.runAll("log", "stat", dir.toString(), "--json", dir.resolve("x").toString()));

@@ -23,13 +23,13 @@ import java.util.zip.CRC32C;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** Altered files are named, and bytes that a player or a master may have sent are shown, whatever they are. */
+/** Corrupt files are reported, and messages of any content are printed. */
 class DamagedCaptureTest
 {
     private static final int LOGINS = 40;
     private static final long SEED = Long.getLong("seed", 20_261_122L);
 
-    private final Tool tool = new Tool();
+    private final CommandRunner tool = new CommandRunner();
     private final Random random = new Random(SEED);
 
     @TempDir
@@ -40,7 +40,7 @@ class DamagedCaptureTest
     @BeforeEach
     void make() throws IOException
     {
-        try (MadeCapture made = MadeCapture.session(dir))
+        try (GeneratedCapture made = GeneratedCapture.session(dir))
         {
             for (int i = 0; i < LOGINS; i++)
             {
@@ -54,7 +54,7 @@ class DamagedCaptureTest
         {
             end--;
         }
-        bytes = Arrays.copyOf(bytes, end + 64); // What is not written yet makes it slow to read.
+        bytes = Arrays.copyOf(bytes, end + 64); // The unwritten rest of the file would only slow the test down.
         Files.write(file, bytes);
     }
 
@@ -66,7 +66,7 @@ class DamagedCaptureTest
         }
     }
 
-    /** Where batches begin, header first. */
+    /** Offsets of the batches, which begin with their headers. */
     private List<Integer> batches()
     {
         final UnsafeBuffer buffer = new UnsafeBuffer(bytes);
@@ -91,40 +91,40 @@ class DamagedCaptureTest
     }
 
     @Test
-    void shouldPrintWhatIsBeforeDamageAndGoOnBehindItWhenTold() throws IOException
+    void shouldStopAtCorruptBytesAndContinueAfterThemOnRequest() throws IOException
     {
         bytes[batches().get(60) + 60] ^= 4;
         Files.write(file, bytes);
-        final String hashes = Tool.hashes(dir);
+        final String hashes = CommandRunner.hashes(dir);
 
         assertEquals(3, tool.run(dir), tool::text);
         assertEquals(20, logins());
         assertTrue(tool.err().contains("muster: M0232 " + file + ": at byte "), tool::text);
-        assertTrue(tool.err().contains("(--salvage goes on behind it)"), tool::text);
+        assertTrue(tool.err().contains("(--salvage continues after it)"), tool::text);
         assertTrue(tool.err().contains("60 messages"), tool::text);
 
         assertEquals(3, tool.run(dir, "--salvage", "--user", "Ada"), tool::text);
         assertEquals(LOGINS - 1, logins());
-        assertTrue(tool.out().contains("\n-- damage was met here, "), tool::text);
-        assertTrue(tool.err().matches("(?s).*M0232 .*damage was met [12] times.*"), tool::text);
-        assertEquals(hashes, Tool.hashes(dir));
+        assertTrue(tool.out().contains("\n-- corrupt bytes were skipped here"), tool::text);
+        assertTrue(tool.err().matches("(?s).*M0232 .*corrupt bytes were skipped [12] times.*"), tool::text);
+        assertEquals(hashes, CommandRunner.hashes(dir));
     }
 
     @Test
-    void shouldNotMixNodes() throws IOException
+    void shouldRefuseFilesOfAnotherNode() throws IOException
     {
-        try (MadeCapture made = new MadeCapture(dir, NodeKind.GAME, 201, 1_700_000_060_000L))
+        try (GeneratedCapture made = new GeneratedCapture(dir, NodeKind.GAME, 201, 1_700_000_060_000L))
         {
             made.login(1, "Eve");
         }
         assertEquals(3, tool.run(dir), tool::text);
         assertEquals(LOGINS, logins());
-        assertTrue(tool.err().contains(captured(dir).get(1) + " is of game node 201, and those before it are of" +
-            " session node 9"), tool::text);
+        assertTrue(tool.err().contains(captured(dir).get(1) + " belongs to game node 201, but the files before it" +
+            " belong to session node 9"), tool::text);
     }
 
     @Test
-    void shouldRefuseWhatALaterBuildCaptured() throws IOException
+    void shouldRefuseTheCaptureOfALaterBuild() throws IOException
     {
         final int version = MessageHeaderDecoder.SCHEMA_VERSION + 1;
         bytes[batches().get(60) + MessageHeaderDecoder.versionEncodingOffset()] = (byte)version;
@@ -133,12 +133,12 @@ class DamagedCaptureTest
         assertEquals(3, tool.run(dir, "--user", "Ada"), tool::text);
         assertEquals(20, logins());
         assertTrue(
-            tool.err().contains("M0238 after message 60 the capture is of schema version " + version), tool::text);
+            tool.err().contains("M0238 after message 60 the capture has schema version " + version), tool::text);
     }
 
-    /** With a checksum that fits, or without: nothing but a refusal, and soon. */
+    /** With a valid or an invalid checksum, the only result may be an error, and soon. */
     @Test
-    void shouldCopeWithFilesThatHoldAnything() throws IOException
+    void shouldReportArbitrarilyCorruptFiles() throws IOException
     {
         final byte[] whole = bytes;
         final List<Integer> batches = batches();
@@ -161,14 +161,14 @@ class DamagedCaptureTest
                 tool.text());
             if (isJson)
             {
-                tool.objects(); // Every line is one, or this throws.
+                tool.objects(); // Throws unless every line is an object.
             }
         }
     }
 
-    /** A document's length has no checksum; a bit of it could make all that follows look as if it were not there. */
+    /** A document's length has no checksum, and a flipped bit in it could hide all later documents. */
     @Test
-    void shouldMissNothingWithoutSayingSo() throws IOException
+    void shouldReportACorruptDocumentLength() throws IOException
     {
         final byte[] whole = bytes;
         final List<Integer> batches = batches();
@@ -198,9 +198,11 @@ class DamagedCaptureTest
         buffer.putInt(batch + checked - Integer.BYTES, (int)crc.getValue());
     }
 
-    /** What does not fit into its batch, whatever its checksum says, is damage; a salvage goes on with the next one. */
+    /**
+     * A message longer than its batch is corrupt even if the checksum is right; salvage continues with the next batch.
+     */
     @Test
-    void shouldNotBelieveLengthsBecauseOfAChecksum() throws IOException
+    void shouldCheckLengthsDespiteAValidChecksum() throws IOException
     {
         final int batch = batches().get(60);
         final int captured = batch + MessageHeaderDecoder.ENCODED_LENGTH + CaptureBatchDecoder.BLOCK_LENGTH;
@@ -209,9 +211,9 @@ class DamagedCaptureTest
         {
             bytes = whole.clone();
             new UnsafeBuffer(bytes).putInt(captured + 32, length);
-            alterNothing(batch);
+            updateCrc(batch);
             assertEquals(3, tool.run(dir, "--salvage"), tool::text);
-            assertTrue(tool.err().contains("has a message that goes on behind its end"), tool::text);
+            assertTrue(tool.err().contains("exceeds the end of the batch"), tool::text);
             assertEquals(LOGINS - 1, logins());
         }
         for (final int blockLength : new int[]{0, 36, 65_535})
@@ -219,13 +221,13 @@ class DamagedCaptureTest
             bytes = whole.clone();
             new UnsafeBuffer(bytes).putShort(captured - CaptureBatchDecoder.BLOCK_LENGTH +
                 CaptureBatchDecoder.capturedBlockLengthEncodingOffset(), (short)blockLength);
-            alterNothing(batch);
+            updateCrc(batch);
             assertEquals(3, tool.run(dir, "--salvage"), tool::text);
             assertEquals(LOGINS - 1, logins());
         }
     }
 
-    private void alterNothing(final int batch) throws IOException
+    private void updateCrc(final int batch) throws IOException
     {
         final UnsafeBuffer buffer = new UnsafeBuffer(bytes);
         final int checked = MessageHeaderDecoder.ENCODED_LENGTH + Integer.BYTES;
@@ -236,30 +238,30 @@ class DamagedCaptureTest
     }
 
     @Test
-    void shouldShowMessagesThatAreAnything(@TempDir final Path own) throws IOException
+    void shouldPrintMessagesOfAnyContent(@TempDir final Path own) throws IOException
     {
         final int messages = 1_500;
         final UnsafeBuffer batch = new UnsafeBuffer(new byte[512]);
-        final int batchBytes = MadeCapture.putCommands(batch, 1, "Ada", 2);
-        try (MadeCapture made = MadeCapture.session(own))
+        final int batchBytes = GeneratedCapture.putCommands(batch, 1, "Ada", 2);
+        try (GeneratedCapture made = GeneratedCapture.session(own))
         {
             for (int i = 0; i < messages; i++)
             {
-                final byte[] said = new byte[i % 3 == 0 ? random.nextInt(100) : batchBytes];
-                random.nextBytes(said);
+                final byte[] message = new byte[i % 3 == 0 ? random.nextInt(100) : batchBytes];
+                random.nextBytes(message);
                 if (i % 3 == 1)
                 {
-                    batch.getBytes(0, said);
-                    said[random.nextInt(said.length)] = (byte)random.nextInt();
+                    batch.getBytes(0, message);
+                    message[random.nextInt(message.length)] = (byte)random.nextInt();
                 }
-                else if (said.length >= 8)
+                else if (message.length >= 8)
                 {
-                    new UnsafeBuffer(said).putShort(4, (short)MessageHeaderDecoder.SCHEMA_ID);
-                    said[3] = 0;
-                    said[0] = (byte)random.nextInt(60);
-                    said[1] = 0;
+                    new UnsafeBuffer(message).putShort(4, (short)MessageHeaderDecoder.SCHEMA_ID);
+                    message[3] = 0;
+                    message[0] = (byte)random.nextInt(60);
+                    message[1] = 0;
                 }
-                made.say(CaptureWay.get((short)(1 + random.nextInt(7))), said);
+                made.message(CaptureWay.get((short)(1 + random.nextInt(7))), message);
             }
         }
         for (final String[] arguments : new String[][]{{"--all"}, {"--user", "Ada"}, {"--instance", "44"}})

@@ -1,2 +1,2 @@
-/** Captures by the real writer, dumped: whole, filtered, altered, and of anything. */
+/** Captures written by the real writer, and printed: complete, filtered, corrupt, and with messages of any content. */
 package io.muster.replay.capture;

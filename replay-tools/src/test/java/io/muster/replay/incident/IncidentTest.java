@@ -1,8 +1,7 @@
 package io.muster.replay.incident;
 
-import io.muster.codecs.RecordKind;
 import io.muster.node.error.CodedException;
-import io.muster.replay.incident.Incident.Replayed;
+import io.muster.replay.incident.Incident.ReplayResult;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -18,13 +17,13 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /**
- * The form of a test of something that happened. This one was found in a cluster's log by {@code ./muster replay DIR
- * --until code=INSTANCE_FULL} and cut out by {@code ./muster replay extract DIR --around POS --before 40 --after 5}.
+ * An example of a test for an incident. This one was found in a cluster's log with {@code ./muster replay DIR --until
+ * code=INSTANCE_FULL}, and extracted with {@code ./muster replay extract DIR --around POS --before 40 --after 5}.
  */
 class IncidentTest
 {
     private static final String FILE = "full-instance.muster";
-    /** After the refusal. */
+    /** Position after the refusal. */
     private static final long POSITION = 15_200;
 
     @TempDir
@@ -44,26 +43,31 @@ class IncidentTest
     }
 
     @Test
-    void shouldLeaveTheOneSeatlessForWhomThereWasNoSeatLeft() throws IOException
+    void shouldLeaveTheUserWithoutASeatInAFullInstance() throws IOException
     {
-        final Replayed after = incident().replayTo(POSITION);
+        final ReplayResult after = incident().replayTo(POSITION);
 
-        assertEquals(2, after.records().all(RecordKind.USERS, "instance=6").size());
+        assertEquals(2, after.records().all("users", "instance=6").size());
         assertEquals("seatless", after.records().user("bot-1-6").orElseThrow().path("state").asText());
         assertEquals(POSITION, after.position());
     }
 
-    /** No change of the engine may make another state of what old logs hold; if one must, say so here. */
+    /**
+     * Replaying an old log must give the same state with every later build. If a change must break that, note it here.
+     * The digest was recorded again when OfferSeat got eventSeq, UserEntered the content of the key and NodeUp the URL,
+     * since it includes the outboxes; when the latest reply moved from the mailbox into the user's record; when that
+     * record got createsUntilMs; and when users and nodes got the fields of drains.
+     */
     @Test
-    void shouldComeToTheStateThatItCameToWhenItWasExtracted() throws IOException
+    void shouldReachTheRecordedState() throws IOException
     {
-        final Replayed end = incident().replay();
+        final ReplayResult end = incident().replay();
 
         assertEquals(end.recordedDigest(), end.digest());
     }
 
     @Test
-    void shouldComeBackFromAFileAsItWas() throws IOException
+    void shouldReadWhatItHasWritten() throws IOException
     {
         final Path file = folder.resolve("again.muster");
         final Incident incident = incident();
@@ -74,10 +78,10 @@ class IncidentTest
     }
 
     @Test
-    void shouldRefuseWhatIsDamaged() throws IOException
+    void shouldRefuseACorruptFile() throws IOException
     {
         final byte[] whole = bytes();
-        // The first ten bytes are gzip's own, of which it does not look at all.
+        // The first ten bytes are the header of gzip, which ignores most of it.
         for (int i = 10; i < whole.length; i += 7)
         {
             final int at = i;
@@ -92,7 +96,7 @@ class IncidentTest
         assertThrows(CodedException.class, () -> Incident.read(folder.resolve("nothing")));
     }
 
-    /** Compressed bytes can differ and still say the same: a repetition may be copied from another place. */
+    /** Different compressed bytes can have the same content: a repetition may be copied from another offset. */
     private static boolean isRefusedOrTheSame(final byte[] flipped) throws IOException
     {
         try

@@ -14,7 +14,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 class FieldDiffTest
 {
-    /** Without an equals of its own. */
+    /** A class without an equals method of its own. */
     private static final class Piece
     {
         int x;
@@ -46,7 +46,7 @@ class FieldDiffTest
     }
 
     @Test
-    void shouldFindGamesAlikeWhoseObjectsAreOthers()
+    void shouldFindNoDifferenceBetweenEqualObjectGraphs()
     {
         live.pieces[1].next = live.pieces[0];
         live.pieces[0].next = live.pieces[1];
@@ -55,9 +55,9 @@ class FieldDiffTest
         assertEquals(List.of(), differences());
     }
 
-    /** Small numbers and truths are the same objects everywhere. */
+    /** Small numbers and booleans are boxed to the same objects. */
     @Test
-    void shouldTellEveryValueThatDiffers()
+    void shouldReportEveryValueThatDiffers()
     {
         now.x = 1;
         now.y = 1;
@@ -77,7 +77,7 @@ class FieldDiffTest
     }
 
     @Test
-    void shouldCompareAnObjectOnEachOfItsWays()
+    void shouldCompareAnObjectOnEachPathToIt()
     {
         now.leader = new Piece();
         now.leader.isKing = true;
@@ -85,7 +85,7 @@ class FieldDiffTest
     }
 
     @Test
-    void shouldNotFollowALongListForEver()
+    void shouldLimitTheDepthOfALinkedList()
     {
         Piece one = live.pieces[0];
         Piece other = now.pieces[0];

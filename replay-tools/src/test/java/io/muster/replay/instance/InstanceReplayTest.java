@@ -26,7 +26,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 class InstanceReplayTest
 {
-    private static final GameType FAIR = new Toy.Type((sum) -> 3);
+    private static final GameType FAIR = new SumGame.SumGameType((sum) -> 3);
 
     @TempDir
     private Path dir;
@@ -42,7 +42,7 @@ class InstanceReplayTest
 
     private void play(final GameType type, final long instanceId)
     {
-        try (ToyHost host = new ToyHost(dir, type))
+        try (CapturingGameHost host = new CapturingGameHost(dir, type))
         {
             host.start(instanceId);
             host.offer(instanceId, 0, "ann");
@@ -50,96 +50,99 @@ class InstanceReplayTest
             for (int i = 1; i <= 60; i++)
             {
                 host.input(instanceId, i % 2, (i + 1) / 2, i);
-                host.pass(130);
+                host.advance(130);
             }
         }
     }
 
     @Test
-    void shouldDoWhatItDidLive()
+    void shouldBehaveAsInTheLiveRun()
     {
         final InstanceReplay replay = replay(1, FAIR).run();
 
         assertNull(replay.difference());
         assertEquals(List.of(), replay.notes());
-        assertTrue(replay.rerun().tick() > 70 && replay.rerun().states() >= 5 && replay.rerun().words() >= 7);
+        assertTrue(replay.rerun().tick() > 70 && replay.rerun().states() >= 5 && replay.rerun().outputsCompared() >= 7);
         assertEquals(20, replay(1, FAIR).toTick(20).run().rerun().tick());
     }
 
-    /** Lost connections, timers, states and what was loaded are in the capture, too. */
+    /** The capture has lost connections, timers, states and loaded data too. */
     @Test
-    void shouldRunALobbyWithAllThatAHostOffers()
+    void shouldReplayAGameThatUsesAllFeatures()
     {
-        try (ToyHost host = new ToyHost(dir, new Lobby.Type()))
+        try (CapturingGameHost host = new CapturingGameHost(dir, new Lobby.Type()))
         {
             host.start(7);
             host.offer(7, 0, "ann");
             host.offer(7, 1, "bob");
             host.attach(7, 0, 1);
-            host.pass(3_000);
+            host.advance(3_000);
             host.detach(7, 0, 1);
-            host.pass(1_000);
+            host.advance(1_000);
             host.attach(7, 0, 2);
             host.input(7, 0, 1, 'a');
-            host.pass(9_000);
+            host.advance(9_000);
         }
         final InstanceReplay replay = replay(7, new Lobby.Type()).run();
         assertNull(replay.difference());
-        assertTrue(replay.rerun().tick() > 120 && replay.rerun().words() > 15, () -> replay.rerun().words() + " words");
+        assertTrue(replay.rerun().tick() > 120 && replay.rerun().outputsCompared() > 15, () ->
+            replay.rerun().outputsCompared() + " words");
     }
 
-    /** Something that the game does not say for a while: the state tells, and the field is named. */
+    /** Until the game sends an output, only the captured state shows the difference. */
     @Test
-    void shouldNameTheFieldThatIsAnotherNow()
+    void shouldNameTheFieldThatDiffers()
     {
-        final InstanceReplay replay = replay(1, new Toy.Type((sum) -> sum < 9 ? 3 : 4)).run();
+        final InstanceReplay replay = replay(1, new SumGame.SumGameType((sum) -> sum < 9 ? 3 : 4)).run();
 
         assertTrue(replay.difference().startsWith("tick 4"), replay::difference);
-        assertTrue(replay.difference().contains("snapshot: of the state, byte 16 was "), replay::difference);
-        assertEquals(List.of("Toy.sums[2]: live 12, now 13"), replay.fields());
-        assertNull(replay.chance(), "two runs of now are alike");
+        assertTrue(replay.difference().contains("snapshot: state, byte 16, live: "), replay::difference);
+        assertEquals(List.of("SumGame.sums[2]: live 12, now 13"), replay.fields());
+        assertNull(replay.nondeterminism(), "two runs of this build are equal");
     }
 
-    /** What is said differs first; the fields are those of the state that was captured next. */
+    /** An output differs first; the fields are those of the next captured state. */
     @Test
-    void shouldNameTheFieldBehindAnotherWord()
+    void shouldNameTheFieldBehindADifferentOutput()
     {
-        final InstanceReplay replay = replay(1, new Toy.Type((sum) -> sum < 9 ? 3 : 2 * Toy.SECRET)).run();
+        final InstanceReplay replay = replay(1, new SumGame.SumGameType((sum) -> sum < 9 ? 3 :
+            2 * SumGame.SECRET)).run();
 
         assertTrue(replay.difference().startsWith("tick 40 "), replay::difference);
-        assertTrue(replay.difference().contains(", tick: of the 8 bytes to everyone, byte "), replay::difference);
-        assertEquals(List.of("Toy.sums[2]: live 12, now 2009"), replay.fields());
-        assertNull(replay.chance());
+        assertTrue(replay.difference().contains(", tick: an event of 8 bytes to all seats, byte "), replay::difference);
+        assertEquals(List.of("SumGame.sums[2]: live 12, now 2009"), replay.fields());
+        assertNull(replay.nondeterminism());
     }
 
     @Test
-    void shouldTellAGameOfChanceWhereItDiffersFromItself()
+    void shouldReportWhereANondeterministicGameDiffersFromItself()
     {
         final AtomicLong outside = new AtomicLong();
         final LongUnaryOperator chance = (sum) -> outside.incrementAndGet();
-        play(new Toy.Type(chance), 2);
+        play(new SumGame.SumGameType(chance), 2);
 
-        final InstanceReplay replay = replay(2, new Toy.Type(chance)).run();
+        final InstanceReplay replay = replay(2, new SumGame.SumGameType(chance)).run();
         assertTrue(replay.difference() != null);
-        assertTrue(replay.chance().matches("tick 10 \\(step \\d+\\), tick"), replay::chance);
-        assertTrue(replay.chanceFields().get(0).startsWith("Toy.sums[2]: one run "), replay.chanceFields()::toString);
+        assertTrue(replay.nondeterminism().matches("tick 10 \\(step \\d+\\), tick"), replay::nondeterminism);
+        assertTrue(replay.nondeterministicFields().get(0).startsWith("SumGame.sums[2]: one run "),
+            replay.nondeterministicFields()::toString);
     }
 
     @Test
-    void shouldSayWhatIsMissingAndGoOnFromTheNextState()
+    void shouldReportAGapAndContinueFromTheNextState()
     {
-        try (ToyHost host = new ToyHost(dir, FAIR))
+        try (CapturingGameHost host = new CapturingGameHost(dir, FAIR))
         {
             host.start(3);
-            host.pass(3_000);
+            host.advance(3_000);
             host.capture(false);
-            host.pass(500);
+            host.advance(500);
             host.capture(true);
-            host.pass(5_000);
+            host.advance(5_000);
         }
 
         final CodedException gap = assertThrows(CodedException.class, () -> replay(3, FAIR).run());
-        assertEquals(ErrorCode.JOURNAL_GAPPED, gap.error());
+        assertEquals(ErrorCode.JOURNAL_INCOMPLETE, gap.error());
         assertTrue(gap.getMessage().startsWith("M0243 after step "), gap::getMessage);
         final InstanceReplay salvaged = replay(3, FAIR).salvage().run();
         assertNull(salvaged.difference());
@@ -147,30 +150,30 @@ class InstanceReplayTest
         assertTrue(salvaged.rerun().tick() > 80 && salvaged.rerun().states() > 0);
     }
 
-    /** What differs is told, and whether by chance, also behind a gap. */
+    /** A difference after a gap is reported, and whether the game is deterministic. */
     @Test
-    void shouldTellADifferenceBehindAGap()
+    void shouldReportADifferenceAfterAGap()
     {
-        try (ToyHost host = new ToyHost(dir, FAIR))
+        try (CapturingGameHost host = new CapturingGameHost(dir, FAIR))
         {
             host.start(6);
-            host.pass(3_000);
+            host.advance(3_000);
             host.capture(false);
-            host.pass(500);
+            host.advance(500);
             host.capture(true);
-            host.pass(9_000);
+            host.advance(9_000);
         }
-        final InstanceReplay replay = replay(6, new Toy.Type((sum) -> sum < 20 ? 3 : 4)).salvage().run();
+        final InstanceReplay replay = replay(6, new SumGame.SumGameType((sum) -> sum < 20 ? 3 : 4)).salvage().run();
         assertTrue(replay.difference() != null);
-        assertNull(replay.chance());
+        assertNull(replay.nondeterminism());
         assertEquals(1, replay.fields().size());
     }
 
-    /** What is said in the last tick that is run is judged, too. */
+    /** Outputs of the last replayed tick are compared too. */
     @Test
-    void shouldJudgeTheLastCall()
+    void shouldCompareTheLastCall()
     {
-        final GameType talker = new Toy.Type((sum) ->
+        final GameType throwing = new SumGame.SumGameType((sum) ->
         {
             if (sum >= 3)
             {
@@ -178,15 +181,15 @@ class InstanceReplayTest
             }
             return 3;
         });
-        final InstanceReplay replay = replay(1, talker).toTick(20).run();
+        final InstanceReplay replay = replay(1, throwing).toTick(20).run();
         assertTrue(replay.difference().startsWith("tick 20 "), replay::difference);
-        assertTrue(replay.difference().contains("now it "), replay::difference);
-        assertEquals(replay.difference(), replay(1, talker).run().difference(), "it is the same with what follows");
-        assertNull(replay(1, talker).toTick(19).run().difference());
+        assertTrue(replay.difference().contains(", replay: "), replay::difference);
+        assertEquals(replay.difference(), replay(1, throwing).run().difference(), "later ticks change nothing");
+        assertNull(replay(1, throwing).toTick(19).run().difference());
     }
 
     @Test
-    void shouldSayThatAnInstanceIsLater()
+    void shouldReportThatAnInstanceBeginsLater()
     {
         final CodedException refusal =
             assertThrows(CodedException.class, () -> replay(1, FAIR).toTick(-1).run());
@@ -194,36 +197,36 @@ class InstanceReplayTest
     }
 
     @Test
-    void shouldBeginWithTheFirstStateThatIsLeft() throws IOException
+    void shouldBeginWithTheFirstAvailableState() throws IOException
     {
-        try (ToyHost host = new ToyHost(dir, FAIR))
+        try (CapturingGameHost host = new CapturingGameHost(dir, FAIR))
         {
             host.capture(false);
             host.start(4);
-            host.pass(1_000);
+            host.advance(1_000);
             host.capture(true);
-            host.pass(5_000);
+            host.advance(5_000);
         }
         final InstanceReplay replay = replay(4, FAIR).run();
         assertNull(replay.difference());
-        assertTrue(replay.notes().get(0).endsWith("steps are gone from the capture"), replay.notes()::toString);
+        assertTrue(replay.notes().get(0).endsWith("steps are missing from the capture"), replay.notes()::toString);
 
-        try (ToyHost host = new ToyHost(dir, FAIR))
+        try (CapturingGameHost host = new CapturingGameHost(dir, FAIR))
         {
             host.capture(false);
             host.start(5);
-            host.pass(400);
+            host.advance(400);
             host.capture(true);
             host.offer(5, 0, "ann");
             host.kill();
         }
         final CodedException refusal = assertThrows(
             CodedException.class, () -> replay(5, FAIR).run());
-        assertEquals(ErrorCode.JOURNAL_GAPPED, refusal.error());
+        assertEquals(ErrorCode.JOURNAL_INCOMPLETE, refusal.error());
     }
 
     @Test
-    void shouldListInstancesAndRefuseThoseThatAreNotThere() throws IOException
+    void shouldListInstancesAndRefuseUnknownOnes() throws IOException
     {
         assertEquals(0, run("replay", "instance", dir.toString()));
         assertTrue(out.toString().contains("toy"), out::toString);
@@ -231,15 +234,15 @@ class InstanceReplayTest
         assertEquals(3, run("replay", "instance", dir.toString(), "--instance", "99"));
         assertTrue(err.toString().contains("M0242 instance 99 is not in " + dir), err::toString);
         assertEquals(3, run("replay", "instance", dir.toString(), "--instance", "1"));
-        assertTrue(err.toString().contains("M0244 the instance plays toy, and no such game"), err::toString);
+        assertTrue(err.toString().contains("M0244 the instance runs the game toy, which is not"), err::toString);
         assertEquals(3, run("replay", "instance", dir.resolve("none").toString(), "--instance", "1"));
-        assertTrue(err.toString().contains("M0231 there is no directory"), err::toString);
+        assertTrue(err.toString().contains("M0231 " + dir.resolve("none") + " does not exist"), err::toString);
         assertEquals(2, run("replay", "instance", dir.toString(), "--instance", "1", "--games", "nothing.jar"));
         assertTrue(err.toString().contains("M0201 there is no nothing.jar"), err::toString);
     }
 
     @Test
-    void shouldSayWhereTheCaptureIsAltered() throws IOException
+    void shouldReportACorruptCapture() throws IOException
     {
         final Path file;
         try (Stream<Path> files = Files.list(dir))
@@ -248,17 +251,17 @@ class InstanceReplayTest
         }
         final byte[] bytes = Files.readAllBytes(file);
         int damaged = 0;
-        for (int place = 70_000; place < 74_000; place += 97)
+        for (int offset = 70_000; offset < 74_000; offset += 97)
         {
             final byte[] altered = bytes.clone();
-            altered[place] ^= 4;
+            altered[offset] ^= 4;
             Files.write(file, altered);
             final int status = run("replay", "instance", dir.toString());
             damaged += status == 3 && err.toString().contains("M0232 " + file + ": ") ? 1 : 0;
             assertTrue(status == 0 || status == 3, err::toString);
             run("replay", "instance", dir.toString(), "--salvage", "--instance", "1", "--json");
         }
-        assertTrue(damaged > 20, damaged + " seen");
+        assertTrue(damaged > 20, damaged + " reported");
     }
 
     private InstanceReplay replay(final long instanceId, final GameType type)

@@ -1,2 +1,2 @@
-/** Games of chance and fair ones, run again from captures made here. */
+/** Deterministic and nondeterministic games, replayed from captures that the tests write. */
 package io.muster.replay.instance;

@@ -4,7 +4,7 @@ import io.aeron.archive.checksum.Checksums;
 import io.aeron.protocol.DataHeaderFlyweight;
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.console.Muster;
-import io.muster.replay.bench.MadeLog;
+import io.muster.replay.bench.GeneratedLog;
 import org.agrona.BitUtil;
 import org.agrona.BufferUtil;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -27,10 +27,10 @@ import java.util.stream.Stream;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** Files that are gone, cut off, altered or of a later build: a code, a place, and what is whole before that. */
+/** Missing, truncated, corrupt and later files: each is reported with a code, and with the last complete position. */
 class DamagedLogTest
 {
-    /** More than fit into two files. */
+    /** Enough for three files. */
     private static final long COMMANDS = 2_100_000;
     private static final int FRAME_HEADER_BYTES = 32;
     private static final int SESSION_HEADER_BYTES = 32;
@@ -46,7 +46,7 @@ class DamagedLogTest
     @BeforeAll
     static void make()
     {
-        MadeLog.make(made, COMMANDS);
+        GeneratedLog.make(made, COMMANDS);
     }
 
     @BeforeEach
@@ -90,36 +90,36 @@ class DamagedLogTest
     }
 
     @Test
-    void shouldNameTheFileThatIsGone() throws IOException
+    void shouldNameAMissingFile() throws IOException
     {
         final Path gone = files().get(1);
         Files.delete(gone);
 
-        expect("M0232", gone + " is gone", "log", "stat", dir.toString());
-        // Behind the last message there may be a padding.
-        expect("M0232", "whole up to position " + base(gone) / 10_000, "log", "stat", dir.toString(), "--salvage");
+        expect("M0232", gone + " is missing", "log", "stat", dir.toString());
+        // The position is rounded, since there may be padding after the last message.
+        expect("M0232", "complete up to position " + base(gone) / 10_000, "log", "stat", dir.toString(), "--salvage");
         assertTrue(out.toString().contains("UserRequest"), out::toString);
-        expect("M0232", "is gone", "replay", dir.toString(), "--command", "where");
+        expect("M0232", "is missing", "replay", dir.toString(), "--command", "where");
         assertEquals(0, run("replay", dir.toString(), "--to", "8000000", "--command", "where"), err::toString);
         assertEquals(0, run("replay", dir.toString(), "--salvage", "--command", "where"), err::toString);
         assertTrue(out.toString().contains("the log ends here: "), out::toString);
     }
 
-    /** As an archive purges, but without the snapshot that makes up for it. */
+    /** The archive was purged, but there is no snapshot from which a replay could start. */
     @Test
-    void shouldRefuseToReplayWhatHasNoBeginning() throws IOException
+    void shouldRefuseToReplayALogWithoutItsBeginning() throws IOException
     {
         final long begin = base(files().get(1));
-        MadeLog.purge(dir, begin);
+        GeneratedLog.purge(dir, begin);
 
         expect("M0234", "the log begins at " + begin, "replay", dir.toString(), "--command", "where");
         assertEquals(0, run("log", "stat", dir.toString()), err::toString);
         assertTrue(out.toString().contains(String.format(Locale.ROOT, "positions %,d to", begin)), out::toString);
-        expect("M0233", "from " + begin, "log", "dump", dir.toString(), "--from", "0");
+        expect("M0233", "has positions " + begin, "log", "dump", dir.toString(), "--from", "0");
     }
 
     @Test
-    void shouldSayWhereAFileIsCutOff() throws IOException
+    void shouldNameATruncatedFile() throws IOException
     {
         final Path last = files().get(2);
         Files.write(last, Arrays.copyOf(Files.readAllBytes(last), 5_000));
@@ -128,7 +128,7 @@ class DamagedLogTest
     }
 
     @Test
-    void shouldSayWhereAByteIsAnother() throws IOException
+    void shouldReportThePositionOfACorruptByte() throws IOException
     {
         final byte[] bytes = Files.readAllBytes(files().get(1));
         bytes[9_000_000] ^= 16;
@@ -137,9 +137,9 @@ class DamagedLogTest
         expect("M0232", "at position " + (base(files().get(1)) + 9_000_000) / 1_000_000, "log", "stat", dir.toString());
     }
 
-    /** What this build would make of a later build's message is not what that build did. */
+    /** This build might apply a message of a later build differently. */
     @Test
-    void shouldRefuseToReplayWhatALaterBuildWrote() throws IOException
+    void shouldRefuseToReplayTheLogOfALaterBuild() throws IOException
     {
         final long position = makeLater(files().get(1), 50);
 
@@ -149,13 +149,13 @@ class DamagedLogTest
         assertEquals(0, run("log", "stat", dir.toString()), err::toString);
     }
 
-    /** A message that is longer than a frame goes on in the next ones, which have no header of their own. */
+    /** A message longer than a frame continues in the next ones, which have no message header. */
     private static boolean isFirstOfMessage(final UnsafeBuffer buffer, final int offset)
     {
         return (buffer.getByte(offset + DataHeaderFlyweight.FLAGS_FIELD_OFFSET) & DataHeaderFlyweight.BEGIN_FLAG) != 0;
     }
 
-    /** @return the position before the batch that is of a later version now, after so many frames of a file. */
+    /** Raises the version of a batch after a number of frames. @return the position before it. */
     private static long makeLater(final Path file, final int frames) throws IOException
     {
         final ByteBuffer bytes = BufferUtil.allocateDirectAligned((int)Files.size(file), FRAME_HEADER_BYTES);

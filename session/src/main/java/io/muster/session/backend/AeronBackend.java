@@ -6,19 +6,19 @@ import io.muster.node.NodeSettings;
 import io.muster.node.capture.CaptureRing;
 import io.muster.node.link.LinkSettings;
 import io.muster.node.link.MasterLink;
-import io.muster.node.link.Queries;
-import io.muster.node.link.Registration;
+import io.muster.node.link.QueryClient;
+import io.muster.node.link.NodeRegistration;
 import io.muster.node.play.PlayPeers;
 import io.muster.node.status.Counters;
 import org.agrona.DirectBuffer;
 
-/** The {@link Backend} of a real node, over Aeron: the link, the queries and the packets of game nodes. */
+/** The {@link Backend} of a real node over Aeron: the link, queries, and packets of game nodes. */
 public final class AeronBackend implements Backend
 {
     private static final int PACKETS_MAX = 256;
 
     private final MasterLink link;
-    private final Queries queries;
+    private final QueryClient queries;
     private final PlayPeers peers;
     private final ForwardingListener listener = new ForwardingListener();
     private final FragmentHandler onPacket =
@@ -29,17 +29,17 @@ public final class AeronBackend implements Backend
         final NodeSettings nodeSettings,
         final LinkSettings linkSettings,
         final Aeron aeron,
-        final Registration registration,
+        final NodeRegistration registration,
         final Counters counters,
         final CaptureRing capture)
     {
         link = new MasterLink(linkSettings, aeron, registration, listener, counters, capture);
-        queries = new Queries(linkSettings, aeron, registration.eventEndpoint(), listener, counters, capture);
+        queries = new QueryClient(linkSettings, aeron, registration.eventEndpoint(), listener, counters, capture);
         peers = new PlayPeers(nodeSettings, aeron, registration.playEndpoint(), counters);
         queriesMax = linkSettings.queriesMax;
     }
 
-    /** The master's events come first, since packets of games are understood by them. */
+    /** Polls the master's events first, since they determine how packets of game nodes are handled. */
     @Override
     public int poll(final long nowNs, final BackendListener newListener)
     {
@@ -60,7 +60,7 @@ public final class AeronBackend implements Backend
     }
 
     @Override
-    public boolean send(final DirectBuffer buffer, final int offset, final int length)
+    public boolean sendCommand(final DirectBuffer buffer, final int offset, final int length)
     {
         return link.send(buffer, offset, length);
     }
@@ -72,14 +72,14 @@ public final class AeronBackend implements Backend
     }
 
     @Override
-    public boolean ask(
+    public boolean sendQuery(
         final DirectBuffer buffer, final int offset, final int length, final long queryId, final long nowNs)
     {
-        return queries.ask(buffer, offset, length, queryId, nowNs);
+        return queries.send(buffer, offset, length, queryId, nowNs);
     }
 
     @Override
-    public boolean offer(final int nodeId, final DirectBuffer buffer, final int offset, final int length)
+    public boolean sendPacket(final int nodeId, final DirectBuffer buffer, final int offset, final int length)
     {
         return peers.offer(nodeId, buffer, offset, length);
     }
@@ -91,9 +91,9 @@ public final class AeronBackend implements Backend
     }
 
     @Override
-    public void onGameNodeGone(final int nodeId)
+    public void onGameNodeDown(final int nodeId)
     {
-        peers.onNodeGone(nodeId);
+        peers.onNodeDown(nodeId);
     }
 
     @Override

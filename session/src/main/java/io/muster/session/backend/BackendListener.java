@@ -4,13 +4,13 @@ import io.muster.node.link.LinkListener;
 import io.muster.node.link.QueryListener;
 import org.agrona.DirectBuffer;
 
-/** Who hears the {@link Backend}: the session agent, on its thread. */
+/** Receives the messages of the {@link Backend}. Called on the session agent's thread. */
 public interface BackendListener extends LinkListener, QueryListener
 {
     /**
      * A packet of a game node.
      *
-     * @param offset of the message header. The bytes are valid during the call.
+     * @param offset of the message header. The buffer is valid during the call only.
      */
     void onPacket(DirectBuffer buffer, int offset, int length);
 }

@@ -1,12 +1,14 @@
 package io.muster.session.backend;
 
 import io.muster.codecs.MessageHeaderEncoder;
+import io.muster.codecs.ReportDrainEncoder;
 import io.muster.codecs.UserAckEncoder;
 import io.muster.codecs.UserDetachEncoder;
 import io.muster.codecs.UserEnterEncoder;
 import io.muster.codecs.UserLeaveEncoder;
 import io.muster.codecs.UserRequestEncoder;
 import io.muster.node.link.MasterLink;
+import io.muster.session.name.CheckedName;
 import io.muster.session.player.PendingRequest;
 import io.muster.session.player.Player;
 import org.agrona.BitUtil;
@@ -19,16 +21,16 @@ import org.agrona.concurrent.ringbuffer.RingBufferDescriptor;
 import java.nio.ByteBuffer;
 
 /**
- * Sends commands to the master, in order. While the link's window is full they wait in a backlog. Owned by the session
- * agent's thread; allocates nothing.
+ * Sends commands to the master in order. Commands are stored in a backlog while the link's window is full. Owned by the
+ * session agent's thread; allocates nothing.
  */
 public final class CommandPublisher
 {
-    /** Bytes of a request that fits a command. */
+    /** Maximum length of a request that fits into a command. */
     public static final int REQUEST_BYTES_MAX = MasterLink.COMMAND_BYTES_MAX - MessageHeaderEncoder.ENCODED_LENGTH -
         UserRequestEncoder.BLOCK_LENGTH - UserRequestEncoder.messageHeaderLength();
 
-    /** The commands of one player that leaves fit this. */
+    /** Upper bound for the commands of one player that disconnects. */
     private static final int BACKLOG_BYTES = 128;
     private static final int MESSAGE_TYPE = 1;
     private static final int BACKLOG_COMMANDS_MIN = 16 * 1024;
@@ -39,9 +41,11 @@ public final class CommandPublisher
     private final UserLeaveEncoder userLeave = new UserLeaveEncoder();
     private final UserRequestEncoder userRequest = new UserRequestEncoder();
     private final UserAckEncoder userAck = new UserAckEncoder();
+    private final ReportDrainEncoder reportDrain = new ReportDrainEncoder();
     private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[MasterLink.COMMAND_BYTES_MAX]);
     private final ControlledMessageHandler retry;
 
+    private final PendingLeaves leaves = new PendingLeaves(this);
     private final Backend backend;
     private final RingBuffer backlog;
 
@@ -52,26 +56,38 @@ public final class CommandPublisher
             BitUtil.findNextPositivePowerOfTwo((BACKLOG_COMMANDS_MIN + 2 * connectionsMax) * BACKLOG_BYTES);
         backlog = new OneToOneRingBuffer(
             new UnsafeBuffer(ByteBuffer.allocateDirect(capacity + RingBufferDescriptor.TRAILER_LENGTH)));
-        retry = (type, source, index, length) -> backend.send(source, index, length) ?
+        retry = (type, source, index, length) -> backend.sendCommand(source, index, length) ?
             ControlledMessageHandler.Action.CONTINUE : ControlledMessageHandler.Action.ABORT;
     }
 
-    /** Sends commands of the backlog. Called at the beginning of each cycle. */
+    /** Sends commands of the backlog. Called at the start of each cycle. */
     public int retry()
     {
         return backlog.size() == 0 ? 0 : backlog.controlledRead(retry);
     }
 
     /**
-     * True if a player may still send a request. The other half of the backlog is reserved for the commands of players
-     * that leave, which cannot be refused: one of each player fits.
+     * True if requests of players are accepted. Half of the backlog is reserved for the commands of players that
+     * disconnect, since these cannot be refused; it is large enough for all players.
      */
     public boolean hasRoom()
     {
         return backlog.size() < backlog.capacity() / 2;
     }
 
-    /** Drops the backlog: the incarnation that the commands belong to is over. */
+    /** Returns the users that have logged out and for which the master has not replied. */
+    public PendingLeaves leaves()
+    {
+        return leaves;
+    }
+
+    /** True if the master knows this incarnation of the node. */
+    public boolean isRegistered()
+    {
+        return backend.isRegistered();
+    }
+
+    /** Drops the backlog, since the incarnation of its commands has ended. */
     public void clear()
     {
         backlog.read((type, source, index, length) ->
@@ -79,7 +95,9 @@ public final class CommandPublisher
         });
     }
 
-    /** Sends UserEnter for a player once. Does nothing while the master cannot be reached; call it again then. */
+    /**
+     * Sends UserEnter for a player once. Does nothing while the master is not reachable; call it again in this case.
+     */
     public void userEnterOnce(final Player player)
     {
         if (player.isEnterSent || !backend.isRegistered() || !hasRoom())
@@ -87,28 +105,41 @@ public final class CommandPublisher
             return;
         }
         player.isEnterSent = true;
+        final CheckedName name = player.authenticatedUserId == 0 ? player.name : CheckedName.NONE;
         userEnter.wrapAndApplyHeader(buffer, 0, header)
             .connectionId(player.connectionId())
             .clientId(player.clientId)
-            .userId(player.provenUserId)
+            .userId(player.authenticatedUserId)
             .eventSeq(player.ack.eventSeq())
-            .putName(player.name, 0, player.provenUserId == 0 ? player.nameLength : 0);
+            .nameKeyHigh(name.keyHigh())
+            .nameKeyLow(name.keyLow())
+            .clusterId(player.clusterId)
+            .keyGeneration(player.keyGeneration)
+            .name(name.text());
         send(userEnter.encodedLength());
     }
 
-    /** The connection of a user is gone. */
+    /** Reports that the connection of a user is closed. */
     public void userDetach(final long userId, final long connectionId)
     {
         userDetach.wrapAndApplyHeader(buffer, 0, header).userId(userId).connectionId(connectionId);
         send(userDetach.encodedLength());
     }
 
-    /** The user logs out. */
+    /** Logs the user out. */
     public void userLeave(final Player player)
     {
+        player.isLeaveSent = true;
+        userLeave(player.userId(), player.connectionId(), player.seat.attachment);
+    }
+
+    /** Logs out a user whose connection is closed. */
+    void userLeave(final long userId, final long connectionId, final int attachment)
+    {
         userLeave.wrapAndApplyHeader(buffer, 0, header)
-            .userId(player.userId())
-            .connectionId(player.connectionId());
+            .userId(userId)
+            .connectionId(connectionId)
+            .attachment(attachment);
         send(userLeave.encodedLength());
     }
 
@@ -123,23 +154,30 @@ public final class CommandPublisher
         send(userRequest.encodedLength());
     }
 
-    /** Sends the player's acknowledgement of messages of its mailbox. */
+    /** Sends the player's acknowledgement of mailbox messages. */
     public void userAck(final Player player)
     {
         userAck.wrapAndApplyHeader(buffer, 0, header).userId(player.userId()).eventSeq(player.ack.eventSeq());
         send(userAck.encodedLength());
     }
 
+    /** Reports the number of connections that this node has left while it is drained. */
+    public void reportDrain(final int left)
+    {
+        reportDrain.wrapAndApplyHeader(buffer, 0, header).left(left);
+        send(reportDrain.encodedLength());
+    }
+
     private void send(final int bodyLength)
     {
         final int length = MessageHeaderEncoder.ENCODED_LENGTH + bodyLength;
-        if (backlog.size() == 0 && backend.send(buffer, 0, length))
+        if (backlog.size() == 0 && backend.sendCommand(buffer, 0, length))
         {
             return;
         }
         if (!backlog.write(MESSAGE_TYPE, buffer, 0, length))
         {
-            throw new IllegalStateException("more users go than ever came");
+            throw new IllegalStateException("the backlog for disconnected players is full");
         }
     }
 }

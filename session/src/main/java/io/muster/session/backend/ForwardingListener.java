@@ -4,8 +4,8 @@ import io.muster.codecs.RefusalCode;
 import org.agrona.DirectBuffer;
 
 /**
- * Forwards to the listener that polls a {@link Backend}. The link and the queries behind a backend need a listener when
- * they are made, which is before the session agent exists.
+ * Forwards all calls to the listener of the current {@link Backend#poll}. The link and the queries need a listener in
+ * their constructors, when the session agent does not exist yet.
  */
 public final class ForwardingListener implements BackendListener
 {
@@ -36,15 +36,15 @@ public final class ForwardingListener implements BackendListener
     }
 
     @Override
-    public void onAnswer(final int templateId, final DirectBuffer buffer, final int offset, final int length)
+    public void onQueryResult(final int templateId, final DirectBuffer buffer, final int offset, final int length)
     {
-        target.onAnswer(templateId, buffer, offset, length);
+        target.onQueryResult(templateId, buffer, offset, length);
     }
 
     @Override
-    public void onUnanswered(final long queryId)
+    public void onQueryTimeout(final long queryId)
     {
-        target.onUnanswered(queryId);
+        target.onQueryTimeout(queryId);
     }
 
     @Override

@@ -1,10 +1,10 @@
 /**
- * What is behind a session node: the master through the link, its replicas through queries, and the game nodes.
+ * The connections of a session node to the master, its replicas, and the game nodes.
  * <pre>
- *   CommandPublisher, QueryPublisher, PlayPublisher ──> Backend ──> BackendListener
+ *   CommandPublisher, QueryPublisher, GameNodePublisher ──> Backend ──> BackendListener
  * </pre>
- * Says every message of the schema from session to master and from session to game; what comes back is heard by the
- * adapters of {@code io.muster.session}. Owned by the session agent's thread. Never blocks, never allocates per
- * message, never loses a command: one that cannot be sent waits for its turn.
+ * Sends the messages of the schema from session to master, replica and game. The dispatchers of {@code
+ * io.muster.session} receive the replies. Owned by the session agent's thread. Never blocks, never allocates per
+ * message, and never loses a command: one that cannot be sent is retried in order.
  */
 package io.muster.session.backend;

@@ -3,8 +3,8 @@ package io.muster.session.frame;
 import org.agrona.concurrent.NanoClock;
 
 /**
- * The time of a batch of frames, such as those that one read of a socket brings. The clock is read once a batch; its
- * frames are captured with that time. Belongs to one event loop's thread.
+ * The time of a batch of frames, such as those of one read from a socket. The clock is read once for each batch, and
+ * its frames are captured with that time. Owned by one event loop's thread.
  */
 public final class BatchClock implements NanoClock
 {
@@ -18,11 +18,11 @@ public final class BatchClock implements NanoClock
         this.capture = capture;
     }
 
-    /** Begins a batch. */
+    /** Starts a batch. */
     public void update()
     {
         nowNs = clock.nanoTime();
-        capture.begin();
+        capture.beginBatch();
     }
 
     @Override

@@ -9,56 +9,86 @@ import org.agrona.DirectBuffer;
 import java.nio.ByteOrder;
 
 /**
- * Captures what connections say and are told, as it is at the socket. Whose a connection is, shows in the {@code
- * Welcome} that it is told. Belongs to one event loop's thread.
+ * Captures the frames of connections as they are on the socket. The {@code Welcome} of a connection shows its user.
+ * Owned by one event loop's thread.
  */
 public final class FrameCapture
 {
+    /** Every message that logs in is shorter. */
+    private static final int LOGIN_BYTES_MAX = 256;
+    private static final int HEADER_BYTES = MessageHeaderDecoder.ENCODED_LENGTH;
+
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final CaptureRing capture;
+    private int received;
 
     public FrameCapture(final CaptureRing capture)
     {
         this.capture = capture;
     }
 
-    /** What follows, until the next call, is one batch: its frames have one time. */
-    public void begin()
+    /** Starts a batch of frames with the same time. */
+    public void beginBatch()
     {
-        capture.begin();
+        capture.beginBatch();
     }
 
     /** A connection is open. */
-    public void came(final long connectionId)
+    public void onConnected(final long connectionId)
     {
-        capture.moment(CaptureWay.PLAYER_CAME, connectionId, 0);
+        capture.captureEvent(CaptureWay.PLAYER_CAME, connectionId, 0);
     }
 
     /** A connection is gone. */
-    public void went(final long connectionId, final long userId)
+    public void onDisconnected(final long connectionId, final long userId)
     {
-        capture.moment(CaptureWay.PLAYER_WENT, connectionId, userId);
-    }
-
-    /** A connection said something, well-formed or not. */
-    public void heard(
-        final long connectionId, final long userId, final DirectBuffer buffer, final int offset, final int length)
-    {
-        copy(capture.claim(CaptureWay.FROM_PLAYER, connectionId, userId, length), buffer, offset, length);
+        capture.captureEvent(CaptureWay.PLAYER_WENT, connectionId, userId);
     }
 
     /**
-     * A connection is told something.
-     *
-     * @param userId whose it is, as far as is known.
-     * @return whose it is now.
+     * Captures a frame that is forwarded next. {@link #onAccepted} must follow; otherwise the frame is discarded. Of a
+     * long frame only the header is captured unless the user is known, since such frames are refused.
      */
-    public long told(
+    public void onReceived(
+        final long connectionId, final long userId, final DirectBuffer buffer, final int offset, final int length)
+    {
+        final int captured = userId == 0 && length > LOGIN_BYTES_MAX ? HEADER_BYTES : length;
+        received = capture.claim(CaptureWay.FROM_PLAYER, connectionId, userId, captured);
+        if (received > 0)
+        {
+            capture.buffer().putBytes(received, buffer, offset, captured);
+        }
+    }
+
+    /** The frame of the last {@link #onReceived} was accepted. */
+    public void onAccepted()
+    {
+        if (received > 0)
+        {
+            capture.commit();
+        }
+    }
+
+    /** Captures the header of a refused frame. A flood of refused bodies would replace the record of other players. */
+    public void onRefused(
+        final long connectionId, final long userId, final DirectBuffer buffer, final int offset, final int length)
+    {
+        final int captured = Math.min(length, HEADER_BYTES);
+        copy(capture.claim(CaptureWay.FROM_PLAYER, connectionId, userId, captured), buffer, offset, captured);
+    }
+
+    /**
+     * Captures a sent frame.
+     *
+     * @param userId of the connection, or 0 if unknown.
+     * @return the user id of the connection from now on.
+     */
+    public long onSent(
         final long connectionId, final long userId, final DirectBuffer buffer, final int offset, final int length)
     {
         final boolean isWelcome = header.wrap(buffer, offset).templateId() == WelcomeEncoder.TEMPLATE_ID;
-        final int whose = offset + MessageHeaderDecoder.ENCODED_LENGTH + WelcomeEncoder.userIdEncodingOffset();
-        final long nowUserId = isWelcome ? buffer.getLong(whose, ByteOrder.LITTLE_ENDIAN) : userId;
+        final int userIdOffset = offset + MessageHeaderDecoder.ENCODED_LENGTH + WelcomeEncoder.userIdEncodingOffset();
+        final long nowUserId = isWelcome ? buffer.getLong(userIdOffset, ByteOrder.LITTLE_ENDIAN) : userId;
         copy(capture.claim(CaptureWay.TO_PLAYER, connectionId, nowUserId, length), buffer, offset, length);
         return nowUserId;
     }

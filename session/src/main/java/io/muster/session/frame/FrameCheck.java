@@ -21,17 +21,19 @@ import static io.muster.codecs.RefusalCode.NONE;
 import static io.muster.codecs.frame.MusterFrames.FRAMES;
 
 /**
- * Checks that bytes are one whole message that a player may send, and that its numbers are in range. Messages for the
- * master are checked for their form and their {@code requestSeq} only; the master checks the rest.
+ * Checks that a frame is exactly one message that a player may send, and that its numbers are in range. Of messages for
+ * the master only the format and the {@code requestSeq} are checked; the master checks the rest.
  * <p>
- * One instance belongs to one thread; allocates nothing and never throws.
+ * Each instance belongs to one thread. Allocates nothing and never throws.
  */
 public final class FrameCheck
 {
-    /** Instances that one search may ask for. */
+    /** Maximum number of instances in the result of a search. */
     public static final int FIND_INSTANCES_MAX = 100;
 
     private static final Flow RECEIVED = Flow.of("player>session,master");
+    /** Compared by name, since only the master decodes this message. */
+    private static final String CREATE = "Create";
     private static final int NUMBER_OFFSET = MessageHeaderDecoder.ENCODED_LENGTH;
 
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
@@ -43,12 +45,13 @@ public final class FrameCheck
     private final OutputAckDecoder outputAck = new OutputAckDecoder();
 
     private FrameKind kind;
+    private int templateId;
     private long number;
 
     /**
-     * Checks bytes that a player sent as one message.
+     * Checks a frame of a player.
      *
-     * @return {@link RefusalCode#NONE} when they are one; then {@link #kind} is known.
+     * @return {@link RefusalCode#NONE} if it is valid; {@link #kind} is known then.
      */
     public RefusalCode check(final DirectBuffer buffer, final int offset, final int length)
     {
@@ -60,34 +63,40 @@ public final class FrameCheck
         {
             return code;
         }
-        final int templateId = FrameSchema.templateId(buffer, offset);
+        templateId = FrameSchema.templateId(buffer, offset);
         kind = FrameKind.of(templateId);
         if (kind.isNumbered())
         {
             number = buffer.getLong(offset + NUMBER_OFFSET, ByteOrder.LITTLE_ENDIAN);
         }
-        return code == NONE ? checkFields(templateId, buffer, offset) : code;
+        return code == NONE ? checkFields(buffer, offset) : code;
     }
 
-    /** Returns the rate that the last message counts against; null when the last check could not tell. */
+    /** Returns the kind of the last message, which determines its rate limit; null if it is unknown. */
     public FrameKind kind()
     {
         return kind;
     }
 
-    /** Returns the number of the request that was checked, for its refusal; 0 when it was not one. */
+    /** True if the last message creates an instance. Call this only after a valid message. */
+    public boolean isCreate()
+    {
+        return kind == FrameKind.REQUEST && CREATE.equals(FRAMES.nameOf(templateId));
+    }
+
+    /** Returns the number of the last request, for its refusal; 0 if it was not a request. */
     public long requestSeq()
     {
         return kind == FrameKind.REQUEST ? number : 0;
     }
 
-    /** Returns the number of the query that was checked, for its refusal; 0 when it was not one. */
+    /** Returns the number of the last query, for its refusal; 0 if it was not a query. */
     public long queryId()
     {
         return kind == FrameKind.QUERY ? number : 0;
     }
 
-    private RefusalCode checkFields(final int templateId, final DirectBuffer buffer, final int offset)
+    private RefusalCode checkFields(final DirectBuffer buffer, final int offset)
     {
         return switch (templateId)
         {

@@ -11,18 +11,18 @@ import io.muster.codecs.frame.Flow;
 
 import static io.muster.codecs.frame.MusterFrames.FRAMES;
 
-/** The kinds of frames that a player may send. Each has a rate limit of its own, so that no kind starves another. */
+/** The kinds of frames that a player may send. Each has its own rate limit, so that no kind can starve another. */
 public enum FrameKind
 {
-    /** Questions for the session nodes that are up. */
+    /** Requests for the list of session nodes. */
     CHECK_IN,
     /** Login, Resume and Logout. */
-    ENTRANCE,
+    LOGIN,
     /** Heartbeats of players. */
     HEARTBEAT,
     /** Messages for the master, which go through the log. */
     REQUEST,
-    /** Questions that any replica answers, past the log. */
+    /** Queries, which any replica answers outside the log. */
     QUERY,
     /** Inputs and acknowledgements. */
     PLAY;
@@ -35,14 +35,14 @@ public enum FrameKind
         return switch (templateId)
         {
             case CheckInDecoder.TEMPLATE_ID -> CHECK_IN;
-            case LoginDecoder.TEMPLATE_ID, ResumeDecoder.TEMPLATE_ID, LogoutDecoder.TEMPLATE_ID -> ENTRANCE;
+            case LoginDecoder.TEMPLATE_ID, ResumeDecoder.TEMPLATE_ID, LogoutDecoder.TEMPLATE_ID -> LOGIN;
             case PlayerHeartbeatDecoder.TEMPLATE_ID -> HEARTBEAT;
             case FindDecoder.TEMPLATE_ID, DescribeUserDecoder.TEMPLATE_ID -> QUERY;
             default -> TO_MASTER.admits(FRAMES.flowOf(templateId)) ? REQUEST : PLAY;
         };
     }
 
-    /** True if messages of this kind begin with a number that their refusal repeats. */
+    /** True if messages of this kind begin with a number, which their refusal repeats. */
     boolean isNumbered()
     {
         return this == REQUEST || this == QUERY;

@@ -7,7 +7,9 @@ import org.agrona.concurrent.status.AtomicCounter;
 
 import java.util.Locale;
 
-/** How often each code was told to a player. Shared by the event loops and the agent: counters are atomic. */
+/**
+ * Counts the refusals that players received, by code. Shared by the event loops and the agent; the counters are atomic.
+ */
 public final class RefusalCounters
 {
     private final AtomicCounter[] byCode;
@@ -21,20 +23,20 @@ public final class RefusalCounters
             if (code != RefusalCode.NONE && code != RefusalCode.NULL_VAL)
             {
                 byCode[code.ordinal()] = counters.counter(
-                    nameOf(code), "told to players: " + RefusalSentences.of(code));
+                    nameOf(code), "refusals sent to players: " + RefusalSentences.of(code));
             }
         }
         byCode[RefusalCode.NULL_VAL.ordinal()] = byCode[RefusalCode.SBE_UNKNOWN.ordinal()];
     }
 
-    /** The name of a code's counter: {@code refused_rate_limited_total}. */
+    /** Returns the name of a code's counter, such as {@code refused_rate_limited_total}. */
     public static String nameOf(final RefusalCode code)
     {
         return "refused_" + code.name().toLowerCase(Locale.ROOT) + "_total";
     }
 
-    /** How often a code was told since the start. */
-    public long told(final RefusalCode code)
+    /** Returns how many refusals with this code were sent since the start. */
+    public long total(final RefusalCode code)
     {
         return byCode[code.ordinal()].get();
     }

@@ -11,9 +11,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.stream.Stream;
 
 /**
- * Says no: writes {@code Refused} and {@code Closing} with their sentence, and counts each code.
+ * Writes {@code Refused} and {@code Closing} with their sentences, and counts each code.
  * <p>
- * One instance belongs to one thread (each event loop has one, and the agent has one); allocates nothing.
+ * Each instance belongs to one thread: one to each event loop, and one to the agent. Allocates nothing.
  */
 public final class RefusalPublisher
 {
@@ -30,14 +30,14 @@ public final class RefusalPublisher
         this.counters = counters;
     }
 
-    /** Bytes of {@code Refused} with a code, header included. */
+    /** Returns the length of {@code Refused} with a code, header included. */
     public static int refusedLength(final RefusalCode code)
     {
         return MessageHeaderEncoder.ENCODED_LENGTH + RefusedEncoder.BLOCK_LENGTH +
             RefusedEncoder.sentenceHeaderLength() + sentenceOf(code).length;
     }
 
-    /** Bytes of {@code Closing} with a code, header included. */
+    /** Returns the length of {@code Closing} with a code, header included. */
     public static int closingLength(final RefusalCode code)
     {
         return MessageHeaderEncoder.ENCODED_LENGTH + ClosingEncoder.BLOCK_LENGTH +
@@ -45,7 +45,7 @@ public final class RefusalPublisher
     }
 
     /**
-     * Write {@code Refused} without numbers, and count it. The caller sets the request or the query that it answers.
+     * Writes {@code Refused} and counts it. The caller sets the number of the request or query.
      */
     public RefusedEncoder refused(final MutableDirectBuffer buffer, final int offset, final RefusalCode code)
     {
@@ -59,7 +59,7 @@ public final class RefusalPublisher
             .putSentence(sentence, 0, sentence.length);
     }
 
-    /** Write {@code Closing}, and count it. */
+    /** Writes {@code Closing} and counts it. */
     public void closing(final MutableDirectBuffer buffer, final int offset, final RefusalCode code)
     {
         final byte[] sentence = sentenceOf(code);

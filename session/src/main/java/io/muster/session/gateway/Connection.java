@@ -3,6 +3,8 @@ package io.muster.session.gateway;
 import io.muster.codecs.RefusalCode;
 import io.muster.session.frame.FrameCapture;
 import io.muster.session.frame.FrameKind;
+import io.muster.session.limit.ConnectionLimits;
+import io.muster.session.limit.MemoryBudget;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelOutboundBuffer;
@@ -11,11 +13,12 @@ import org.agrona.DirectBuffer;
 import java.net.InetAddress;
 
 /**
- * One player's connection, as its event loop sees it: what it may still say, what waits to be written to it, and how it
- * is doing. Touched by the thread of its event loop alone.
+ * The connection of a player in its event loop, with its rate limits, outgoing data and state. Only the thread of the
+ * event loop uses it.
  * <p>
- * It is <em>open</em> from the end of its handshakes, <em>closing</em> from the moment that {@code Closing} was written
- * (nothing is heard any more, and the player has a short time to read why), and <em>gone</em> with its channel.
+ * It is <em>open</em> once its handshakes are complete, <em>closing</em> once {@code Closing} was written (received
+ * frames are ignored, and the player has a short time to read the reason), and <em>gone</em> when its channel is
+ * closed.
  */
 final class Connection
 {
@@ -23,76 +26,121 @@ final class Connection
 
     final long id;
     final Channel channel;
-    final InetAddress address;
-    /** When the bucket of each kind will be full, by ordinal. */
+    /** The address of the player; null until the proxy in front of it has named it. */
+    InetAddress address;
+    /** The IPv4 address or IPv6 network of the player, as a number. */
+    long network;
+    /** For each kind of frame the time at which its token bucket will be full. */
     final long[] fullNs = new long[FrameKind.values().length];
     long badFramesFullNs;
     long allFramesFullNs;
-    long heardNs;
-    long spokenNs;
+    long bytesFullNs;
+    long receivedNs;
+    long sentNs;
+    long pingedNs;
     long deadlineNs;
     long heartbeatNs;
-    boolean isHeartbeatOwed;
+    boolean isHeartbeatPending;
     boolean isCounted;
     boolean isOpen;
     boolean isPaused;
     boolean isClosing;
-    boolean isGone;
-    /** The player has said that it leaves for good. */
-    boolean hasLeft;
-    /** The agent knows that it is there. */
-    boolean isTold;
+    boolean isClosed;
+    /** The player has logged out by closing its WebSocket with status 1000. */
+    boolean isLoggedOut;
+    /** The agent knows the connection. */
+    boolean isKnownToAgent;
 
     private final Framing framing;
     private final FrameCapture capture;
+    private final MemoryBudget memory;
     private final byte[] copy;
+    /** Messages that the socket does not have yet. */
     private ByteBuf outgoing;
+    private int outgoingBytes;
+    /** Capacity of the buffers that the socket has, but has not accepted completely. */
+    private int writtenBytes;
+    /** Capacity of the buffers with incomplete messages of the player. */
+    private int incompleteBytes;
     private long userId;
 
-    /** @param copy of the event loop: for the way from one buffer to another, as long as the longest message. */
+    /** @param copy a buffer of the event loop for copies between buffers, as long as the longest message. */
     Connection(
         final long id,
         final Channel channel,
         final InetAddress address,
         final Framing framing,
         final byte[] copy,
-        final FrameCapture capture)
+        final FrameCapture capture,
+        final MemoryBudget memory)
     {
         this.id = id;
         this.channel = channel;
-        this.address = address;
+        identify(address);
         this.framing = framing;
         this.copy = copy;
         this.capture = capture;
+        this.memory = memory;
     }
 
-    /** The handshakes are over. */
+    /** Sets the address of the player, or null if a proxy will name it. */
+    void identify(final InetAddress newAddress)
+    {
+        address = newAddress;
+        network = newAddress == null ? 0 : ConnectionLimits.networkOf(newAddress);
+    }
+
+    /** Completes the handshakes. */
     void open(final long nowNs)
     {
         isOpen = true;
-        heardNs = nowNs;
-        spokenNs = nowNs;
-        capture.came(id);
+        receivedNs = nowNs;
+        sentNs = nowNs;
+        pingedNs = nowNs;
+        capture.onConnected(id);
     }
 
-    /** A whole message came. */
-    void heard(final DirectBuffer buffer, final int offset, final int length, final long nowNs)
+    /** Captures a message that is forwarded next. */
+    void onReceived(final DirectBuffer buffer, final int offset, final int length)
     {
-        heardNs = nowNs;
-        capture.heard(id, userId, buffer, offset, length);
+        capture.onReceived(id, userId, buffer, offset, length);
     }
 
-    /** Append a message to what the next {@link #flush} writes. */
+    /** The last message was forwarded. */
+    void onAccepted()
+    {
+        capture.onAccepted();
+    }
+
+    /** Captures that a message was refused. */
+    void onRefused(final DirectBuffer buffer, final int offset, final int length)
+    {
+        capture.onRefused(id, userId, buffer, offset, length);
+    }
+
+    /**
+     * Appends a message to the data that the next {@link #flush} writes.
+     *
+     * @throws OutOfMemoryError if there is no memory for it. The channel must be closed then.
+     */
     void append(final DirectBuffer buffer, final int offset, final int length)
     {
         if (outgoing == null)
         {
             outgoing = channel.alloc().directBuffer(OUTGOING_BYTES);
         }
-        userId = capture.told(id, userId, buffer, offset, length);
+        userId = capture.onSent(id, userId, buffer, offset, length);
         framing.putHeader(outgoing, length);
         buffer.getBytes(offset, copy, 0, length);
         outgoing.writeBytes(copy, 0, length);
+        memory.replace(outgoingBytes, outgoing.capacity());
+        outgoingBytes = outgoing.capacity();
+    }
+
+    /** True if the player has received Welcome. */
+    boolean isLoggedIn()
+    {
+        return userId != 0;
     }
 
     boolean hasOutgoing()
@@ -100,21 +148,73 @@ final class Connection
         return outgoing != null;
     }
 
-    /** Give what was appended to the socket. False: the player reads so slowly that more waits than may. */
-    boolean flush()
+    /**
+     * Writes the appended data to the socket. If the socket has not accepted the previous data yet, messages are
+     * collected in one buffer until {@link #onDrained}.
+     */
+    void flush()
     {
-        channel.writeAndFlush(takeOutgoing(), channel.voidPromise());
-        return channel.isWritable();
+        if (outgoing != null && isDrained())
+        {
+            channel.writeAndFlush(takeOutgoing(), channel.voidPromise());
+        }
     }
 
-    /** Give what was appended to the socket, and then say goodbye. */
-    void flushAndSayGoodbye(final RefusalCode code)
+    /** The socket has accepted all data. */
+    void onDrained()
+    {
+        memory.replace(writtenBytes, 0);
+        writtenBytes = 0;
+        flush();
+    }
+
+    /** Changes the capacity of the buffers with incomplete messages of the player. */
+    void storeIncomplete(final int capacity)
+    {
+        final int stored = isClosed ? 0 : capacity;
+        memory.replace(incompleteBytes, stored);
+        incompleteBytes = stored;
+    }
+
+    /** True if the player reads so slowly that too much data is pending. */
+    boolean isTooSlow()
+    {
+        return outgoingBytes + writtenBytes > memory.connectionLimit();
+    }
+
+    /** True if the incomplete messages of the player need more memory than there is for one connection. */
+    boolean isIncompleteTooLarge()
+    {
+        return incompleteBytes > memory.share();
+    }
+
+    /** Drops the messages that the socket does not have yet. */
+    void discardOutgoing()
+    {
+        if (outgoing != null)
+        {
+            outgoing.release();
+            outgoing = null;
+            memory.replace(outgoingBytes, 0);
+            outgoingBytes = 0;
+        }
+    }
+
+    /** Requests a sign of life from the player. */
+    void ping(final long nowNs)
+    {
+        pingedNs = nowNs;
+        framing.ping(channel);
+    }
+
+    /** Writes the appended data to the socket, and then closes the connection in the way of the transport. */
+    void flushAndClose(final RefusalCode code)
     {
         channel.writeAndFlush(takeOutgoing()).addListener((written) ->
         {
             if (written.isSuccess())
             {
-                framing.sayGoodbye(channel, code);
+                framing.close(channel, code);
             }
             else
             {
@@ -123,38 +223,39 @@ final class Connection
         });
     }
 
-    /** The player reads: nothing waits in the socket's queue. */
+    /** True if the socket has accepted all data, so the player is reading. */
     boolean isDrained()
     {
         final ChannelOutboundBuffer waiting = channel.unsafe().outboundBuffer();
         return waiting != null && waiting.totalPendingWriteBytes() == 0;
     }
 
-    /** Read from the socket again, or stop reading from it for a while. */
+    /** Pauses or resumes reading from the socket. */
     void pause(final boolean isPausing)
     {
         isPaused = isPausing;
         channel.config().setAutoRead(!isPausing);
     }
 
-    /** The channel is gone: give back what was not written. */
+    /** Handles the end of the channel, and releases the data that was not written. */
     void release()
     {
-        isGone = true;
+        isClosed = true;
         if (isOpen)
         {
-            capture.went(id, userId);
+            capture.onDisconnected(id, userId);
         }
-        if (outgoing != null)
-        {
-            takeOutgoing().release();
-        }
+        discardOutgoing();
+        onDrained();
+        storeIncomplete(0);
     }
 
     private ByteBuf takeOutgoing()
     {
         final ByteBuf taken = outgoing;
         outgoing = null;
+        writtenBytes += outgoingBytes;
+        outgoingBytes = 0;
         return taken;
     }
 }

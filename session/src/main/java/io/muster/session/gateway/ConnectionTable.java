@@ -1,24 +1,34 @@
 package io.muster.session.gateway;
 
+import io.muster.codecs.RefusalCode;
 import io.muster.session.frame.FrameCapture;
 import io.muster.session.limit.ConnectionLimits;
 import io.muster.session.ring.ConnectionIds;
+import io.muster.session.ring.SweepCursor;
 import io.netty.channel.Channel;
+import org.agrona.collections.LongArrayQueue;
 
 import java.net.InetAddress;
 import java.util.BitSet;
 import java.util.function.Consumer;
 
-/** The connections of one event loop, by number. Touched by the thread of that event loop alone. */
+/** The connections of one event loop by their ids. Only the thread of that event loop uses it. */
 final class ConnectionTable
 {
+    /** Connections that are compared to find the one to evict. */
+    private static final int NEWCOMERS_COMPARED = 64;
+
     private final int loop;
     private final ConnectionLimits limits;
     private final GatewayCounters counters;
     private final FrameCapture capture;
+    private final ConnectionWriter writer;
     private final byte[] copy = new byte[Framing.MESSAGE_BYTES_MAX];
     private final Connection[] slots;
     private final BitSet live;
+    private final SweepCursor cursor;
+    /** Connections in the order of their arrival; those that have logged in or closed since are skipped. */
+    private final LongArrayQueue newcomers = new LongArrayQueue();
     private long serial;
     private int turnedAway;
 
@@ -28,20 +38,24 @@ final class ConnectionTable
         final int slotCount,
         final ConnectionLimits limits,
         final GatewayCounters counters,
-        final FrameCapture capture)
+        final FrameCapture capture,
+        final ConnectionWriter writer)
     {
         this.loop = loop;
         this.limits = limits;
         this.counters = counters;
         this.capture = capture;
+        this.writer = writer;
         slots = new Connection[slotCount];
         live = new BitSet(slotCount);
+        cursor = new SweepCursor(live);
     }
 
     /**
-     * Adds a connection. One beyond the limits is added too, to be told so, and is not counted.
+     * Adds a connection. One above the limits is added too, without being counted, so that it can receive the reason.
      *
-     * @return null when there is no room even for that.
+     * @param address of the player, or null if a proxy will name it: see {@link #identify}.
+     * @return null if there is no slot left for it.
      */
     Connection add(final Channel channel, final InetAddress address, final Framing framing)
     {
@@ -50,32 +64,115 @@ final class ConnectionTable
         {
             return null;
         }
-        final boolean isCounted = limits.admit(address);
-        if (!isCounted && turnedAway == GatewaySettings.TURNED_AWAY_MAX)
+        final boolean isCounted = limits.admit(address) || evictFor(address) && limits.admit(address);
+        if (!isCounted && turnedAway >= GatewaySettings.REFUSED_CONNECTIONS_MAX)
         {
             return null;
         }
         turnedAway += isCounted ? 0 : 1;
         counters.accepted.increment();
         counters.connections.increment();
-        final Connection connection =
-            new Connection(ConnectionIds.of(++serial, loop, slot), channel, address, framing, copy, capture);
+        final Connection connection = new Connection(
+            ConnectionIds.of(++serial, loop, slot), channel, address, framing, copy, capture, limits.memory());
         connection.isCounted = isCounted;
         slots[slot] = connection;
         live.set(slot);
+        trackNewcomer(connection);
         return connection;
     }
 
-    /** Returns an open connection, or null when it was closed. */
+    /**
+     * Sets the address that a proxy has named, and applies the limits of that address. A connection above them receives
+     * the reason when its handshakes are complete.
+     */
+    void identify(final Connection connection, final InetAddress address)
+    {
+        if (connection.isCounted)
+        {
+            limits.release(connection.address);
+        }
+        final boolean isCounted = limits.admit(address) || evictFor(address) && limits.admit(address);
+        turnedAway += (connection.isCounted ? 1 : 0) - (isCounted ? 1 : 0);
+        connection.identify(address);
+        connection.isCounted = isCounted;
+        if (!isCounted && turnedAway > GatewaySettings.REFUSED_CONNECTIONS_MAX)
+        {
+            connection.channel.close();
+        }
+    }
+
+    private void trackNewcomer(final Connection connection)
+    {
+        newcomers.addLong(connection.id);
+        while (!newcomers.isEmpty() && !isNewcomer(newcomers.peekLong()))
+        {
+            newcomers.pollLong();
+        }
+    }
+
+    /**
+     * Closes a connection that has not logged in if the node is full. Of the oldest ones, it takes the first of the
+     * address with most connections, which must have more than the new address. So a few addresses cannot keep others
+     * out.
+     */
+    private boolean evictFor(final InetAddress address)
+    {
+        if (!limits.needsRoom(address))
+        {
+            return false;
+        }
+        Connection evicted = null;
+        long most = limits.count(address);
+        final LongArrayQueue.LongIterator ids = newcomers.iterator();
+        for (int i = 0; i < NEWCOMERS_COMPARED && ids.hasNext(); i++)
+        {
+            final long id = ids.nextValue();
+            if (isNewcomer(id) && limits.count(open(id).address) > most)
+            {
+                evicted = open(id);
+                most = limits.count(evicted.address);
+            }
+        }
+        if (evicted != null)
+        {
+            evict(evicted);
+        }
+        return evicted != null;
+    }
+
+    private boolean isNewcomer(final long id)
+    {
+        final Connection connection = open(id);
+        return connection != null && connection.isCounted && !connection.isLoggedIn();
+    }
+
+    /** Frees the place at once, while the player has time to read the reason. */
+    private void evict(final Connection connection)
+    {
+        counters.evicted.increment();
+        limits.release(connection.address);
+        connection.isCounted = false;
+        turnedAway++;
+        if (connection.isOpen)
+        {
+            writer.close(connection, RefusalCode.CONNECTIONS_FULL);
+        }
+        else
+        {
+            connection.channel.close();
+        }
+    }
+
+    /** Returns an open connection, or null if it is closed. */
     Connection open(final long id)
     {
         final Connection connection = slots[ConnectionIds.slotOf(id)];
-        return connection == null || connection.id != id || connection.isClosing || connection.isGone ?
+        return connection == null || connection.id != id || connection.isClosing || connection.isClosed ?
             null : connection;
     }
 
-    /** The channel of a connection is gone. */
-    void gone(final Connection connection)
+    /** Handles the end of a connection's channel. */
+    void onChannelClosed(final Connection connection)
     {
         connection.release();
         counters.connections.decrement();
@@ -93,21 +190,22 @@ final class ConnectionTable
         }
     }
 
-    /** Frees the slot of a connection that is gone, once the agent knows that. */
+    /** Frees the slot of a closed connection, once the agent has been notified. */
     void free(final Connection connection)
     {
         final int slot = ConnectionIds.slotOf(connection.id);
-        if (connection.isGone && !connection.isTold && slots[slot] == connection)
+        if (connection.isClosed && !connection.isKnownToAgent && slots[slot] == connection)
         {
             slots[slot] = null;
             live.clear(slot);
         }
     }
 
-    /** The visitor may free the connection that it is given. */
-    void visit(final Consumer<Connection> visitor)
+    /** Visits all connections once in a number of calls. The visitor may free the connection. */
+    void sweep(final int stepsMax, final Consumer<Connection> visitor)
     {
-        for (int slot = live.nextSetBit(0); slot >= 0; slot = live.nextSetBit(slot + 1))
+        cursor.begin(stepsMax);
+        for (int slot = cursor.next(); slot >= 0; slot = cursor.next())
         {
             visitor.accept(slots[slot]);
         }

@@ -4,7 +4,7 @@ import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.SessionHeartbeatEncoder;
 import io.muster.session.frame.RefusalPublisher;
-import io.muster.session.ring.Inbound;
+import io.muster.session.ring.InboundRing;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.NanoClock;
@@ -13,8 +13,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 import java.util.ArrayList;
 
 /**
- * Writes messages to the connections of one event loop, and closes them: with a reason for the player, and a notice for
- * the agent. Belongs to that event loop's thread.
+ * Writes messages to the connections of one event loop, and closes connections. The player receives the reason, and the
+ * agent a notification. Owned by the thread of that event loop.
  */
 final class ConnectionWriter
 {
@@ -23,22 +23,22 @@ final class ConnectionWriter
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
     private final SessionHeartbeatEncoder heartbeat = new SessionHeartbeatEncoder();
     private final MutableDirectBuffer reply = new UnsafeBuffer(new byte[REPLY_BYTES_MAX]);
-    private final MutableDirectBuffer notice = new UnsafeBuffer(new byte[Inbound.FRAME_OFFSET]);
+    private final MutableDirectBuffer notice = new UnsafeBuffer(new byte[InboundRing.FRAME_OFFSET]);
     private final ArrayList<Connection> unflushed = new ArrayList<>();
 
     private final NanoClock clock;
     private final long lingerNs;
     private final GatewayCounters counters;
     private final RefusalPublisher refusals;
-    private final Inbound inbound;
+    private final InboundRing inbound;
 
-    /** @param lingerNs time that a player has to read why it is closed. */
+    /** @param lingerNs time that a player has to read the reason for which it is closed. */
     ConnectionWriter(
         final NanoClock clock,
         final long lingerNs,
         final GatewayCounters counters,
         final RefusalPublisher refusals,
-        final Inbound inbound)
+        final InboundRing inbound)
     {
         this.clock = clock;
         this.lingerNs = lingerNs;
@@ -47,53 +47,68 @@ final class ConnectionWriter
         this.inbound = inbound;
     }
 
-    /** Appends a message to what the next flush gives to the socket. */
+    /** Appends a message to the data of the next flush. Closes the connection if too much data is pending. */
     void send(final Connection connection, final DirectBuffer buffer, final int offset, final int length)
     {
         if (!connection.hasOutgoing())
         {
             unflushed.add(connection);
         }
-        connection.append(buffer, offset, length);
-        connection.spokenNs = clock.nanoTime();
+        if (!append(connection, buffer, offset, length))
+        {
+            return;
+        }
+        if (connection.isTooSlow())
+        {
+            connection.flush(); // The socket may accept all of it.
+            closeIfTooSlow(connection);
+        }
+        connection.sentNs = clock.nanoTime();
         counters.framesSent.increment();
         counters.bytesSent.getAndAdd(length);
     }
 
-    /** Sends Refused, with the number of the request or the query that it answers, or 0. */
-    void refuse(final Connection connection, final RefusalCode code, final long requestSeq, final long queryId)
+    /** Sends Refused, with the number of the request or query, or 0. */
+    void sendRefused(final Connection connection, final RefusalCode code, final long requestSeq, final long queryId)
     {
         refusals.refused(reply, 0, code).requestSeq(requestSeq).queryId(queryId);
         send(connection, reply, 0, RefusalPublisher.refusedLength(code));
     }
 
-    /** Sends a heartbeat. It answers the player's last one, if that has no answer yet. */
+    /** Sends a heartbeat, which is also the reply to the player's last one if that is pending. */
     void heartbeat(final Connection connection)
     {
         heartbeat.wrapAndApplyHeader(reply, 0, header)
-            .clientNs(connection.isHeartbeatOwed ? connection.heartbeatNs : 0);
-        connection.isHeartbeatOwed = false;
+            .clientNs(connection.isHeartbeatPending ? connection.heartbeatNs : 0);
+        connection.isHeartbeatPending = false;
         send(connection, reply, 0, MessageHeaderEncoder.ENCODED_LENGTH + SessionHeartbeatEncoder.BLOCK_LENGTH);
     }
 
-    /** Gives everything that was appended since the last flush to its sockets. */
+    /** Writes all data that was appended since the last flush. */
     void flush()
     {
         for (int i = 0; i < unflushed.size(); i++)
         {
-            final Connection connection = unflushed.get(i);
-            if (connection.hasOutgoing() && !connection.flush())
-            {
-                close(connection, RefusalCode.CONSUMER_TOO_SLOW);
-            }
+            unflushed.get(i).flush();
         }
         unflushed.clear();
     }
 
-    /** Sends Closing and reads nothing more. The channel is closed when the player has read that, or is late. */
+    /** Closes a connection with more pending data than there is memory for. */
+    void closeIfTooSlow(final Connection connection)
+    {
+        if (connection.isTooSlow())
+        {
+            close(connection, RefusalCode.CONSUMER_TOO_SLOW);
+        }
+    }
+
+    /**
+     * Sends Closing and ignores further frames. The channel is closed when the player has read it, or after a timeout.
+     */
     void close(final Connection connection, final RefusalCode code)
     {
-        if (connection.isClosing || connection.isGone)
+        if (connection.isClosing || connection.isClosed)
         {
             return;
         }
@@ -103,26 +118,52 @@ final class ConnectionWriter
         {
             connection.pause(false);
         }
-        refusals.closing(reply, 0, code);
-        connection.append(reply, 0, RefusalPublisher.closingLength(code));
-        connection.flushAndSayGoodbye(code);
-        tellClosed(connection);
-    }
-
-    /** Tells the agent of a new connection; false when its ring is full. */
-    boolean tellOpened(final Connection connection)
-    {
-        connection.isTold = inbound.opened(connection.id, notice);
-        return connection.isTold;
-    }
-
-    /** Tells the agent that a connection has ended. While its ring is full, the next sweep tries again. */
-    void tellClosed(final Connection connection)
-    {
-        if (connection.isTold &&
-            (connection.hasLeft ? inbound.left(connection.id, notice) : inbound.closed(connection.id, notice)))
+        if (code == RefusalCode.CONSUMER_TOO_SLOW)
         {
-            connection.isTold = false;
+            connection.discardOutgoing(); // It is sent again after the player has reconnected.
+        }
+        refusals.closing(reply, 0, code);
+        if (append(connection, reply, 0, RefusalPublisher.closingLength(code)))
+        {
+            connection.flushAndClose(code);
+        }
+        notifyClosed(connection);
+    }
+
+    /** Closes the channel and returns false if there is no memory for a message. No other connection is affected. */
+    private boolean append(
+        final Connection connection, final DirectBuffer buffer, final int offset, final int length)
+    {
+        try
+        {
+            connection.append(buffer, offset, length);
+            return true;
+        }
+        catch (final OutOfMemoryError ex)
+        {
+            counters.allocationsFailed.increment();
+            connection.isClosing = true;
+            connection.deadlineNs = clock.nanoTime();
+            connection.discardOutgoing();
+            connection.channel.close();
+            return false;
+        }
+    }
+
+    /** Notifies the agent of a new connection. Returns false if its ring is full. */
+    boolean notifyOpened(final Connection connection)
+    {
+        connection.isKnownToAgent = inbound.opened(connection.id, notice);
+        return connection.isKnownToAgent;
+    }
+
+    /** Notifies the agent of a closed connection. If its ring is full, the next sweep retries it. */
+    void notifyClosed(final Connection connection)
+    {
+        if (connection.isKnownToAgent &&
+            (connection.isLoggedOut ? inbound.loggedOut(connection.id, notice) : inbound.closed(connection.id, notice)))
+        {
+            connection.isKnownToAgent = false;
         }
     }
 }

@@ -6,15 +6,16 @@ import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.socket.DuplexChannel;
 import io.netty.handler.codec.http.websocketx.CloseWebSocketFrame;
+import io.netty.handler.codec.http.websocketx.PingWebSocketFrame;
 import io.netty.handler.ssl.SslHandler;
 
 /**
- * How messages are told apart on a connection. A message is written after its header into the buffer that goes to the
- * socket, many messages at once, so that a batch costs one write whatever the framing is.
+ * The framing of messages on a connection. Messages are appended with their headers to the buffer for the socket, so
+ * that a batch needs one write with either framing.
  */
 enum Framing
 {
-    /** FIX Simple Open Framing Header: length with the header (uint32) and encoding type (uint16), big endian. */
+    /** FIX Simple Open Framing Header: total length (uint32) and encoding type (uint16), big endian. */
     TCP
     {
         @Override
@@ -24,9 +25,15 @@ enum Framing
             out.writeShort(SOFH_ENCODING);
         }
 
-        /** The player reads the end of the stream after the last frame, and then closes its side. */
         @Override
-        void sayGoodbye(final Channel channel, final RefusalCode code)
+        void ping(final Channel channel)
+        {
+            // There is no such frame. Players over TCP send heartbeats.
+        }
+
+        /** The player reads the end of the stream after the last frame, and then closes the connection. */
+        @Override
+        void close(final Channel channel, final RefusalCode code)
         {
             final SslHandler tls = channel.pipeline().get(SslHandler.class);
             if (tls != null)
@@ -40,7 +47,7 @@ enum Framing
         }
     },
 
-    /** RFC 6455: one unfragmented binary frame, not masked, a message. */
+    /** RFC 6455: each message is one unfragmented binary frame without a mask. */
     WEB_SOCKET
     {
         @Override
@@ -58,29 +65,39 @@ enum Framing
             }
         }
 
-        /** The status is 4000 and the code, so that a browser's close event tells it too. */
+        /** Browsers reply by themselves, also for a hidden page whose timers they delay. */
         @Override
-        void sayGoodbye(final Channel channel, final RefusalCode code)
+        void ping(final Channel channel)
+        {
+            channel.writeAndFlush(new PingWebSocketFrame(), channel.voidPromise());
+        }
+
+        /** The close status is 4000 plus the code, so that a browser's close event contains the reason. */
+        @Override
+        void close(final Channel channel, final RefusalCode code)
         {
             channel.writeAndFlush(
                 new CloseWebSocketFrame(CLOSE_STATUS_BASE + code.value(), RefusalSentences.of(code)));
         }
     };
 
-    /** Bytes before a message over TCP. */
+    /** Length of the header before a message over TCP. */
     static final int SOFH_LENGTH = 6;
     /** SBE 1.0, little endian. */
     static final int SOFH_ENCODING = 0xEB50;
-    /** A message must fit a WebSocket length of 16 bits. */
+    /** Maximum length of a message, which must fit a WebSocket length of 16 bits. */
     static final int MESSAGE_BYTES_MAX = 0xFFFF;
 
     private static final int FINAL_BINARY = 0x82;
     private static final int LENGTH_OF_16_BITS = 126;
     private static final int CLOSE_STATUS_BASE = 4000;
 
-    /** Write what goes before a message of a length. */
+    /** Writes the header for a message of a given length. */
     abstract void putHeader(ByteBuf out, int length);
 
-    /** Nothing more is sent: say so in the way of the transport. Called once the last frame is written. */
-    abstract void sayGoodbye(Channel channel, RefusalCode code);
+    /** Requests a sign of life that needs no program of the player. */
+    abstract void ping(Channel channel);
+
+    /** Ends the connection in the way of the transport. Called after the last frame was written. */
+    abstract void close(Channel channel, RefusalCode code);
 }

@@ -11,10 +11,11 @@ import io.muster.session.frame.RefusalCounters;
 import io.muster.session.frame.RefusalPublisher;
 import io.muster.session.limit.ConnectionLimits;
 import io.muster.session.ring.FrameRings;
-import io.muster.session.ring.Inbound;
-import io.muster.session.ring.Outbound;
+import io.muster.session.ring.InboundRing;
+import io.muster.session.ring.OutboundRings;
 import io.muster.session.ring.OutboundRing;
-import io.muster.session.ring.WakeUp;
+import io.muster.session.ring.EventLoopWaker;
+import io.muster.session.tls.CertificateWatcher;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.buffer.PooledByteBufAllocator;
 import io.netty.channel.AdaptiveRecvByteBufAllocator;
@@ -25,9 +26,9 @@ import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.WriteBufferWaterMark;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
-import io.netty.handler.ssl.SslContext;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.netty.util.concurrent.EventExecutor;
+import org.agrona.CloseHelper;
 import org.agrona.ErrorHandler;
 import org.agrona.concurrent.SystemNanoClock;
 
@@ -38,8 +39,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * The sockets of players, over TCP and WebSocket, with or without TLS: from bytes to messages in {@link Inbound}, and
- * from messages in {@link Outbound} to bytes. Made, started and closed by the main thread.
+ * The sockets for players, over TCP and WebSocket, with or without TLS. Converts received bytes to messages in {@link
+ * InboundRing}, and messages in {@link OutboundRings} to bytes. The main thread creates, starts and closes it.
  */
 public final class Gateway implements AutoCloseable
 {
@@ -48,7 +49,9 @@ public final class Gateway implements AutoCloseable
     private static final int READ_BYTES_MIN = 64;
     private static final int READ_BYTES = 2 * 1024;
     private static final int READ_BYTES_MAX = 16 * 1024;
-    /** Reads of one connection before the others of its event loop have their turn. */
+    /** The kernel's buffer for data that a player has not read. Without a limit it grows to megabytes for each. */
+    private static final int SEND_BYTES = 128 * 1024;
+    /** Maximum number of reads from one connection before the event loop serves the others. */
     private static final int READS_MAX = 4;
     private static final long CLOSE_MS = 2_000;
 
@@ -57,18 +60,22 @@ public final class Gateway implements AutoCloseable
     private final RefusalCounters refusals;
     private final FrameRings frameRings;
     private final MultiThreadIoEventLoopGroup eventLoops;
-    private final List<GatewayLoop> loops = new ArrayList<>();
-    private final SslContext tlsOrNull;
+    private final List<GatewayEventLoop> loops = new ArrayList<>();
+    private final CertificateWatcher certificate;
     private Channel tcp;
     private Channel webSocket;
 
     /**
-     * @param capture   of what players say and are told.
-     * @param onFailure ends the process: an event loop cannot go on. Any event loop may call it, as the next.
-     * @param onBug     told what no player's bytes should be able to cause; only that player's connection is closed.
+     * @param certificate closed with this object.
+     * @param capture     records the frames of players.
+     * @param onFailure   ends the process because an event loop cannot continue. Any event loop may call it, as the
+     *                    next.
+     * @param onBug       receives errors that no player should be able to cause; only that player's connection is
+     *                    closed.
      */
     public Gateway(
         final GatewaySettings settings,
+        final CertificateWatcher certificate,
         final Counters counters,
         final Capture capture,
         final ErrorHandler onFailure,
@@ -76,44 +83,43 @@ public final class Gateway implements AutoCloseable
     {
         this.settings = settings;
         gatewayCounters = new GatewayCounters(counters);
-        tlsOrNull = settings.tlsCertFile == null ? null : Tls.context(settings.tlsCertFile, settings.tlsKeyFile);
+        this.certificate = certificate;
         refusals = new RefusalCounters(counters);
-        final Inbound inbound = new Inbound(settings.inboundRingBytes);
+        final InboundRing inbound = new InboundRing(settings.inboundRingBytes);
         eventLoops = new MultiThreadIoEventLoopGroup(
             settings.eventLoops, new DefaultThreadFactory("gateway"), NioIoHandler.newFactory());
-
-        final GatewayErrors errors = new GatewayErrors(gatewayCounters.bugs, onFailure, onBug);
-        final ConnectionLimits limits = new ConnectionLimits(settings.connectionsMax, settings.addressConnectionsMax);
+        final GatewayErrorHandler errors = new GatewayErrorHandler(gatewayCounters, onFailure, onBug);
+        final ConnectionLimits limits = new ConnectionLimits(settings.limits, gatewayCounters.bufferedBytes);
         final OutboundRing[] rings = new OutboundRing[settings.eventLoops];
-        final WakeUp[] wakeUps = new WakeUp[settings.eventLoops];
+        final EventLoopWaker[] wakers = new EventLoopWaker[settings.eventLoops];
         for (final EventExecutor eventLoop : eventLoops)
         {
             final int index = loops.size();
             rings[index] = new OutboundRing(settings.outboundRingBytes);
-            final FrameCapture frameCapture = new FrameCapture(capture.ring());
+            final FrameCapture frameCapture = new FrameCapture(capture.createRing());
             final BatchClock clock = new BatchClock(SystemNanoClock.INSTANCE, frameCapture);
             final ConnectionWriter writer = new ConnectionWriter(
                 clock, settings.lingerNs, gatewayCounters, new RefusalPublisher(refusals), inbound);
-            final GatewayLoop loop = new GatewayLoop(
+            final GatewayEventLoop loop = new GatewayEventLoop(
                 eventLoop,
                 clock,
-                new ConnectionTable(index, settings.slotsPerLoop(), limits, gatewayCounters, frameCapture),
-                new FrameGate(clock, settings, gatewayCounters, writer, inbound),
+                new ConnectionTable(index, settings.slotsPerLoop(), limits, gatewayCounters, frameCapture, writer),
+                new FrameFilter(clock, settings, limits, gatewayCounters, writer, inbound),
                 writer,
                 rings[index],
                 errors);
-            wakeUps[index] = loop.wakeUp();
+            wakers[index] = loop.wakeUp();
             loops.add(loop);
         }
-        frameRings = new FrameRings(inbound, new Outbound(rings, wakeUps));
+        frameRings = new FrameRings(inbound, new OutboundRings(rings, wakers));
     }
 
-    /** Bind both ports; players may connect from now on. */
+    /** Binds both ports, and accepts connections from then on. */
     public void start()
     {
-        for (final GatewayLoop loop : loops)
+        for (final GatewayEventLoop loop : loops)
         {
-            loop.start(SWEEP_MS);
+            loop.start(SWEEP_MS, settings.sweepSteps(SWEEP_MS));
         }
         tcp = bind(Framing.TCP, settings.tcpPort);
         webSocket = bind(Framing.WEB_SOCKET, settings.webSocketPort);
@@ -129,7 +135,7 @@ public final class Gateway implements AutoCloseable
         return ((InetSocketAddress)webSocket.localAddress()).getPort();
     }
 
-    /** Returns the messages of and to players, for the agent's thread. */
+    /** Returns the rings with the messages from and to players, for the agent's thread. */
     public FrameRings rings()
     {
         return frameRings;
@@ -141,18 +147,22 @@ public final class Gateway implements AutoCloseable
         return refusals;
     }
 
-    /** Let nobody in any more. Those who are in stay. */
+    /** Refuses new connections; existing ones stay open. */
     public void closePorts()
     {
         close(tcp);
         close(webSocket);
     }
 
-    /** Close the ports, give the players that the agent has closed their time to read why, and close the rest. */
+    /**
+     * Closes the ports, waits until the players have read the reason for closing or a timeout passes, and closes the
+     * rest.
+     */
     @Override
     public void close()
     {
         closePorts();
+        CloseHelper.close(certificate);
         final long deadlineNs = System.nanoTime() + settings.lingerNs;
         while (gatewayCounters.connections.get() > 0 && System.nanoTime() - deadlineNs < 0)
         {
@@ -163,26 +173,27 @@ public final class Gateway implements AutoCloseable
 
     private Channel bind(final Framing framing, final int port)
     {
-        Preflight.tcpPortFree(settings.host, port);
+        Preflight.checkTcpPort(settings.host, port);
         final ChannelFuture bound = new ServerBootstrap()
             .group(eventLoops)
             .channel(NioServerSocketChannel.class)
             .option(ChannelOption.SO_BACKLOG, BACKLOG)
             .option(ChannelOption.SO_REUSEADDR, true)
             .childOption(ChannelOption.TCP_NODELAY, true)
+            .childOption(ChannelOption.SO_SNDBUF, SEND_BYTES)
             .childOption(ChannelOption.ALLOCATOR, PooledByteBufAllocator.DEFAULT)
             .childOption(ChannelOption.RECVBUF_ALLOCATOR,
                 new AdaptiveRecvByteBufAllocator(READ_BYTES_MIN, READ_BYTES, READ_BYTES_MAX)
                     .maxMessagesPerRead(READS_MAX))
             .childOption(ChannelOption.WRITE_BUFFER_WATER_MARK,
-                new WriteBufferWaterMark(settings.outboundBytesMax / 2, settings.outboundBytesMax))
-            .childHandler(new GatewayPipeline(loops, settings, framing, tlsOrNull))
+                new WriteBufferWaterMark(1, 1)) // The pipeline is notified when the socket has accepted all data.
+            .childHandler(new GatewayChannelInitializer(loops, settings, framing, certificate))
             .bind(settings.host, port)
             .awaitUninterruptibly();
         if (!bound.isSuccess())
         {
             throw new CodedException(ErrorCode.PORT_IN_USE,
-                "players cannot be heard at " + settings.host + ":" + port + ": " + bound.cause().getMessage(),
+                "cannot bind " + settings.host + ":" + port + " for players: " + bound.cause().getMessage(),
                 bound.cause());
         }
         return bound.channel();

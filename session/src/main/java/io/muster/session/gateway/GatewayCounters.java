@@ -3,11 +3,12 @@ package io.muster.session.gateway;
 import io.muster.node.status.Counters;
 import org.agrona.concurrent.status.AtomicCounter;
 
-/** What the gateway counts. Shared by the event loops: counters are atomic. */
+/** The counters of the gateway. Shared by the event loops; the counters are atomic. */
 final class GatewayCounters
 {
     final AtomicCounter connections;
     final AtomicCounter accepted;
+    final AtomicCounter evicted;
     final AtomicCounter handshakesFailed;
     final AtomicCounter framesReceived;
     final AtomicCounter framesSent;
@@ -15,19 +16,27 @@ final class GatewayCounters
     final AtomicCounter pauses;
     final AtomicCounter heartbeatsConflated;
     final AtomicCounter inboundFull;
+    final AtomicCounter bufferedBytes;
+    final AtomicCounter allocationsFailed;
     final AtomicCounter bugs;
 
     GatewayCounters(final Counters counters)
     {
-        connections = counters.counter("connections", "players' connections that are there now");
-        accepted = counters.counter("connections_accepted_total", "connections of players");
-        handshakesFailed = counters.counter("handshakes_failed_total", "connections that did not get to a first frame");
-        framesReceived = counters.counter("frames_received_total", "messages of players, good and bad");
-        framesSent = counters.counter("frames_sent_total", "messages to players");
-        bytesSent = counters.counter("frame_bytes_sent_total", "bytes of messages to players, without framing");
-        pauses = counters.counter("connection_pauses_total", "times that a flooding connection was read more slowly");
-        heartbeatsConflated = counters.counter("heartbeats_conflated_total", "heartbeats spared to slow players");
-        bugs = counters.counter("gateway_bugs_total", "connections closed for a fault of our own");
-        inboundFull = counters.counter("inbound_full_total", "frames refused because the agent was behind");
+        connections = counters.counter("connections", "open connections of players");
+        accepted = counters.counter("connections_accepted_total", "connections accepted");
+        evicted = counters.counter(
+            "connections_evicted_total", "connections without a login that were closed for others");
+        handshakesFailed = counters.counter("handshakes_failed_total", "connections closed during a handshake");
+        framesReceived = counters.counter("frames_received_total", "messages received from players, valid or not");
+        framesSent = counters.counter("frames_sent_total", "messages sent to players");
+        bytesSent = counters.counter("frame_bytes_sent_total", "bytes of messages sent to players, without framing");
+        pauses = counters.counter("connection_pauses_total", "pauses of connections above the rate limit");
+        heartbeatsConflated = counters.counter("heartbeats_conflated_total", "heartbeats skipped for slow players");
+        bufferedBytes = counters.counter(
+            "buffered_bytes", "memory of data that players have not read, or not sent completely");
+        allocationsFailed = counters.counter(
+            "allocations_failed_total", "connections closed because no memory was left");
+        bugs = counters.counter("gateway_bugs_total", "connections closed because of a bug");
+        inboundFull = counters.counter("inbound_full_total", "frames refused because the agent was too slow");
     }
 }

@@ -1,15 +1,15 @@
 /**
- * The gateway: sockets of players on one side, whole and checked messages on the other.
+ * The gateway between the sockets of players and the session agent. The agent receives complete and checked messages.
  * <pre>
- *   socket ──> TcpFrames, WebSocketFrames ──> GatewayLoop ──> FrameGate ──> ring ──> agent
- *   socket <── Connection <───────────────── GatewayLoop <──────────────── ring <── agent
+ *   socket ──> TcpMessageHandler, WebSocketMessageHandler ──> GatewayEventLoop ──> FrameFilter ──> ring ──> agent
+ *   socket <── Connection <── ConnectionWriter <── GatewayEventLoop <── ring <── agent
  * </pre>
- * Hears the players, and what the agent has for them; says {@code SessionHeartbeat}, {@code Refused} and {@code
- * Closing} of its own. Each event loop owns its {@link io.muster.session.gateway.GatewayLoop} and all that hangs on it;
- * only what is named shared is shared.
+ * Receives frames of players and messages of the agent, and sends {@code SessionHeartbeat}, {@code Refused} and
+ * {@code Closing} itself. Each event loop owns its {@link io.muster.session.gateway.GatewayEventLoop} and the objects
+ * of that loop; shared objects are documented as such.
  * <p>
- * Here ends what one player can do to another: rates, sizes, deadlines and silence are judged before anything waits in
- * memory, and a player that does not read is closed. Never blocks, never decides anything about users, never allocates
- * per packet beside what Netty does itself.
+ * The gateway protects players from each other: it checks rates, sizes, deadlines and idle times before anything is
+ * stored, and disconnects a player that does not read. It never blocks, never decides about users, and never allocates
+ * per packet, apart from Netty itself.
  */
 package io.muster.session.gateway;

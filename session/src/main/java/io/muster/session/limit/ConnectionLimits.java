@@ -1,42 +1,109 @@
 package io.muster.session.limit;
 
-import org.agrona.collections.Object2IntCounterMap;
+import org.agrona.collections.Long2LongCounterMap;
+import org.agrona.concurrent.status.AtomicCounter;
 
 import java.net.InetAddress;
+import java.nio.ByteBuffer;
 
 /**
- * Limits the connections in all and of each address. Shared by the event loops: every method holds one lock for as long
- * as a map access takes, once when a connection opens and once when it is gone.
+ * Limits the total number of connections, that of each IPv4 address and IPv6 network, their memory, and the instances
+ * that they create. Shared by the event loops. Each connection locks it during one map access when it opens, when it
+ * creates an instance, and when it closes.
  */
 public final class ConnectionLimits
 {
+    private static final long TRANSLATED_PREFIX = 0x0064_FF9B_0000_0000L;
+
     private final int connectionsMax;
     private final int addressConnectionsMax;
-    private final Object2IntCounterMap<InetAddress> byAddress = new Object2IntCounterMap<>(0);
+    private final Long2LongCounterMap byNetwork = new Long2LongCounterMap(0);
+    private final MemoryBudget memory;
+    private final NetworkRates creates;
     private int connections;
 
-    public ConnectionLimits(final int connectionsMax, final int addressConnectionsMax)
+    /** @param bufferedBytes shows the memory in use. */
+    public ConnectionLimits(final LimitSettings settings, final AtomicCounter bufferedBytes)
     {
-        this.connectionsMax = connectionsMax;
-        this.addressConnectionsMax = addressConnectionsMax;
+        connectionsMax = settings.connectionsMax;
+        addressConnectionsMax = settings.addressConnectionsMax;
+        memory = new MemoryBudget(bufferedBytes, settings.bufferBytesMax, settings.outboundBytesMax);
+        creates = new NetworkRates(settings.addressCreates);
     }
 
-    /** Let a connection in; false when there are too many, in all or of its address. */
+    /** Returns the memory for the data of all connections. */
+    public MemoryBudget memory()
+    {
+        return memory;
+    }
+
+    /**
+     * Adds a connection. Returns false if the total limit or that of the address is reached.
+     *
+     * @param address null for a player behind a proxy that has not named its address yet, as in the other methods. Only
+     *                the total limit applies to such connections.
+     */
     public synchronized boolean admit(final InetAddress address)
     {
-        if (connections == connectionsMax || byAddress.get(address) == addressConnectionsMax)
+        if (address == null)
+        {
+            final boolean hasRoom = connections < connectionsMax;
+            connections += hasRoom ? 1 : 0;
+            return hasRoom;
+        }
+        final long network = networkOf(address);
+        if (connections == connectionsMax || byNetwork.get(network) == addressConnectionsMax)
         {
             return false;
         }
         connections++;
-        byAddress.incrementAndGet(address);
+        byNetwork.incrementAndGet(network);
         return true;
     }
 
-    /** A connection that was let in is gone. */
+    /** True if an address is refused only because the total limit is reached. */
+    public synchronized boolean needsRoom(final InetAddress address)
+    {
+        return connections == connectionsMax && count(address) < addressConnectionsMax;
+    }
+
+    /** Returns the number of connections of an address. */
+    public synchronized long count(final InetAddress address)
+    {
+        return address == null ? 0 : byNetwork.get(networkOf(address));
+    }
+
+    /**
+     * Counts an instance that a player creates. Returns false if the players of its network create too many.
+     *
+     * @param network of the player's address, see {@link #networkOf}.
+     */
+    public synchronized boolean admitCreate(final long network, final long nowNs)
+    {
+        return creates.take(network, nowNs);
+    }
+
+    /** Removes a connection that was admitted. */
     public synchronized void release(final InetAddress address)
     {
         connections--;
-        byAddress.decrementAndGet(address);
+        if (address != null)
+        {
+            byNetwork.decrementAndGet(networkOf(address));
+        }
+    }
+
+    /**
+     * Returns an IPv4 address, or the first 64 bits of an IPv6 address: one host has all 2^64 addresses after them. An
+     * IPv4 address that a gateway has translated to 64:ff9b::/96 counts as itself.
+     */
+    public static long networkOf(final InetAddress address)
+    {
+        final ByteBuffer bytes = ByteBuffer.wrap(address.getAddress());
+        if (bytes.capacity() > Integer.BYTES && bytes.getLong(0) != TRANSLATED_PREFIX)
+        {
+            return bytes.getLong(0);
+        }
+        return Integer.toUnsignedLong(bytes.getInt(bytes.capacity() - Integer.BYTES));
     }
 }

@@ -3,35 +3,41 @@ package io.muster.session.limit;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A token bucket as one number: the time at which it will be full again (the generic cell rate algorithm). The number
- * is kept by the connection; this is only the rule, without state and shared by all threads.
+ * A token bucket, represented by the time at which it will be full again (generic cell rate algorithm). The connection
+ * stores that time; this record is the rule, which is stateless and shared by all threads.
  *
- * @param intervalNs the time that one token takes to come.
- * @param burstNs    the tokens that fit, as time.
+ * @param intervalNs time between two tokens.
+ * @param burstNs    capacity of the bucket, as time.
  */
 public record RateLimit(long intervalNs, long burstNs)
 {
-    /** So many a second, and two seconds' worth at once. */
+    /** Returns a limit with a rate per second, and a burst of two seconds' worth of tokens. */
     public static RateLimit perSecond(final int count)
     {
         return new RateLimit(TimeUnit.SECONDS.toNanos(1) / count, TimeUnit.SECONDS.toNanos(2));
     }
 
-    /** Is there a token? {@code fullNs} is when the bucket will be full. */
+    /** True if a token is available. @param fullNs time at which the bucket will be full. */
     public boolean admits(final long fullNs, final long nowNs)
     {
-        return owedNs(fullNs, nowNs) <= 0;
+        return waitNs(fullNs, nowNs) <= 0;
     }
 
-    /** How long until the bucket, which may be in debt, has a token; not above 0 when it has one. */
-    public long owedNs(final long fullNs, final long nowNs)
+    /** Returns the time until a token is available, or at most 0 if there is one. The bucket may be overdrawn. */
+    public long waitNs(final long fullNs, final long nowNs)
     {
         return fullNs - nowNs + intervalNs - burstNs;
     }
 
-    /** When the bucket will be full after one token was taken. */
+    /** Takes a token, and returns the time at which the bucket will be full. */
     public long take(final long fullNs, final long nowNs)
     {
-        return (fullNs - nowNs > 0 ? fullNs : nowNs) + intervalNs;
+        return take(fullNs, nowNs, 1);
+    }
+
+    /** Takes several tokens, and returns the time at which the bucket will be full. */
+    public long take(final long fullNs, final long nowNs, final int count)
+    {
+        return (fullNs - nowNs > 0 ? fullNs : nowNs) + count * intervalNs;
     }
 }

@@ -1,7 +1,8 @@
 /**
- * Limits of what one player may cost the others: rates of frames, and numbers of connections.
+ * Limits that protect players from each other: rates of frames, numbers of connections, and their memory.
  * <p>
- * Receives and sends nothing. {@link io.muster.session.limit.RateLimit} has no state; {@link
- * io.muster.session.limit.ConnectionLimits} is shared by the event loops and locks.
+ * Neither receives nor sends messages. {@link io.muster.session.limit.RateLimit} is stateless. {@link
+ * io.muster.session.limit.ConnectionLimits} and {@link io.muster.session.limit.MemoryBudget} are shared by the event
+ * loops; the first locks, the second is atomic.
  */
 package io.muster.session.limit;

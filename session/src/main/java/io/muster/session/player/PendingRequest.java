@@ -3,7 +3,7 @@ package io.muster.session.player;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 
-/** A request that the master has not answered: the player's whole message. Belongs to {@link PendingRequests}. */
+/** A request without a reply of the master, with the player's whole message. Belongs to {@link PendingRequests}. */
 public final class PendingRequest
 {
     private static final int BYTES = 64;

@@ -5,17 +5,17 @@ import org.agrona.DirectBuffer;
 import java.util.function.BiConsumer;
 
 /**
- * The requests of all players that the master has not answered, kept to be sent again if the link is lost. A player
- * without such a request takes no memory; a request is reused for the next one. Owned by the session agent's thread.
+ * The requests of all players without a reply of the master. They are stored to be sent again after a loss of the link.
+ * Players without requests need no memory, and request objects are reused. Owned by the session agent's thread.
  */
 public final class PendingRequests
 {
-    /** Requests of one player that may wait for an answer. */
+    /** Maximum number of pending requests of one player. */
     public static final int PLAYER_REQUESTS_MAX = 8;
 
     private PendingRequest free;
 
-    /** Adds a request behind the others of its player, who has fewer than {@link #PLAYER_REQUESTS_MAX}. */
+    /** Appends a request of a player, which must have fewer than {@link #PLAYER_REQUESTS_MAX}. */
     public PendingRequest add(
         final Player player, final long requestSeq, final DirectBuffer buffer, final int offset, final int length)
     {
@@ -38,31 +38,26 @@ public final class PendingRequests
         return request;
     }
 
-    /** Removes the oldest request with this number, if there is one. */
+    /** Removes all requests with this number. The master sends one reply if a request is repeated while it waits. */
     public void removeAnswered(final Player player, final long requestSeq)
     {
-        PendingRequest previous = null;
-        PendingRequest request = player.firstRequest;
-        while (request != null && request.requestSeq != requestSeq)
-        {
-            previous = request;
-            request = request.next;
-        }
-        if (request != null)
-        {
-            remove(player, previous, request);
-        }
+        remove(player, requestSeq, requestSeq);
     }
 
-    /** Removes the requests that the master has applied: their answers are in the user's mailbox, or will be. */
+    /** Removes the requests that the master has applied. Their replies are in the user's mailbox, or will be. */
     public void removeApplied(final Player player, final long appliedRequestSeq)
+    {
+        remove(player, Long.MIN_VALUE, appliedRequestSeq);
+    }
+
+    private void remove(final Player player, final long firstSeq, final long lastSeq)
     {
         PendingRequest previous = null;
         PendingRequest request = player.firstRequest;
         while (request != null)
         {
             final PendingRequest next = request.next;
-            if (request.requestSeq <= appliedRequestSeq)
+            if (request.requestSeq >= firstSeq && request.requestSeq <= lastSeq)
             {
                 remove(player, previous, request);
             }

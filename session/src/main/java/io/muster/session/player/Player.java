@@ -1,44 +1,53 @@
 package io.muster.session.player;
 
 import io.muster.codecs.RefusalCode;
+import io.muster.session.name.CheckedName;
 
 /**
- * Who is at the other end of a connection, as the agent sees it. Made once for each slot and used again; indexed by
- * {@link Players}, which alone changes who it is.
+ * The state of a connection and its user in the session agent. The object is created once for each slot and reused.
+ * {@link Players} indexes it, and alone changes its ids.
  */
 public final class Player
 {
-    public final EventAck ack = new EventAck();
+    public final EventAckState ack = new EventAckState();
     public final Seat seat = new Seat();
-    public final byte[] name = new byte[Names.NAME_BYTES_MAX];
-    public int nameLength;
+    /** The name of a login until the master has replied; null if the user is proven. */
+    public CheckedName name;
     public long clientId;
-    /** Whom a key, or the master, has proven the player to be; 0: the name and the clientId say who comes in. */
-    public long provenUserId;
-    /** The last message of the mailbox that was sent to the player, by this connection or an earlier one. */
+    /** The cluster to which the user belongs, or 0 if the master has not replied yet. */
+    public long clusterId;
+    /** The random number in the keys of the user. */
+    public long keyGeneration;
+    /** The user that a key or the master has proven, or 0 if only name and clientId are known. */
+    public long authenticatedUserId;
+    /** The last mailbox message that was sent to the player, on this connection or an earlier one. */
     public long eventSeq;
-    /** The log's position at the user's last answer: no later answer may be older. */
+    /** The log position of the last query result; later results must not be older. */
     public long position;
     public int queries;
-    /** Of the schema, as the player's last frame had it. */
+    /** The schema version of the player's last frame. */
     public int schemaVersion;
-    /** When a stranger must have logged in, or the master have answered. */
+    /** The deadline of the login or of the master's reply to it. */
     public long deadlineNs;
-    /** The master has been asked to let the user in, and has not answered. */
+    /** UserEnter was sent, and there is no reply yet. */
     public boolean isEnterSent;
-    /** NONE, or why the connection is to be closed as soon as its event loop can be told. */
-    public RefusalCode closing = RefusalCode.NONE;
+    /** UserLeave was sent since the link was last lost. */
+    public boolean isLeaveSent;
+    /** NONE, or the reason for which the connection will be closed as soon as the ring to its event loop has space. */
+    public RefusalCode closeCode = RefusalCode.NONE;
 
     final int slot;
+    private final Players players;
     PendingRequest firstRequest;
     PendingRequest lastRequest;
     int requests;
     long connectionId;
     long userId;
-    private PlayerState state = PlayerState.STRANGER;
+    private PlayerState state = PlayerState.CONNECTED;
 
-    Player(final int slot)
+    Player(final Players players, final int slot)
     {
+        this.players = players;
         this.slot = slot;
     }
 
@@ -47,13 +56,13 @@ public final class Player
         return connectionId;
     }
 
-    /** Returns the number of requests that the master has not answered. */
+    /** Returns the number of requests without a reply of the master. */
     public int requests()
     {
         return requests;
     }
 
-    /** 0 unless the player is the one through whom this user is reached. */
+    /** Returns the user that is reached through this connection, or 0. */
     public long userId()
     {
         return userId;
@@ -64,13 +73,14 @@ public final class Player
         return state;
     }
 
-    /** The one door through which the state changes. */
+    /** Changes the state; all changes go through this method. */
     public void become(final PlayerState next)
     {
         if (!state.mayBecome(next))
         {
             throw new IllegalStateException("a player that is " + state + " cannot become " + next);
         }
+        players.onStateChange(state, next);
         state = next;
     }
 
@@ -80,15 +90,18 @@ public final class Player
         deadlineNs = newDeadlineNs;
         userId = 0;
         clientId = 0;
-        provenUserId = 0;
-        nameLength = 0;
+        clusterId = 0;
+        keyGeneration = 0;
+        authenticatedUserId = 0;
+        name = null;
         eventSeq = 0;
         position = 0;
         queries = 0;
         schemaVersion = 0;
         isEnterSent = false;
-        closing = RefusalCode.NONE;
-        state = PlayerState.STRANGER;
+        isLeaveSent = false;
+        closeCode = RefusalCode.NONE;
+        state = PlayerState.CONNECTED;
         ack.reset(0);
         seat.clear();
         return this;

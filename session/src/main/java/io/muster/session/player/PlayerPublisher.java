@@ -3,10 +3,11 @@ package io.muster.session.player;
 import io.muster.codecs.AttachedEncoder;
 import io.muster.codecs.FoundEncoder;
 import io.muster.codecs.GameTypes;
-import io.muster.codecs.InstanceRecordsFoundDecoder;
-import io.muster.codecs.InstancesFoundDecoder;
 import io.muster.codecs.MessageHeaderEncoder;
+import io.muster.codecs.MoveToNodeEncoder;
 import io.muster.codecs.OutputEncoder;
+import io.muster.codecs.RecordsFoundDecoder;
+import io.muster.codecs.RecordsReader;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.SeatAttachedDecoder;
 import io.muster.codecs.SeatOutputDecoder;
@@ -18,37 +19,40 @@ import io.muster.codecs.UserFoundDecoder;
 import io.muster.codecs.UserMessageDecoder;
 import io.muster.codecs.WelcomeEncoder;
 import io.muster.session.frame.RefusalPublisher;
-import io.muster.session.ring.Outbound;
+import io.muster.session.ring.OutboundRings;
 import org.agrona.concurrent.status.AtomicCounter;
 
 import static io.muster.codecs.MessageHeaderEncoder.ENCODED_LENGTH;
 
 /**
- * What players are told. Owned by the session agent's thread; allocates nothing.
+ * Sends messages to players. Owned by the session agent's thread; allocates nothing.
  * <p>
- * An output for which the way to the event loop has no room is dropped and counted: the game sends it again. Everything
- * else must arrive, so a player that cannot be told is marked to be closed; it comes back and is told by the master.
+ * If the ring to the event loop is nearly full, an output is dropped and counted, since the game node sends it again.
+ * All other messages must arrive. If the ring is full, the connection is marked to be closed; the player reconnects,
+ * and the master sends them again.
  */
 public final class PlayerPublisher
 {
-    /** Bytes of an output's payload; a longer one is the game's mistake, and dropped. */
+    /** Maximum length of an output's payload; longer ones are dropped. */
     public static final int PAYLOAD_BYTES_MAX = 4096;
 
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
     private final WelcomeEncoder welcome = new WelcomeEncoder();
     private final FoundEncoder found = new FoundEncoder();
+    private final RecordsReader records = new RecordsReader();
     private final UserDescribedEncoder userDescribed = new UserDescribedEncoder();
     private final OutputEncoder output = new OutputEncoder();
     private final StateEncoder state = new StateEncoder();
     private final AttachedEncoder attached = new AttachedEncoder();
+    private final MoveToNodeEncoder moveToNode = new MoveToNodeEncoder();
 
-    private final Outbound outbound;
+    private final OutboundRings outbound;
     private final RefusalPublisher refusals;
     private final int heartbeatMs;
     private final AtomicCounter outputsDropped;
 
     public PlayerPublisher(
-        final Outbound outbound,
+        final OutboundRings outbound,
         final RefusalPublisher refusals,
         final int heartbeatMs,
         final AtomicCounter outputsDropped)
@@ -59,7 +63,7 @@ public final class PlayerPublisher
         this.outputsDropped = outputsDropped;
     }
 
-    /** The user is in. */
+    /** Sends Welcome: the user is logged in. */
     public void welcome(
         final Player player, final UserEnteredDecoder event, final byte[] key, final long keyExpiresMs)
     {
@@ -88,7 +92,7 @@ public final class PlayerPublisher
         outbound.commit();
     }
 
-    /** Forwards a message of the user's mailbox as it is. */
+    /** Forwards a mailbox message without decoding it. */
     public void forward(final Player player, final UserMessageDecoder event)
     {
         final int length = event.messageLength();
@@ -101,90 +105,68 @@ public final class PlayerPublisher
         }
     }
 
-    /** A frame was refused, and it was neither a request nor a query. */
+    /** Refuses a frame that is neither a request nor a query. */
     public void refused(final Player player, final RefusalCode code)
     {
         refused(player, code, 0, 0);
     }
 
-    /** A request was refused by this node. */
+    /** Refuses a request. */
     public void requestRefused(final Player player, final RefusalCode code, final long requestSeq)
     {
         refused(player, code, requestSeq, 0);
     }
 
-    /** A query was refused. */
+    /** Refuses a query. */
     public void queryRefused(final Player player, final RefusalCode code, final long queryId)
     {
         refused(player, code, 0, queryId);
     }
 
-    /** The answer to a search. */
-    public void found(final Player player, final long queryId, final InstancesFoundDecoder answer)
+    /** Sends the result of a search. Its columns are those that {@code QueryPublisher} requests. */
+    public void found(final Player player, final long queryId, final RecordsFoundDecoder result)
     {
-        final InstancesFoundDecoder.InstancesDecoder theirs = answer.instances();
+        records.wrap(result);
         final int index = claim(player, ENCODED_LENGTH + FoundEncoder.BLOCK_LENGTH +
             FoundEncoder.InstancesEncoder.sbeHeaderSize() +
-            theirs.count() * FoundEncoder.InstancesEncoder.sbeBlockLength());
+            records.count() * FoundEncoder.InstancesEncoder.sbeBlockLength());
         if (index == 0)
         {
             return;
         }
-        final FoundEncoder.InstancesEncoder ours = found.wrapAndApplyHeader(outbound.buffer(), index, header)
+        final FoundEncoder.InstancesEncoder target = found.wrapAndApplyHeader(outbound.buffer(), index, header)
             .queryId(queryId)
-            .position(answer.position())
-            .instancesCount(theirs.count());
-        while (theirs.hasNext())
+            .position(result.position())
+            .instancesCount(records.count());
+        while (records.next())
         {
-            theirs.next();
-            ours.next().instanceId(theirs.instanceId()).seatsTaken(theirs.seatsTaken()).seatsMax(theirs.seatsMax());
+            target.next()
+                .instanceId(records.number(0))
+                .seatsTaken((short)records.number(1))
+                .seatsMax((short)records.number(2));
         }
         outbound.commit();
     }
 
-    /** The answer to a search with conditions. */
-    public void found(final Player player, final long queryId, final InstanceRecordsFoundDecoder answer)
-    {
-        final InstanceRecordsFoundDecoder.InstancesDecoder theirs = answer.instances();
-        final int index = claim(player, ENCODED_LENGTH + FoundEncoder.BLOCK_LENGTH +
-            FoundEncoder.InstancesEncoder.sbeHeaderSize() +
-            theirs.count() * FoundEncoder.InstancesEncoder.sbeBlockLength());
-        if (index == 0)
-        {
-            return;
-        }
-        final FoundEncoder.InstancesEncoder ours = found.wrapAndApplyHeader(outbound.buffer(), index, header)
-            .queryId(queryId)
-            .position(answer.position())
-            .instancesCount(theirs.count());
-        while (theirs.hasNext())
-        {
-            theirs.next();
-            ours.next().instanceId(theirs.instanceId()).seatsTaken(theirs.seatsTaken()).seatsMax(theirs.seatsMax());
-            theirs.sbeSkip(); // What it is found by the player knows, for it has asked for it.
-        }
-        outbound.commit();
-    }
-
-    /** The answer to a question about oneself. */
-    public void userDescribed(final Player player, final long queryId, final UserFoundDecoder answer)
+    /** Sends the state of the player's own user. */
+    public void userDescribed(final Player player, final long queryId, final UserFoundDecoder result)
     {
         final int index = claim(player, ENCODED_LENGTH + UserDescribedEncoder.BLOCK_LENGTH);
         if (index > 0)
         {
             userDescribed.wrapAndApplyHeader(outbound.buffer(), index, header)
                 .queryId(queryId)
-                .position(answer.position())
-                .userId(answer.userId())
-                .requestSeq(answer.requestSeq())
-                .eventSeq(answer.eventSeq())
-                .instanceId(answer.instanceId())
-                .seat(answer.seat());
+                .position(result.position())
+                .userId(result.userId())
+                .requestSeq(result.requestSeq())
+                .eventSeq(result.eventSeq())
+                .instanceId(result.instanceId())
+                .seat(result.seat());
             outbound.commit();
         }
     }
 
-    /** What the game shows. Dropped when there is no room. */
+    /** Forwards an output of the game. Drops it if the ring is full. */
     public void output(final Player player, final SeatOutputDecoder packet)
     {
         final int payloadLength = packet.payloadLength();
@@ -203,7 +185,7 @@ public final class PlayerPublisher
         outbound.commit();
     }
 
-    /** The newest value of a state. Dropped when there is no room. */
+    /** Forwards the newest value of a state. Drops it if the ring is full. */
     public void state(final Player player, final SeatStateDecoder packet)
     {
         final int payloadLength = packet.payloadLength();
@@ -224,7 +206,7 @@ public final class PlayerPublisher
         outbound.commit();
     }
 
-    /** The game node hears the player. */
+    /** Sends Attached: the game node accepts inputs. */
     public void attached(final Player player, final SeatAttachedDecoder packet)
     {
         final int index = claim(player, ENCODED_LENGTH + AttachedEncoder.BLOCK_LENGTH);
@@ -237,8 +219,8 @@ public final class PlayerPublisher
         }
     }
 
-    /** Every session node that is up. */
-    public void sessionNodes(final Player player, final SessionNodes nodes)
+    /** Sends the list of session nodes. */
+    public void sessionNodes(final Player player, final SessionNodeList nodes)
     {
         final int index = claim(player, nodes.encodedLength());
         if (index > 0)
@@ -248,10 +230,23 @@ public final class PlayerPublisher
         }
     }
 
-    /** Tell the event loop to close the connection as {@code closing} says; false: no room, try again. */
+    /** Names the session node to which the player shall connect when this one closes the connection. */
+    public void moveToNode(final Player player, final int nodeId, final int delayMs)
+    {
+        final int index = claim(player, ENCODED_LENGTH + MoveToNodeEncoder.BLOCK_LENGTH);
+        if (index > 0)
+        {
+            moveToNode.wrapAndApplyHeader(outbound.buffer(), index, header).nodeId(nodeId).delayMs(delayMs);
+            outbound.commit();
+        }
+    }
+
+    /**
+     * Requests the event loop to close the connection with the code {@code closing}. Returns false if the ring is full.
+     */
     public boolean close(final Player player)
     {
-        return outbound.close(player.connectionId, player.closing);
+        return outbound.close(player.connectionId, player.closeCode);
     }
 
     private void refused(final Player player, final RefusalCode code, final long requestSeq, final long queryId)
@@ -266,12 +261,12 @@ public final class PlayerPublisher
         }
     }
 
-    /** Room for a message that the game node sends again if it is lost; 0 when there is none. */
+    /** Claims space for a message that the game node sends again if it is lost. Returns 0 if it is dropped. */
     private int claimForPlay(final Player player, final int blockLength, final int payloadLength)
     {
-        final boolean isSendable = player.closing == RefusalCode.NONE && payloadLength <= PAYLOAD_BYTES_MAX;
+        final boolean isSendable = player.closeCode == RefusalCode.NONE && payloadLength <= PAYLOAD_BYTES_MAX;
         final int index = isSendable ?
-            outbound.claim(player.connectionId, ENCODED_LENGTH + blockLength + payloadLength) : 0;
+            outbound.claimDroppable(player.connectionId, ENCODED_LENGTH + blockLength + payloadLength) : 0;
         if (index == 0)
         {
             outputsDropped.increment();
@@ -279,17 +274,19 @@ public final class PlayerPublisher
         return index;
     }
 
-    /** Room for a message that must arrive; 0, and the player marked to be closed, when there is none. */
+    /**
+     * Claims space for a message that must arrive. If the ring is full, marks the player to be closed and returns 0.
+     */
     private int claim(final Player player, final int length)
     {
-        if (player.closing != RefusalCode.NONE)
+        if (player.closeCode != RefusalCode.NONE)
         {
             return 0;
         }
         final int index = outbound.claim(player.connectionId, length);
         if (index == 0)
         {
-            player.closing = RefusalCode.CONSUMER_TOO_SLOW;
+            player.closeCode = RefusalCode.CONSUMER_TOO_SLOW;
         }
         return index;
     }

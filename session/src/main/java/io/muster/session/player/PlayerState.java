@@ -1,35 +1,35 @@
 package io.muster.session.player;
 
-/** What the session node knows of who is at the other end of a connection. */
+/** The state of a player's login. */
 public enum PlayerState
 {
-    /** Has connected, and not logged in. */
-    STRANGER,
-    /** Has logged in; the master has not answered yet. */
-    ENTERING,
-    /** Is a user that the master knows to be here. */
-    ENTERED,
-    /** Was entered before our link went down, and is being entered again. Plays on, and does not notice. */
-    REENTERING,
-    /** Has logged out; the master has not answered yet. */
-    LEAVING;
+    /** Connected, but not logged in. */
+    CONNECTED,
+    /** Logging in; the master has not replied yet. */
+    LOGGING_IN,
+    /** Logged in and attached to this connection. */
+    LOGGED_IN,
+    /** Logged in before the link was lost, and being attached again. The player does not notice it. */
+    REATTACHING,
+    /** Logging out; the master has not replied yet. */
+    LOGGING_OUT;
 
-    /** Only these changes are made; any other is a bug. */
+    /** True if this transition is allowed; any other is a bug. */
     public boolean mayBecome(final PlayerState next)
     {
         return switch (this)
         {
-            case STRANGER -> next == ENTERING;
-            case ENTERING -> next == ENTERED || next == STRANGER;
-            case ENTERED -> next == REENTERING || next == LEAVING;
-            case REENTERING -> next == ENTERED || next == LEAVING;
-            case LEAVING -> false;
+            case CONNECTED -> next == LOGGING_IN;
+            case LOGGING_IN -> next == LOGGED_IN || next == CONNECTED;
+            case LOGGED_IN -> next == REATTACHING || next == LOGGING_OUT;
+            case REATTACHING -> next == LOGGED_IN || next == LOGGING_OUT;
+            case LOGGING_OUT -> false;
         };
     }
 
-    /** The player has been told that it is a user. */
-    public boolean isWelcome()
+    /** True if the player has received Welcome and has not logged out. */
+    public boolean isLoggedIn()
     {
-        return this == ENTERED || this == REENTERING;
+        return this == LOGGED_IN || this == REATTACHING;
     }
 }

@@ -1,39 +1,43 @@
 package io.muster.session.player;
 
 import io.muster.session.ring.ConnectionIds;
+import io.muster.session.ring.SweepCursor;
 import org.agrona.collections.Long2ObjectHashMap;
 
 import java.util.BitSet;
 import java.util.function.Consumer;
 
 /**
- * Everyone who is connected, found by connection or by user. Owned by the session agent's thread; allocates only for a
- * slot that was never used.
+ * All connected players, indexed by connection and by user. Owned by the session agent's thread. Allocates only for a
+ * slot that was never used before.
  */
 public final class Players
 {
     private final int slotsPerLoop;
     private final Player[] slots;
     private final BitSet live;
+    private final SweepCursor cursor;
     private final Long2ObjectHashMap<Player> byUser;
     private final PendingRequests requests = new PendingRequests();
+    private int loggingIn;
 
-    /** @param slotsPerLoop as many connections as one event loop numbers. */
+    /** @param slotsPerLoop maximum number of connections of one event loop. */
     public Players(final int loops, final int slotsPerLoop)
     {
         this.slotsPerLoop = slotsPerLoop;
         slots = new Player[loops * slotsPerLoop];
         live = new BitSet(slots.length);
+        cursor = new SweepCursor(live);
         byUser = new Long2ObjectHashMap<>(2 * slotsPerLoop, 0.55f);
     }
 
-    /** Returns the requests of all players that have no answer. */
+    /** Returns the pending requests of all players. */
     public PendingRequests requests()
     {
         return requests;
     }
 
-    /** A connection is open; who it is, is not known yet. */
+    /** Adds a connection whose user is not known yet. */
     public Player open(final long connectionId, final long deadlineNs)
     {
         final int slot = slotOf(connectionId);
@@ -42,23 +46,23 @@ public final class Players
         live.set(slot);
         if (slots[slot] == null)
         {
-            slots[slot] = new Player(slot);
+            slots[slot] = new Player(this, slot);
         }
         return slots[slot].init(connectionId, deadlineNs);
     }
 
-    /** A connection is known to be this user's. */
-    public void identify(final Player player, final long userId)
+    /** Assigns a user to a connection. */
+    public void assignUser(final Player player, final long userId)
     {
-        check(player.userId == 0, "the player is a user");
-        check(!byUser.containsKey(userId), "the user has a connection");
+        check(player.userId == 0, "the player already has a user");
+        check(!byUser.containsKey(userId), "the user already has a connection");
 
         player.userId = userId;
         byUser.put(userId, player);
     }
 
-    /** A connection is no user's any more. */
-    public void forget(final Player player)
+    /** Removes the user from a connection. */
+    public void removeUser(final Player player)
     {
         if (player.userId != 0)
         {
@@ -67,40 +71,68 @@ public final class Players
         }
     }
 
-    /** The connection is gone. */
+    /** Removes a closed connection. */
     public void close(final Player player)
     {
-        check(live.get(player.slot), "the player is gone");
+        check(live.get(player.slot), "the connection is already removed");
 
         live.clear(player.slot);
-        forget(player);
+        loggingIn -= player.state() == PlayerState.LOGGING_IN ? 1 : 0;
+        removeUser(player);
         requests.clear(player);
         player.connectionId = 0;
     }
 
-    /** Null when the connection is gone. */
+    /** Returns null if the connection is closed. */
     public Player byConnection(final long connectionId)
     {
         final Player player = slots[slotOf(connectionId)];
         return player != null && player.connectionId == connectionId ? player : null;
     }
 
-    /** Null when the user has no connection here. */
+    /** Returns null if the user is not connected to this node. */
     public Player byUser(final long userId)
     {
         return byUser.get(userId);
     }
 
-    /** How many of the connections are users'. */
+    /** Returns the number of connected users. */
     public int users()
     {
         return byUser.size();
     }
 
-    /** In slot order; the visitor may close the player it is shown. */
+    /** Returns the number of connections, with or without a user. */
+    public int connections()
+    {
+        return live.cardinality();
+    }
+
+    /** Returns the number of connected users, and of logins without a reply of the master. */
+    public int usersAndLogins()
+    {
+        return byUser.size() + loggingIn;
+    }
+
+    void onStateChange(final PlayerState previous, final PlayerState next)
+    {
+        loggingIn += (next == PlayerState.LOGGING_IN ? 1 : 0) - (previous == PlayerState.LOGGING_IN ? 1 : 0);
+    }
+
+    /** Visits all players in slot order; the visitor may close the player. */
     public void visitAll(final Consumer<Player> visitor)
     {
         for (int slot = live.nextSetBit(0); slot >= 0; slot = live.nextSetBit(slot + 1))
+        {
+            visitor.accept(slots[slot]);
+        }
+    }
+
+    /** Visits all players once in a number of calls; the visitor may close the player. */
+    public void sweep(final int stepsMax, final Consumer<Player> visitor)
+    {
+        cursor.begin(stepsMax);
+        for (int slot = cursor.next(); slot >= 0; slot = cursor.next())
         {
             visitor.accept(slots[slot]);
         }

@@ -2,22 +2,24 @@ package io.muster.session.player;
 
 import io.muster.codecs.RefusalCode;
 
-/** Where a user sits, and how far the way there is made. */
+/** The seat of a user, and the state of the connection to its game node. */
 public final class Seat
 {
-    /** 0: nowhere. */
+    /** 0 if there is no seat. */
     public long instanceId;
     public int gameNodeId;
-    /** Rises with each time that the user enters; tells the game node which of two session nodes is the later. */
+    /**
+     * Rises with each UserEnter of the user, so that the game node knows which of two session nodes is the later one.
+     */
     public int attachment;
-    /** The last event that this follows: one that is sent again after a resume changes nothing. */
+    /** The last event that was applied here. Earlier ones, sent again after a resume, change nothing. */
     public long eventSeq;
-    /** The game node has said that it hears this player here. */
+    /** The game node has replied to AttachSeat. */
     public boolean isAttached;
-    public long attachAgainNs;
-    /** Outputs that the player has said it has seen. */
+    public long attachRetryNs;
+    /** The last output that the player has acknowledged. */
     public long ackedOutputSeq;
-    /** Where the user sat before, and what to say to a player that goes on playing there. */
+    /** The previous instance, and the code for inputs that the player still sends to it. */
     public long closedInstanceId;
     public RefusalCode closedCode = RefusalCode.NOT_SEATED;
 

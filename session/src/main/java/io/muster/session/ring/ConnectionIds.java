@@ -1,15 +1,15 @@
 package io.muster.session.ring;
 
 /**
- * The number of a connection: a serial number that is never used twice, the event loop that carries it, and its slot
- * there. Unique in the life of the process, and so in an incarnation of the node.
+ * Encodes the id of a connection: a serial number that is never reused, the event loop, and the slot in that loop.
+ * Unique in a process, and therefore in an incarnation of the node.
  */
 public final class ConnectionIds
 {
-    /** Event loops of one gateway. */
+    /** Maximum number of event loops in a gateway. */
     public static final int LOOPS_MAX = 16;
 
-    /** Connections of one gateway. */
+    /** Maximum number of connections in a gateway. */
     public static final int CONNECTIONS_MAX = 1_000_000;
 
     private static final int SLOT_BITS = 20;
@@ -20,19 +20,19 @@ public final class ConnectionIds
     {
     }
 
-    /** @param serial from 1, rising within a loop. */
+    /** @param serial starts at 1 and rises within a loop. */
     public static long of(final long serial, final int loop, final int slot)
     {
         return serial << SERIAL_SHIFT | (long)loop << SLOT_BITS | slot;
     }
 
-    /** The index of the event loop. */
+    /** Returns the index of the event loop. */
     public static int loopOf(final long connectionId)
     {
         return (int)(connectionId >>> SLOT_BITS) & (1 << LOOP_BITS) - 1;
     }
 
-    /** The slot within the event loop. */
+    /** Returns the slot in the event loop. */
     public static int slotOf(final long connectionId)
     {
         return (int)connectionId & (1 << SLOT_BITS) - 1;

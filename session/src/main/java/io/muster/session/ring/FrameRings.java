@@ -1,25 +1,26 @@
 package io.muster.session.ring;
 
 /**
- * Both directions between the gateway's event loops and the session agent.
+ * The rings between the gateway's event loops and the session agent, in both directions.
  *
- * @param inbound  messages of players.
+ * @param inbound  messages from players.
  * @param outbound messages to players.
  */
-public record FrameRings(Inbound inbound, Outbound outbound)
+public record FrameRings(InboundRing inbound, OutboundRings outbound)
 {
     private static final int INBOUND_BYTES = 1 << 18;
     private static final int OUTBOUND_BYTES = 1 << 20;
 
     /**
-     * Makes the rings for a simulation or a test without sockets, whose one thread is the agent's and the event loop's.
-     * The listener is called at the end of each duty cycle of the agent.
+     * Returns rings for a simulation or a test without sockets, in which one thread is both agent and event loop. The
+     * listener is called at the end of each duty cycle of the agent.
      */
     public static FrameRings ofOneThread(final OutboundListener players)
     {
         final OutboundRing ring = new OutboundRing(OUTBOUND_BYTES);
-        final WakeUp wakeUp = new WakeUp(Runnable::run, () -> ring.drain(players, Integer.MAX_VALUE));
+        final EventLoopWaker waker = new EventLoopWaker(Runnable::run, () -> ring.drain(players, Integer.MAX_VALUE));
         return new FrameRings(
-            new Inbound(INBOUND_BYTES), new Outbound(new OutboundRing[]{ ring }, new WakeUp[]{ wakeUp }));
+            new InboundRing(INBOUND_BYTES), new OutboundRings(new OutboundRing[]{ ring },
+                new EventLoopWaker[]{ waker }));
     }
 }

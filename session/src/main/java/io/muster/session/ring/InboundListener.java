@@ -2,22 +2,22 @@ package io.muster.session.ring;
 
 import org.agrona.DirectBuffer;
 
-/** Who hears the players: the session agent. Called on its thread, from {@link Inbound#poll}. */
+/** Receives the messages of players. Called on the session agent's thread, in {@link InboundRing#poll}. */
 public interface InboundListener
 {
-    /** A connection is open, and heard from now on. */
+    /** A connection is open. */
     void onOpened(long connectionId);
 
     /**
-     * A message of a player that passed {@link io.muster.session.frame.FrameCheck} and its rate.
+     * A message of a player that has passed {@link io.muster.session.frame.FrameCheck} and its rate limit.
      *
-     * @param offset of the message header. The bytes are valid during the call.
+     * @param offset of the message header. The buffer is valid during the call only.
      */
     void onFrame(long connectionId, DirectBuffer buffer, int offset, int length);
 
-    /** A connection is lost, and the player may come back. Not called for a connection that the agent has closed. */
+    /** A connection is lost, and the player may reconnect. Not called for a connection that the agent has closed. */
     void onClosed(long connectionId);
 
-    /** A connection is gone, as in {@link #onClosed}, and the player said that it leaves for good. */
-    void onLeft(long connectionId);
+    /** A connection is closed, and the player has logged out. */
+    void onLoggedOut(long connectionId);
 }

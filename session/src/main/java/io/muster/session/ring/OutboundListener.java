@@ -3,16 +3,16 @@ package io.muster.session.ring;
 import io.muster.codecs.RefusalCode;
 import org.agrona.DirectBuffer;
 
-/** Receives what the agent sends to connections. Called on the thread of their event loop. */
+/** Receives the messages to players. Called on the thread of the event loop. */
 public interface OutboundListener
 {
     /**
      * A message to be sent to a player.
      *
-     * @param offset of the message header. The bytes are valid during the call.
+     * @param offset of the message header. The buffer is valid during the call only.
      */
     void onFrame(long connectionId, DirectBuffer buffer, int offset, int length);
 
-    /** A connection is to be closed. The agent has forgotten it. */
+    /** Closes a connection. The agent has already removed it. */
     void onClose(long connectionId, RefusalCode code);
 }

@@ -11,15 +11,15 @@ import org.agrona.concurrent.ringbuffer.RingBufferDescriptor;
 
 import java.nio.ByteBuffer;
 
-/** Messages to players, from the agent to one event loop. The agent writes, the event loop drains. */
+/** A ring with messages to players, written by the agent and read by one event loop. */
 public final class OutboundRing
 {
-    /** A frame to be sent: connection, then the message. */
+    /** A message to be sent: connection id, then the message. */
     static final int FRAME = 1;
-    /** A connection to be closed: connection, then the code. */
+    /** A connection to be closed: connection id, then the code. */
     static final int CLOSE = 2;
 
-    /** The frame or the code begins here, after the number of the connection. */
+    /** Offset of the message or the code, after the connection id. */
     private static final int BODY_OFFSET = Long.BYTES;
 
     private final RingBuffer ring;
@@ -32,7 +32,7 @@ public final class OutboundRing
             new UnsafeBuffer(ByteBuffer.allocateDirect(ringBytes + RingBufferDescriptor.TRAILER_LENGTH)));
     }
 
-    /** Called by the agent: the index of the body of a new message, or not above 0 when the ring is full. */
+    /** Called by the agent. Returns the index for the body of a new message, or 0 if the ring is full. */
     int claim(final int type, final long connectionId, final int bodyLength)
     {
         final int index = ring.tryClaim(type, BODY_OFFSET + bodyLength);
@@ -44,7 +44,13 @@ public final class OutboundRing
         return index + BODY_OFFSET;
     }
 
-    /** Called by the agent: the message whose body is at an index is complete. */
+    /** Called by the agent. True if three quarters of the ring are in use. */
+    boolean isNearlyFull()
+    {
+        return ring.size() > ring.capacity() / 4 * 3;
+    }
+
+    /** Called by the agent to complete the message whose body is at an index. */
     void commit(final int bodyIndex)
     {
         ring.commit(bodyIndex - BODY_OFFSET);

@@ -1,11 +1,11 @@
 /**
- * The two ways between the event loops and the session agent, and nothing else that both touch.
+ * The rings between event loops and the session agent, which share no other state.
  * <pre>
- *   event loops ──> Inbound ──> agent            (one ring, many writers)
- *   event loop  <── OutboundRing <── Outbound    (a ring and a wake-up for each loop)
+ *   event loops ──> InboundRing ──> agent         (one ring, many writers)
+ *   event loop  <── OutboundRing <── OutboundRings (a ring and a wake-up for each loop)
  * </pre>
- * Both are bounded. A full {@code Inbound} makes the loops refuse frames; a full {@code OutboundRing} makes the agent
- * drop outputs, which the game sends again, and close players that it cannot tell what they must hear. Each method says
- * which thread calls it. Nothing here blocks or allocates.
+ * Both are bounded. If {@code InboundRing} is full, the event loops refuse frames. If an {@code OutboundRing} is full,
+ * the agent drops outputs, which the game node sends again, and closes connections that would miss any other message.
+ * Each method documents the thread that calls it. Nothing here blocks or allocates.
  */
 package io.muster.session.ring;

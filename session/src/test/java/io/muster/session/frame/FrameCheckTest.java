@@ -7,7 +7,7 @@ import io.muster.codecs.LoginDecoder;
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.ResumeDecoder;
-import io.muster.session.Frames;
+import io.muster.session.PlayerFrameEncoder;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,9 +31,9 @@ class FrameCheckTest
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
 
     @Test
-    void shouldLetEveryMessageThroughThatAPlayerMaySend()
+    void shouldAcceptEveryMessageOfPlayers()
     {
-        for (final byte[] message : Frames.all())
+        for (final byte[] message : PlayerFrameEncoder.all())
         {
             assertEquals(RefusalCode.NONE, check(message));
             assertNotNull(check.kind());
@@ -41,20 +41,20 @@ class FrameCheckTest
     }
 
     @Test
-    void shouldCountWhatIsForTheMasterAsRequests()
+    void shouldClassifyMessagesForTheMasterAsRequests()
     {
-        check(Frames.create(1, "arena", 4));
+        check(PlayerFrameEncoder.create(1, "arena", 4));
         assertSame(FrameKind.REQUEST, check.kind());
-        check(Frames.leave(1, 2));
+        check(PlayerFrameEncoder.leave(1, 2));
         assertSame(FrameKind.REQUEST, check.kind());
-        check(Frames.eventAck(1));
+        check(PlayerFrameEncoder.eventAck(1));
         assertSame(FrameKind.PLAY, check.kind());
     }
 
     @Test
-    void shouldRefuseEveryMessageThatIsCutOffAnywhere()
+    void shouldRefuseEveryTruncatedMessage()
     {
-        for (final byte[] message : Frames.all())
+        for (final byte[] message : PlayerFrameEncoder.all())
         {
             for (int length = 0; length < message.length; length++)
             {
@@ -65,40 +65,41 @@ class FrameCheckTest
     }
 
     @Test
-    void shouldRefuseNumbersThatMeanNothing()
+    void shouldRefuseNumbersOutOfRange()
     {
-        assertEquals(RefusalCode.FRAME_MALFORMED, check(Frames.login(0, "ada")));
-        assertEquals(RefusalCode.FRAME_MALFORMED, check(Frames.login(Long.MIN_VALUE, "ada")));
-        assertEquals(RefusalCode.NONE, check(Frames.login(-1, "ada")));
-        assertEquals(RefusalCode.FRAME_MALFORMED, check(Frames.resume(-1, new byte[56])));
-        assertEquals(RefusalCode.FRAME_MALFORMED, check(Frames.create(0, "arena", 0)));
-        assertEquals(RefusalCode.FRAME_MALFORMED, check(Frames.join(0, 1)));
-        assertEquals(RefusalCode.FRAME_MALFORMED, check(Frames.leave(-1, 1)));
-        assertEquals(RefusalCode.FRAME_MALFORMED, check(Frames.find(0, "arena", 1)));
-        assertEquals(RefusalCode.LIMIT_OUT_OF_RANGE, check(Frames.find(1, "arena", 0)));
-        assertEquals(RefusalCode.LIMIT_OUT_OF_RANGE, check(Frames.find(1, "arena", 101)));
-        assertEquals(RefusalCode.NONE, check(Frames.find(1, "arena", 100)));
-        assertEquals(RefusalCode.NONE, check(Frames.findOfVersion0(1, "arena")));
-        assertEquals(RefusalCode.NONE, check(Frames.findRated(1, "arena", 1, 2, "a", "b", "c", "d", "e", "f")));
+        assertEquals(RefusalCode.FRAME_MALFORMED, check(PlayerFrameEncoder.login(0, "ada")));
+        assertEquals(RefusalCode.FRAME_MALFORMED, check(PlayerFrameEncoder.login(Long.MIN_VALUE, "ada")));
+        assertEquals(RefusalCode.NONE, check(PlayerFrameEncoder.login(-1, "ada")));
+        assertEquals(RefusalCode.FRAME_MALFORMED, check(PlayerFrameEncoder.resume(-1, new byte[56])));
+        assertEquals(RefusalCode.FRAME_MALFORMED, check(PlayerFrameEncoder.create(0, "arena", 0)));
+        assertEquals(RefusalCode.FRAME_MALFORMED, check(PlayerFrameEncoder.join(0, 1)));
+        assertEquals(RefusalCode.FRAME_MALFORMED, check(PlayerFrameEncoder.leave(-1, 1)));
+        assertEquals(RefusalCode.FRAME_MALFORMED, check(PlayerFrameEncoder.find(0, "arena", 1)));
+        assertEquals(RefusalCode.LIMIT_OUT_OF_RANGE, check(PlayerFrameEncoder.find(1, "arena", 0)));
+        assertEquals(RefusalCode.LIMIT_OUT_OF_RANGE, check(PlayerFrameEncoder.find(1, "arena", 101)));
+        assertEquals(RefusalCode.NONE, check(PlayerFrameEncoder.find(1, "arena", 100)));
+        assertEquals(RefusalCode.NONE, check(PlayerFrameEncoder.findOfVersion0(1, "arena")));
+        assertEquals(RefusalCode.NONE, check(PlayerFrameEncoder.findRated(1, "arena", 1, 2, "a", "b", "c", "d", "e",
+            "f")));
         assertEquals(RefusalCode.CONDITIONS_TOO_MANY,
-            check(Frames.findRated(1, "arena", 1, 2, "a", "b", "c", "d", "e", "f", "g")));
-        assertEquals(RefusalCode.FRAME_MALFORMED, check(Frames.describeUser(0)));
-        assertEquals(RefusalCode.FRAME_MALFORMED, check(Frames.input(0, 1, 0, 1)));
-        assertEquals(RefusalCode.FRAME_MALFORMED, check(Frames.input(1, 0, 0, 1)));
-        assertEquals(RefusalCode.FRAME_MALFORMED, check(Frames.input(1, 1, -1, 1)));
+            check(PlayerFrameEncoder.findRated(1, "arena", 1, 2, "a", "b", "c", "d", "e", "f", "g")));
+        assertEquals(RefusalCode.FRAME_MALFORMED, check(PlayerFrameEncoder.describeUser(0)));
+        assertEquals(RefusalCode.FRAME_MALFORMED, check(PlayerFrameEncoder.input(0, 1, 0, 1)));
+        assertEquals(RefusalCode.FRAME_MALFORMED, check(PlayerFrameEncoder.input(1, 0, 0, 1)));
+        assertEquals(RefusalCode.FRAME_MALFORMED, check(PlayerFrameEncoder.input(1, 1, -1, 1)));
         final int tooLong = InputBytesDecoder.lengthMaxValue() + 1;
-        assertEquals(RefusalCode.PAYLOAD_TOO_LARGE, check(Frames.input(1, 1, 0, tooLong)));
-        assertEquals(RefusalCode.FRAME_MALFORMED, check(Frames.outputAck(0, 1)));
-        assertEquals(RefusalCode.FRAME_MALFORMED, check(Frames.outputAck(1, -1)));
+        assertEquals(RefusalCode.PAYLOAD_TOO_LARGE, check(PlayerFrameEncoder.input(1, 1, 0, tooLong)));
+        assertEquals(RefusalCode.FRAME_MALFORMED, check(PlayerFrameEncoder.outputAck(0, 1)));
+        assertEquals(RefusalCode.FRAME_MALFORMED, check(PlayerFrameEncoder.outputAck(1, -1)));
     }
 
     @Test
-    void shouldTellWhichRequestOrQueryWasWrong()
+    void shouldReturnTheNumberOfARefusedRequestOrQuery()
     {
-        check(Arrays.copyOf(Frames.join(44, 1), 100));
+        check(Arrays.copyOf(PlayerFrameEncoder.join(44, 1), 100));
         assertEquals(44, check.requestSeq());
         assertEquals(0, check.queryId());
-        check(Frames.find(45, "arena", 0));
+        check(PlayerFrameEncoder.find(45, "arena", 0));
         assertEquals(0, check.requestSeq());
         assertEquals(45, check.queryId());
         check(new byte[3]);
@@ -106,13 +107,13 @@ class FrameCheckTest
         assertEquals(0, check.queryId());
     }
 
-    /** Whatever is changed in good messages, the answer is a code; and what is let through can be decoded. */
+    /** Every mutated message has a code as its result, and every accepted one can be decoded. */
     @ParameterizedTest
     @ValueSource(longs = { 1, 20_261_121, -7 })
     void shouldNeverThrowOnMutatedMessages(final long seed)
     {
         final SplittableRandom random = new SplittableRandom(seed);
-        final byte[][] all = Frames.all();
+        final byte[][] all = PlayerFrameEncoder.all();
         int admitted = 0;
         for (int i = 0; i < MUTATIONS; i++)
         {
@@ -125,7 +126,7 @@ class FrameCheckTest
                 decode(message);
             }
         }
-        assertTrue(admitted > MUTATIONS / 100, "some are let through: " + admitted);
+        assertTrue(admitted > MUTATIONS / 100, "accepted: " + admitted);
     }
 
     private static byte[] mutated(final byte[] original, final SplittableRandom random)
@@ -151,7 +152,7 @@ class FrameCheckTest
         };
     }
 
-    /** As the agent does it; the buffer ends where the message does, so that a read beyond it throws. */
+    /** Decodes the message as the agent does. The buffer ends with the message, so a read beyond it throws. */
     private void decode(final byte[] message)
     {
         final UnsafeBuffer buffer = new UnsafeBuffer(message);

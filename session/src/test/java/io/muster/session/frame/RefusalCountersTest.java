@@ -17,7 +17,7 @@ class RefusalCountersTest
         final RefusalCounters refusals = new RefusalCounters(counters);
         refusals.count(code);
 
-        assertEquals(1, refusals.told(code));
+        assertEquals(1, refusals.total(code));
         assertEquals(1, counters.value(RefusalCounters.nameOf(code)));
     }
 }

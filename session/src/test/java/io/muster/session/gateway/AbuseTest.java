@@ -5,9 +5,9 @@ import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.SessionHeartbeatDecoder;
 import io.muster.codecs.SessionNodesDecoder;
-import io.muster.session.Frames;
+import io.muster.session.PlayerFrameEncoder;
 import io.muster.session.RawPlayer;
-import io.muster.session.SessionRig;
+import io.muster.session.SessionFixture;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -22,86 +22,86 @@ import java.util.SplittableRandom;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-/** What a player can do wrong on a socket, what it is told, and that nobody else notices. */
+/** Malformed frames and other errors of players: each has a defined result, and no other player is affected. */
 class AbuseTest
 {
-    private final SessionRig rig = new SessionRig("session.badFrameRate", "10");
-    private final RawPlayer bystander = rig.loggedIn(1);
+    private final SessionFixture fixture = new SessionFixture("session.badFrameRate", "10");
+    private final RawPlayer bystander = fixture.loggedIn(1);
 
     @AfterEach
-    void everyoneElseGoesOn()
+    void checkOtherPlayersAreUnaffected()
     {
-        bystander.say(Frames.checkIn(1));
-        rig.hear(bystander, SessionNodesDecoder.TEMPLATE_ID);
-        rig.close();
+        bystander.sendMessage(PlayerFrameEncoder.checkIn(1));
+        fixture.expectMessage(bystander, SessionNodesDecoder.TEMPLATE_ID);
+        fixture.close();
     }
 
     @Test
-    void shouldTakeFramesThatAreSplitAtEveryByte()
+    void shouldAcceptFramesThatAreSplitAtAnyByte()
     {
-        final byte[] bytes = Frames.framed(Frames.checkIn(1));
+        final byte[] bytes = PlayerFrameEncoder.framed(PlayerFrameEncoder.checkIn(1));
         for (int split = 1; split < bytes.length; split++)
         {
-            final RawPlayer player = rig.connect().send(Arrays.copyOf(bytes, split));
-            final long heard = rig.count("frames_received_total");
-            rig.step();
-            assertEquals(heard, rig.count("frames_received_total"));
+            final RawPlayer player = fixture.connect().send(Arrays.copyOf(bytes, split));
+            final long received = fixture.count("frames_received_total");
+            fixture.step();
+            assertEquals(received, fixture.count("frames_received_total"));
             player.send(Arrays.copyOfRange(bytes, split, bytes.length));
-            rig.hear(player, SessionNodesDecoder.TEMPLATE_ID);
+            fixture.expectMessage(player, SessionNodesDecoder.TEMPLATE_ID);
             player.close();
         }
     }
 
     @Test
-    void shouldTakeFramesThatComeByteByByteOrAllAtOnce()
+    void shouldAcceptFramesByteByByteAndSeveralAtOnce()
     {
-        final RawPlayer player = rig.connect();
+        final RawPlayer player = fixture.connect();
         final ByteArrayOutputStream all = new ByteArrayOutputStream();
-        all.writeBytes(Frames.framed(Frames.checkIn(1)));
-        all.writeBytes(Frames.framed(Frames.heartbeat(9)));
-        all.writeBytes(Frames.framed(Frames.checkIn(2)));
+        all.writeBytes(PlayerFrameEncoder.framed(PlayerFrameEncoder.checkIn(1)));
+        all.writeBytes(PlayerFrameEncoder.framed(PlayerFrameEncoder.heartbeat(9)));
+        all.writeBytes(PlayerFrameEncoder.framed(PlayerFrameEncoder.checkIn(2)));
         for (final byte single : all.toByteArray())
         {
             player.send(new byte[]{ single });
         }
-        rig.hear(player, SessionNodesDecoder.TEMPLATE_ID);
-        rig.hear(player, SessionNodesDecoder.TEMPLATE_ID);
+        fixture.expectMessage(player, SessionNodesDecoder.TEMPLATE_ID);
+        fixture.expectMessage(player, SessionNodesDecoder.TEMPLATE_ID);
 
         player.send(all.toByteArray());
-        rig.hear(player, SessionNodesDecoder.TEMPLATE_ID);
-        rig.hear(player, SessionNodesDecoder.TEMPLATE_ID);
+        fixture.expectMessage(player, SessionNodesDecoder.TEMPLATE_ID);
+        fixture.expectMessage(player, SessionNodesDecoder.TEMPLATE_ID);
     }
 
     @Test
-    void shouldRefuseAMessageThatIsCutOffAndGoOn()
+    void shouldRefuseATruncatedMessageAndContinue()
     {
-        final byte[] login = Frames.login(5, "ada");
-        final RawPlayer player = rig.connect();
+        final byte[] login = PlayerFrameEncoder.login(5, "ada");
+        final RawPlayer player = fixture.connect();
         for (int length = 0; length < login.length; length += 3)
         {
-            player.say(Arrays.copyOf(login, length));
-            rig.hearRefused(player, RefusalCode.FRAME_TRUNCATED);
+            player.sendMessage(Arrays.copyOf(login, length));
+            fixture.expectRefused(player, RefusalCode.FRAME_TRUNCATED);
         }
-        player.say(Frames.checkIn(1));
-        rig.hear(player, SessionNodesDecoder.TEMPLATE_ID);
+        player.sendMessage(PlayerFrameEncoder.checkIn(1));
+        fixture.expectMessage(player, SessionNodesDecoder.TEMPLATE_ID);
     }
 
     @Test
-    void shouldRefuseATextThatClaimsToBeLongerThanItsMessage()
+    void shouldRefuseTextLongerThanItsMessage()
     {
-        final byte[] login = Frames.login(5, "ada");
+        final byte[] login = PlayerFrameEncoder.login(5, "ada");
         new UnsafeBuffer(login).putShort(MessageHeaderEncoder.ENCODED_LENGTH + LoginEncoder.BLOCK_LENGTH, (short)-1);
 
-        rig.hearRefused(rig.connect().say(login), RefusalCode.FRAME_TRUNCATED);
+        fixture.expectRefused(fixture.connect().sendMessage(login), RefusalCode.FRAME_TRUNCATED);
     }
 
     @Test
-    void shouldRefuseWhatComesAfterAMessageInItsFrame()
+    void shouldRefuseBytesAfterAMessage()
     {
-        final byte[] login = Frames.login(5, "ada");
+        final byte[] login = PlayerFrameEncoder.login(5, "ada");
 
-        rig.hearRefused(
-            rig.connect().say(Arrays.copyOf(login, login.length + 1)), RefusalCode.FRAME_MALFORMED);
+        fixture.expectRefused(
+            fixture.connect().sendMessage(Arrays.copyOf(login, login.length + 1)), RefusalCode.FRAME_MALFORMED);
     }
 
     @Test
@@ -109,87 +109,88 @@ class AbuseTest
     {
         for (final int templateId : new int[]{ 0, 2, 20, 50, 111, 0xFFFF })
         {
-            final byte[] message = Frames.checkIn(1);
+            final byte[] message = PlayerFrameEncoder.checkIn(1);
             new UnsafeBuffer(message).putShort(2, (short)templateId);
-            rig.hearRefused(rig.connect().say(message), RefusalCode.TEMPLATE_UNKNOWN);
+            fixture.expectRefused(fixture.connect().sendMessage(message), RefusalCode.TEMPLATE_UNKNOWN);
         }
     }
 
     @Test
     void shouldRefuseAForeignSchema()
     {
-        final byte[] message = Frames.checkIn(1);
+        final byte[] message = PlayerFrameEncoder.checkIn(1);
         new UnsafeBuffer(message).putShort(4, (short)902);
 
-        rig.hearRefused(rig.connect().say(message), RefusalCode.SCHEMA_FOREIGN);
+        fixture.expectRefused(fixture.connect().sendMessage(message), RefusalCode.SCHEMA_FOREIGN);
     }
 
     @Test
-    void shouldTakeAMessageOfALaterVersionThatIsLonger()
+    void shouldAcceptALongerMessageOfALaterVersion()
     {
-        final byte[] message = Arrays.copyOf(Frames.checkIn(1), 30);
+        final byte[] message = Arrays.copyOf(PlayerFrameEncoder.checkIn(1), 30);
         new UnsafeBuffer(message).putShort(0, (short)10);
         new UnsafeBuffer(message).putShort(6, (short)7);
 
-        rig.hear(rig.connect().say(message), SessionNodesDecoder.TEMPLATE_ID);
+        fixture.expectMessage(fixture.connect().sendMessage(message), SessionNodesDecoder.TEMPLATE_ID);
     }
 
     @Test
-    void shouldCloseWhoSendsAFrameBeyondTheLimit()
+    void shouldCloseAConnectionWithAFrameAboveTheLimit()
     {
-        rig.hearClosing(rig.connect().say(Frames.login(5, "x".repeat(20_000))), RefusalCode.FRAME_TOO_LARGE);
-        rig.hearClosing(
-            rig.connect().send(header(0xFFFF_FFFF, 0xEB50)), RefusalCode.FRAME_TOO_LARGE);
-        rig.hearClosing(
-            rig.connect().send(header(6 + 16 * 1024 + 1, 0xEB50)), RefusalCode.FRAME_TOO_LARGE);
+        fixture.expectClosing(fixture.connect().sendMessage(PlayerFrameEncoder.login(5, "x".repeat(20_000))),
+            RefusalCode.FRAME_TOO_LARGE);
+        fixture.expectClosing(
+            fixture.connect().send(header(0xFFFF_FFFF, 0xEB50)), RefusalCode.FRAME_TOO_LARGE);
+        fixture.expectClosing(
+            fixture.connect().send(header(6 + 16 * 1024 + 1, 0xEB50)), RefusalCode.FRAME_TOO_LARGE);
     }
 
     @ParameterizedTest
     @ValueSource(ints = { 0, 1, 5 })
-    void shouldCloseWhoseFrameIsShorterThanItsOwnHeader(final int length)
+    void shouldCloseAConnectionWithAFrameShorterThanItsHeader(final int length)
     {
-        rig.hearClosing(rig.connect().send(header(length, 0xEB50)), RefusalCode.FRAME_MALFORMED);
+        fixture.expectClosing(fixture.connect().send(header(length, 0xEB50)), RefusalCode.FRAME_MALFORMED);
     }
 
     @Test
-    void shouldCloseWhoSpeaksAnotherEncoding()
+    void shouldCloseAConnectionWithAnotherEncoding()
     {
-        rig.hearClosing(rig.connect().send(header(20, 0x5BE0)), RefusalCode.FRAME_MALFORMED);
-        rig.hearClosing(rig.connect().send(
+        fixture.expectClosing(fixture.connect().send(header(20, 0x5BE0)), RefusalCode.FRAME_MALFORMED);
+        fixture.expectClosing(fixture.connect().send(
             "GET / HTTP/1.1\r\nHost: x\r\n\r\n".getBytes(StandardCharsets.US_ASCII)), RefusalCode.FRAME_MALFORMED);
     }
 
     @Test
-    void shouldCloseWhoGoesOnWithBadFrames()
+    void shouldCloseAConnectionWithTooManyMalformedFrames()
     {
-        final RawPlayer player = rig.connect();
-        final byte[] foreign = Frames.checkIn(1);
+        final RawPlayer player = fixture.connect();
+        final byte[] foreign = PlayerFrameEncoder.checkIn(1);
         new UnsafeBuffer(foreign).putShort(4, (short)902);
         for (int i = 0; i < 21; i++)
         {
-            player.say(foreign);
+            player.sendMessage(foreign);
         }
         for (int i = 0; i < 20; i++)
         {
-            rig.hearRefused(player, RefusalCode.SCHEMA_FOREIGN);
+            fixture.expectRefused(player, RefusalCode.SCHEMA_FOREIGN);
         }
-        rig.hearClosing(player, RefusalCode.SCHEMA_FOREIGN);
+        fixture.expectClosing(player, RefusalCode.SCHEMA_FOREIGN);
     }
 
     @Test
-    void shouldLetTheClosedReadWhyWhateverTheyStillSend()
+    void shouldDeliverClosingToAPlayerThatKeepsSending()
     {
-        final RawPlayer player = rig.connect().send(header(20, 0x5BE0));
+        final RawPlayer player = fixture.connect().send(header(20, 0x5BE0));
         final byte[] more = new byte[4_096];
         for (int i = 0; i < 64; i++)
         {
             player.trySend(ByteBuffer.wrap(more));
         }
-        rig.hearClosing(player, RefusalCode.FRAME_MALFORMED);
+        fixture.expectClosing(player, RefusalCode.FRAME_MALFORMED);
     }
 
     @Test
-    void shouldSurviveSeededGarbage()
+    void shouldSurviveRandomBytes()
     {
         final SplittableRandom random = new SplittableRandom(20_261_121);
         for (int i = 0; i < 60; i++)
@@ -200,22 +201,22 @@ class AbuseTest
             {
                 System.arraycopy(header(garbage.length, 0xEB50), 0, garbage, 0, 6);
             }
-            final RawPlayer player = rig.connect().send(garbage);
-            rig.step();
+            final RawPlayer player = fixture.connect().send(garbage);
+            fixture.step();
             player.close();
         }
     }
 
     @Test
-    void shouldAnswerHeartbeatsAndSpeakOfItsOwn()
+    void shouldReplyToHeartbeatsAndSendItsOwn()
     {
-        final SessionRig quick = new SessionRig("session.heartbeat", "400ms");
+        final SessionFixture quick = new SessionFixture("session.heartbeat", "400ms");
         try
         {
-            final RawPlayer player = quick.connect().say(Frames.heartbeat(4_711));
-            assertEquals(4_711, quick.await(player::hearAny).heartbeat().clientNs());
-            assertEquals(SessionHeartbeatDecoder.TEMPLATE_ID, quick.await(player::hearAny).templateId());
-            quick.hearClosing(player, RefusalCode.HEARTBEAT_MISSED);
+            final RawPlayer player = quick.connect().sendMessage(PlayerFrameEncoder.heartbeat(4_711));
+            assertEquals(4_711, quick.await(player::receiveAny).heartbeat().clientNs());
+            assertEquals(SessionHeartbeatDecoder.TEMPLATE_ID, quick.await(player::receiveAny).templateId());
+            quick.expectClosing(player, RefusalCode.HEARTBEAT_MISSED);
         }
         finally
         {

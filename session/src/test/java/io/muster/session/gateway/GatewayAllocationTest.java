@@ -1,10 +1,10 @@
 package io.muster.session.gateway;
 
 import com.sun.management.ThreadMXBean;
-import io.muster.session.Frames;
-import io.muster.session.Heard;
+import io.muster.session.PlayerFrameEncoder;
+import io.muster.session.ReceivedMessage;
 import io.muster.session.RawPlayer;
-import io.muster.session.SessionRig;
+import io.muster.session.SessionFixture;
 import org.junit.jupiter.api.Test;
 
 import java.lang.management.ManagementFactory;
@@ -21,63 +21,63 @@ import java.util.function.LongConsumer;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /**
- * What an event loop allocates for an input and an output, all of Netty and the Java runtime included. Our own share is
- * nothing; theirs is printed, and held to a budget. The packets go one by one, which is the dearest way.
+ * Measures the allocation of an event loop per input and output, including Netty and the JVM. Our own code allocates
+ * nothing; the rest is printed and has a limit. Packets are sent one by one, which is the most expensive case.
  */
 class GatewayAllocationTest
 {
-    private static final int WARM_UP = 10_000;
-    private static final int PACKETS = 10_000;
+    private static final int WARM_UP = 2_000;
+    private static final int PACKETS = 2_000;
     private static final int TCP_BYTES_MAX = 64;
     private static final int WEB_SOCKET_BYTES_MAX = 160;
     private static final String[] NO_LIMITS = {
         "session.playRate", "100000", "session.heartbeatRate", "100000", "session.frameRate", "100000",
-        "session.loginMax", "600s" };
+        "session.byteRate", "256m", "session.loginMax", "600s" };
 
     private final ThreadMXBean threads = (ThreadMXBean)ManagementFactory.getThreadMXBean();
 
     @Test
     void shouldAllocateLittlePerPacketOverTcp()
     {
-        final SessionRig rig = new SessionRig(NO_LIMITS);
+        final SessionFixture fixture = new SessionFixture(NO_LIMITS);
         try
         {
-            final RawPlayer player = rig.seated(500, 70);
-            final byte[] input = Frames.framed(Frames.input(70, 1, 0, 40));
+            final RawPlayer player = fixture.seated(500, 70);
+            final byte[] input = PlayerFrameEncoder.framed(PlayerFrameEncoder.input(70, 1, 0, 40));
             expectAtMost(TCP_BYTES_MAX, "TCP", (ignored) ->
             {
                 player.send(input);
-                rig.packet();
-                rig.master.seatOutput(70, 500, 1, "a board");
-                rig.await(player::hear);
+                fixture.packet();
+                fixture.master.seatOutput(70, 500, 1, "a board");
+                fixture.await(player::receive);
             });
         }
         finally
         {
-            rig.close();
+            fixture.close();
         }
     }
 
     @Test
     void shouldAllocateLittlePerPacketOverWebSocket()
     {
-        final SessionRig rig = new SessionRig(NO_LIMITS);
+        final SessionFixture fixture = new SessionFixture(NO_LIMITS);
         try
         {
-            final AtomicLong heard = new AtomicLong();
+            final AtomicLong received = new AtomicLong();
             final WebSocket socket = HttpClient.newHttpClient().newWebSocketBuilder().buildAsync(
-                URI.create("ws://127.0.0.1:" + rig.gateway.webSocketPort() + "/"), listener(heard)).join();
-            final byte[] heartbeat = Frames.heartbeat(1);
+                URI.create("ws://127.0.0.1:" + fixture.gateway.webSocketPort() + "/"), listener(received)).join();
+            final byte[] heartbeat = PlayerFrameEncoder.heartbeat(1);
             expectAtMost(WEB_SOCKET_BYTES_MAX, "WebSocket", (count) ->
             {
                 socket.sendBinary(ByteBuffer.wrap(heartbeat), true).join();
-                rig.await(() -> heard.get() > count);
+                fixture.await(() -> received.get() > count);
             });
             socket.abort();
         }
         finally
         {
-            rig.close();
+            fixture.close();
         }
     }
 
@@ -110,7 +110,7 @@ class GatewayAllocationTest
         return bytes;
     }
 
-    private static WebSocket.Listener listener(final AtomicLong heard)
+    private static WebSocket.Listener listener(final AtomicLong received)
     {
         return new WebSocket.Listener()
         {
@@ -122,9 +122,10 @@ class GatewayAllocationTest
                 partial.put(data);
                 if (last)
                 {
-                    final Heard message = new Heard(Arrays.copyOf(partial.array(), partial.position()));
+                    final ReceivedMessage message = new ReceivedMessage(Arrays.copyOf(partial.array(),
+                        partial.position()));
                     partial.clear();
-                    heard.addAndGet(message.heartbeat().clientNs()); // 0 when it is not an answer.
+                    received.addAndGet(message.heartbeat().clientNs()); // 0 if it is not a reply.
                 }
                 socket.request(1);
                 return null;

@@ -16,33 +16,35 @@ class GatewaySettingsTest
 {
     @ParameterizedTest
     @ValueSource(strings = { "0.0.0.0", "10.1.2.3", "192.0.2.7" })
-    void shouldNotLetOtherMachinesInWithoutTlsUnlessThatIsMeant(final String host)
+    void shouldRequireTlsOrAnExplicitSettingForOtherMachines(final String host)
     {
-        final CodedException refusal =
-            assertThrows(CodedException.class, () -> settings(Map.of("session.host", host)));
+        final CodedException refusal = assertThrows(CodedException.class,
+            () -> settings(Map.of("session.host", host, "session.playerHost", "play.example")));
         assertTrue(refusal.getMessage().contains("session.plainAllowed"), refusal.getMessage());
 
-        assertEquals(host, settings(Map.of("session.host", host, "session.plainAllowed", "true")).host);
         assertEquals(host, settings(Map.of(
-            "session.host", host, "session.tlsCertFile", "cert.pem", "session.tlsKeyFile", "key.pem")).host);
+            "session.host", host, "session.playerHost", "play.example", "session.plainAllowed", "true")).host);
+        assertEquals(host, settings(Map.of(
+            "session.host", host, "session.playerHost", "play.example",
+            "session.tlsCertFile", "cert.pem", "session.tlsKeyFile", "key.pem")).host);
     }
 
     @ParameterizedTest
     @ValueSource(strings = { "127.0.0.1", "127.8.8.8", "localhost" })
-    void shouldTakePlainTextOnLoopback(final String host)
+    void shouldAllowConnectionsWithoutTlsOnLoopback(final String host)
     {
         assertEquals(host, settings(Map.of("session.host", host)).host);
     }
 
     @Test
-    void shouldTellPlayersToConnectWhereItListensUnlessToldOtherwise()
+    void shouldSendItsOwnAddressToPlayersByDefault()
     {
-        assertEquals("127.0.0.1", settings(Map.of()).playerHost);
-        assertEquals("play.example", settings(Map.of("session.playerHost", "play.example")).playerHost);
+        assertEquals("127.0.0.1", settings(Map.of()).advertised.host);
+        assertEquals("play.example", settings(Map.of("session.playerHost", "play.example")).advertised.host);
     }
 
     @Test
-    void shouldRefuseSettingsThatDoNotGoTogether()
+    void shouldRejectContradictorySettings()
     {
         assertThrows(CodedException.class, () -> settings(Map.of("session.tlsCertFile", "cert.pem")));
         assertThrows(CodedException.class, () -> settings(Map.of("session.inboundRing", "100k")));

@@ -3,10 +3,10 @@ package io.muster.session.gateway;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.RefusedDecoder;
 import io.muster.codecs.SessionNodesDecoder;
-import io.muster.session.Frames;
-import io.muster.session.Heard;
+import io.muster.session.PlayerFrameEncoder;
+import io.muster.session.ReceivedMessage;
 import io.muster.session.RawPlayer;
-import io.muster.session.SessionRig;
+import io.muster.session.SessionFixture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -19,106 +19,126 @@ import java.util.function.BooleanSupplier;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** What each player may cost, and that a player who wants more is the only one to notice. */
+/** Limits for players. A player above a limit is the only one that notices it. */
 class LimitsTest
 {
-    private SessionRig rig;
+    private SessionFixture fixture;
 
     @AfterEach
     void close()
     {
-        rig.close();
+        fixture.close();
     }
 
     @Test
-    void shouldRefuseWhatIsTooManyOfItsKindAndNoOtherKind()
+    void shouldLimitEachKindOfFrameSeparately()
     {
-        rig = new SessionRig("session.requestRate", "1");
-        final RawPlayer player = rig.loggedIn(500);
-        player.say(Frames.join(1, 70)).say(Frames.join(2, 70)).say(Frames.join(3, 70));
-        assertEquals(3, rig.hearRefused(player, RefusalCode.RATE_LIMITED).requestSeq());
-        player.say(Frames.find(9, "arena", 1));
-        rig.query();
+        fixture = new SessionFixture("session.requestRate", "1");
+        final RawPlayer player = fixture.loggedIn(500);
+        player.sendMessage(PlayerFrameEncoder.join(1, 70)).sendMessage(PlayerFrameEncoder.join(2,
+            70)).sendMessage(PlayerFrameEncoder.join(3, 70));
+        assertEquals(3, fixture.expectRefused(player, RefusalCode.RATE_LIMITED).requestSeq());
+        player.sendMessage(PlayerFrameEncoder.find(9, "arena", 1));
+        fixture.query();
+    }
+
+    /** Players of one address share the limit, however many connections they have. */
+    @Test
+    void shouldLimitTheInstancesThatAnAddressCreates()
+    {
+        fixture = new SessionFixture("session.addressCreateRate", "1");
+        final RawPlayer first = fixture.loggedIn(500);
+        final RawPlayer second = fixture.loggedIn(501);
+        final RawPlayer third = fixture.loggedIn(502);
+        first.sendMessage(PlayerFrameEncoder.create(1, "arena", 2));
+        fixture.command();
+        second.sendMessage(PlayerFrameEncoder.create(1, "arena", 2));
+        fixture.command();
+        third.sendMessage(PlayerFrameEncoder.create(1, "arena", 2));
+        assertEquals(1, fixture.expectRefused(third, RefusalCode.RATE_LIMITED).requestSeq());
+        third.sendMessage(PlayerFrameEncoder.join(2, 70));
+        fixture.command();
     }
 
     @Test
-    void shouldTurnAwayWhoIsOneTooMany()
+    void shouldRefuseConnectionsAboveTheLimit()
     {
-        rig = new SessionRig("session.connectionsMax", "2", "session.addressConnectionsMax", "2");
-        final RawPlayer first = rig.loggedIn(500);
-        rig.loggedIn(501);
-        rig.hearClosing(rig.connect(), RefusalCode.CONNECTIONS_FULL);
+        fixture = new SessionFixture("session.connectionsMax", "2", "session.addressConnectionsMax", "2");
+        final RawPlayer first = fixture.loggedIn(500);
+        fixture.loggedIn(501);
+        fixture.expectClosing(fixture.connect(), RefusalCode.CONNECTIONS_FULL);
 
         first.close();
-        rig.command();
-        rig.await(() -> rig.count("connections") == 1);
-        rig.loggedIn(502);
+        fixture.command();
+        fixture.await(() -> fixture.count("connections") == 1);
+        fixture.loggedIn(502);
     }
 
     @Test
     void shouldLimitTheConnectionsOfOneAddress()
     {
-        rig = new SessionRig("session.addressConnectionsMax", "1");
-        rig.loggedIn(500);
+        fixture = new SessionFixture("session.addressConnectionsMax", "1");
+        fixture.loggedIn(500);
 
-        rig.hearClosing(rig.connect(), RefusalCode.CONNECTIONS_FULL);
+        fixture.expectClosing(fixture.connect(), RefusalCode.CONNECTIONS_FULL);
     }
 
     @Test
-    void shouldForgetAConnectionThatEndsAtOnce()
+    void shouldFreeTheSlotsOfClosedConnections()
     {
-        rig = new SessionRig("session.connectionsMax", "4", "session.addressConnectionsMax", "4");
+        fixture = new SessionFixture("session.connectionsMax", "4", "session.addressConnectionsMax", "4");
         for (int i = 0; i < 200; i++)
         {
-            rig.connect().close();
-            rig.step();
+            final RawPlayer player = fixture.connect();
+            fixture.await(() -> fixture.count("connections") == 1);
+            player.close();
+            fixture.await(() -> fixture.count("connections") == 0);
         }
-        rig.await(() -> rig.count("connections") == 0);
 
         for (int i = 0; i < 4; i++)
         {
-            rig.loggedIn(500 + i);
+            fixture.loggedIn(500 + i);
         }
     }
 
     @Test
-    void shouldCloseWhoDoesNotRead()
+    void shouldDisconnectAPlayerThatDoesNotRead()
     {
-        rig = new SessionRig("session.outboundMax", "16k", "session.frameMax", "2k", "session.linger", "100ms");
-        final RawPlayer slow = new RawPlayer(rig.gateway.tcpPort(), 4_096);
-        rig.logIn(slow, 500);
-        rig.master.seated(500, 0, 1, 70);
-        rig.await(() ->
+        fixture = new SessionFixture("session.outboundMax", "16k", "session.frameMax", "2k", "session.linger", "100ms");
+        final RawPlayer slow = new RawPlayer(fixture.gateway.tcpPort(), 4_096);
+        fixture.logIn(slow, 500);
+        fixture.master.seated(500, 0, 1, 70);
+        fixture.await(() ->
         {
-            rig.master.seatOutput(70, 500, 1, "x".repeat(4_000));
-            return rig.gateway.refusals().told(RefusalCode.CONSUMER_TOO_SLOW) == 1;
+            fixture.master.seatOutput(70, 500, 1, "x".repeat(4_000));
+            return fixture.gateway.refusals().total(RefusalCode.CONSUMER_TOO_SLOW) == 1;
         });
 
-        // It is detached at once, and gone soon, though it never reads.
-        rig.command();
-        rig.await(() -> rig.count("connections") == 0);
+        // The user is detached at once, and the connection closed soon, although the player never reads.
+        fixture.command();
+        fixture.await(() -> fixture.count("connections") == 0);
         slow.close();
     }
 
     @Test
-    void shouldSpareASlowPlayerHeartbeatsAndNothingElse()
+    void shouldSkipOnlyHeartbeatsForASlowPlayer()
     {
-        rig = new SessionRig(
+        fixture = new SessionFixture(
             "session.heartbeatRate", "100000", "session.frameRate", "100000", "session.outboundMax", "64m");
-        final RawPlayer slow = new RawPlayer(rig.gateway.tcpPort(), 65_536);
-        rig.logIn(slow, 500);
-        rig.master.seated(500, 0, 1, 70);
-        rig.await(() ->
+        final RawPlayer slow = new RawPlayer(fixture.gateway.tcpPort(), 65_536);
+        fixture.logIn(slow, 500);
+        fixture.master.seated(500, 0, 1, 70);
+        fixture.await(() ->
         {
-            rig.master.seatOutput(70, 500, 1, "x".repeat(4_000));
-            slow.trySend(ByteBuffer.wrap(Frames.framed(Frames.heartbeat(8))));
-            return rig.count("heartbeats_conflated_total") > 0;
+            fixture.master.seatOutput(70, 500, 1, "x".repeat(4_000));
+            slow.trySend(ByteBuffer.wrap(PlayerFrameEncoder.framed(PlayerFrameEncoder.heartbeat(8))));
+            return fixture.count("heartbeats_conflated_total") > 0;
         });
-        assertEquals(0, rig.gateway.refusals().told(RefusalCode.CONSUMER_TOO_SLOW));
+        assertEquals(0, fixture.gateway.refusals().total(RefusalCode.CONSUMER_TOO_SLOW));
 
-        // Once it reads, it hears everything, and the last heartbeat's answer.
-        rig.await(() ->
-            rig.count("outputs_total") - rig.count("outputs_dropped_total") == countOutputs(slow));
+        // Once the player reads, it receives all outputs and the reply to its last heartbeat.
+        fixture.await(() ->
+            fixture.count("outputs_total") - fixture.count("outputs_dropped_total") == countOutputs(slow));
         slow.close();
     }
 
@@ -126,110 +146,113 @@ class LimitsTest
 
     private int countOutputs(final RawPlayer player)
     {
-        Heard heard = player.hear();
-        while (heard != null)
+        ReceivedMessage received = player.receive();
+        while (received != null)
         {
-            outputs += heard.bytes().length > 4_000 ? 1 : 0;
-            heard = player.hear();
+            outputs += received.bytes().length > 4_000 ? 1 : 0;
+            received = player.receive();
         }
         return outputs;
     }
 
     @Test
-    void shouldNotLetOneFloodDelayOthers()
+    void shouldNotDelayOtherPlayersDuringAFlood()
     {
-        rig = new SessionRig("session.frameRate", "1000", "session.checkInRate", "100");
-        final RawPlayer flooder = rig.connect();
+        fixture = new SessionFixture("session.frameRate", "1000", "session.checkInRate", "100");
+        final RawPlayer flooder = fixture.connect();
         final ByteBuffer flood = floodOf(20_000);
-        final RawPlayer other = rig.connect();
+        final RawPlayer other = fixture.connect();
         final List<Long> waits = new ArrayList<>();
         int refused = 0;
         for (int i = 0; i < 50; i++)
         {
             flooder.trySend(flood);
             final long startNs = System.nanoTime();
-            other.say(Frames.checkIn(1));
-            rig.hear(other, SessionNodesDecoder.TEMPLATE_ID);
+            other.sendMessage(PlayerFrameEncoder.checkIn(1));
+            fixture.expectMessage(other, SessionNodesDecoder.TEMPLATE_ID);
             waits.add(System.nanoTime() - startNs);
-            for (Heard heard = flooder.hear(); heard != null; heard = flooder.hear())
+            for (ReceivedMessage received = flooder.receive(); received != null; received = flooder.receive())
             {
-                refused += heard.templateId() == RefusedDecoder.TEMPLATE_ID ? 1 : 0;
+                refused += received.templateId() == RefusedDecoder.TEMPLATE_ID ? 1 : 0;
             }
         }
         waits.sort(null);
-        assertTrue(refused > 0, "the flooder is told");
-        assertTrue(rig.count("connection_pauses_total") > 0, "the flooder is read more slowly");
-        assertTrue(waits.get(25) < TimeUnit.MILLISECONDS.toNanos(50), () -> "others waited " + waits);
+        assertTrue(refused > 0, "the flooding player is refused");
+        assertTrue(fixture.count("connection_pauses_total") > 0, "the flooding player is read more slowly");
+        assertTrue(waits.get(25) < TimeUnit.MILLISECONDS.toNanos(50), () -> "other players waited " + waits);
     }
 
     @Test
-    void shouldReadOnAfterAPause()
+    void shouldResumeReadingAfterAPause()
     {
-        rig = new SessionRig("session.frameRate", "200", "session.heartbeatRate", "100000");
-        final RawPlayer player = rig.connect();
+        fixture = new SessionFixture("session.frameRate", "200", "session.heartbeatRate", "100000");
+        final RawPlayer player = fixture.connect();
         for (int i = 1; i <= 600; i++)
         {
-            player.say(Frames.heartbeat(i));
+            player.sendMessage(PlayerFrameEncoder.heartbeat(i));
         }
-        final Heard last = rig.await(() ->
+        final ReceivedMessage last = fixture.await(() ->
         {
-            final Heard heard = player.hearAny();
-            return heard != null && heard.heartbeat().clientNs() == 600 ? heard : null;
+            final ReceivedMessage received = player.receiveAny();
+            return received != null && received.heartbeat().clientNs() == 600 ? received : null;
         });
         assertEquals(600, last.heartbeat().clientNs());
-        assertTrue(rig.count("connection_pauses_total") > 0);
+        assertTrue(fixture.count("connection_pauses_total") > 0);
     }
 
     @Test
-    void shouldNotTakeItsOwnPauseForThePlayersSilence()
+    void shouldNotDisconnectAPausedPlayer()
     {
-        rig = new SessionRig("session.frameRate", "100", "session.heartbeat", "100ms");
-        final RawPlayer player = rig.connect();
+        fixture = new SessionFixture("session.frameRate", "100", "session.heartbeat", "100ms");
+        final RawPlayer player = fixture.connect();
         for (int i = 0; i < 300; i++)
         {
-            player.say(Frames.heartbeat(i)); // A second of debt, and 300 ms would be silence.
+            player.sendMessage(PlayerFrameEncoder.heartbeat(
+                i)); // Overdraws the bucket by a second; the idle limit is 300 ms.
         }
-        rig.await(() -> rig.count("connection_pauses_total") > 0);
-        player.say(Frames.checkIn(1));
+        fixture.await(() -> fixture.count("connection_pauses_total") > 0);
+        player.sendMessage(PlayerFrameEncoder.checkIn(1));
 
-        Heard heard = rig.await(player::hear);
-        while (heard.templateId() == RefusedDecoder.TEMPLATE_ID)
+        ReceivedMessage received = fixture.await(player::receive);
+        while (received.templateId() == RefusedDecoder.TEMPLATE_ID)
         {
-            heard = rig.await(player::hear);
+            received = fixture.await(player::receive);
         }
-        assertEquals(SessionNodesDecoder.TEMPLATE_ID, heard.templateId(), heard::toString);
+        assertEquals(SessionNodesDecoder.TEMPLATE_ID, received.templateId(), received::toString);
     }
 
     @Test
-    void shouldSayNoWhenTheAgentIsBehind()
+    void shouldRefuseFramesWhileTheAgentIsTooSlow()
     {
-        rig = new SessionRig("session.inboundRing", "64k", "session.frameMax", "4k", "session.playRate", "1000");
-        final RawPlayer player = rig.connect();
-        final byte[] input = Frames.input(1, 1, 0, 1_000);
+        fixture = new SessionFixture(
+            "session.inboundRing", "64k", "session.frameMax", "4k", "session.playRate", "1000");
+        final RawPlayer player = fixture.connect();
+        final byte[] input = PlayerFrameEncoder.input(1, 1, 0, 1_000);
         for (int i = 0; i < 80; i++)
         {
-            player.say(input);
+            player.sendMessage(input);
         }
-        awaitWithoutAgent(() -> rig.count("inbound_full_total") > 0);
-        rig.hearRefused(player, RefusalCode.RATE_LIMITED);
+        awaitWithoutAgent(() -> fixture.count("inbound_full_total") > 0);
+        fixture.expectRefused(player, RefusalCode.RATE_LIMITED);
     }
 
     @Test
-    void shouldTellTheAgentLaterOfWhoWentWhileItWasBehind()
+    void shouldNotifyTheAgentLaterOfAConnectionClosedWhileItWasSlow()
     {
-        rig = new SessionRig("session.inboundRing", "64k", "session.frameMax", "4k", "session.playRate", "1000");
-        final RawPlayer gone = rig.loggedIn(500);
-        final RawPlayer player = rig.connect();
-        rig.await(() -> rig.count("connections") == 2);
+        fixture = new SessionFixture(
+            "session.inboundRing", "64k", "session.frameMax", "4k", "session.playRate", "1000");
+        final RawPlayer disconnected = fixture.loggedIn(500);
+        final RawPlayer player = fixture.connect();
+        fixture.await(() -> fixture.count("connections") == 2);
         for (int i = 0; i < 80; i++)
         {
-            player.say(Frames.input(1, 1, 0, 1_000));
+            player.sendMessage(PlayerFrameEncoder.input(1, 1, 0, 1_000));
         }
-        awaitWithoutAgent(() -> rig.count("inbound_full_total") > 0);
-        gone.close();
-        awaitWithoutAgent(() -> rig.count("connections") == 1);
+        awaitWithoutAgent(() -> fixture.count("inbound_full_total") > 0);
+        disconnected.close();
+        awaitWithoutAgent(() -> fixture.count("connections") == 1);
 
-        rig.command();
+        fixture.command();
     }
 
     private static void awaitWithoutAgent(final BooleanSupplier condition)
@@ -243,22 +266,22 @@ class LimitsTest
     }
 
     @Test
-    void shouldCarryPlayersOnTwoEventLoops()
+    void shouldServePlayersOnTwoEventLoops()
     {
-        rig = new SessionRig("session.eventLoops", "2");
+        fixture = new SessionFixture("session.eventLoops", "2");
         for (int i = 0; i < 8; i++)
         {
-            final RawPlayer player = rig.loggedIn(500 + i);
-            player.say(Frames.checkIn(1));
-            rig.hear(player, SessionNodesDecoder.TEMPLATE_ID);
+            final RawPlayer player = fixture.loggedIn(500 + i);
+            player.sendMessage(PlayerFrameEncoder.checkIn(1));
+            fixture.expectMessage(player, SessionNodesDecoder.TEMPLATE_ID);
         }
-        rig.stop();
-        rig.await(() -> rig.gateway.refusals().told(RefusalCode.NODE_STOPPING) == 8);
+        fixture.stop();
+        fixture.await(() -> fixture.gateway.refusals().total(RefusalCode.NODE_STOPPING) == 8);
     }
 
     private static ByteBuffer floodOf(final int frames)
     {
-        final byte[] frame = Frames.framed(Frames.checkIn(1));
+        final byte[] frame = PlayerFrameEncoder.framed(PlayerFrameEncoder.checkIn(1));
         final ByteBuffer flood = ByteBuffer.allocate(frames * frame.length);
         for (int i = 0; i < frames; i++)
         {

@@ -1,40 +1,36 @@
 package io.muster.session.gateway;
 
+import io.muster.codecs.OutputDecoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.SessionNodesDecoder;
 import io.muster.node.error.CodedException;
-import io.muster.session.Frames;
-import io.muster.session.Heard;
-import io.muster.session.SessionRig;
+import io.muster.session.PlayerFrameEncoder;
+import io.muster.session.ReceivedMessage;
+import io.muster.session.SessionFixture;
+import io.muster.session.tls.TestCertificate;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+import java.io.BufferedInputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
-import java.io.InputStream;
+import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
-import java.security.KeyStore;
-import java.util.Base64;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
-import javax.net.ssl.TrustManagerFactory;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** Players over TLS, with a certificate that is made for the test. */
+/** Connections over TLS, with a certificate that is generated for the test. */
 class TlsTest
 {
-    private static final char[] PASSWORD = "changeit".toCharArray();
-
     @TempDir
     private static Path directory;
     private static Path certFile;
@@ -42,64 +38,72 @@ class TlsTest
     private static SSLContext trusting;
 
     @BeforeAll
-    static void makeCertificate() throws IOException, InterruptedException, GeneralSecurityException
+    static void createCertificate() throws Exception
     {
-        final Path storeFile = directory.resolve("store.p12");
-        final Process keytool = new ProcessBuilder(
-            Path.of(System.getProperty("java.home"), "bin", "keytool").toString(), "-genkeypair", "-alias", "node",
-            "-keyalg", "EC", "-dname", "CN=localhost", "-ext", "san=ip:127.0.0.1", "-storetype", "PKCS12",
-            "-keystore", storeFile.toString(), "-storepass", new String(PASSWORD)).inheritIO().start();
-        assertTrue(keytool.waitFor(60, TimeUnit.SECONDS));
-
-        final KeyStore store = KeyStore.getInstance("PKCS12");
-        try (InputStream in = Files.newInputStream(storeFile))
-        {
-            store.load(in, PASSWORD);
-        }
-        certFile = pem("CERTIFICATE", store.getCertificate("node").getEncoded());
-        keyFile = pem("PRIVATE KEY", store.getKey("node", PASSWORD).getEncoded());
-
-        final KeyStore trusted = KeyStore.getInstance("PKCS12");
-        trusted.load(null, null);
-        trusted.setCertificateEntry("node", store.getCertificate("node"));
-        final TrustManagerFactory trust =
-            TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-        trust.init(trusted);
-        trusting = SSLContext.getInstance("TLS");
-        trusting.init(null, trust.getTrustManagers(), null);
-    }
-
-    private static Path pem(final String kind, final byte[] bytes) throws IOException
-    {
-        final String lines = Base64.getMimeEncoder(64, new byte[]{ '\n' }).encodeToString(bytes);
-        return Files.writeString(
-            directory.resolve(kind), "-----BEGIN " + kind + "-----\n" + lines + "\n-----END " + kind + "-----\n");
+        final TestCertificate certificate = TestCertificate.create(directory, "EC");
+        certFile = Files.writeString(directory.resolve("cert.pem"), certificate.cert());
+        keyFile = Files.writeString(directory.resolve("key.pem"), certificate.key());
+        trusting = certificate.trusting();
     }
 
     @Test
-    void shouldCarryPlayersOverTls()
+    void shouldServePlayersOverTls()
     {
-        final SessionRig rig = new SessionRig(tlsAnd("session.loginMax", "300ms"));
+        final SessionFixture fixture = new SessionFixture(tlsAnd("session.loginMax", "300ms"));
         try
         {
-            final CompletableFuture<int[]> heard = CompletableFuture.supplyAsync(() -> converse(rig));
-            rig.await(heard::isDone);
-            assertEquals(SessionNodesDecoder.TEMPLATE_ID, heard.join()[0]);
-            assertEquals(RefusalCode.LOGIN_TOO_LATE.value(), heard.join()[1], "and reads why it is closed");
+            final CompletableFuture<int[]> received = CompletableFuture.supplyAsync(() -> converse(fixture));
+            fixture.await(received::isDone);
+            assertEquals(SessionNodesDecoder.TEMPLATE_ID, received.join()[0]);
+            assertEquals(RefusalCode.LOGIN_TOO_LATE.value(), received.join()[1], "the player reads the reason");
         }
         finally
         {
-            rig.close();
+            fixture.close();
         }
     }
 
-    /** Blocks; the test's thread runs the agent meanwhile. */
-    private static int[] converse(final SessionRig rig)
+    @Test
+    void shouldUseARenewedCertificateForNewConnections() throws Exception
+    {
+        final Path cert = Files.copy(certFile, directory.resolve("renewed-cert.pem"));
+        final Path key = Files.copy(keyFile, directory.resolve("renewed-key.pem"));
+        final SessionFixture fixture = new SessionFixture(
+            "session.tlsCertFile", cert.toString(), "session.tlsKeyFile", key.toString());
+        try
+        {
+            final TestCertificate renewed = TestCertificate.create(directory, "EC");
+            Files.writeString(cert, renewed.cert());
+            Files.writeString(key, renewed.key());
+
+            fixture.await(() -> isTrusted(renewed.trusting(), fixture.gateway.tcpPort()));
+        }
+        finally
+        {
+            fixture.close();
+        }
+    }
+
+    private static boolean isTrusted(final SSLContext client, final int port)
+    {
+        try (SSLSocket socket = (SSLSocket)client.getSocketFactory().createSocket("127.0.0.1", port))
+        {
+            socket.startHandshake();
+            return true;
+        }
+        catch (final IOException ex)
+        {
+            return false;
+        }
+    }
+
+    /** Blocks while the thread of the test runs the agent. */
+    private static int[] converse(final SessionFixture fixture)
     {
         try (SSLSocket socket =
-            (SSLSocket)trusting.getSocketFactory().createSocket("127.0.0.1", rig.gateway.tcpPort()))
+            (SSLSocket)trusting.getSocketFactory().createSocket("127.0.0.1", fixture.gateway.tcpPort()))
         {
-            socket.getOutputStream().write(Frames.framed(Frames.checkIn(1)));
+            socket.getOutputStream().write(PlayerFrameEncoder.framed(PlayerFrameEncoder.checkIn(1)));
             final DataInputStream in = new DataInputStream(socket.getInputStream());
             final int templateId = next(in).templateId();
             final int code = next(in).closing().code().value();
@@ -112,40 +116,95 @@ class TlsTest
         }
     }
 
-    private static Heard next(final DataInputStream in) throws IOException
+    /** The node collects messages while the socket accepts none. The first one after that is sent from its event. */
+    @Test
+    void shouldDeliverAllMessagesInOrderToAPlayerThatReadsLate() throws IOException
+    {
+        final SessionFixture fixture = new SessionFixture(tlsAnd("session.outboundMax", "16m"));
+        try (Socket socket = trusting.getSocketFactory().createSocket())
+        {
+            socket.setReceiveBufferSize(4_096);
+            socket.connect(new InetSocketAddress("127.0.0.1", fixture.gateway.tcpPort()));
+            socket.getOutputStream().write(PlayerFrameEncoder.framed(PlayerFrameEncoder.login(1, "ada")));
+            fixture.master.entered(fixture.awaitUserEnter().connectionId(), 500, 0, 0);
+            fixture.master.seated(500, 0, 1, 70);
+            final long[] outputSeq = new long[1];
+            fixture.await(() ->
+            {
+                fixture.master.seatOutput(70, 500, ++outputSeq[0], "x".repeat(4_000));
+                fixture.step();
+                return fixture.count("buffered_bytes") > 1 << 20;
+            });
+            assertEquals(0, fixture.count("outputs_dropped_total"));
+
+            final CompletableFuture<Long> inOrder =
+                CompletableFuture.supplyAsync(() -> countOutputsInOrder(socket, outputSeq[0]));
+            fixture.await(inOrder::isDone);
+            assertEquals(outputSeq[0], inOrder.join());
+        }
+        finally
+        {
+            fixture.close();
+        }
+    }
+
+    private static long countOutputsInOrder(final Socket socket, final long outputs)
+    {
+        try
+        {
+            final DataInputStream in = new DataInputStream(new BufferedInputStream(socket.getInputStream()));
+            long inOrder = 0;
+            for (long received = 0; received < outputs;)
+            {
+                final ReceivedMessage message = next(in);
+                if (message.templateId() == OutputDecoder.TEMPLATE_ID)
+                {
+                    received++;
+                    inOrder += message.output().outputSeq() == received ? 1 : 0;
+                }
+            }
+            return inOrder;
+        }
+        catch (final IOException ex)
+        {
+            throw new IllegalStateException(ex);
+        }
+    }
+
+    private static ReceivedMessage next(final DataInputStream in) throws IOException
     {
         final byte[] message = new byte[in.readInt() - 6];
         in.readShort();
         in.readFully(message);
-        final Heard heard = new Heard(message);
-        return heard.isHeartbeat() ? next(in) : heard;
+        final ReceivedMessage received = new ReceivedMessage(message);
+        return received.isHeartbeat() ? next(in) : received;
     }
 
     @Test
-    void shouldDropWhoSpeaksPlainTextToTls() throws IOException
+    void shouldCloseAConnectionWithoutTls() throws IOException
     {
-        final SessionRig rig = new SessionRig(tlsAnd("session.handshakeMax", "1s"));
-        try (Socket socket = new Socket("127.0.0.1", rig.gateway.tcpPort()))
+        final SessionFixture fixture = new SessionFixture(tlsAnd("session.handshakeMax", "1s"));
+        try (Socket socket = new Socket("127.0.0.1", fixture.gateway.tcpPort()))
         {
             socket.getOutputStream().write(
                 "GET / HTTP/1.1\r\nHost: somewhere\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
-            rig.await(() -> rig.count("handshakes_failed_total") == 1);
+            fixture.await(() -> fixture.count("handshakes_failed_total") == 1);
         }
         finally
         {
-            rig.close();
+            fixture.close();
         }
     }
 
     @Test
-    void shouldNotStartWithACertificateThatIsNone() throws IOException
+    void shouldNotStartWithAnInvalidCertificate() throws IOException
     {
         final Path none = Files.writeString(directory.resolve("none.pem"), "nothing\n");
 
-        final CodedException malformed = assertThrows(CodedException.class, () -> new SessionRig(
+        final CodedException malformed = assertThrows(CodedException.class, () -> new SessionFixture(
             "session.tlsCertFile", none.toString(), "session.tlsKeyFile", keyFile.toString()));
         assertTrue(malformed.getMessage().contains("none.pem"), malformed.getMessage());
-        final CodedException missing = assertThrows(CodedException.class, () -> new SessionRig(
+        final CodedException missing = assertThrows(CodedException.class, () -> new SessionFixture(
             "session.tlsCertFile", "/nowhere.pem", "session.tlsKeyFile", keyFile.toString()));
         assertTrue(missing.getMessage().contains("/nowhere.pem"), missing.getMessage());
     }

@@ -6,9 +6,9 @@ import io.muster.codecs.RefusalCode;
 import io.muster.codecs.SeatGrantedDecoder;
 import io.muster.codecs.SessionNodesDecoder;
 import io.muster.codecs.WelcomeDecoder;
-import io.muster.session.Frames;
-import io.muster.session.Heard;
-import io.muster.session.SessionRig;
+import io.muster.session.PlayerFrameEncoder;
+import io.muster.session.ReceivedMessage;
+import io.muster.session.SessionFixture;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -35,127 +35,181 @@ import static io.muster.codecs.frame.MusterFrames.FRAMES;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** Players in a browser, with the Java runtime's own client on the other side. */
+/** Connections over WebSocket, with the client of the JDK. */
 class WebSocketTest
 {
-    private final SessionRig rig = new SessionRig();
-    private final Queue<Heard> heard = new ConcurrentLinkedQueue<>();
+    /** More than the node sends before it closes a silent connection. */
+    private static final int HEARTBEATS = 20;
+
+    private final SessionFixture fixture = new SessionFixture();
+    private final Queue<ReceivedMessage> received = new ConcurrentLinkedQueue<>();
     private final CompletableFuture<Integer> closed = new CompletableFuture<>();
     private final CompletableFuture<String> ponged = new CompletableFuture<>();
 
     @AfterEach
     void close()
     {
-        rig.close();
+        fixture.close();
     }
 
     @Test
-    void shouldCarryTheSameMessages()
+    void shouldCarryTheSameMessagesAsTcp()
     {
         final WebSocket socket = connect();
-        say(socket, Frames.checkIn(1));
-        hear(SessionNodesDecoder.TEMPLATE_ID);
-        say(socket, Frames.login(1, "ada"));
-        rig.master.entered(rig.awaitUserEnter().connectionId(), 500, 0, 0);
-        assertEquals(500, hear(WelcomeDecoder.TEMPLATE_ID).welcome().userId());
+        send(socket, PlayerFrameEncoder.checkIn(1));
+        expectMessage(SessionNodesDecoder.TEMPLATE_ID);
+        send(socket, PlayerFrameEncoder.login(1, "ada"));
+        fixture.master.entered(fixture.awaitUserEnter().connectionId(), 500, 0, 0);
+        assertEquals(500, expectMessage(WelcomeDecoder.TEMPLATE_ID).welcome().userId());
 
-        rig.master.seated(500, 0, 1, 70);
-        hear(SeatGrantedDecoder.TEMPLATE_ID);
+        fixture.master.seated(500, 0, 1, 70);
+        expectMessage(SeatGrantedDecoder.TEMPLATE_ID);
         for (final int length : new int[]{ 1, 60, 100, 200, 4_096 })
         {
-            rig.master.seatOutput(70, 500, 1, "x".repeat(length));
-            assertEquals(length, hear(OutputDecoder.TEMPLATE_ID).output().payloadLength());
+            fixture.master.seatOutput(70, 500, 1, "x".repeat(length));
+            assertEquals(length, expectMessage(OutputDecoder.TEMPLATE_ID).output().payloadLength());
         }
-        say(socket, Frames.logout());
-        rig.await(() -> rig.count("frames_received_total") == 3);
-        rig.master.left(1L << 24, 500);
-        hearClosing(RefusalCode.LOGGED_OUT);
+        send(socket, PlayerFrameEncoder.logout());
+        fixture.await(() -> fixture.count("frames_received_total") == 3);
+        fixture.master.left(1L << 24, 500);
+        expectClosing(RefusalCode.LOGGED_OUT);
+    }
+
+    /** Browsers send the cookies of all pages of the domain. */
+    @Test
+    void shouldAcceptAHandshakeWithManyCookies()
+    {
+        final WebSocket socket = HttpClient.newHttpClient().newWebSocketBuilder()
+            .header("Cookie", "preferences=" + "x".repeat(9 * 1024))
+            .buildAsync(URI.create("ws://127.0.0.1:" + fixture.gateway.webSocketPort() + "/play"),
+                new RecordingWebSocketListener())
+            .join();
+        send(socket, PlayerFrameEncoder.checkIn(1));
+
+        expectMessage(SessionNodesDecoder.TEMPLATE_ID);
     }
 
     @Test
-    void shouldTakeAMessageInFragments()
+    void shouldAcceptAFragmentedMessage()
     {
         final WebSocket socket = connect();
-        final byte[] message = Frames.checkIn(1);
+        final byte[] message = PlayerFrameEncoder.checkIn(1);
         socket.sendBinary(ByteBuffer.wrap(message, 0, 5), false).join();
         socket.sendBinary(ByteBuffer.wrap(message, 5, message.length - 5), true).join();
 
-        hear(SessionNodesDecoder.TEMPLATE_ID);
+        expectMessage(SessionNodesDecoder.TEMPLATE_ID);
     }
 
     @Test
-    void shouldRefuseABadFrameAndGoOn()
+    void shouldRefuseAMalformedFrameAndContinue()
     {
         final WebSocket socket = connect();
-        final byte[] foreign = Frames.checkIn(1);
+        final byte[] foreign = PlayerFrameEncoder.checkIn(1);
         new UnsafeBuffer(foreign).putShort(4, (short)902);
-        say(socket, foreign);
-        assertEquals(RefusalCode.SCHEMA_FOREIGN, hear(6).refused().code());
-        say(socket, new byte[0]);
-        assertEquals(RefusalCode.FRAME_TRUNCATED, hear(6).refused().code());
-        say(socket, Frames.checkIn(1));
-        hear(SessionNodesDecoder.TEMPLATE_ID);
+        send(socket, foreign);
+        assertEquals(RefusalCode.SCHEMA_FOREIGN, expectMessage(6).refused().code());
+        send(socket, new byte[0]);
+        assertEquals(RefusalCode.FRAME_TRUNCATED, expectMessage(6).refused().code());
+        send(socket, PlayerFrameEncoder.checkIn(1));
+        expectMessage(SessionNodesDecoder.TEMPLATE_ID);
     }
 
     @Test
-    void shouldCloseWhoSendsText()
+    void shouldCloseAConnectionThatSendsText()
     {
         connect().sendText("hello", true).join();
-        hearClosing(RefusalCode.FRAME_MALFORMED);
+        expectClosing(RefusalCode.FRAME_MALFORMED);
     }
 
     @Test
-    void shouldCloseWhoSendsAFrameBeyondTheLimit()
+    void shouldCloseAConnectionWithAFrameAboveTheLimit()
     {
         connect().sendBinary(ByteBuffer.allocate(16 * 1024 + 1), true).join();
-        hearClosing(RefusalCode.FRAME_TOO_LARGE);
+        expectClosing(RefusalCode.FRAME_TOO_LARGE);
     }
 
     @Test
-    void shouldCloseWhoseFragmentsAreBeyondTheLimit()
+    void shouldCloseAConnectionWithFragmentsAboveTheLimit()
     {
         final WebSocket socket = connect();
         socket.sendBinary(ByteBuffer.allocate(9_000), false).join();
         socket.sendBinary(ByteBuffer.allocate(9_000), true).join();
-        hearClosing(RefusalCode.FRAME_TOO_LARGE);
+        expectClosing(RefusalCode.FRAME_TOO_LARGE);
     }
 
     @Test
-    void shouldAnswerPings()
+    void shouldReplyToPings()
     {
         connect().sendPing(ByteBuffer.wrap("are you there".getBytes(StandardCharsets.US_ASCII))).join();
-        rig.await(ponged::isDone);
+        fixture.await(ponged::isDone);
         assertEquals("are you there", ponged.join());
     }
 
+    /** Browsers delay the timers of a hidden page, so that its player sends no heartbeats. */
     @Test
-    void shouldSayGoodbyeToWhoSaysGoodbye()
+    void shouldKeepAPlayerThatOnlyRepliesToPings()
+    {
+        final SessionFixture quick = new SessionFixture("session.heartbeat", "100ms");
+        try
+        {
+            final WebSocket socket = connect(quick);
+            quick.await(() -> quick.count("frames_sent_total") == HEARTBEATS);
+            assertEquals(1, quick.count("connections"));
+            assertEquals(0, quick.gateway.refusals().total(RefusalCode.HEARTBEAT_MISSED));
+            socket.abort();
+        }
+        finally
+        {
+            quick.close();
+        }
+    }
+
+    @Test
+    void shouldReplyToACloseFrame()
     {
         connect().sendClose(WebSocket.NORMAL_CLOSURE, "bye").join();
-        rig.await(() -> rig.count("connections") == 0);
+        fixture.await(() -> fixture.count("connections") == 0);
+    }
+
+    @Test
+    void shouldLogOutAPlayerThatClosedNormallyWhileTheLinkWasDown()
+    {
+        final WebSocket socket = connect();
+        send(socket, PlayerFrameEncoder.login(1, "ada"));
+        fixture.master.entered(fixture.awaitUserEnter().connectionId(), 500, 0, 0);
+        expectMessage(WelcomeDecoder.TEMPLATE_ID);
+        fixture.backend.isRegistered = false;
+        fixture.backend.enqueue((listener) -> listener.onDown(RefusalCode.LEASE_EXPIRED));
+        fixture.step();
+        socket.sendClose(WebSocket.NORMAL_CLOSURE, "").join();
+        fixture.await(() -> fixture.count("connections") == 0);
+        fixture.backend.isRegistered = true;
+        fixture.backend.enqueue((listener) -> listener.onRegistered(3_000));
+
+        assertEquals("UserLeave", FRAMES.nameOf(fixture.command().templateId()));
     }
 
     /** Status 1000 frees the seat at once; any other end of a connection keeps it for the grace time. */
     @ParameterizedTest
     @CsvSource({ "1000, UserLeave", "1001, UserDetach", "4001, UserDetach" })
-    void shouldTellAGoodbyeFromALostConnection(final int status, final String command)
+    void shouldDistinguishALogoutFromALostConnection(final int status, final String command)
     {
         final WebSocket socket = connect();
-        say(socket, Frames.login(1, "ada"));
-        rig.master.entered(rig.awaitUserEnter().connectionId(), 500, 0, 0);
-        hear(WelcomeDecoder.TEMPLATE_ID);
+        send(socket, PlayerFrameEncoder.login(1, "ada"));
+        fixture.master.entered(fixture.awaitUserEnter().connectionId(), 500, 0, 0);
+        expectMessage(WelcomeDecoder.TEMPLATE_ID);
         socket.sendClose(status, "").join();
 
-        assertEquals(command, FRAMES.nameOf(rig.command().templateId()));
-        rig.await(() -> rig.count("connections") == 0);
-        rig.step();
-        assertTrue(rig.backend.commands.isEmpty());
+        assertEquals(command, FRAMES.nameOf(fixture.command().templateId()));
+        fixture.await(() -> fixture.count("connections") == 0);
+        fixture.step();
+        assertTrue(fixture.backend.commands.isEmpty());
     }
 
     @Test
-    void shouldCloseWhoBreaksTheProtocolAfterTheHandshake() throws IOException
+    void shouldCloseAConnectionThatViolatesTheProtocol() throws IOException
     {
-        try (Socket socket = new Socket("127.0.0.1", rig.gateway.webSocketPort()))
+        try (Socket socket = new Socket("127.0.0.1", fixture.gateway.webSocketPort()))
         {
             socket.getOutputStream().write(("GET / HTTP/1.1\r\nHost: x\r\n" +
                 "Upgrade: websocket\r\nConnection: Upgrade\r\n" +
@@ -163,28 +217,28 @@ class WebSocketTest
                 .getBytes(StandardCharsets.US_ASCII));
             assertTrue(new BufferedReader(new InputStreamReader(
                 socket.getInputStream(), StandardCharsets.US_ASCII)).readLine().startsWith("HTTP/1.1 101"));
-            // A frame that is not masked, as a client's must be, with reserved bits and an unknown opcode.
+            // An unmasked frame with reserved bits and an unknown opcode; clients must mask their frames.
             socket.getOutputStream().write(new byte[]{ (byte)0xFF, 0x02, 1, 2 });
-            rig.await(() -> rig.gateway.refusals().told(RefusalCode.FRAME_MALFORMED) == 1);
+            fixture.await(() -> fixture.gateway.refusals().total(RefusalCode.FRAME_MALFORMED) == 1);
         }
-        rig.await(() -> rig.count("connections") == 0);
+        fixture.await(() -> fixture.count("connections") == 0);
     }
 
     @Test
-    void shouldTellWhoIsNoWebSocketWhatIsHere() throws IOException
+    void shouldReplyToInvalidHttpRequests() throws IOException
     {
         assertTrue(answerTo("GET / HTTP/1.1\r\nHost: x\r\n\r\n").startsWith("HTTP/1.1 400"));
         assertTrue(answerTo("GET / HTTP/1.1\r\nUpgrade: websocket\r\nSec-WebSocket-Version: 13\r\n\r\n")
             .startsWith("HTTP/1.1 400"));
         assertTrue(answerTo("\u0000\u0001 nothing\r\n\r\n").startsWith("HTTP/1.1 400"));
-        rig.await(() -> rig.count("handshakes_failed_total") == 3);
-        rig.await(() -> rig.count("connections") == 0);
+        fixture.await(() -> fixture.count("handshakes_failed_total") == 3);
+        fixture.await(() -> fixture.count("connections") == 0);
     }
 
     @Test
-    void shouldNotWaitLongForAHandshake() throws IOException
+    void shouldCloseAConnectionWithASlowHandshake() throws IOException
     {
-        final SessionRig quick = new SessionRig("session.handshakeMax", "100ms");
+        final SessionFixture quick = new SessionFixture("session.handshakeMax", "100ms");
         try (Socket socket = new Socket("127.0.0.1", quick.gateway.webSocketPort()))
         {
             socket.getOutputStream().write("GET / HTTP".getBytes(StandardCharsets.US_ASCII));
@@ -198,7 +252,7 @@ class WebSocketTest
 
     private String answerTo(final String request) throws IOException
     {
-        try (Socket socket = new Socket("127.0.0.1", rig.gateway.webSocketPort()))
+        try (Socket socket = new Socket("127.0.0.1", fixture.gateway.webSocketPort()))
         {
             socket.setSoTimeout(10_000);
             socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
@@ -209,32 +263,38 @@ class WebSocketTest
 
     private WebSocket connect()
     {
+        return connect(fixture);
+    }
+
+    private WebSocket connect(final SessionFixture node)
+    {
         return HttpClient.newHttpClient().newWebSocketBuilder()
-            .buildAsync(URI.create("ws://127.0.0.1:" + rig.gateway.webSocketPort() + "/play"), new Listener())
+            .buildAsync(URI.create("ws://127.0.0.1:" + node.gateway.webSocketPort() + "/play"),
+                new RecordingWebSocketListener())
             .join();
     }
 
-    private static void say(final WebSocket socket, final byte[] message)
+    private static void send(final WebSocket socket, final byte[] message)
     {
         socket.sendBinary(ByteBuffer.wrap(message), true).join();
     }
 
-    private Heard hear(final int templateId)
+    private ReceivedMessage expectMessage(final int templateId)
     {
-        final Heard next = rig.await(heard::poll);
+        final ReceivedMessage next = fixture.await(received::poll);
         assertEquals(templateId, next.templateId(), next::toString);
         return next;
     }
 
-    private void hearClosing(final RefusalCode code)
+    private void expectClosing(final RefusalCode code)
     {
-        assertEquals(code, hear(ClosingDecoder.TEMPLATE_ID).closing().code());
-        rig.await(closed::isDone);
+        assertEquals(code, expectMessage(ClosingDecoder.TEMPLATE_ID).closing().code());
+        fixture.await(closed::isDone);
         assertEquals(4_000 + code.value(), closed.join());
-        rig.await(() -> rig.count("connections") == 0);
+        fixture.await(() -> fixture.count("connections") == 0);
     }
 
-    private final class Listener implements WebSocket.Listener
+    private final class RecordingWebSocketListener implements WebSocket.Listener
     {
         private byte[] partial = new byte[0];
 
@@ -246,11 +306,11 @@ class WebSocketTest
             data.get(partial, length, data.remaining());
             if (last)
             {
-                final Heard message = new Heard(partial);
+                final ReceivedMessage message = new ReceivedMessage(partial);
                 partial = new byte[0];
                 if (!message.isHeartbeat())
                 {
-                    heard.add(message);
+                    received.add(message);
                 }
             }
             socket.request(1);

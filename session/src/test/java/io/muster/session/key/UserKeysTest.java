@@ -27,18 +27,20 @@ class UserKeysTest
     @Test
     void shouldProveAUserUntilTheKeyExpires()
     {
-        final byte[] key = keys.sign(500, EXPIRES_MS).clone();
-        keys.sign(501, EXPIRES_MS);
+        final byte[] key = keys.sign(500, 31, 32, EXPIRES_MS).clone();
+        keys.sign(501, 33, 34, EXPIRES_MS);
 
         assertEquals(RefusalCode.NONE, check(keys, key, EXPIRES_MS - 1));
         assertEquals(500, keys.userId());
+        assertEquals(31, keys.clusterId());
+        assertEquals(32, keys.generation());
         assertEquals(RefusalCode.KEY_EXPIRED, check(keys, key, EXPIRES_MS));
     }
 
     @Test
-    void shouldRefuseAKeyWithAnyBitChangedOrAnotherLength()
+    void shouldRefuseAKeyWithAChangedBitOrAnotherLength()
     {
-        final byte[] key = keys.sign(500, EXPIRES_MS).clone();
+        final byte[] key = keys.sign(500, 31, 32, EXPIRES_MS).clone();
         for (int bit = 0; bit < 8 * key.length; bit++)
         {
             final byte[] forged = key.clone();
@@ -55,7 +57,8 @@ class UserKeysTest
     @Test
     void shouldRefuseAKeyOfAnotherSecret()
     {
-        assertEquals(RefusalCode.KEY_FORGED, check(new UserKeys(List.of(OTHER), 1_000), keys.sign(500, EXPIRES_MS), 0));
+        assertEquals(RefusalCode.KEY_FORGED,
+            check(new UserKeys(List.of(OTHER), 1_000), keys.sign(500, 31, 32, EXPIRES_MS), 0));
     }
 
     @Test
@@ -63,24 +66,25 @@ class UserKeysTest
     {
         final UserKeys rotated = new UserKeys(List.of(OTHER, SECRET), 1_000);
 
-        assertEquals(RefusalCode.NONE, check(rotated, keys.sign(500, EXPIRES_MS), 0));
-        assertEquals(RefusalCode.NONE, check(new UserKeys(List.of(OTHER), 1_000), rotated.sign(500, EXPIRES_MS), 0));
-        assertEquals(RefusalCode.KEY_FORGED, check(keys, rotated.sign(500, EXPIRES_MS), 0));
+        assertEquals(RefusalCode.NONE, check(rotated, keys.sign(500, 31, 32, EXPIRES_MS), 0));
+        assertEquals(RefusalCode.NONE,
+            check(new UserKeys(List.of(OTHER), 1_000), rotated.sign(500, 31, 32, EXPIRES_MS), 0));
+        assertEquals(RefusalCode.KEY_FORGED, check(keys, rotated.sign(500, 31, 32, EXPIRES_MS), 0));
     }
 
-    /** The layout is a contract between session nodes of different versions. */
+    /** Session nodes of different versions must accept each other's keys. */
     @Test
-    void shouldKeepItsLayout() throws GeneralSecurityException
+    void shouldNotChangeTheFormatOfKeys() throws GeneralSecurityException
     {
         final byte[] id = MessageDigest.getInstance("SHA-256").digest(SECRET);
-        final ByteBuffer expected = ByteBuffer.allocate(56).order(ByteOrder.LITTLE_ENDIAN);
-        expected.putInt(1).put(id, 0, 4).putLong(500).putLong(EXPIRES_MS);
+        final ByteBuffer expected = ByteBuffer.allocate(72).order(ByteOrder.LITTLE_ENDIAN);
+        expected.putInt(2).put(id, 0, 4).putLong(500).putLong(EXPIRES_MS).putLong(31).putLong(32);
         final Mac mac = Mac.getInstance("HmacSHA256");
         mac.init(new SecretKeySpec(SECRET, "HmacSHA256"));
-        mac.update(expected.array(), 0, 24);
+        mac.update(expected.array(), 0, 40);
         expected.put(mac.doFinal());
 
-        assertArrayEquals(expected.array(), keys.sign(500, EXPIRES_MS));
+        assertArrayEquals(expected.array(), keys.sign(500, 31, 32, EXPIRES_MS));
     }
 
     private static RefusalCode check(final UserKeys keys, final byte[] key, final long nowMs)

@@ -14,10 +14,10 @@ class RateLimitTest
 {
     private final RateLimit tenASecond = RateLimit.perSecond(10);
 
-    /** The clock of the system may begin anywhere, and run over. */
+    /** The clock of the system may start at any value, and overflow. */
     @ParameterizedTest
     @ValueSource(longs = { 0, -5_000_000_000L, Long.MAX_VALUE - 1_000_000_000L, Long.MIN_VALUE })
-    void shouldLetABurstThroughAndThenTheRate(final long startNs)
+    void shouldAdmitABurstAndThenTheRate(final long startNs)
     {
         long fullNs = startNs;
         int admitted = 0;
@@ -33,7 +33,7 @@ class RateLimitTest
     }
 
     @Test
-    void shouldNotSaveUpMoreThanABurst()
+    void shouldNotAccumulateMoreThanABurst()
     {
         long fullNs = 0;
         final long laterNs = TimeUnit.HOURS.toNanos(1);
@@ -46,7 +46,7 @@ class RateLimitTest
     }
 
     @Test
-    void shouldPayDebtBackWithTime()
+    void shouldRecoverFromAnOverdrawnBucket()
     {
         long fullNs = 0;
         for (int i = 0; i < 50; i++)

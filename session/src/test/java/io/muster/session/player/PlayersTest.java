@@ -23,11 +23,11 @@ class PlayersTest
     private final Players players = new Players(LOOPS, SLOTS);
 
     @Test
-    void shouldFindAPlayerByEveryIndex()
+    void shouldFindAPlayerInEachIndex()
     {
         final long id = ConnectionIds.of(9, 1, 5);
         final Player player = players.open(id, 0);
-        players.identify(player, 500);
+        players.assignUser(player, 500);
 
         assertSame(player, players.byConnection(id));
         assertSame(player, players.byUser(500));
@@ -35,11 +35,11 @@ class PlayersTest
     }
 
     @Test
-    void shouldForgetAClosedPlayerInEveryIndex()
+    void shouldRemoveAClosedPlayerFromEachIndex()
     {
         final long id = ConnectionIds.of(9, 1, 5);
         final Player player = players.open(id, 0);
-        players.identify(player, 500);
+        players.assignUser(player, 500);
         players.close(player);
 
         assertNull(players.byConnection(id));
@@ -50,7 +50,7 @@ class PlayersTest
     }
 
     @Test
-    void shouldNotTakeALaterConnectionInTheSameSlotForAnEarlierOne()
+    void shouldDistinguishConnectionsInTheSameSlot()
     {
         final long first = ConnectionIds.of(1, 0, 5);
         final long second = ConnectionIds.of(2, 0, 5);
@@ -63,18 +63,18 @@ class PlayersTest
     }
 
     @Test
-    void shouldThrowOnWhatOnlyABugCanDo()
+    void shouldThrowOnInvalidCalls()
     {
         final Player player = players.open(ConnectionIds.of(1, 0, 0), 0);
-        players.identify(player, 500);
+        players.assignUser(player, 500);
 
         assertThrows(IllegalStateException.class, () -> players.open(ConnectionIds.of(2, 0, 0), 0));
-        assertThrows(IllegalStateException.class, () -> players.identify(player, 501));
+        assertThrows(IllegalStateException.class, () -> players.assignUser(player, 501));
         final Player other = players.open(ConnectionIds.of(2, 0, 1), 0);
-        assertThrows(IllegalStateException.class, () -> players.identify(other, 500));
+        assertThrows(IllegalStateException.class, () -> players.assignUser(other, 500));
         players.close(other);
         assertThrows(IllegalStateException.class, () -> players.close(other));
-        assertThrows(IllegalStateException.class, () -> player.become(PlayerState.ENTERED));
+        assertThrows(IllegalStateException.class, () -> player.become(PlayerState.LOGGED_IN));
     }
 
     @Test
@@ -82,7 +82,7 @@ class PlayersTest
     {
         for (int slot = 0; slot < SLOTS; slot++)
         {
-            players.identify(players.open(ConnectionIds.of(slot + 1, slot % LOOPS, slot), 0), 1 + slot);
+            players.assignUser(players.open(ConnectionIds.of(slot + 1, slot % LOOPS, slot), 0), 1 + slot);
         }
         players.visitAll(players::close);
 
@@ -90,18 +90,18 @@ class PlayersTest
     }
 
     @Test
-    void shouldNotAllocateOnceEverySlotWasUsed()
+    void shouldNotAllocateOnceEachSlotWasUsed()
     {
-        liveThrough(new Random(1), 200_000); // Warm up, so that the JIT and the class loader have had their share.
+        openAndClose(new Random(1), 200_000); // Warms up the JIT compiler and the class loader.
         final Random random = new Random(2);
         final ThreadMXBean threads = (ThreadMXBean)ManagementFactory.getThreadMXBean();
         final long before = threads.getCurrentThreadAllocatedBytes();
-        liveThrough(random, 100_000);
+        openAndClose(random, 100_000);
 
         assertTrue(threads.getCurrentThreadAllocatedBytes() - before < 1_000);
     }
 
-    private void liveThrough(final Random random, final int steps)
+    private void openAndClose(final Random random, final int steps)
     {
         for (int i = 0; i < steps; i++)
         {
@@ -109,7 +109,7 @@ class PlayersTest
             final Player player = players.byUser(1 + slot);
             if (player == null)
             {
-                players.identify(players.open(ConnectionIds.of(i + 1, slot % LOOPS, slot), 0), 1 + slot);
+                players.assignUser(players.open(ConnectionIds.of(i + 1, slot % LOOPS, slot), 0), 1 + slot);
             }
             else
             {

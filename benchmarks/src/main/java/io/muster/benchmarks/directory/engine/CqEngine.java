@@ -27,10 +27,10 @@ import static com.googlecode.cqengine.query.QueryFactory.queryOptions;
 import static com.googlecode.cqengine.query.QueryFactory.threshold;
 
 /**
- * CQEngine: an indexed collection of immutable objects. An update replaces one by another.
+ * CQEngine: an indexed collection of immutable objects. An update replaces an object.
  * <p>
- * Ordered queries: the range walks the index in order, as its manual advises when the limit is small. The conjunction
- * takes the compound index on both equalities, which is several times faster for it than the walk in order.
+ * For the range query it walks the index in order, as its manual advises for small limits. For the conjunction it uses
+ * the compound index on both equalities, which is several times faster than the walk in order.
  */
 final class CqEngine implements DirectoryEngine
 {
@@ -76,14 +76,14 @@ final class CqEngine implements DirectoryEngine
     }
 
     @Override
-    public void rate(final long id, final int rating, final long seenMs)
+    public void setRating(final long id, final int rating, final long seenMs)
     {
         final UserRow row = only(equal(ID, id));
         users.update(List.of(row), List.of(row.rated(rating, seenMs)));
     }
 
     @Override
-    public void seat(final long id, final long instance, final long seenMs)
+    public void setInstance(final long id, final long instance, final long seenMs)
     {
         final UserRow row = only(equal(ID, id));
         users.update(List.of(row), List.of(row.seated(instance, seenMs)));
@@ -98,7 +98,7 @@ final class CqEngine implements DirectoryEngine
     @Override
     public void flush()
     {
-        // A change is done when its call returns.
+        // Changes are synchronous.
     }
 
     @Override
@@ -114,41 +114,41 @@ final class CqEngine implements DirectoryEngine
     }
 
     @Override
-    public void guild(final long guild, final Answer answer)
+    public void findGuild(final long guild, final QueryResult result)
     {
         try (ResultSet<UserRow> found = users.retrieve(equal(GUILD, guild)))
         {
             for (final UserRow row : found)
             {
-                answer.add(row.id());
+                result.add(row.id());
             }
         }
     }
 
     @Override
-    public void ratedFrom(final int rating, final Answer answer)
+    public void findFromRating(final int rating, final QueryResult result)
     {
-        ask(greaterThanOrEqualTo(RATING, rating), walkInOrder, RANGE_LIMIT, answer);
+        query(greaterThanOrEqualTo(RATING, rating), walkInOrder, RANGE_LIMIT, result);
     }
 
     @Override
-    public void find(final Conjunction conjunction, final Answer answer)
+    public void find(final ConjunctionQuery conjunction, final QueryResult result)
     {
-        // The inner conjunction, of equalities alone, is what a compound index can answer.
-        ask(and(and(equal(NODE, conjunction.node()), equal(STATE, conjunction.state())),
-            between(RATING, conjunction.low(), conjunction.high())), sortAfterwards, Conjunction.LIMIT, answer);
+        // The compound index applies only to a conjunction of equalities, so they are nested.
+        query(and(and(equal(NODE, conjunction.node()), equal(STATE, conjunction.state())),
+            between(RATING, conjunction.low(), conjunction.high())), sortAfterwards, ConjunctionQuery.LIMIT, result);
     }
 
     @Override
     public long bytesUsed()
     {
-        return Memory.heapBytes();
+        return ProcessMemory.heapBytes();
     }
 
     @Override
     public void close()
     {
-        // The memory goes with the process.
+        // The memory is released when the process ends.
     }
 
     private UserRow only(final Query<UserRow> query)
@@ -160,30 +160,31 @@ final class CqEngine implements DirectoryEngine
         }
     }
 
-    private void ask(final Query<UserRow> query, final QueryOptions options, final int limit, final Answer answer)
+    private void query(final Query<UserRow> query, final QueryOptions options, final int limit,
+        final QueryResult result)
     {
         try (ResultSet<UserRow> found = users.retrieve(query, options))
         {
             final Iterator<UserRow> rows = found.iterator();
             for (int i = 0; i < limit && rows.hasNext(); i++)
             {
-                answer.add(rows.next().id());
+                result.add(rows.next().id());
             }
         }
     }
 
     private static long glanceAt(final UserRow row)
     {
-        return row == null ? NOBODY : DirectoryEngine.glance(row.rating(), row.instance());
+        return row == null ? NOT_FOUND : DirectoryEngine.summaryOf(row.rating(), row.instance());
     }
 
-    @SuppressWarnings("unchecked") // The array is made for the call and seen by nobody else.
+    @SuppressWarnings("unchecked") // The array of generic type is created for this call only.
     private static CompoundIndex<UserRow> nodeAndState()
     {
         return CompoundIndex.onAttributes(NODE, STATE);
     }
 
-    /** Many groups of few members: CQEngine has a set for that which takes less memory. */
+    /** Uses a compact set per value, since there are many groups with few members. */
     private static HashIndex<Long, UserRow> small(final SimpleAttribute<UserRow, Long> attribute)
     {
         return HashIndex.onAttribute(

@@ -1,55 +1,57 @@
 package io.muster.benchmarks.directory.engine;
 
 /**
- * A directory of users, kept by one of the engines that are compared.
+ * A directory of users in one of the compared engines.
  * <p>
- * Questions are answered at once; changes may be on their way until {@link #flush}, or until the next question.
+ * Queries are synchronous. Changes may be asynchronous until {@link #flush} or the next query.
  */
 public interface DirectoryEngine extends AutoCloseable
 {
-    /** What a look-up returns when there is no such user. */
-    long NOBODY = -1;
+    /** Returned by a lookup if there is no such user. */
+    long NOT_FOUND = -1;
 
-    /** Users in a range. */
+    /** Maximum number of users in the result of {@link #findFromRating}. */
     int RANGE_LIMIT = 50;
 
-    /** Which indexes it has, in a line. */
+    /** Returns a description of the indexes, on one line. */
     String indexes();
 
-    /** A user who is new. */
+    /** Inserts a new user. */
     void insert(UserRow row);
 
-    /** Another rating for a user who is there. */
-    void rate(long id, int rating, long seenMs);
+    /** Changes the rating of an existing user. */
+    void setRating(long id, int rating, long seenMs);
 
-    /** Another instance, or none, for a user who is there. */
-    void seat(long id, long instance, long seenMs);
+    /** Changes the instance of an existing user; 0 for none. */
+    void setInstance(long id, long instance, long seenMs);
 
-    /** Forget a user who is there. */
+    /** Removes an existing user. */
     void remove(long id);
 
-    /** All changes have arrived. */
+    /** Waits until all changes are applied. */
     void flush();
 
-    /** The {@link #glance} of the user with this id, or {@link #NOBODY}. */
+    /** Returns the {@link #summaryOf} of the user with an id, or {@link #NOT_FOUND}. */
     long lookUp(long id);
 
-    /** The {@link #glance} of the user with this name, or {@link #NOBODY}. */
+    /** Returns the {@link #summaryOf} of the user with a name, or {@link #NOT_FOUND}. */
     long lookUp(String name);
 
-    /** All members of a guild, in any order. */
-    void guild(long guild, Answer answer);
+    /** Finds all members of a guild, in any order. */
+    void findGuild(long guild, QueryResult result);
 
-    /** The first {@link #RANGE_LIMIT} users with this rating or a higher one, by rating, then id. */
-    void ratedFrom(int rating, Answer answer);
+    /** Finds the first {@link #RANGE_LIMIT} users with at least this rating, by rating, then id. */
+    void findFromRating(int rating, QueryResult result);
 
-    /** The users that meet it, by rating, then id. */
-    void find(Conjunction conjunction, Answer answer);
+    /** Finds the users that match a conjunction, by rating, then id. */
+    void find(ConjunctionQuery conjunction, QueryResult result);
 
-    /** Bytes in use now, of whatever kind it uses, as the process or the server sees them. */
+    /** Returns the memory in use, as the process or the server reports it. */
     long bytesUsed();
 
-    /** Bytes that it counts itself, or 0 if it does not: of few users, the heap's own comings and goings hide them. */
+    /**
+     * Returns the memory that the engine itself counts, or 0. For few users it is more accurate than the heap's size.
+     */
     default long bytesCounted()
     {
         return 0;
@@ -58,8 +60,8 @@ public interface DirectoryEngine extends AutoCloseable
     @Override
     void close();
 
-    /** What a look-up shows of a user: proof that the record itself was read. */
-    static long glance(final int rating, final long instance)
+    /** Combines two fields of a user, which proves that a lookup has read the record. */
+    static long summaryOf(final int rating, final long instance)
     {
         return instance << 12 | rating;
     }

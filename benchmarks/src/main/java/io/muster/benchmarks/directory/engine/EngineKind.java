@@ -1,5 +1,7 @@
 package io.muster.benchmarks.directory.engine;
 
+import io.muster.benchmarks.redis.RedisServer;
+
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
@@ -8,48 +10,48 @@ public enum EngineKind
 {
     /** The master's own table. */
     MUSTER("muster", MusterEngine::new, () -> true),
-    /** Collections of objects with indexes and queries. */
+    /** A collection of objects with indexes and queries. */
     CQENGINE("cqengine", CqEngine::new, () -> true),
-    /** SQL in memory. */
+    /** An SQL database in memory. */
     H2("h2", H2Engine::new, () -> true),
-    /** What one writes by hand. */
+    /** Java collections without an engine. */
     HASH_MAPS("hashMaps", HashMapsEngine::new, () -> true),
-    /** Another process on this machine. */
+    /** A server in another process on this machine. */
     REDIS("redis", RedisEngine::new, RedisServer::isInstalled);
 
     private final String key;
     private final Supplier<DirectoryEngine> maker;
-    private final BooleanSupplier isHere;
+    private final BooleanSupplier isInstalled;
 
     EngineKind(final String key, final Supplier<DirectoryEngine> maker, final BooleanSupplier isHere)
     {
         this.key = key;
         this.maker = maker;
-        this.isHere = isHere;
+        this.isInstalled = isHere;
     }
 
-    /** In the JSON, and after {@code --engines}. */
+    /** Returns the name in the JSON result and in the option {@code --engines}. */
     public String key()
     {
         return key;
     }
 
-    /** Can it be started on this machine? */
-    public boolean isHere()
+    /** True if the engine is available on this machine. */
+    public boolean isInstalled()
     {
-        return isHere.getAsBoolean();
+        return isInstalled.getAsBoolean();
     }
 
-    /** An empty one. */
+    /** Creates an empty engine. */
     public DirectoryEngine make()
     {
         return maker.get();
     }
 
     /**
-     * The engine with this key.
+     * Returns the engine with a key.
      *
-     * @throws IllegalArgumentException with a sentence for the user.
+     * @throws IllegalArgumentException with a message for the user.
      */
     public static EngineKind of(final String key)
     {

@@ -7,7 +7,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 
-/** H2 in memory: one connection, prepared statements, changes committed by the thousand. */
+/** H2 in memory, with one connection and prepared statements. A commit follows every 1,000 changes. */
 final class H2Engine implements DirectoryEngine
 {
     private static final int CHANGES_PER_COMMIT = 1_000;
@@ -32,7 +32,7 @@ final class H2Engine implements DirectoryEngine
     private final PreparedStatement byGuild;
     private final PreparedStatement byRating;
     private final PreparedStatement byAll;
-    private int changes;
+    private int updates;
 
     H2Engine()
     {
@@ -57,7 +57,7 @@ final class H2Engine implements DirectoryEngine
             byRating = connection.prepareStatement(
                 "select id from users where rating >= ? order by rating, id limit " + RANGE_LIMIT);
             byAll = connection.prepareStatement("select id from users where node = ? and state = ? " +
-                "and rating between ? and ? order by node, state, rating, id limit " + Conjunction.LIMIT);
+                "and rating between ? and ? order by node, state, rating, id limit " + ConjunctionQuery.LIMIT);
         }
         catch (final SQLException ex)
         {
@@ -79,13 +79,13 @@ final class H2Engine implements DirectoryEngine
     }
 
     @Override
-    public void rate(final long id, final int rating, final long seenMs)
+    public void setRating(final long id, final int rating, final long seenMs)
     {
         change(rate, rating, seenMs, id);
     }
 
     @Override
-    public void seat(final long id, final long instance, final long seenMs)
+    public void setInstance(final long id, final long instance, final long seenMs)
     {
         change(seat, instance, seenMs, id);
     }
@@ -102,7 +102,7 @@ final class H2Engine implements DirectoryEngine
         try
         {
             connection.commit();
-            changes = 0;
+            updates = 0;
         }
         catch (final SQLException ex)
         {
@@ -113,37 +113,37 @@ final class H2Engine implements DirectoryEngine
     @Override
     public long lookUp(final long id)
     {
-        return glance(byId, id);
+        return summaryOf(byId, id);
     }
 
     @Override
     public long lookUp(final String name)
     {
-        return glance(byName, name);
+        return summaryOf(byName, name);
     }
 
     @Override
-    public void guild(final long guild, final Answer answer)
+    public void findGuild(final long guild, final QueryResult result)
     {
-        ask(byGuild, answer, guild);
+        query(byGuild, result, guild);
     }
 
     @Override
-    public void ratedFrom(final int rating, final Answer answer)
+    public void findFromRating(final int rating, final QueryResult result)
     {
-        ask(byRating, answer, rating);
+        query(byRating, result, rating);
     }
 
     @Override
-    public void find(final Conjunction conjunction, final Answer answer)
+    public void find(final ConjunctionQuery conjunction, final QueryResult result)
     {
-        ask(byAll, answer, conjunction.node(), conjunction.state(), conjunction.low(), conjunction.high());
+        query(byAll, result, conjunction.node(), conjunction.state(), conjunction.low(), conjunction.high());
     }
 
     @Override
     public long bytesUsed()
     {
-        return Memory.heapBytes();
+        return ProcessMemory.heapBytes();
     }
 
     @Override
@@ -166,9 +166,9 @@ final class H2Engine implements DirectoryEngine
             set(statement, values);
             if (statement.executeUpdate() != 1)
             {
-                throw new IllegalStateException("one row was to be changed");
+                throw new IllegalStateException("expected to change one row");
             }
-            if (++changes == CHANGES_PER_COMMIT)
+            if (++updates == CHANGES_PER_COMMIT)
             {
                 flush();
             }
@@ -179,14 +179,14 @@ final class H2Engine implements DirectoryEngine
         }
     }
 
-    private static long glance(final PreparedStatement statement, final Object key)
+    private static long summaryOf(final PreparedStatement statement, final Object key)
     {
         try
         {
             set(statement, key);
             try (ResultSet rows = statement.executeQuery())
             {
-                return rows.next() ? DirectoryEngine.glance(rows.getInt(1), rows.getLong(2)) : NOBODY;
+                return rows.next() ? DirectoryEngine.summaryOf(rows.getInt(1), rows.getLong(2)) : NOT_FOUND;
             }
         }
         catch (final SQLException ex)
@@ -195,7 +195,7 @@ final class H2Engine implements DirectoryEngine
         }
     }
 
-    private static void ask(final PreparedStatement statement, final Answer answer, final Object... values)
+    private static void query(final PreparedStatement statement, final QueryResult result, final Object... values)
     {
         try
         {
@@ -204,7 +204,7 @@ final class H2Engine implements DirectoryEngine
             {
                 while (rows.next())
                 {
-                    answer.add(rows.getLong(1));
+                    result.add(rows.getLong(1));
                 }
             }
         }

@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Supplier;
 
-/** Objects in a hash map, and secondary maps by hand: what one writes when there is no engine. */
+/** Objects in a hash map with secondary maps: the usual code without an engine. */
 final class HashMapsEngine implements DirectoryEngine
 {
     private static final Comparator<User> BY_RATING = (one, other) ->
@@ -48,7 +48,7 @@ final class HashMapsEngine implements DirectoryEngine
     }
 
     @Override
-    public void rate(final long id, final int rating, final long seenMs)
+    public void setRating(final long id, final int rating, final long seenMs)
     {
         final User user = byId.get(id);
         final TreeSet<User> ofNode = byNode.get(user.node);
@@ -61,7 +61,7 @@ final class HashMapsEngine implements DirectoryEngine
     }
 
     @Override
-    public void seat(final long id, final long instance, final long seenMs)
+    public void setInstance(final long id, final long instance, final long seenMs)
     {
         final User user = byId.get(id);
         leave(byInstance, user.instance, user);
@@ -85,7 +85,7 @@ final class HashMapsEngine implements DirectoryEngine
     @Override
     public void flush()
     {
-        // A change is done when its call returns.
+        // Changes are synchronous.
     }
 
     @Override
@@ -101,37 +101,37 @@ final class HashMapsEngine implements DirectoryEngine
     }
 
     @Override
-    public void guild(final long guild, final Answer answer)
+    public void findGuild(final long guild, final QueryResult result)
     {
         for (final User user : byGuild.getOrDefault(guild, Set.of()))
         {
-            answer.add(user.id);
+            result.add(user.id);
         }
     }
 
     @Override
-    public void ratedFrom(final int rating, final Answer answer)
+    public void findFromRating(final int rating, final QueryResult result)
     {
         final Iterator<User> users = byRating.tailSet(User.before(rating)).iterator();
         for (int i = 0; i < RANGE_LIMIT && users.hasNext(); i++)
         {
-            answer.add(users.next().id);
+            result.add(users.next().id);
         }
     }
 
     @Override
-    public void find(final Conjunction conjunction, final Answer answer)
+    public void find(final ConjunctionQuery conjunction, final QueryResult result)
     {
         final TreeSet<User> ofNode = byNode.get(conjunction.node());
         for (final User user : ofNode == null ? List.<User>of() : ofNode.tailSet(User.before(conjunction.low())))
         {
-            if (user.rating > conjunction.high() || answer.count() == Conjunction.LIMIT)
+            if (user.rating > conjunction.high() || result.count() == ConjunctionQuery.LIMIT)
             {
                 return;
             }
             if (user.state == conjunction.state())
             {
-                answer.add(user.id);
+                result.add(user.id);
             }
         }
     }
@@ -139,18 +139,18 @@ final class HashMapsEngine implements DirectoryEngine
     @Override
     public long bytesUsed()
     {
-        return Memory.heapBytes();
+        return ProcessMemory.heapBytes();
     }
 
     @Override
     public void close()
     {
-        // The memory goes with the process.
+        // The memory is released when the process ends.
     }
 
     private static long glanceAt(final User user)
     {
-        return user == null ? NOBODY : DirectoryEngine.glance(user.rating, user.instance);
+        return user == null ? NOT_FOUND : DirectoryEngine.summaryOf(user.rating, user.instance);
     }
 
     private static <K extends Number, S extends Collection<User>> void join(
@@ -203,7 +203,7 @@ final class HashMapsEngine implements DirectoryEngine
             seenMs = row.seenMs();
         }
 
-        /** Nobody, whose place is before all users with this rating. */
+        /** Returns a key that sorts before all users with a rating. */
         private static User before(final int rating)
         {
             return new User(new UserRow(0, "", 0, (byte)0, 0, 0, 0, rating, 0, 0));

@@ -1,9 +1,9 @@
 package io.muster.benchmarks.directory.engine;
 
 import io.muster.master.engine.index.GroupIndex;
-import io.muster.master.engine.index.Indexed;
+import io.muster.master.engine.index.IndexDefinition;
 import io.muster.master.engine.index.UniqueTextIndex;
-import io.muster.master.engine.query.Page;
+import io.muster.master.engine.query.ResultPage;
 import io.muster.master.engine.query.Query;
 import io.muster.master.engine.query.Search;
 import io.muster.master.engine.slab.Field;
@@ -12,21 +12,21 @@ import io.muster.master.engine.table.Table;
 import io.muster.master.engine.table.TableDefinition;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** The master's own table. */
+/** The table of the master's own directories. */
 public final class MusterEngine implements DirectoryEngine
 {
     private static final TableDefinition USERS = new TableDefinition("users", 1, 88);
     private static final Field ID = USERS.id("id", 0, 8);
-    private static final Field RATING = USERS.number("rating", 8, 4, Indexed.Kind.SORTED);
-    /** Its slot: a master has at most 4,096 nodes. */
-    private static final Field NODE = USERS.number("node", 12, 2, Indexed.Kind.GROUP);
+    private static final Field RATING = USERS.number("rating", 8, 4, IndexDefinition.Kind.SORTED);
+    /** The slot of the node: a master has at most 4,096 nodes. */
+    private static final Field NODE = USERS.number("node", 12, 2, IndexDefinition.Kind.GROUP);
     private static final Field STATE = USERS.number("state", 14, 1);
-    private static final Field INSTANCE = USERS.number("instance", 16, 8, Indexed.Kind.GROUP);
-    private static final Field PARTY = USERS.number("party", 24, 8, Indexed.Kind.GROUP);
-    private static final Field GUILD = USERS.number("guild", 32, 8, Indexed.Kind.GROUP);
+    private static final Field INSTANCE = USERS.number("instance", 16, 8, IndexDefinition.Kind.GROUP);
+    private static final Field PARTY = USERS.number("party", 24, 8, IndexDefinition.Kind.GROUP);
+    private static final Field GUILD = USERS.number("guild", 32, 8, IndexDefinition.Kind.GROUP);
     private static final Field CREATED = USERS.number("created", 40, 8);
     private static final Field SEEN = USERS.number("seen", 48, 8);
-    private static final Field NAME = USERS.number("name", 56, 32, Indexed.Kind.UNIQUE_TEXT);
+    private static final Field NAME = USERS.number("name", 56, 32, IndexDefinition.Kind.UNIQUE_TEXT);
 
     static
     {
@@ -41,23 +41,23 @@ public final class MusterEngine implements DirectoryEngine
     private final GroupIndex guilds;
     private final UnsafeBuffer text = new UnsafeBuffer(new byte[NAME.bytes()]);
 
-    /** An empty table. */
+    /** Creates an empty table. */
     public MusterEngine()
     {
         table = newTable();
         slab = table.slab();
         search = new Search(table);
-        names = (UniqueTextIndex)table.index(Indexed.Kind.UNIQUE_TEXT, NAME);
-        guilds = (GroupIndex)table.index(Indexed.Kind.GROUP, GUILD);
+        names = (UniqueTextIndex)table.index(IndexDefinition.Kind.UNIQUE_TEXT, NAME);
+        guilds = (GroupIndex)table.index(IndexDefinition.Kind.GROUP, GUILD);
     }
 
-    /** A table like the one that is measured. */
+    /** Returns an empty table with the definition that is measured. */
     public static Table newTable()
     {
         return new Table(USERS, Slab.RECORDS_MAX);
     }
 
-    /** The table that is measured. */
+    /** Returns the table that is measured. */
     public Table table()
     {
         return table;
@@ -87,7 +87,7 @@ public final class MusterEngine implements DirectoryEngine
     }
 
     @Override
-    public void rate(final long id, final int rating, final long seenMs)
+    public void setRating(final long id, final int rating, final long seenMs)
     {
         final int slot = table.find(id);
         table.put(slot, RATING, rating);
@@ -95,7 +95,7 @@ public final class MusterEngine implements DirectoryEngine
     }
 
     @Override
-    public void seat(final long id, final long instance, final long seenMs)
+    public void setInstance(final long id, final long instance, final long seenMs)
     {
         final int slot = table.find(id);
         table.put(slot, INSTANCE, instance);
@@ -111,7 +111,7 @@ public final class MusterEngine implements DirectoryEngine
     @Override
     public void flush()
     {
-        // A change is done when its call returns.
+        // Changes are synchronous.
     }
 
     @Override
@@ -127,37 +127,37 @@ public final class MusterEngine implements DirectoryEngine
     }
 
     @Override
-    public void guild(final long guild, final Answer answer)
+    public void findGuild(final long guild, final QueryResult result)
     {
         for (int slot = guilds.first(guild); slot != Slab.NONE; slot = guilds.next(slot))
         {
-            answer.add(slab.get(slot, ID));
+            result.add(slab.get(slot, ID));
         }
     }
 
     @Override
-    public void ratedFrom(final int rating, final Answer answer)
+    public void findFromRating(final int rating, final QueryResult result)
     {
         query.reset().between(RATING, rating, Long.MAX_VALUE).orderBy(RATING).limit(RANGE_LIMIT);
-        take(search.run(query), answer);
+        take(search.run(query), result);
     }
 
     @Override
-    public void find(final Conjunction conjunction, final Answer answer)
+    public void find(final ConjunctionQuery conjunction, final QueryResult result)
     {
         query.reset()
             .equalTo(NODE, conjunction.node())
             .equalTo(STATE, conjunction.state())
             .between(RATING, conjunction.low(), conjunction.high())
             .orderBy(RATING)
-            .limit(Conjunction.LIMIT);
-        take(search.run(query), answer);
+            .limit(ConjunctionQuery.LIMIT);
+        take(search.run(query), result);
     }
 
     @Override
     public long bytesUsed()
     {
-        return Memory.heapBytes() + Memory.directBytes();
+        return ProcessMemory.heapBytes() + ProcessMemory.directBytes();
     }
 
     @Override
@@ -169,20 +169,20 @@ public final class MusterEngine implements DirectoryEngine
     @Override
     public void close()
     {
-        // The memory goes with the process.
+        // The memory is released when the process ends.
     }
 
     private long glanceAt(final int slot)
     {
-        return slot == Slab.NONE ? NOBODY :
-            DirectoryEngine.glance((int)slab.get(slot, RATING), slab.get(slot, INSTANCE));
+        return slot == Slab.NONE ? NOT_FOUND :
+            DirectoryEngine.summaryOf((int)slab.get(slot, RATING), slab.get(slot, INSTANCE));
     }
 
-    private void take(final Page page, final Answer answer)
+    private void take(final ResultPage page, final QueryResult result)
     {
         for (int i = 0; i < page.size(); i++)
         {
-            answer.add(slab.get(page.slot(i), ID));
+            result.add(slab.get(page.slot(i), ID));
         }
     }
 }

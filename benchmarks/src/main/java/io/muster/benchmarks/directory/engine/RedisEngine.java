@@ -1,5 +1,6 @@
 package io.muster.benchmarks.directory.engine;
 
+import io.muster.benchmarks.redis.RedisServer;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.Pipeline;
 import redis.clients.jedis.params.ZRangeParams;
@@ -9,10 +10,10 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Redis on loopback, modelled as its manual does: a hash a user, a hash of names, a set a group, sorted sets.
+ * Redis on loopback, modelled as its manual recommends: a hash per user, a hash of names, a set per group, sorted sets.
  * <p>
- * Changes are pipelined; those that depend on what is there are scripts, so that each is one command. Questions are one
- * round trip each. Ids in sorted sets are padded, as members with the same score are in the order of their bytes.
+ * Changes are pipelined. Those that depend on current values are scripts, so that each is one command. Each query is
+ * one round trip. Ids in sorted sets are padded, since members with the same score are sorted by their bytes.
  */
 final class RedisEngine implements DirectoryEngine
 {
@@ -48,14 +49,14 @@ final class RedisEngine implements DirectoryEngine
         return redis.call('hmget', 'user:' .. id, 'rating', 'instance')
         """;
 
-    private final RedisServer server = new RedisServer();
+    private final RedisServer server = new RedisServer(RedisServer.Persistence.NONE);
     private final Jedis client = server.connect();
     private final Pipeline pipeline = client.pipelined();
     private final String rate = client.scriptLoad(RATE);
     private final String seat = client.scriptLoad(SEAT);
     private final String remove = client.scriptLoad(REMOVE);
     private final String byName = client.scriptLoad(BY_NAME);
-    private int changes;
+    private int updates;
 
     @Override
     public String indexes()
@@ -80,14 +81,14 @@ final class RedisEngine implements DirectoryEngine
     }
 
     @Override
-    public void rate(final long id, final int rating, final long seenMs)
+    public void setRating(final long id, final int rating, final long seenMs)
     {
         pipeline.evalsha(rate, 1, "user:" + id, Integer.toString(rating), Long.toString(seenMs), padded(id));
         changed();
     }
 
     @Override
-    public void seat(final long id, final long instance, final long seenMs)
+    public void setInstance(final long id, final long instance, final long seenMs)
     {
         pipeline.evalsha(seat, 1, "user:" + id, Long.toString(instance), Long.toString(seenMs), Long.toString(id));
         changed();
@@ -110,46 +111,46 @@ final class RedisEngine implements DirectoryEngine
                 throw ex;
             }
         });
-        changes = 0;
+        updates = 0;
     }
 
     @Override
     public long lookUp(final long id)
     {
         settle();
-        return glance(client.hmget("user:" + id, "rating", "instance"));
+        return summaryOf(client.hmget("user:" + id, "rating", "instance"));
     }
 
     @Override
     public long lookUp(final String name)
     {
         settle();
-        return glance((List<?>)client.evalsha(byName, 0, name));
+        return summaryOf((List<?>)client.evalsha(byName, 0, name));
     }
 
     @Override
-    public void guild(final long guild, final Answer answer)
+    public void findGuild(final long guild, final QueryResult result)
     {
         settle();
-        client.smembers("guild:" + guild).forEach((id) -> answer.add(Long.parseLong(id)));
+        client.smembers("guild:" + guild).forEach((id) -> result.add(Long.parseLong(id)));
     }
 
     @Override
-    public void ratedFrom(final int rating, final Answer answer)
+    public void findFromRating(final int rating, final QueryResult result)
     {
         settle();
         client.zrange("rating",
             ZRangeParams.zrangeByScoreParams(rating, Double.POSITIVE_INFINITY).limit(0, RANGE_LIMIT))
-            .forEach((id) -> answer.add(Long.parseLong(id)));
+            .forEach((id) -> result.add(Long.parseLong(id)));
     }
 
     @Override
-    public void find(final Conjunction conjunction, final Answer answer)
+    public void find(final ConjunctionQuery conjunction, final QueryResult result)
     {
         settle();
         client.zrange("order:" + conjunction.node() + ":" + conjunction.state(),
-            ZRangeParams.zrangeByScoreParams(conjunction.low(), conjunction.high()).limit(0, Conjunction.LIMIT))
-            .forEach((id) -> answer.add(Long.parseLong(id)));
+            ZRangeParams.zrangeByScoreParams(conjunction.low(), conjunction.high()).limit(0, ConjunctionQuery.LIMIT))
+            .forEach((id) -> result.add(Long.parseLong(id)));
     }
 
     @Override
@@ -179,7 +180,7 @@ final class RedisEngine implements DirectoryEngine
 
     private void changed()
     {
-        if (++changes == CHANGES_PER_PIPELINE)
+        if (++updates == CHANGES_PER_PIPELINE)
         {
             flush();
         }
@@ -187,7 +188,7 @@ final class RedisEngine implements DirectoryEngine
 
     private void settle()
     {
-        if (changes > 0)
+        if (updates > 0)
         {
             flush();
         }
@@ -208,9 +209,9 @@ final class RedisEngine implements DirectoryEngine
         return fields;
     }
 
-    private static long glance(final List<?> values)
+    private static long summaryOf(final List<?> values)
     {
-        return values.get(0) == null ? NOBODY : DirectoryEngine.glance(
+        return values.get(0) == null ? NOT_FOUND : DirectoryEngine.summaryOf(
             Integer.parseInt((String)values.get(0)), Long.parseLong((String)values.get(1)));
     }
 

@@ -1,18 +1,18 @@
 package io.muster.benchmarks.directory.engine;
 
 /**
- * A user as it is put in.
+ * A user as it is inserted.
  *
- * @param id        above 0.
+ * @param id        at least 1.
  * @param name      unique, ASCII, at most 32 bytes.
- * @param node      the session node, above 0.
+ * @param node      the session node, at least 1.
  * @param state     from 1 to 4.
- * @param party     or 0.
- * @param guild     or 0.
- * @param instance  or 0.
+ * @param party     0 for none.
+ * @param guild     0 for none.
+ * @param instance  0 for none.
  * @param rating    from 0 to 3,000.
- * @param createdMs when the account was made.
- * @param seenMs    when the user was last heard of.
+ * @param createdMs time at which the account was created.
+ * @param seenMs    time of the user's last activity.
  */
 public record UserRow(
     long id,
@@ -26,19 +26,19 @@ public record UserRow(
     long createdMs,
     long seenMs)
 {
-    /** The same user with another rating. */
-    UserRow rated(final int byRating, final long atMs)
+    /** Returns a copy with another rating. */
+    UserRow rated(final int newRating, final long atMs)
     {
-        return new UserRow(id, name, node, state, party, guild, instance, byRating, createdMs, atMs);
+        return new UserRow(id, name, node, state, party, guild, instance, newRating, createdMs, atMs);
     }
 
-    /** The same user in another instance. */
-    UserRow seated(final long inInstance, final long atMs)
+    /** Returns a copy in another instance. */
+    UserRow seated(final long newInstance, final long atMs)
     {
-        return new UserRow(id, name, node, state, party, guild, inInstance, rating, createdMs, atMs);
+        return new UserRow(id, name, node, state, party, guild, newInstance, rating, createdMs, atMs);
     }
 
-    /** Users are one if their ids are: what a collection of objects needs to be quick. */
+    /** Users are equal if their ids are, which makes collections of them fast. */
     @Override
     public boolean equals(final Object other)
     {

@@ -1,7 +1,7 @@
 /**
- * What is compared: the master's table, and its peers, each behind the same few methods and with the best indexes that
- * it has for these questions.
+ * The compared engines: the master's table and its competitors, behind a common interface. Each has the best indexes
+ * that it offers for the queries.
  * <p>
- * One engine lives in a process, owned by its main thread.
+ * A process has one engine, owned by its main thread.
  */
 package io.muster.benchmarks.directory.engine;

@@ -11,10 +11,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/** All engines' numbers side by side, as a table for people and as JSON. */
+/** The results of all engines side by side, as a table and as JSON. */
 public final class DirectoryReport
 {
-    private static final String OURS = "muster";
+    private static final String MUSTER = "muster";
     private static final int DIGITS = 5;
     private static final Map<String, String> ROWS = new LinkedHashMap<>();
 
@@ -32,119 +32,123 @@ public final class DirectoryReport
         ROWS.put("bytesAllocatedPerOperation", "bytes allocated per operation");
     }
 
-    private static final Map<String, String> OWN_ROWS = new LinkedHashMap<>();
+    private static final Map<String, String> MUSTER_ROWS = new LinkedHashMap<>();
 
     static
     {
-        OWN_ROWS.put("snapshotMBPerSecond", "snapshot, MB/s");
-        OWN_ROWS.put("snapshotPauseMs", "pause of a snapshot, ms");
-        OWN_ROWS.put("restoreMBPerSecond", "restore, MB/s");
-        OWN_ROWS.put("restoreSeconds", "restore, s");
-        OWN_ROWS.put("bytesPerMasterUser", "bytes per user of the master's own directory");
-        OWN_ROWS.put("snapshotPauseMsFor10M", "pause of a snapshot of 10 million users, ms");
-        OWN_ROWS.put("restoreSecondsFor10M", "restore of 10 million users, s");
-        OWN_ROWS.put("gibibytesFor10M", "10 million users, GiB");
-        OWN_ROWS.put("worstCommandMs", "worst single command, shortest of 3 times, ms");
-        OWN_ROWS.put("worstCommandAtWorstMs", "worst single command, longest of 3 times, ms");
-        OWN_ROWS.put("worstOfNothingMs", "worst of doing nothing for as long, ms");
+        MUSTER_ROWS.put("snapshotMBPerSecond", "snapshot, MB/s");
+        MUSTER_ROWS.put("snapshotPauseMs", "longest wait of a change in a snapshot, ms");
+        MUSTER_ROWS.put("restoreMBPerSecond", "restore, MB/s");
+        MUSTER_ROWS.put("restoreSeconds", "restore, s");
+        MUSTER_ROWS.put("bytesPerMasterUser", "bytes per user of the master's own directory");
+        MUSTER_ROWS.put("snapshotPauseMsFor10M", "the same with 10 million users, ms");
+        MUSTER_ROWS.put("restoreSecondsFor10M", "restore of 10 million users, s");
+        MUSTER_ROWS.put("gibibytesFor10M", "10 million users, GiB");
+        MUSTER_ROWS.put("worstCommandMs", "worst single command, shortest of 3 times, ms");
+        MUSTER_ROWS.put("worstCommandAtWorstMs", "worst single command, longest of 3 times, ms");
+        MUSTER_ROWS.put("worstOfNothingMs", "longest pause of the machine meanwhile, ms");
     }
 
     private final int users;
-    private final Map<String, Numbers> engines;
+    private final Map<String, EngineMeasurements> engines;
 
-    /** @param engines by their keys, in the order of the columns. */
-    public DirectoryReport(final int users, final Map<String, Numbers> engines)
+    /** @param engines by key, in the order of the columns. */
+    public DirectoryReport(final int users, final Map<String, EngineMeasurements> engines)
     {
         this.users = users;
         this.engines = engines;
     }
 
-    /** The table, and the bars below it. */
+    /** Prints the table, and the targets below it. */
     public void print(final PrintStream out)
     {
         out.printf(Locale.ROOT, "%n%n%,-31d", users);
         engines.keySet().forEach((name) -> out.printf(Locale.ROOT, "%20s", name));
         out.println();
-        ROWS.forEach((key, words) -> printRow(out, key, words));
-        final Numbers ours = engines.get(OURS);
-        if (ours != null)
+        ROWS.forEach((key, label) -> printRow(out, key, label));
+        final EngineMeasurements muster = engines.get(MUSTER);
+        if (muster != null)
         {
             out.println();
-            OWN_ROWS.forEach((key, words) ->
+            MUSTER_ROWS.forEach((key, label) ->
             {
-                if (!Double.isNaN(ours.get(key)))
+                if (!Double.isNaN(muster.get(key)))
                 {
-                    out.printf(Locale.ROOT, "%-46s %12s%n", words, Bar.number(ours.get(key)));
+                    out.printf(Locale.ROOT, "%-46s %12s%n", label, PerformanceTarget.number(muster.get(key)));
                 }
             });
         }
         printBars(out);
-        printWhat(out);
+        printNotes(out);
     }
 
-    private void printRow(final PrintStream out, final String key, final String words)
+    private void printRow(final PrintStream out, final String key, final String label)
     {
-        out.printf(Locale.ROOT, "%-31s", words);
-        final double ours = engines.containsKey(OURS) ? engines.get(OURS).get(key) : Double.NaN;
-        engines.forEach((name, numbers) ->
+        out.printf(Locale.ROOT, "%-31s", label);
+        final double muster = engines.containsKey(MUSTER) ? engines.get(MUSTER).get(key) : Double.NaN;
+        engines.forEach((name, measurements) ->
         {
-            final double value = numbers.get(key);
-            final String ratio = name.equals(OURS) || Double.isNaN(value) || Double.isNaN(ours) || ours == 0 ? "" :
-                String.format(Locale.ROOT, " (%s x)", Bar.number(value / ours));
-            out.printf(Locale.ROOT, "%20s", Bar.number(value) + ratio);
+            final double value = measurements.get(key);
+            final boolean hasRatio =
+                !name.equals(MUSTER) && !Double.isNaN(value) && !Double.isNaN(muster) && muster != 0;
+            final String ratio = hasRatio ? String.format(Locale.ROOT, " (%s x)",
+                PerformanceTarget.number(value / muster)) : "";
+            out.printf(Locale.ROOT, "%20s", PerformanceTarget.number(value) + ratio);
         });
         out.println();
     }
 
     private void printBars(final PrintStream out)
     {
-        final List<Bar> bars = Bar.all(engines);
-        if (!bars.isEmpty())
+        final List<PerformanceTarget> targets = PerformanceTarget.all(engines);
+        if (!targets.isEmpty())
         {
             out.println();
-            bars.forEach((bar) -> out.printf(
-                Locale.ROOT, "%-58s %12s  %s%n", bar.sentence(), bar.measured(), bar.isHeld() ? "ok" : "MISSED"));
+            targets.forEach((target) -> out.printf(
+                Locale.ROOT, "%-58s %12s  %s%n",
+                target.sentence(), target.measured(), target.isMet() ? "ok" : "MISSED"));
         }
     }
 
-    private void printWhat(final PrintStream out)
+    private void printNotes(final PrintStream out)
     {
         out.printf(Locale.ROOT, """
 
-            In brackets: a peer's number as a multiple of ours. All engines gave the same answers to all questions,
-            before and after they were changed; each ran in a process of its own, in one thread, on %d processors.
+            In brackets: the value as a multiple of muster's. All engines gave the same results for all queries, before
+            and after the updates. Each ran in its own process with one thread, on %d processors.
             Range: the first 50 by rating, then id, from a rating on. Conjunction: node = n, state = s, rating from a to
-            b; the first 20 by rating, then id. Redis is asked over loopback, one round trip a question, and its
+            b; the first 20 by rating, then id. Redis is used over loopback, with one round trip per query, and its
             changes are pipelined by 500. Indexes:
             """, Runtime.getRuntime().availableProcessors());
-        engines.forEach((name, numbers) -> out.printf(Locale.ROOT, "  %-9s %s%n", name, numbers.missing() == null ?
-            numbers.indexes() : "NOT MEASURED: " + numbers.missing()));
+        engines.forEach((name, measurements) -> out.printf(Locale.ROOT, "  %-9s %s%n", name,
+            measurements.missing() == null ?
+            measurements.indexes() : "NOT MEASURED: " + measurements.missing()));
     }
 
-    /** An object an engine, the run and the bars beside them. */
+    /** Returns the results of each engine, the properties of the run, and the targets. */
     public ObjectNode json()
     {
         final ObjectMapper mapper = new ObjectMapper();
         final ObjectNode root = mapper.createObjectNode();
-        engines.forEach((name, numbers) -> root.set(name, jsonOf(numbers, mapper)));
+        engines.forEach((name, measurements) -> root.set(name, jsonOf(measurements, mapper)));
         root.putObject("run")
             .put("users", users)
             .put("processors", Runtime.getRuntime().availableProcessors())
             .put("java", System.getProperty("java.version"));
-        final ObjectNode bars = root.putObject("bars");
-        Bar.all(engines).forEach((bar) -> bars.put(bar.sentence(), (bar.isHeld() ? "ok: " : "missed: ") +
-            bar.measured()));
+        final ObjectNode targets = root.putObject("bars");
+        PerformanceTarget.all(engines).forEach((target) ->
+            targets.put(target.sentence(), (target.isMet() ? "ok: " : "missed: ") + target.measured()));
         return root;
     }
 
-    private static ObjectNode jsonOf(final Numbers numbers, final ObjectMapper mapper)
+    private static ObjectNode jsonOf(final EngineMeasurements measurements, final ObjectMapper mapper)
     {
         final ObjectNode json = mapper.createObjectNode();
-        if (numbers.missing() != null)
+        if (measurements.missing() != null)
         {
-            return json.put("missing", numbers.missing());
+            return json.put("missing", measurements.missing());
         }
-        numbers.all().properties().forEach((field) ->
+        measurements.all().properties().forEach((field) ->
         {
             if (field.getValue().isNull())
             {
@@ -155,7 +159,8 @@ public final class DirectoryReport
                 json.put(field.getKey(), rounded(field.getValue().asDouble()));
             }
         });
-        return json.put("indexes", numbers.indexes()).put("answers", Long.toHexString(numbers.answersSum()));
+        return json.put("indexes", measurements.indexes()).put("answers",
+            Long.toHexString(measurements.resultsChecksum()));
     }
 
     private static double rounded(final double value)

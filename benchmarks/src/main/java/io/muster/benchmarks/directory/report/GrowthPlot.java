@@ -8,7 +8,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 
-/** What each operation of ours costs at each size, drawn with both axes logarithmic: flat is the goal. */
+/** Plots the cost of each operation by number of users. Both axes are logarithmic, so a flat line is ideal. */
 public final class GrowthPlot
 {
     private static final int WIDTH = 860;
@@ -25,21 +25,21 @@ public final class GrowthPlot
         "insert", "update", "look up by id", "first 50 of a range", "conjunction, first 20");
 
     private final StringBuilder svg = new StringBuilder();
-    private final Numbers numbers;
+    private final EngineMeasurements measurements;
     private final double low;
     private final double high;
 
-    /** @param numbers with keys of {@link Growth}. */
-    public GrowthPlot(final Numbers numbers)
+    /** @param measurements with keys of {@link GrowthKeys}. */
+    public GrowthPlot(final EngineMeasurements measurements)
     {
-        this.numbers = numbers;
+        this.measurements = measurements;
         double least = Double.MAX_VALUE;
         double most = 0;
-        for (final String operation : Growth.OPERATIONS)
+        for (final String operation : GrowthKeys.OPERATIONS)
         {
             for (int size = SIZE_MIN; size <= SIZE_MAX; size *= 10)
             {
-                final double ns = numbers.get(Growth.key(operation, size));
+                final double ns = measurements.get(GrowthKeys.key(operation, size));
                 least = Double.isNaN(ns) ? least : Math.min(least, ns);
                 most = Double.isNaN(ns) ? most : Math.max(most, ns);
             }
@@ -48,7 +48,7 @@ public final class GrowthPlot
         high = Math.ceil(Math.log10(most));
     }
 
-    /** Draw it into a file, whose folder is made if it is not there. */
+    /** Writes the plot to a file, and creates its directory if necessary. */
     public void write(final Path file) throws IOException
     {
         begin();
@@ -68,9 +68,9 @@ public final class GrowthPlot
             "font-family=\"Helvetica, Arial, sans-serif\">%n", WIDTH, HEIGHT, WIDTH, HEIGHT);
         add("<rect width=\"%d\" height=\"%d\" fill=\"#ffffff\"/>%n", WIDTH, HEIGHT);
         add("<text x=\"%d\" y=\"36\" font-size=\"19\" fill=\"#1a1a1a\">%s</text>%n",
-            LEFT, "The directory engine: what an operation costs as users grow");
+            LEFT, "The directory engine: cost of an operation by number of users");
         text(LEFT, 58, "start", "#5a5a5a", "nanoseconds per operation, one thread, both axes logarithmic; " +
-            "flat is the goal");
+            "a flat line is ideal");
         text((LEFT + RIGHT) / 2, BOTTOM + 48, "middle", "#5a5a5a", "users in the directory");
     }
 
@@ -90,11 +90,11 @@ public final class GrowthPlot
         }
     }
 
-    /** Each line has its name at its end; names that would overlap are moved apart. */
+    /** Draws each line with its label at the end. Labels that would overlap are moved apart. */
     private void lines()
     {
         final List<Label> labels = new ArrayList<>();
-        for (int i = 0; i < Growth.OPERATIONS.size(); i++)
+        for (int i = 0; i < GrowthKeys.OPERATIONS.size(); i++)
         {
             line(i, labels);
         }
@@ -115,7 +115,7 @@ public final class GrowthPlot
         double lastNs = Double.NaN;
         for (int size = SIZE_MIN; size <= SIZE_MAX; size *= 10)
         {
-            final double ns = numbers.get(Growth.key(Growth.OPERATIONS.get(operation), size));
+            final double ns = measurements.get(GrowthKeys.key(GrowthKeys.OPERATIONS.get(operation), size));
             if (!Double.isNaN(ns))
             {
                 points.append(String.format(Locale.ROOT, "%.1f,%.1f ", x(size), y(ns)));

@@ -1,6 +1,6 @@
 /**
- * What was measured, and how it is shown: as a table with its bars, as JSON, and as a plot.
+ * The results of measurements, and their presentation as a table with targets, as JSON, and as a plot.
  * <p>
- * Used by the main thread alone.
+ * Used only by the main thread.
  */
 package io.muster.benchmarks.directory.report;

@@ -1,13 +1,13 @@
 package io.muster.benchmarks.directory.workload;
 
 import io.muster.benchmarks.directory.engine.UserRow;
-import io.muster.master.engine.slab.Mix;
+import io.muster.master.engine.slab.Hash64;
 
 /**
- * The users of a benchmark, made from a seed: each can be made again at any time, so none has to be kept.
+ * The users of a benchmark. They are generated from a seed on demand, so none has to be stored.
  * <p>
- * 10,000 users a session node; a quarter of them in parties of about 4, 60 % in guilds of about 100, 30 % in instances
- * of about 10; ratings in a bell from 0 to 3,000; four states, of 40, 30, 20 and 10 %.
+ * There are 10,000 users per session node. A quarter is in parties of about 4, 60 % in guilds of about 100, and 30 % in
+ * instances of about 10. Ratings from 0 to 3,000 have a bell curve. The four states have shares of 40, 30, 20 and 10 %.
  */
 public final class Population
 {
@@ -27,20 +27,20 @@ public final class Population
     private final int users;
     private final int nodes;
 
-    /** So many users. */
+    /** Creates a population of the given size. */
     public Population(final int users)
     {
         this.users = users;
         nodes = Math.max(NODES_MIN, users / USERS_PER_NODE);
     }
 
-    /** How many. */
+    /** Returns the number of users. */
     public int users()
     {
         return users;
     }
 
-    /** The user with a number from 0. */
+    /** Returns the user with a number from 0. */
     public UserRow row(final int number)
     {
         final long hash = hash(number, 0);
@@ -57,13 +57,13 @@ public final class Population
             EPOCH_MS + (1L << 30) + share(hash(number, 10), 1 << 30));
     }
 
-    /** Ids count up, as the master's do. */
+    /** Returns the id of a user. Ids are sequential, as the master's are. */
     public long id(final int number)
     {
         return number + 1L;
     }
 
-    /** From 7 to 20 letters and digits. */
+    /** Returns the name of a user: 7 to 20 letters and digits. */
     public String name(final int number)
     {
         final long hash = hash(number, 11);
@@ -72,30 +72,30 @@ public final class Population
             Integer.toString(number + 46_656, Character.MAX_RADIX);
     }
 
-    /** An instance, picked by a hash. */
+    /** Returns an instance, selected by a hash. */
     long instance(final long hash)
     {
         return 1 + share(hash, users / 10 * 3 / INSTANCE_SIZE + 1);
     }
 
-    /** A rating, picked by a hash. */
+    /** Returns a rating, selected by a hash. */
     static int rating(final long hash)
     {
         int sum = 0;
         for (int part = 0; part < 4; part++)
         {
-            sum += share(Mix.of(hash, part), RATING_PART + 1);
+            sum += share(Hash64.of(hash, part), RATING_PART + 1);
         }
         return sum;
     }
 
-    /** The same for the same two numbers, in every run. */
-    static long hash(final long number, final long question)
+    /** Returns a hash of two numbers, the same in every run. */
+    static long hash(final long number, final long purpose)
     {
-        return Mix.of(SEED + question, number);
+        return Hash64.of(SEED + purpose, number);
     }
 
-    /** From 0 to below a bound. */
+    /** Returns a number from 0 to {@code bound} - 1, selected by a hash. */
     static int share(final long hash, final int bound)
     {
         return (int)((hash >>> 33) * bound >>> 31);

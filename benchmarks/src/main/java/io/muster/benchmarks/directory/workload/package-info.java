@@ -1,6 +1,6 @@
 /**
- * Who the users are, what is asked about them, and what becomes of them: the same for every engine.
+ * The workload, the same for every engine: the users, the queries and the updates.
  * <p>
- * Made and used by the main thread of each process.
+ * Created and used by the main thread of each process.
  */
 package io.muster.benchmarks.directory.workload;

@@ -1,10 +1,10 @@
 /**
- * The sample games from a player's side: moves to make, and evidence of what became of them.
+ * The sample games from the view of a player: strategies, and checks of the inputs that the games have applied.
  * <pre>
- *   SimulatedPlayer ──► Play ──► Player.input
- *                         └──► evidence: what was sent, against what the game shows
+ *   SimulatedPlayer ──► GameStrategy ──► Player.input
+ *                            └──► comparison of the sent inputs with the outputs
  * </pre>
- * Hears and says the payloads of schema 902. Owned by the thread that polls the crowd; never asks a server what
- * happened to an input, for that is what is judged here.
+ * Receives and sends the payloads of schema 902. Owned by the thread that polls the simulated players. The checks never
+ * query a server, since the servers are under test.
  */
 package io.muster.client.simulation.games;

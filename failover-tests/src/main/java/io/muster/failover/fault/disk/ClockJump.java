@@ -1,24 +1,33 @@
 package io.muster.failover.fault.disk;
 
+import io.muster.console.local.ProcessKind;
 import io.muster.console.local.LocalNode;
+import io.muster.console.local.NodeStatus;
 import io.muster.failover.fault.Fault;
-import io.muster.failover.fault.VoidException;
-import io.muster.failover.fault.ground.FaultyCluster;
-import io.muster.failover.fault.ground.Interposer;
-import io.muster.failover.fault.ground.Need;
+import io.muster.failover.fault.IneffectiveFaultException;
+import io.muster.failover.fault.environment.FaultyCluster;
+import io.muster.failover.fault.environment.Interposer;
+import io.muster.failover.fault.environment.FaultRequirement;
 import io.muster.node.Await;
+import io.muster.node.error.ErrorCode;
 
+import java.util.List;
 import java.util.Set;
 
 /**
- * Wall clocks are wrong: that of the leader jumps while it runs; then a master that was restarted with a clock of
- * tomorrow leads, and dies. Aeron's clocks go on from the start of a process, so only the second gets into the log.
+ * Sets wall clocks wrong. First the leader's clock jumps while it runs. Then a master that was restarted with its clock
+ * a day ahead leads, and crashes. Aeron's clocks count from the start of a process, so only the second reaches the log.
  */
 public final class ClockJump implements Fault
 {
     private static final long HOUR_MS = 3_600_000;
     private static final long DAY_MS = 24 * HOUR_MS;
-    private static final long STAYS_MS = 2_000;
+    private static final long SHIFT_MS = 2_000;
+    /** A follower compares its clock with the time of the log for a second before it knows the difference. */
+    private static final long FOLLOWS_MS = 3_000;
+    private static final long WARNING_MAX_MS = 10_000;
+    /** Several times the lease of a node. */
+    private static final long EXPIRY_MAX_MS = 20_000;
     private static final int ELECTIONS_MAX = 10;
 
     @Override
@@ -28,58 +37,92 @@ public final class ClockJump implements Fault
     }
 
     @Override
-    public String sentence()
+    public String description()
     {
-        return "the leader's wall clock jumps by hours; then a master whose clock is a day ahead leads, and dies";
+        return "the leader's wall clock jumps by hours; then a master whose clock is a day ahead leads, and crashes";
     }
 
     @Override
-    public Set<Need> needs()
+    public Set<FaultRequirement> requirements()
     {
-        return Set.of(Need.COMPILER);
+        return Set.of(FaultRequirement.COMPILER);
     }
 
     @Override
-    public String strike(final FaultyCluster cluster)
+    public List<String> expectedLogLines()
+    {
+        return List.of("muster: " + ErrorCode.CLOCK_DIFFERS.code() + " .*");
+    }
+
+    @Override
+    public String inject(final FaultyCluster cluster)
     {
         final LocalNode leader = cluster.awaitLeader();
         final Interposer interposer = cluster.interposer();
-        final long before = interposer.hits(leader);
+        final long before = interposer.alteredCalls(leader);
         for (final long ms : new long[]{HOUR_MS, -HOUR_MS, 0})
         {
-            cluster.told();
+            cluster.notifyPlayers();
             interposer.shiftClock(leader, ms);
-            Await.pass(STAYS_MS);
+            Await.delay(SHIFT_MS);
         }
-        final long hits = interposer.hits(leader) - before;
-        VoidException.unless(hits > 0, leader + " did not look at its clock");
-        cluster.restartIfEnded(leader);
-        final LocalNode ahead = letLeadADayAhead(cluster);
-        return leader + " looked " + hits + " times at a wrong clock, and " + ahead + " led a day ahead";
+        final long hits = interposer.alteredCalls(leader) - before;
+        IneffectiveFaultException.unless(hits > 0, leader + " did not read its clock");
+        cluster.restartIfStopped(leader);
+        final LocalNode ahead = restartADayAhead(cluster);
+        final long warnings = cluster.errors(ahead, ErrorCode.CLOCK_DIFFERS);
+        elect(cluster, ahead);
+        if (!Await.within(WARNING_MAX_MS, () -> cluster.errors(ahead, ErrorCode.CLOCK_DIFFERS) > warnings))
+        {
+            cluster.addViolation(ahead + " leads with a clock a day ahead, and logs no warning");
+        }
+        cluster.kill(ahead);
+        interposer.shiftClock(ahead, 0);
+        cluster.awaitLeaderOtherThan(ahead);
+        cluster.restart(ahead);
+        checkThatLeasesExpire(cluster);
+        return leader + " read a wrong clock " + hits + " times, and " + ahead + " led a day ahead";
     }
 
-    /** Leases and grace times must neither expire under its timestamps nor stand still after them. */
-    private static LocalNode letLeadADayAhead(final FaultyCluster cluster)
+    private static LocalNode restartADayAhead(final FaultyCluster cluster)
     {
-        final LocalNode ahead = cluster.others(cluster.awaitLeader()).get(0);
-        cluster.kill(ahead);
-        cluster.interposer().shiftClock(ahead, DAY_MS);
-        cluster.restart(ahead);
+        final LocalNode follower = cluster.others(cluster.awaitLeader()).get(0);
+        cluster.kill(follower);
+        cluster.interposer().shiftClock(follower, DAY_MS);
+        cluster.restart(follower);
+        cluster.awaitAllHealthy();
+        Await.delay(FOLLOWS_MS);
+        return follower;
+    }
+
+    /** Kills leaders until the given master is elected. */
+    private static void elect(final FaultyCluster cluster, final LocalNode master)
+    {
         LocalNode leader = cluster.awaitLeader();
-        for (int i = 0; i < ELECTIONS_MAX && !leader.equals(ahead); i++)
+        for (int i = 0; i < ELECTIONS_MAX && !leader.equals(master); i++)
         {
-            cluster.awaitWhole();
             cluster.kill(leader);
             final LocalNode next = cluster.awaitLeaderOtherThan(leader);
             cluster.restart(leader);
+            cluster.awaitAllHealthy();
             leader = next;
         }
-        VoidException.unless(leader.equals(ahead), ahead + " was never elected");
-        Await.pass(STAYS_MS);
-        cluster.kill(ahead);
-        cluster.interposer().shiftClock(ahead, 0);
-        cluster.awaitLeaderOtherThan(ahead);
-        cluster.restart(ahead);
-        return ahead;
+        IneffectiveFaultException.unless(leader.equals(master), master + " was never elected");
+    }
+
+    /** Checks that the time of the log passes although its timestamps are a day behind earlier ones. */
+    private static void checkThatLeasesExpire(final FaultyCluster cluster)
+    {
+        cluster.awaitAllHealthy();
+        final LocalNode leader = cluster.awaitLeader();
+        final LocalNode game = cluster.processes().nodes(ProcessKind.GAME).get(0);
+        final long nodes = cluster.counter(leader, NodeStatus.NODES);
+        cluster.kill(game);
+        if (!Await.within(EXPIRY_MAX_MS, () -> cluster.counter(leader, NodeStatus.NODES) == nodes - 1))
+        {
+            cluster.addViolation("the lease of " + game +
+                " does not expire after a leader whose clock was a day ahead");
+        }
+        cluster.restart(game);
     }
 }

@@ -1,11 +1,11 @@
 package io.muster.failover.fault.disk;
 
 import io.muster.console.local.ClusterPlan;
-import io.muster.console.local.Kind;
+import io.muster.console.local.ProcessKind;
 import io.muster.console.local.LocalNode;
 import io.muster.failover.fault.Fault;
-import io.muster.failover.fault.VoidException;
-import io.muster.failover.fault.ground.FaultyCluster;
+import io.muster.failover.fault.IneffectiveFaultException;
+import io.muster.failover.fault.environment.FaultyCluster;
 import io.muster.node.Await;
 
 import java.nio.file.Path;
@@ -14,13 +14,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A file of a standby that is not as it was written when it starts again. It has to refuse, with a code, or come back
- * with the same state as the others; one that refused is given an empty disk, as an operator would.
+ * Corrupts a file of a follower that is down. After the restart the follower must exit with an error code, or recover
+ * to the state of the others. One that exits is restarted with an empty disk, as an operator would do.
  */
 public final class Corruption implements Fault
 {
-    /** Which file, and what becomes of it. */
-    public enum What
+    /** The file that is corrupted, and how. */
+    public enum CorruptionKind
     {
         LOG_FLIP("log-flip", ".rec", true, false),
         LOG_TRUNCATED("log-truncated", ".rec", false, false),
@@ -31,14 +31,14 @@ public final class Corruption implements Fault
         RECORDING_LOG_TRUNCATED("recording-log-truncated", "recording.log", false, false),
         VOTES_FLIP("votes-flip", "node-state.dat", true, false);
 
-        private final String word;
+        private final String name;
         private final String end;
         private final boolean isFlip;
         private final boolean isOfSnapshot;
 
-        What(final String word, final String end, final boolean isFlip, final boolean isOfSnapshot)
+        CorruptionKind(final String name, final String end, final boolean isFlip, final boolean isOfSnapshot)
         {
-            this.word = word;
+            this.name = name;
             this.end = end;
             this.isFlip = isFlip;
             this.isOfSnapshot = isOfSnapshot;
@@ -50,39 +50,39 @@ public final class Corruption implements Fault
     private static final long BACK_MS = 60_000;
     private static final long DOWN_MS = 500;
 
-    private final What what;
+    private final CorruptionKind kind;
     private final long seed = System.nanoTime();
-    private final Damage damage = new Damage(seed);
+    private final FileCorruptor corruptor = new FileCorruptor(seed);
 
-    public Corruption(final What what)
+    public Corruption(final CorruptionKind kind)
     {
-        this.what = what;
+        this.kind = kind;
     }
 
     @Override
     public String name()
     {
-        return what.word;
+        return kind.name;
     }
 
     @Override
-    public String sentence()
+    public String description()
     {
-        return (what.isFlip ? "a bit flipped in " : "the second half cut off of ") +
-            (what.isOfSnapshot ? "a snapshot" : "*" + what.end) + " of a standby that is down";
+        return (kind.isFlip ? "a bit flipped in " : "the second half removed from ") +
+            (kind.isOfSnapshot ? "a snapshot" : "*" + kind.end) + " of a follower that is down";
     }
 
     @Override
     public void prepare(final ClusterPlan plan)
     {
-        if (what.isOfSnapshot)
+        if (kind.isOfSnapshot)
         {
-            plan.with(Kind.MASTER, "master.snapshotInterval", "3s");
+            plan.with(ProcessKind.MASTER, "master.snapshotInterval", "3s");
         }
     }
 
     @Override
-    public List<String> announced()
+    public List<String> expectedLogLines()
     {
         return List.of(
             "muster: M01(3\\d|41) .*",
@@ -90,30 +90,30 @@ public final class Corruption implements Fault
     }
 
     @Override
-    public String strike(final FaultyCluster cluster)
+    public String inject(final FaultyCluster cluster)
     {
         final LocalNode node = cluster.others(cluster.awaitLeader()).get(0);
-        if (what.isOfSnapshot)
+        if (kind.isOfSnapshot)
         {
-            VoidException.unless(
-                Await.holds(BACK_MS, () -> cluster.number(node, SNAPSHOTS) > 0), node + " has taken no snapshot");
+            IneffectiveFaultException.unless(
+                Await.within(BACK_MS, () -> cluster.counter(node, SNAPSHOTS) > 0), node + " has taken no snapshot");
         }
         cluster.kill(node);
-        Await.pass(DOWN_MS);
-        final Path file = what.isOfSnapshot ? Damage.lastRecording(cluster.folder(node)) :
-            Damage.largest(cluster.folder(node), what.end);
-        VoidException.unless(file != null, "there is no " + what.end);
-        final String done = (what.isFlip ? damage.flip(file) : damage.truncate(file)) + ", seed " + seed;
+        Await.delay(DOWN_MS);
+        final Path file = kind.isOfSnapshot ? FileCorruptor.lastRecording(cluster.directory(node)) :
+            FileCorruptor.largest(cluster.directory(node), kind.end);
+        IneffectiveFaultException.unless(file != null, "there is no file " + kind.end);
+        final String result = (kind.isFlip ? corruptor.flip(file) : corruptor.truncate(file)) + ", seed " + seed;
         cluster.restart(node);
-        return done + "; " + node + " " + outcome(cluster, node);
+        return result + "; " + node + " " + outcome(cluster, node);
     }
 
     private static String outcome(final FaultyCluster cluster, final LocalNode node)
     {
-        final boolean decided = Await.holds(BACK_MS, () -> !node.isAlive() || cluster.isHealthy(node));
+        final boolean decided = Await.within(BACK_MS, () -> !node.isAlive() || cluster.isHealthy(node));
         if (node.isAlive() && decided)
         {
-            return "came back";
+            return "recovered";
         }
         if (node.isAlive())
         {
@@ -121,14 +121,14 @@ public final class Corruption implements Fault
         }
         final Matcher refusal = REFUSAL.matcher(node.logText());
         final boolean hasRefused = decided && refusal.find();
-        final String how = hasRefused ? "refused with " + refusal.group(1) :
-            decided ? "ended without a code" : "neither came back nor refused within a minute";
+        final String outcome = hasRefused ? "exited with " + refusal.group(1) :
+            decided ? "exited without a code" : "neither recovered nor exited within a minute";
         if (!hasRefused)
         {
-            cluster.blame(node + " " + how);
+            cluster.addViolation(node + " " + outcome);
         }
         cluster.wipe(node);
         cluster.restart(node);
-        return how;
+        return outcome;
     }
 }

@@ -1,17 +1,17 @@
 package io.muster.failover.fault.disk;
 
 import io.muster.console.local.ClusterPlan;
-import io.muster.console.local.Kind;
+import io.muster.console.local.ProcessKind;
 import io.muster.console.local.LocalNode;
 import io.muster.failover.fault.Fault;
-import io.muster.failover.fault.VoidException;
-import io.muster.failover.fault.ground.FaultyCluster;
+import io.muster.failover.fault.IneffectiveFaultException;
+import io.muster.failover.fault.environment.FaultyCluster;
 import io.muster.node.Await;
 
 import java.util.List;
 import java.util.Locale;
 
-/** A standby whose disk was replaced by an empty one, and which has to come back by itself within a minute. */
+/** Replaces the disk of a follower by an empty one; it must recover by itself within a minute. */
 public final class EmptyDisk implements Fault
 {
     private static final long BACK_MS = 60_000;
@@ -19,7 +19,7 @@ public final class EmptyDisk implements Fault
 
     private final boolean isPurged;
 
-    /** @param isPurged whether the others do not have the beginning of the log any more. */
+    /** @param isPurged true if the others have purged the beginning of the log. */
     public EmptyDisk(final boolean isPurged)
     {
         this.isPurged = isPurged;
@@ -32,10 +32,10 @@ public final class EmptyDisk implements Fault
     }
 
     @Override
-    public String sentence()
+    public String description()
     {
-        return "a standby comes back with an empty disk" +
-            (isPurged ? ", when the others have purged the beginning of the log" : "");
+        return "a follower restarts with an empty disk" +
+            (isPurged ? ", and the others have purged the beginning of the log" : "");
     }
 
     @Override
@@ -43,38 +43,39 @@ public final class EmptyDisk implements Fault
     {
         if (isPurged)
         {
-            plan.with(Kind.MASTER, "master.snapshotInterval", "3s").with(Kind.MASTER, "master.keepSnapshots", "1")
-                .with(Kind.MASTER, "master.logTerm", "64k").with(Kind.MASTER, "master.segment", "64k");
+            plan.with(ProcessKind.MASTER, "master.snapshotInterval", "3s").with(ProcessKind.MASTER,
+                "master.keepSnapshots", "1")
+                .with(ProcessKind.MASTER, "master.logTerm", "64k").with(ProcessKind.MASTER, "master.segment", "64k");
         }
     }
 
-    /** That there is nothing on the disk, and where the copy comes from. */
+    /** Lines about the empty disk, and about the source of the copy. */
     @Override
-    public List<String> announced()
+    public List<String> expectedLogLines()
     {
         return List.of("muster: M013[79] .*");
     }
 
     @Override
-    public String strike(final FaultyCluster cluster)
+    public String inject(final FaultyCluster cluster)
     {
         final LocalNode leader = cluster.awaitLeader();
         final LocalNode node = cluster.others(leader).get(0);
         if (isPurged)
         {
-            VoidException.unless(
-                Await.holds(BACK_MS, () -> cluster.number(leader, PURGED) > 0), leader + " has purged nothing");
+            IneffectiveFaultException.unless(
+                Await.within(BACK_MS, () -> cluster.counter(leader, PURGED) > 0), leader + " has purged nothing");
         }
         cluster.kill(node);
         final long bytes = cluster.wipe(node);
         final long beganNs = System.nanoTime();
         cluster.restart(node);
-        final boolean isBack = Await.holds(BACK_MS, () -> cluster.isHealthy(node));
+        final boolean isBack = Await.within(BACK_MS, () -> cluster.isHealthy(node));
         final long tookMs = (System.nanoTime() - beganNs) / 1_000_000;
         if (!isBack)
         {
-            throw new IllegalStateException(node + " did not come back within a minute from an empty disk");
+            throw new IllegalStateException(node + " did not recover within a minute from an empty disk");
         }
-        return String.format(Locale.ROOT, "%,d bytes of %s are gone; it was back after %,d ms", bytes, node, tookMs);
+        return String.format(Locale.ROOT, "%,d bytes of %s deleted; it recovered after %,d ms", bytes, node, tookMs);
     }
 }

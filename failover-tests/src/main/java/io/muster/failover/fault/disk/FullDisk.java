@@ -2,15 +2,15 @@ package io.muster.failover.fault.disk;
 
 import io.muster.console.local.LocalNode;
 import io.muster.failover.fault.Fault;
-import io.muster.failover.fault.VoidException;
-import io.muster.failover.fault.ground.FaultyCluster;
-import io.muster.failover.fault.ground.Need;
+import io.muster.failover.fault.IneffectiveFaultException;
+import io.muster.failover.fault.environment.FaultyCluster;
+import io.muster.failover.fault.environment.FaultRequirement;
 import io.muster.node.Await;
 
 import java.util.List;
 import java.util.Set;
 
-/** A disk that has no room left, and is given room after some seconds. */
+/** Fills the disk of a master, and frees it after some seconds. */
 public final class FullDisk implements Fault
 {
     private static final long FULL_MS = 5_000;
@@ -40,25 +40,25 @@ public final class FullDisk implements Fault
     }
 
     @Override
-    public String sentence()
+    public String description()
     {
-        return "no room on the disk of " + (isLeader ? "the leader" : "a standby") + " for five seconds";
+        return "a full disk of " + (isLeader ? "the leader" : "a follower") + " for five seconds";
     }
 
     @Override
-    public Set<Need> needs()
+    public Set<FaultRequirement> requirements()
     {
-        return Set.of(Need.MOUNTS, Need.PYTHON);
+        return Set.of(FaultRequirement.MOUNTS, FaultRequirement.PYTHON);
     }
 
     @Override
-    public List<String> announced()
+    public List<String> expectedLogLines()
     {
-        return DiskErrors.LINES;
+        return ExpectedDiskErrors.LINES;
     }
 
     @Override
-    public String strike(final FaultyCluster cluster)
+    public String inject(final FaultyCluster cluster)
     {
         final LocalNode leader = cluster.awaitLeader();
         final LocalNode node = isLeader ? leader : cluster.others(leader).get(0);
@@ -66,14 +66,14 @@ public final class FullDisk implements Fault
         try
         {
             left = cluster.fillDisk(node);
-            Await.pass(FULL_MS);
+            Await.delay(FULL_MS);
         }
         finally
         {
-            cluster.emptyDisk(node);
+            cluster.freeDisk(node);
         }
-        cluster.restartIfEnded(node);
-        VoidException.unless(left < LEFT_MAX, left + " bytes were left on the disk");
+        cluster.restartIfStopped(node);
+        IneffectiveFaultException.unless(left < LEFT_MAX, left + " bytes were left on the disk");
         return left + " bytes left on the disk of " + node;
     }
 }

@@ -2,15 +2,15 @@ package io.muster.failover.fault.disk;
 
 import io.muster.console.local.LocalNode;
 import io.muster.failover.fault.Fault;
-import io.muster.failover.fault.VoidException;
-import io.muster.failover.fault.ground.FaultyCluster;
-import io.muster.failover.fault.ground.Need;
+import io.muster.failover.fault.IneffectiveFaultException;
+import io.muster.failover.fault.environment.FaultyCluster;
+import io.muster.failover.fault.environment.FaultRequirement;
 import io.muster.node.Await;
 
 import java.util.List;
 import java.util.Set;
 
-/** The power of one machine, or of all three at once: what was written and not synced is gone. */
+/** Cuts the power of one machine, or of all three at once: data that was written and not synced is lost. */
 public final class PowerCut implements Fault
 {
     private static final long OFF_MS = 500;
@@ -39,34 +39,34 @@ public final class PowerCut implements Fault
     }
 
     @Override
-    public String sentence()
+    public String description()
     {
-        return (isAll ? "the power of all masters at once" : "the power of the leader") +
-            ": what was not synced is gone";
+        return (isAll ? "a power cut of all masters at once" : "a power cut of the leader") +
+            ": data that was not synced is lost";
     }
 
     @Override
-    public Set<Need> needs()
+    public Set<FaultRequirement> requirements()
     {
-        return Set.of(Need.MOUNTS, Need.PYTHON);
+        return Set.of(FaultRequirement.MOUNTS, FaultRequirement.PYTHON);
     }
 
-    /** A disk that is gone refuses, before the process is. */
+    /** The disk reports errors shortly before the process is killed. */
     @Override
-    public List<String> announced()
+    public List<String> expectedLogLines()
     {
-        return DiskErrors.LINES;
+        return ExpectedDiskErrors.LINES;
     }
 
     @Override
-    public String strike(final FaultyCluster cluster)
+    public String inject(final FaultyCluster cluster)
     {
         final LocalNode leader = cluster.awaitLeader();
         final LocalNode[] nodes = isAll ? cluster.masters().toArray(LocalNode[]::new) : new LocalNode[]{leader};
-        final long gone = cluster.cutPower(nodes);
-        Await.pass(OFF_MS);
+        final long lostBytes = cluster.cutPower(nodes);
+        Await.delay(OFF_MS);
         cluster.restart(nodes);
-        VoidException.unless(gone > 0, "nothing of what was not synced is gone");
-        return gone + " unsynced bytes gone";
+        IneffectiveFaultException.unless(lostBytes > 0, "no unsynced data was lost");
+        return lostBytes + " unsynced bytes lost";
     }
 }

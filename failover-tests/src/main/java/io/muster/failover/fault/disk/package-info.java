@@ -1,7 +1,7 @@
 /**
- * Faults of disks: power that is cut, disks that are full, slow, broken or empty, bytes that are not what was written.
- * And of clocks, which come from the same library between a process and its machine.
+ * Faults of disks: a power cut, and disks that are full, slow, failing, corrupt or empty. Faults of clocks are here
+ * too, since the same interposed library causes them.
  * <p>
- * Owner: the main thread of the drill. Never: touches a file of a process that runs.
+ * Owned by the main thread of the drill, which never changes a file of a running process.
  */
 package io.muster.failover.fault.disk;

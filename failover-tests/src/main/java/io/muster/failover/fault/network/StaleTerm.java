@@ -1,23 +1,27 @@
 package io.muster.failover.fault.network;
 
 import io.muster.console.local.ClusterPlan;
-import io.muster.console.local.Kind;
+import io.muster.console.local.ProcessKind;
 import io.muster.console.local.LocalNode;
 import io.muster.failover.fault.Fault;
-import io.muster.failover.fault.VoidException;
-import io.muster.failover.fault.ground.FaultyCluster;
-import io.muster.failover.fault.ground.Need;
+import io.muster.failover.fault.IneffectiveFaultException;
+import io.muster.failover.fault.environment.FaultyCluster;
+import io.muster.failover.fault.environment.FaultRequirement;
 import io.muster.node.Await;
 
 import java.util.Set;
 
 /**
- * The restart that makes Aeron Cluster lose what it has committed. A leader, cut off, writes a long tail that nobody
- * has, and dies. Its successor leads with the third. The old one comes back, long log and old term, and is heard by the
- * new leader at the moment at which that has lost the third: its position is counted, and the new leader commits alone.
- * Then that one dies too, and the third, which has none of it, leads. Never more than one process is down at a time.
- * <p>
- * With witnesses nothing of it was ever told to anybody. With {@code master.witness=false} it was.
+ * The sequence of restarts in which Aeron Cluster loses committed entries:
+ * <ol>
+ * <li>A leader is isolated, appends a long tail that no other member has, and is killed.
+ * <li>Another member leads, with the third as its follower.
+ * <li>The old leader restarts, with a long log of an old term. The new leader loses its link to the third member,
+ * receives the old one's position, counts it towards a majority, and commits alone.
+ * <li>The new leader is killed, and the third member, which has none of these entries, leads.
+ * </ol>
+ * At most one process is down at a time. With witnesses, none of the lost entries was acknowledged; with {@code
+ * master.witness=false} they were.
  */
 public final class StaleTerm implements Fault
 {
@@ -25,10 +29,11 @@ public final class StaleTerm implements Fault
     private static final int TAIL_BYTES_MIN = 2 << 20;
     private static final int TAIL_BYTES = 8 << 20;
     private static final long CALM_MS = 1_000;
+    private static final long START_MS = 60_000;
     private static final long CANVASS_MS = 5_000;
     private static final long STALL_MS = 600;
     private static final long COMMIT_MS = 4_000;
-    private static final long TELL_MS = 300;
+    private static final long REPORT_MS = 300;
 
     @Override
     public String name()
@@ -37,33 +42,34 @@ public final class StaleTerm implements Fault
     }
 
     @Override
-    public String sentence()
+    public String description()
     {
-        return "a dead leader's tail of an old term counts for a majority: Aeron alone loses what it committed";
+        return "a stale log of an old term counts towards a majority: Aeron alone loses committed entries";
     }
 
     @Override
-    public Set<Need> needs()
+    public Set<FaultRequirement> requirements()
     {
-        return Set.of(Need.NAMESPACES);
+        return Set.of(FaultRequirement.NAMESPACES);
     }
 
-    /** What one master alone has executed is what the others disagree with. */
+    /** The master that commits alone has other results than the next leader. */
     @Override
-    public boolean mayDisagree()
+    public boolean mayDiverge()
     {
         return true;
     }
 
-    /** The leader must go on for a while after it has lost the others, first to write its tail, then to commit. */
+    /** The leader must keep leading after it has lost the others: first to append its tail, then to commit. */
     @Override
     public void prepare(final ClusterPlan plan)
     {
-        plan.with(Kind.MASTER, "master.leaderTimeout", "5s").with(Kind.MASTER, "master.canvassTimeout", "12s");
+        plan.with(ProcessKind.MASTER, "master.leaderTimeout", "5s").with(ProcessKind.MASTER, "master.canvassTimeout",
+            "12s");
     }
 
     @Override
-    public String strike(final FaultyCluster cluster)
+    public String inject(final FaultyCluster cluster)
     {
         final LocalNode stale = cluster.awaitLeader();
         try
@@ -72,26 +78,28 @@ public final class StaleTerm implements Fault
             final LocalNode leader = cluster.awaitLeaderAmong(cluster.others(stale));
             final LocalNode third = cluster.others(stale).stream().filter((node) -> node != leader).findFirst()
                 .orElseThrow();
-            Await.pass(CALM_MS);
+            Await.delay(CALM_MS);
             cluster.restart(stale);
-            Await.pass(CANVASS_MS);
+            IneffectiveFaultException.unless(
+                Await.within(START_MS, () -> cluster.processes().probe(stale, "/startedz")), stale + " did not start");
+            Await.delay(CANVASS_MS);
 
-            cluster.told();
-            cluster.network().cut(leader, third);
-            Await.pass(STALL_MS);
-            final long before = cluster.number(leader, COMMIT);
-            // What the leader would have it do now must not get to it, or it soon has what it is counted for.
-            cluster.network().cutRequests(leader, stale);
-            cluster.network().join(stale, leader);
-            final boolean committed = Await.holds(COMMIT_MS, () -> cluster.number(leader, COMMIT) > before);
-            Await.pass(TELL_MS);
-            final long after = cluster.number(leader, COMMIT);
+            cluster.notifyPlayers();
+            cluster.network().disconnect(leader, third);
+            Await.delay(STALL_MS);
+            final long before = cluster.counter(leader, COMMIT);
+            // The stale member must not receive the leader's requests, or it soon has the entries it is counted for.
+            cluster.network().blockRequests(leader, stale);
+            cluster.network().reconnect(stale, leader);
+            final boolean committed = Await.within(COMMIT_MS, () -> cluster.counter(leader, COMMIT) > before);
+            Await.delay(REPORT_MS);
+            final long after = cluster.counter(leader, COMMIT);
             cluster.kill(leader);
             cluster.network().heal();
-            VoidException.unless(committed, leader + " did not commit alone");
+            IneffectiveFaultException.unless(committed, leader + " did not commit alone");
             cluster.awaitLeaderAmong(cluster.others(leader));
             cluster.restart(leader);
-            return leader + " committed " + (after - before) + " bytes that only it had";
+            return leader + " committed " + (after - before) + " bytes that no other master had";
         }
         finally
         {
@@ -101,13 +109,13 @@ public final class StaleTerm implements Fault
 
     private static void leaveTail(final FaultyCluster cluster, final LocalNode stale)
     {
-        try (Tail tail = new Tail(cluster.processes().nodes(Kind.MASTER)))
+        try (UncommittedTailWriter tail = new UncommittedTailWriter(cluster.processes()))
         {
-            cluster.told();
-            cluster.network().cutOff(stale, cluster.processes().nodes());
+            cluster.notifyPlayers();
+            cluster.network().isolate(stale, cluster.processes().nodes());
             final int written = tail.write(TAIL_BYTES);
-            VoidException.unless(
-                written >= TAIL_BYTES_MIN, "the leader that was cut off took only " + written + " bytes");
+            IneffectiveFaultException.unless(
+                written >= TAIL_BYTES_MIN, "the isolated leader accepted only " + written + " bytes");
         }
         cluster.kill(stale);
     }

@@ -1,6 +1,6 @@
 /**
- * Faults of the network between the nodes, each in a namespace of its own.
+ * Faults of the network between the nodes, each of which has its own network namespace.
  * <p>
- * Owner: the main thread of the drill. Never: leaves a link cut behind a strike.
+ * Owned by the main thread of the drill. No link stays blocked after an injection.
  */
 package io.muster.failover.fault.network;

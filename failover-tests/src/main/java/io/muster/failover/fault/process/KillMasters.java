@@ -2,15 +2,15 @@ package io.muster.failover.fault.process;
 
 import io.muster.console.local.LocalNode;
 import io.muster.failover.fault.Fault;
-import io.muster.failover.fault.VoidException;
-import io.muster.failover.fault.ground.FaultyCluster;
+import io.muster.failover.fault.IneffectiveFaultException;
+import io.muster.failover.fault.environment.FaultyCluster;
 import io.muster.node.Await;
 
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/** SIGKILL of some masters at once. As long as there is no majority, none is missed until they are back. */
+/** Kills some masters at once, and restarts them. Without a majority there is no leader until they are back. */
 public final class KillMasters implements Fault
 {
     private static final long DOWN_MS = 1_000;
@@ -36,12 +36,12 @@ public final class KillMasters implements Fault
 
     public static KillMasters follower()
     {
-        return new KillMasters("follower-kill", "SIGKILL of a standby", false, 1);
+        return new KillMasters("follower-kill", "SIGKILL of a follower", false, 1);
     }
 
     public static KillMasters majority()
     {
-        return new KillMasters("majority-kill", "SIGKILL of the leader and a standby at once", true, 1);
+        return new KillMasters("majority-kill", "SIGKILL of the leader and a follower at once", true, 1);
     }
 
     public static KillMasters all()
@@ -56,13 +56,13 @@ public final class KillMasters implements Fault
     }
 
     @Override
-    public String sentence()
+    public String description()
     {
         return sentence;
     }
 
     @Override
-    public String strike(final FaultyCluster cluster)
+    public String inject(final FaultyCluster cluster)
     {
         final LocalNode leader = cluster.awaitLeader();
         final List<LocalNode> killed = new ArrayList<>(cluster.others(leader).subList(0, followersKilled));
@@ -73,16 +73,17 @@ public final class KillMasters implements Fault
         final LocalNode[] nodes = killed.toArray(LocalNode[]::new);
 
         cluster.kill(nodes);
-        VoidException.unless(Arrays.stream(nodes).noneMatch(LocalNode::isAlive), "a killed process is alive");
+        IneffectiveFaultException.unless(Arrays.stream(nodes).noneMatch(LocalNode::isAlive),
+            "a killed process is still running");
         if (isLeaderKilled && followersKilled == 0)
         {
             cluster.awaitLeaderOtherThan(leader);
         }
         else
         {
-            Await.pass(DOWN_MS);
+            Await.delay(DOWN_MS);
         }
         cluster.restart(nodes);
-        return killed + " gone";
+        return killed + " killed";
     }
 }

@@ -2,11 +2,11 @@ package io.muster.failover.fault.process;
 
 import io.muster.console.local.LocalNode;
 import io.muster.failover.fault.Fault;
-import io.muster.failover.fault.VoidException;
-import io.muster.failover.fault.ground.FaultyCluster;
+import io.muster.failover.fault.IneffectiveFaultException;
+import io.muster.failover.fault.environment.FaultyCluster;
 import io.muster.node.Await;
 
-/** SIGSTOP of the leader for longer than the others wait for it; when it goes on it believes that it leads. */
+/** Suspends the leader for longer than its followers wait. When it is resumed, it still acts as the leader. */
 public final class PauseLeader implements Fault
 {
     private static final long PAUSED_MS = 2_000;
@@ -18,26 +18,26 @@ public final class PauseLeader implements Fault
     }
 
     @Override
-    public String sentence()
+    public String description()
     {
-        return "SIGSTOP of the leader, past its heartbeat, and SIGCONT";
+        return "SIGSTOP of the leader for longer than the heartbeat timeout, then SIGCONT";
     }
 
     @Override
-    public String strike(final FaultyCluster cluster)
+    public String inject(final FaultyCluster cluster)
     {
         final LocalNode leader = cluster.awaitLeader();
-        final boolean stands = cluster.pause(leader);
+        final boolean isStopped = cluster.pause(leader);
         try
         {
-            VoidException.unless(stands, leader + " did not stand still");
+            IneffectiveFaultException.unless(isStopped, leader + " was not suspended");
             cluster.awaitLeaderAmong(cluster.others(leader));
-            Await.pass(PAUSED_MS);
+            Await.delay(PAUSED_MS);
         }
         finally
         {
             cluster.resume(leader);
         }
-        return leader + " in state T";
+        return leader + " suspended and resumed";
     }
 }

@@ -2,12 +2,12 @@ package io.muster.failover.fault.process;
 
 import io.muster.console.local.LocalNode;
 import io.muster.failover.fault.Fault;
-import io.muster.failover.fault.VoidException;
-import io.muster.failover.fault.ground.FaultyCluster;
+import io.muster.failover.fault.IneffectiveFaultException;
+import io.muster.failover.fault.environment.FaultyCluster;
 
 import java.util.List;
 
-/** SIGTERM and a new start of one node after the other, as for a new version of everything. */
+/** Stops and restarts one node after another, as for an upgrade. */
 public final class RollingRestart implements Fault
 {
     @Override
@@ -17,22 +17,22 @@ public final class RollingRestart implements Fault
     }
 
     @Override
-    public String sentence()
+    public String description()
     {
-        return "every node closed in order and started again, one after the other";
+        return "every node stopped in order and restarted, one after another";
     }
 
     @Override
-    public String strike(final FaultyCluster cluster)
+    public String inject(final FaultyCluster cluster)
     {
         final List<LocalNode> nodes = cluster.processes().nodes();
         for (final LocalNode node : nodes)
         {
             cluster.stop(node);
-            VoidException.unless(!node.isAlive(), node + " is alive");
+            IneffectiveFaultException.unless(!node.isAlive(), node + " is still running");
             cluster.restart(node);
-            cluster.awaitWhole();
+            cluster.awaitAllHealthy();
         }
-        return nodes.size() + " nodes gone and back";
+        return nodes.size() + " nodes restarted";
     }
 }

@@ -1,6 +1,6 @@
 /**
- * Faults of processes: killed, or standing still. They need nothing of the machine but the processes.
+ * Faults of processes: killed, suspended or restarted. They require nothing else of the machine.
  * <p>
- * Owner: the main thread of the drill. Never: leaves a process paused or dead behind a strike.
+ * Owned by the main thread of the drill. No process stays suspended or stopped after an injection.
  */
 package io.muster.failover.fault.process;

@@ -1,21 +1,21 @@
 package io.muster.failover.history.check;
 
 /**
- * Something that a client asked of one key.
+ * An operation of a client on one key.
  *
- * @param what       with its answer, if there was one.
- * @param isAnswered whether the client knows what came of it; if not, it may have happened, or may still.
- * @param returnedNs when the answer came; of no meaning without one.
+ * @param operation       the operation, with its result if there was a reply.
+ * @param isCompleted true if there was a reply; if not, the operation may have been applied, or may still be.
+ * @param returnedNs time of the reply; {@link Long#MAX_VALUE} without one.
  */
-public record Call<T>(T what, boolean isAnswered, long invokedNs, long returnedNs)
+public record Call<T>(T operation, boolean isCompleted, long invokedNs, long returnedNs)
 {
-    public static <T> Call<T> answered(final T what, final long invokedNs, final long returnedNs)
+    public static <T> Call<T> completed(final T operation, final long invokedNs, final long returnedNs)
     {
-        return new Call<>(what, true, invokedNs, returnedNs);
+        return new Call<>(operation, true, invokedNs, returnedNs);
     }
 
-    public static <T> Call<T> unanswered(final T what, final long invokedNs)
+    public static <T> Call<T> pending(final T operation, final long invokedNs)
     {
-        return new Call<>(what, false, invokedNs, Long.MAX_VALUE);
+        return new Call<>(operation, false, invokedNs, Long.MAX_VALUE);
     }
 }

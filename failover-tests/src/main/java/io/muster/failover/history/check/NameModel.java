@@ -1,34 +1,34 @@
 package io.muster.failover.history.check;
 
-/** A name, which at most one client has. The state is the client, or 0. */
-public final class NameModel implements Model<Long, NameModel.NameCall>
+/** A name, which at most one client can have. The state is the client's id, or 0. */
+public final class NameModel implements SequentialModel<Long, NameModel.NameCall>
 {
     /**
-     * A client comes in by a name, or goes and gives it up.
+     * A login with the name, or a logout that frees it.
      *
-     * @param isTaken somebody else had it.
+     * @param isTaken true if the reply was that another client has the name.
      */
     public record NameCall(boolean isEnter, long client, boolean isTaken)
     {
     }
 
     @Override
-    public Long first()
+    public Long initialState()
     {
         return 0L;
     }
 
     @Override
-    public Long step(final Long owner, final NameCall what, final boolean isAnswered)
+    public Long step(final Long owner, final NameCall call, final boolean isCompleted)
     {
-        if (!what.isEnter)
+        if (!call.isEnter)
         {
-            return owner == what.client ? 0L : null;
+            return owner == call.client ? 0L : null;
         }
-        if (isAnswered && what.isTaken)
+        if (isCompleted && call.isTaken)
         {
-            return owner != 0 && owner != what.client ? owner : null;
+            return owner != 0 && owner != call.client ? owner : null;
         }
-        return owner == 0 || owner == what.client ? what.client : null;
+        return owner == 0 || owner == call.client ? call.client : null;
     }
 }

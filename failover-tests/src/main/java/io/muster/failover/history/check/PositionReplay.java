@@ -10,37 +10,36 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * Replays a history in the order of the log's positions on a plain model, and compares every answer: names are unique,
- * a user sits in at most one instance, a seat has one user, an instance has no more users than seats and ends with the
- * last, and what a replica is asked about a position is what had been answered up to there. Once through, so it checks
- * rules over many keys in histories of any length.
+ * Replays a history in log order on a simple model, and checks every result: names are unique, a user is in at most one
+ * instance, a seat has one user, an instance has no more users than seats and ends with the last one, and a query shows
+ * the state at its position. It runs in one pass, so it checks rules over many keys in histories of any length.
  * <p>
- * It believes the positions; that they go with the clients' clocks is checked as well. What has no answer may have been
- * done, and explains what it can explain.
+ * It relies on the positions in the replies, and checks that they are consistent with the clients' clocks. An operation
+ * without a reply may have been applied.
  */
 public final class PositionReplay
 {
     private static final int VIOLATIONS_MAX = 20;
-    /** A search names as many instances at most. */
+    /** Maximum number of instances in the result of a query. */
     private static final int FOUND_MAX = 100;
 
     private final List<Operation> byPosition;
-    private final PlainSeats seats;
-    private final PlainNames names;
+    private final ReplayedSeats seats;
+    private final ReplayedNames names;
     private final List<String> violations = new ArrayList<>();
 
     private PositionReplay(final List<Operation> history)
     {
-        byPosition = history.stream().filter((it) -> it.isAnswered)
+        byPosition = history.stream().filter((it) -> it.isCompleted)
             .sorted(Comparator.<Operation>comparingLong((it) -> it.position)
                 .thenComparing((it) -> it.kind.isRead()).thenComparing((it) -> it.kind == OperationKind.LOG_OUT)
                 .thenComparingLong((it) -> it.eventSeq))
             .toList();
-        seats = new PlainSeats(history);
-        names = new PlainNames(history);
+        seats = new ReplayedSeats(history);
+        names = new ReplayedNames(history);
     }
 
-    /** What is wrong with a history, the first twenty; empty when nothing is. */
+    /** Describes the first violations, at most twenty; empty if there are none. */
     public static List<String> violations(final List<Operation> history)
     {
         final PositionReplay replay = new PositionReplay(history);
@@ -49,7 +48,7 @@ public final class PositionReplay
         return replay.violations;
     }
 
-    /** What ended before something else began has the lower position. */
+    /** Checks that an operation that ended before another one began has the lower position. */
     private void checkTime()
     {
         Operation firstReturned = null;
@@ -59,7 +58,7 @@ public final class PositionReplay
             if (firstReturned != null && firstReturned.returnedNs < operation.invokedNs &&
                 isAfter(firstReturned, operation) && !operation.kind.isRead())
             {
-                violate(operation, "began after this had ended, and has a lower position: " + firstReturned);
+                violate(operation, "began after this one had ended, but has a lower position: " + firstReturned);
             }
             if (firstReturned == null || operation.returnedNs < firstReturned.returnedNs)
             {
@@ -68,7 +67,7 @@ public final class PositionReplay
         }
     }
 
-    /** What is read at a position is read after what was written there. */
+    /** A read at a position follows the write at that position. */
     private static boolean isAfter(final Operation earlier, final Operation later)
     {
         return earlier.position > later.position || earlier.kind.isRead() && earlier.position == later.position;
@@ -76,19 +75,19 @@ public final class PositionReplay
 
     private void replay(final Operation operation)
     {
-        final String wrong = switch (operation.kind)
+        final String violation = switch (operation.kind)
         {
             case ENTER -> enter(operation);
             case LOG_OUT -> logOut(operation);
-            case CREATE, JOIN -> operation.isDone() ? seats.sit(operation) : refused(operation);
-            case LEAVE -> operation.isDone() ? seats.leave(operation) : refused(operation);
-            case KICK -> seats.leave(operation);
+            case CREATE, JOIN -> operation.isSuccessful() ? seats.takeSeat(operation) : refused(operation);
+            case LEAVE -> operation.isSuccessful() ? seats.leave(operation) : refused(operation);
+            case KICK -> operation.isNodeLost() ? refused(operation) : seats.leave(operation);
             case READ_USER -> readUser(operation);
             case READ_INSTANCES -> readInstances(operation);
         };
-        if (wrong != null)
+        if (violation != null)
         {
-            violate(operation, wrong);
+            violate(operation, violation);
         }
         final String outOfOrder = operation.kind.isRead() ? null : seats.onEvent(operation);
         if (outOfOrder != null)
@@ -99,13 +98,13 @@ public final class PositionReplay
 
     private String enter(final Operation operation)
     {
-        return operation.isDone() ? names.enter(operation) :
-            operation.code == RefusalCode.NAME_TAKEN ? names.findTaken(operation) : "a refusal out of place";
+        return operation.isSuccessful() ? names.enter(operation) :
+            operation.code == RefusalCode.NAME_TAKEN ? names.findTaken(operation) : "unexpected refusal";
     }
 
     private String logOut(final Operation operation)
     {
-        seats.forget(operation);
+        seats.logOut(operation);
         return names.leave(operation);
     }
 
@@ -113,31 +112,41 @@ public final class PositionReplay
     {
         return switch (operation.code)
         {
-            case INSTANCE_FULL -> seats.isFull(operation) ? null : "not every seat is taken: " + seats.of(operation);
-            case INSTANCE_ENDED -> seats.mayHaveEnded(operation) ? null : "it goes on: " + seats.of(operation);
-            case INSTANCE_UNKNOWN -> seats.isKnown(operation) ? "it was made before" : null;
-            case ALREADY_SEATED -> seats.maySit(operation) ? null : "the user has no seat";
-            case NOT_SEATED -> seats.mayNotSit(operation) ? null : "the user has the seat";
-            case SEAT_DECLINED, INSTANCE_NOT_STARTED, GAME_NODE_LOST -> null;
-            case GAME_NODES_FULL, GAME_TYPE_UNKNOWN -> operation.kind == OperationKind.CREATE ? null : "out of place";
-            default -> "a refusal out of place";
+            case INSTANCE_FULL -> seats.isFull(operation) ? null : "there is a free seat: " + seats.of(operation);
+            case INSTANCE_ENDED -> seats.mayHaveEnded(operation) ? null : "it has not ended: " + seats.of(operation);
+            case INSTANCE_UNKNOWN -> seats.isKnown(operation) ? "it was created before" : null;
+            case ALREADY_SEATED -> seats.mayHaveSeat(operation) ? null : "the user has no seat";
+            case NOT_SEATED -> seats.mayHaveNoSeat(operation) ? null : "the user has the seat";
+            case SEAT_DECLINED, INSTANCE_NOT_STARTED -> null;
+            case GAME_NODE_LOST -> loseGameNode(operation);
+            case GAME_NODES_FULL -> operation.kind == OperationKind.CREATE || operation.kind == OperationKind.JOIN ?
+                null : "unexpected refusal";
+            case GAME_TYPE_UNKNOWN, RATE_LIMITED ->
+                operation.kind == OperationKind.CREATE ? null : "unexpected refusal";
+            default -> "unexpected refusal";
         };
+    }
+
+    private String loseGameNode(final Operation report)
+    {
+        seats.loseGameNode(report);
+        return null;
     }
 
     private String readUser(final Operation read)
     {
-        return read.isDone() ? seats.read(read) :
-            names.isHere(read.user) && !names.mayBeGone(read.user) ? "the user is there" : null;
+        return read.isSuccessful() ? seats.read(read) :
+            names.isPresent(read.user) && !names.mayHaveLeft(read.user) ? "the user exists" : null;
     }
 
     private String readInstances(final Operation read)
     {
         for (final OpenInstance open : read.found)
         {
-            final String wrong = seats.readOpen(read, open);
-            if (wrong != null)
+            final String violation = seats.readOpen(read, open);
+            if (violation != null)
             {
-                return wrong;
+                return violation;
             }
         }
         return read.found.size() < FOUND_MAX ? seats.findMissing(read) : null;

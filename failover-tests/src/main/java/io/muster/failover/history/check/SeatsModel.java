@@ -3,33 +3,35 @@ package io.muster.failover.history.check;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** The seats of one instance, which ends when the last is given up. */
-public final class SeatsModel implements Model<SeatsModel.Seated, SeatsModel.SeatCall>
+/** The seats of one instance, which ends when the last user leaves. */
+public final class SeatsModel implements SequentialModel<SeatsModel.SeatsState, SeatsModel.SeatCall>
 {
-    /** What a user does about a seat. */
-    public enum Act
+    /** Operations of a user on a seat. */
+    public enum SeatAction
     {
-        /** Takes one; the first one makes the instance. */
+        /** Takes a seat; the first user creates the instance. */
         TAKE,
-        /** Gives it up, or is put out. */
+        /** Gives the seat up, or is removed from it. */
         GIVE_UP,
-        /** Is gone, whether it had one or not. */
-        GO,
-        /** Wants one, and is told that all are taken. */
+        /** Logs out, with a seat or without. */
+        LOG_OUT,
+        /** Requests a seat, and is refused because all are taken. */
         FIND_FULL,
-        /** Wants one, and is told that the instance is over. */
+        /** Requests a seat, and is refused because the instance has ended. */
         FIND_ENDED,
-        /** Wants to give one up, and is told that it has none. */
-        FIND_NONE
+        /** Gives a seat up, and is refused because it has none. */
+        FIND_NONE,
+        /** The game node is lost: the instance ends, and all users lose their seats. */
+        LOSE_NODE
     }
 
-    /** An act of a user. */
-    public record SeatCall(Act act, long user)
+    /** An operation of a user. */
+    public record SeatCall(SeatAction action, long user)
     {
     }
 
-    /** Who has a seat. */
-    public record Seated(Set<Long> users, boolean isEnded)
+    /** The users with a seat. */
+    public record SeatsState(Set<Long> users, boolean isEnded)
     {
     }
 
@@ -41,37 +43,38 @@ public final class SeatsModel implements Model<SeatsModel.Seated, SeatsModel.Sea
     }
 
     @Override
-    public Seated first()
+    public SeatsState initialState()
     {
-        return new Seated(Set.of(), false);
+        return new SeatsState(Set.of(), false);
     }
 
     @Override
-    public Seated step(final Seated state, final SeatCall what, final boolean isAnswered)
+    public SeatsState step(final SeatsState state, final SeatCall call, final boolean isCompleted)
     {
-        final boolean sits = state.users.contains(what.user);
-        return switch (what.act)
+        final boolean hasSeat = state.users.contains(call.user);
+        return switch (call.action)
         {
-            case TAKE -> sits || state.isEnded || state.users.size() == seatsMax ? null : with(state, what.user);
-            case GIVE_UP -> sits ? without(state, what.user) : null;
-            case GO -> sits ? without(state, what.user) : isAnswered ? state : null;
-            case FIND_FULL -> state.users.size() == seatsMax && !sits ? state : null;
+            case TAKE -> hasSeat || state.isEnded || state.users.size() == seatsMax ? null : with(state, call.user);
+            case GIVE_UP -> hasSeat ? without(state, call.user) : null;
+            case LOG_OUT -> hasSeat ? without(state, call.user) : isCompleted ? state : null;
+            case FIND_FULL -> state.users.size() == seatsMax && !hasSeat ? state : null;
             case FIND_ENDED -> state.isEnded ? state : null;
-            case FIND_NONE -> sits ? null : state;
+            case FIND_NONE -> hasSeat ? null : state;
+            case LOSE_NODE -> state.equals(initialState()) ? null : new SeatsState(Set.of(), true);
         };
     }
 
-    private static Seated with(final Seated state, final long user)
+    private static SeatsState with(final SeatsState state, final long user)
     {
         final Set<Long> users = new TreeSet<>(state.users);
         users.add(user);
-        return new Seated(users, false);
+        return new SeatsState(users, false);
     }
 
-    private static Seated without(final Seated state, final long user)
+    private static SeatsState without(final SeatsState state, final long user)
     {
         final Set<Long> users = new TreeSet<>(state.users);
         users.remove(user);
-        return new Seated(users, users.isEmpty());
+        return new SeatsState(users, users.isEmpty());
     }
 }

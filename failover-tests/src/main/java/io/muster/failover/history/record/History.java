@@ -7,7 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Everything that was asked, in the order in which it was asked; and what clients know together. */
+/** All operations in the order of their start, and the state that clients share. */
 public final class History
 {
     private static final int RECENT_MAX = 4;
@@ -34,7 +34,7 @@ public final class History
         return operation;
     }
 
-    /** A game puts a user out. */
+    /** Starts the removal of a user by its game. */
     public void beginKick(final long instance, final long user, final long nowNs)
     {
         final Operation kick = begin(0, OperationKind.KICK, nowNs);
@@ -43,21 +43,21 @@ public final class History
         kicks.put(new KickKey(instance, user), kick);
     }
 
-    /** A user has lost its seat. If nobody here has asked for that, it may have been meant from the beginning. */
-    public Operation kickOf(final long instance, final long user)
+    /** Returns the removal that took a user's seat. One that no game requested may have started with the history. */
+    public Operation takeKick(final long instance, final long user)
     {
         final Operation kick = kicks.remove(new KickKey(instance, user));
         if (kick != null)
         {
             return kick;
         }
-        final Operation unasked = begin(0, OperationKind.KICK, beginNs);
-        unasked.instance = instance;
-        unasked.user = user;
-        return unasked;
+        final Operation unrequested = begin(0, OperationKind.KICK, beginNs);
+        unrequested.instance = instance;
+        unrequested.user = user;
+        return unrequested;
     }
 
-    /** Something that changes the state was acknowledged. */
+    /** Counts an acknowledged operation that changes the state. */
     public void onAcknowledged()
     {
         acknowledged++;
@@ -68,8 +68,8 @@ public final class History
         return acknowledged;
     }
 
-    /** An instance that others may want to join. */
-    public void onMade(final long instance)
+    /** Offers a new instance to the other clients. */
+    public void onCreated(final long instance)
     {
         recent.addLast(instance);
         if (recent.size() > RECENT_MAX)
@@ -78,7 +78,7 @@ public final class History
         }
     }
 
-    /** Instances that were made lately; some of them are over. */
+    /** Instances created most recently; some may have ended. */
     public List<Long> recent()
     {
         return List.copyOf(recent);

@@ -1,6 +1,6 @@
 package io.muster.failover.history.record;
 
-/** An instance with a free seat, as a replica told it. */
+/** An instance with a free seat, as a replica reported it. */
 public record OpenInstance(long instance, int seatsTaken, int seatsMax)
 {
 }

@@ -4,34 +4,34 @@ import io.muster.codecs.RefusalCode;
 
 import java.util.List;
 
-/** One operation: what a client asked, when, and what it was told. Filled in when the answer comes, if one comes. */
+/** An operation of a client, with its times and its result. The result is set when the reply arrives, if one does. */
 public final class Operation
 {
-    /** By this client, from 1. A client asks for one thing at a time. */
+    /** Id of the client, from 1. A client has one operation at a time. */
     public final long client;
     public final OperationKind kind;
     public final long invokedNs;
     /** Of ENTER and LOG_OUT. */
     public String name = "";
-    /** Who asks, or is put out, or is asked about; of ENTER who it became. */
+    /** The user that requests, is removed or is queried; for ENTER the user id in the reply. */
     public long user;
-    /** The instance asked for; of CREATE the one that was made; of READ_USER where the user sits, or 0. */
+    /** The instance in the request; for CREATE the one created, for READ_USER the user's instance or 0. */
     public long instance;
-    /** Of a seat that was taken or read. */
+    /** The seat that was taken or read. */
     public int seat;
-    /** Of an instance that was made or joined. */
+    /** Of the instance that was created or joined. */
     public int seatsMax;
-    /** Of READ_USER: the last event of the user. Of other answers: the user's event, or 0. */
+    /** For READ_USER the user's last event; for other operations the event of the reply, or 0. */
     public long eventSeq;
     /** Of READ_INSTANCES. */
     public List<OpenInstance> found = List.of();
-    public boolean isAnswered;
-    /** NONE when it was done. */
+    public boolean isCompleted;
+    /** NONE if the operation was successful. */
     public RefusalCode code = RefusalCode.NONE;
     public long returnedNs = Long.MAX_VALUE;
-    /** Of the log, at which the answer was given. */
+    /** Log position of the reply. */
     public long position;
-    /** The answer was given after this position. As a rule one below it; less when answers came as one. */
+    /** The operation was applied after this position: usually one below {@link #position}, lower for joined replies. */
     public long afterPosition;
 
     public Operation(final long client, final OperationKind kind, final long invokedNs)
@@ -41,35 +41,41 @@ public final class Operation
         this.invokedNs = invokedNs;
     }
 
-    /** Done or refused, at a position. */
-    public void answer(final RefusalCode answerCode, final long atPosition, final long nowNs)
+    /** Sets the result. */
+    public void complete(final RefusalCode answerCode, final long atPosition, final long nowNs)
     {
         code = answerCode;
         position = atPosition;
         afterPosition = atPosition - 1;
         returnedNs = nowNs;
-        isAnswered = true;
+        isCompleted = true;
     }
 
-    /** Whether it was answered and not refused. */
-    public boolean isDone()
+    /** True if there was a reply, and no refusal. */
+    public boolean isSuccessful()
     {
-        return isAnswered && code == RefusalCode.NONE;
+        return isCompleted && code == RefusalCode.NONE;
     }
 
-    /** Whether a seat was promised, and the game then did not give it. */
-    public boolean isPromiseBroken()
+    /** True if a seat was reserved, and the game then refused it or was lost. */
+    public boolean isReservationLost()
     {
-        return isAnswered &&
+        return isCompleted &&
             (code == RefusalCode.SEAT_DECLINED || code == RefusalCode.INSTANCE_NOT_STARTED ||
             code == RefusalCode.GAME_NODE_LOST);
+    }
+
+    /** True if the result was that the game node of the instance is down. */
+    public boolean isNodeLost()
+    {
+        return isCompleted && code == RefusalCode.GAME_NODE_LOST;
     }
 
     @Override
     public String toString()
     {
         return "client " + client + ' ' + kind + (name.isEmpty() ? "" : ' ' + name) + " user " + user + " instance " +
-            instance + (isAnswered ? " -> " + code + " seat " + seat + " event " + eventSeq +
+            instance + (isCompleted ? " -> " + code + " seat " + seat + " event " + eventSeq +
             (found.isEmpty() ? "" : " " + found) + " at (" + afterPosition + ", " + position + ']' : " -> unanswered") +
             " [" + invokedNs + ", " + returnedNs + ')';
     }

@@ -1,26 +1,26 @@
 package io.muster.failover.history.record;
 
-/** What a client asks for. */
+/** Kinds of operations. */
 public enum OperationKind
 {
-    /** Come in by a name, which only one client can have. */
+    /** Log in with a name, which only one client can have. */
     ENTER,
-    /** Go, and give up name and seat. */
+    /** Log out, and give up the name and the seat. */
     LOG_OUT,
-    /** Start an instance and sit down in it. */
+    /** Create an instance, with a seat in it. */
     CREATE,
-    /** Sit down in an instance. */
+    /** Join an instance. */
     JOIN,
-    /** Give a seat up. */
+    /** Leave an instance. */
     LEAVE,
-    /** The game puts a user out. Told to nobody when the user was gone already. */
+    /** Removal of a user by its game. There is no reply if the user has already left. */
     KICK,
-    /** What does a replica know of a user? */
+    /** Query a user. */
     READ_USER,
-    /** Which instances have a free seat, as a replica knows it? */
+    /** Query the instances with a free seat. */
     READ_INSTANCES;
 
-    /** Whether it changes nothing. */
+    /** True if the operation changes nothing. */
     public boolean isRead()
     {
         return this == READ_USER || this == READ_INSTANCES;

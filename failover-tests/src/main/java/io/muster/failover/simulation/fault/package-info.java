@@ -1,5 +1,5 @@
 /**
- * What goes wrong in a simulation, and when: planned before it begins, so that a plan can be cut down to what a failure
- * needs. Owned by the one thread of the simulation.
+ * The faults of a simulation. They are planned before it starts, so that a plan can be shrunk to the steps that a
+ * failure needs. Owned by the one thread of the simulation.
  */
 package io.muster.failover.simulation.fault;

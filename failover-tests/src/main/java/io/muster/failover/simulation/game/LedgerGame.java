@@ -1,9 +1,9 @@
 package io.muster.failover.simulation.game;
 
-import io.muster.failover.simulation.world.Broken;
+import io.muster.failover.simulation.runtime.InvariantViolation;
 import io.muster.game.Game;
 import io.muster.game.Player;
-import io.muster.game.SeatReason;
+import io.muster.game.LeaveReason;
 import io.muster.game.Stage;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
@@ -12,8 +12,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 import java.util.Arrays;
 
 /**
- * A game that counts: it must have every input of each player once and in order, and it numbers what it sends to each.
- * It also refuses some players, fails to begin at times, and does what players wish.
+ * A game that checks its inputs: it must receive each player's inputs once and in order. It numbers its outputs,
+ * refuses some players, sometimes fails to start, and performs the actions that inputs request.
  */
 final class LedgerGame implements Game
 {
@@ -31,12 +31,12 @@ final class LedgerGame implements Game
     private int[] outputs;
     private long now;
 
-    /** Ends an instance as a defect of its game does. */
-    private static final class GameOver extends RuntimeException
+    /** Ends an instance, as a defect of its game would. */
+    private static final class DeliberateFailure extends RuntimeException
     {
         private static final long serialVersionUID = 1;
 
-        private GameOver()
+        private DeliberateFailure()
         {
             super("a game fails on purpose", null, false, false);
         }
@@ -48,23 +48,23 @@ final class LedgerGame implements Game
     }
 
     @Override
-    public void init(final Stage itsStage)
+    public void init(final Stage newStage)
     {
-        stage = itsStage;
+        stage = newStage;
         players = new int[stage.seatsMax()];
         stays = new int[players.length];
         inputs = new int[players.length];
         outputs = new int[players.length];
-        if (!type.isCalm() && stage.dice().below(20) == 0)
+        if (!type.isFaultless() && stage.random().nextInt(20) == 0)
         {
-            throw new GameOver();
+            throw new DeliberateFailure();
         }
     }
 
     @Override
     public boolean joinAttempt(final int seat, final Player player)
     {
-        return type.isCalm() || (player.userId() + now) % 9 != 0;
+        return type.isFaultless() || (player.userId() + now) % 9 != 0;
     }
 
     @Override
@@ -77,7 +77,7 @@ final class LedgerGame implements Game
     }
 
     @Override
-    public void leave(final int seat, final Player player, final SeatReason reason)
+    public void leave(final int seat, final Player player, final LeaveReason reason)
     {
         players[seat] = NOBODY;
     }
@@ -95,14 +95,15 @@ final class LedgerGame implements Game
         }
         if (players[seat] != player || stays[seat] != stay || number != inputs[seat] + 1)
         {
-            throw new Broken("InputsOnce", "seat " + seat + " is given input " + number + " of player " + player +
+            throw new InvariantViolation("InputsOnce", "seat " + seat + " receives input " + number + " of player " +
+                player +
                 " in its stay " + stay + ", after input " + inputs[seat] + " of player " + players[seat] +
                 " in its stay " + stays[seat]);
         }
         inputs[seat]++;
-        type.tally().input();
+        type.counters().input();
         send(seat);
-        grant(seat, type.isCalm() ? Wish.NOTHING : LedgerPayload.wish(payload, offset));
+        grant(seat, type.isFaultless() ? GameAction.NOTHING : LedgerPayload.action(payload, offset));
     }
 
     private void send(final int seat)
@@ -111,29 +112,29 @@ final class LedgerGame implements Game
         stage.send(seat, output, 0, LedgerPayload.BYTES);
     }
 
-    private void grant(final int seat, final Wish wish)
+    private void grant(final int seat, final GameAction action)
     {
-        switch (wish)
+        switch (action)
         {
             case END -> stage.end();
-            case RELEASE -> stage.release(seat);
-            case DESCRIBE -> describe(stage.dice().below(96));
+            case RELEASE -> stage.releaseSeat(seat);
+            case DESCRIBE -> describe(stage.random().nextInt(96));
             case FLOOD ->
             {
-                for (int left = stage.dice().below(FLOOD_MAX); left > 0; left--)
+                for (int left = stage.random().nextInt(FLOOD_MAX); left > 0; left--)
                 {
                     send(seat);
                 }
             }
-            case THROW -> throw new GameOver();
+            case THROW -> throw new DeliberateFailure();
             default ->
             {
-                // An answer is enough.
+                // The output is enough.
             }
         }
     }
 
-    /** Some instances have both attributes, some one, some none. */
+    /** Sets both attributes of an instance, one, or none. */
     private void describe(final int choice)
     {
         if (!type.declares())
@@ -155,7 +156,7 @@ final class LedgerGame implements Game
         }
     }
 
-    /** Sends something now and then that no input asked for. */
+    /** Sends outputs now and then that no input requested. */
     @Override
     public void tick(final long tick)
     {

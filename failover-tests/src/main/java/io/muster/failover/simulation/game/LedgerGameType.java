@@ -1,13 +1,13 @@
 package io.muster.failover.simulation.game;
 
-import io.muster.failover.simulation.world.Tally;
+import io.muster.failover.simulation.runtime.SimulationCounters;
 import io.muster.game.Attribute;
 import io.muster.game.Game;
 import io.muster.game.GameType;
 
 import java.util.List;
 
-/** A kind of {@link LedgerGame}. */
+/** A type of {@link LedgerGame}. */
 public final class LedgerGameType implements GameType
 {
     static final String RATING = "rating";
@@ -19,32 +19,33 @@ public final class LedgerGameType implements GameType
     private final String name;
     private final int seatsMax;
     private final boolean declares;
-    private final Tally tally;
-    private boolean isCalm;
+    private final SimulationCounters counters;
+    private boolean isFaultless;
 
-    /** @param declares whether it has attributes and tags. */
-    public LedgerGameType(final String name, final int seatsMax, final boolean declares, final Tally tally)
+    /** @param declares true if it declares attributes and tags. */
+    public LedgerGameType(
+        final String name, final int seatsMax, final boolean declares, final SimulationCounters counters)
     {
-        this.tally = tally;
+        this.counters = counters;
         this.name = name;
         this.seatsMax = seatsMax;
         this.declares = declares;
     }
 
-    /** From now on its games refuse nothing and do nothing but answer. */
-    public void calm()
+    /** From now on its games accept every player, and only reply to inputs. */
+    public void stopFaults()
     {
-        isCalm = true;
+        isFaultless = true;
     }
 
-    boolean isCalm()
+    boolean isFaultless()
     {
-        return isCalm;
+        return isFaultless;
     }
 
-    Tally tally()
+    SimulationCounters counters()
     {
-        return tally;
+        return counters;
     }
 
     boolean declares()

@@ -3,10 +3,10 @@ package io.muster.failover.simulation.game;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** Payloads between players and a {@link LedgerGame}: four numbers each, which both sides check. */
+/** Payloads between players and a {@link LedgerGame}: four numbers each, which both ends check. */
 public final class LedgerPayload
 {
-    /** Bytes of any payload. */
+    /** Length of every payload. */
     public static final int BYTES = 4 * Integer.BYTES;
 
     private LedgerPayload()
@@ -16,21 +16,21 @@ public final class LedgerPayload
     /**
      * Writes an input.
      *
-     * @param player who sends it.
-     * @param stay   that rises each time that the player sits down.
-     * @param number from 1 in each stay.
+     * @param player index of the sender.
+     * @param stay   number of seats that the player has had so far.
+     * @param number from 1 for each seat.
      */
     public static void putInput(
-        final UnsafeBuffer buffer, final int player, final int stay, final int number, final Wish wish)
+        final UnsafeBuffer buffer, final int player, final int stay, final int number, final GameAction action)
     {
-        put(buffer, player, stay, number, wish.ordinal());
+        put(buffer, player, stay, number, action.ordinal());
     }
 
     /**
      * Writes an output.
      *
-     * @param number     from 1 for each player that sits down.
-     * @param inputCount that the game has had of this player.
+     * @param number     from 1 for each player that joins.
+     * @param inputCount number of inputs that the game has received from this player.
      */
     static void putOutput(final UnsafeBuffer buffer, final int player, final int number, final int inputCount)
     {
@@ -46,7 +46,7 @@ public final class LedgerPayload
         buffer.putInt(12, last);
     }
 
-    /** The player that sent an input, or for whom an output is; -1 when the game did not know it yet. */
+    /** The player that sent an input or receives an output; -1 if the game did not know it yet. */
     public static int player(final DirectBuffer buffer, final int offset)
     {
         return buffer.getInt(offset);
@@ -57,18 +57,18 @@ public final class LedgerPayload
         return buffer.getInt(offset + 4);
     }
 
-    /** Of an input or an output. */
+    /** Number of an input or output. */
     public static int number(final DirectBuffer buffer, final int offset)
     {
         return buffer.getInt(offset + 8);
     }
 
-    static Wish wish(final DirectBuffer buffer, final int offset)
+    static GameAction action(final DirectBuffer buffer, final int offset)
     {
-        return Wish.values()[buffer.getInt(offset + 12)];
+        return GameAction.values()[buffer.getInt(offset + 12)];
     }
 
-    /** Inputs that the game had had of the player when it sent an output. */
+    /** Number of the player's inputs that the game had received when it sent an output. */
     public static int inputCount(final DirectBuffer buffer, final int offset)
     {
         return buffer.getInt(offset + 12);

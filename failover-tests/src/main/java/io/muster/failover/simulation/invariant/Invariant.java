@@ -1,89 +1,91 @@
 package io.muster.failover.simulation.invariant;
 
-import io.muster.failover.simulation.log.Entry;
-import io.muster.failover.simulation.log.Replica;
-import io.muster.failover.simulation.log.Snapshot;
-import io.muster.failover.simulation.model.Model;
-import io.muster.failover.simulation.world.Broken;
-import io.muster.master.engine.command.Outcome;
+import io.muster.failover.simulation.log.LogEntry;
+import io.muster.failover.simulation.log.SimulatedReplica;
+import io.muster.failover.simulation.log.SimulatedSnapshot;
+import io.muster.failover.simulation.model.MasterModel;
+import io.muster.failover.simulation.runtime.InvariantViolation;
+import io.muster.master.engine.command.ApplyResult;
 import org.agrona.DirectBuffer;
 
 import java.util.Locale;
 
-/** Something that must hold, with whatever it takes to see that it does not: each throws {@link Broken}. */
-interface Invariant
+/**
+ * A property that must hold throughout a simulation. Each callback throws {@link InvariantViolation} if it does not.
+ */
+public interface Invariant
 {
-    /** What the master should know, at the last entry that two replicas have applied alike. */
-    default void begin(final Model model)
+    /** Sets the model, which has the master's state after the last witnessed entry. */
+    default void onStart(final MasterModel model)
     {
-        // Many need no more than what they are shown.
+        // Only some invariants need the model.
     }
 
     /** A replica has applied an entry. */
-    default void onApplied(final Replica replica, final Entry entry)
+    default void onApplied(final SimulatedReplica replica, final LogEntry entry)
     {
-        // Not about that.
+        // Nothing to check.
     }
 
     /**
-     * Two replicas have applied an entry alike, for the first time, and the model has applied it too.
+     * Two replicas have applied an entry with the same result, and so has the model.
      *
-     * @param replica  the second one.
-     * @param outcome  of a batch, as the replica has it, or null.
-     * @param expected as the model has it, or null.
+     * @param replica  the second of them.
+     * @param outcome  of a batch on the replica, or null.
+     * @param expected outcome of the model, or null.
      */
-    default void onSecured(
-        final Replica replica, final Entry entry, final Outcome outcome, final Outcome expected)
+    default void onWitnessed(
+        final SimulatedReplica replica, final LogEntry entry, final ApplyResult outcome, final ApplyResult expected)
     {
-        // Not about that.
+        // Nothing to check.
     }
 
-    /** A replica stands where the model does: time to look at all of it. */
-    default void onStill(final Replica replica, final Entry entry)
+    /** A replica is at the position of the model, so that their whole states can be compared. */
+    default void onFullCheck(final SimulatedReplica replica, final LogEntry entry)
     {
-        // Not about that.
+        // Nothing to check.
     }
 
-    /** A member leads, with a log that ends here; so far was it secured. */
-    default void onLeader(final int memberId, final Entry head, final Entry secured)
+    /** A member has become the leader. @param head its last entry. @param secured the last witnessed entry. */
+    default void onLeader(final int memberId, final LogEntry head, final LogEntry secured)
     {
-        // Not about that.
+        // Nothing to check.
     }
 
     /** A replica is about to send an event batch. */
-    default void onSending(final int memberId, final DirectBuffer batch, final Entry secured)
+    default void onSending(final int memberId, final DirectBuffer batch, final LogEntry secured)
     {
-        // Not about that.
+        // Nothing to check.
     }
 
-    /** A node's link shows an event. */
-    default void onShown(final int nodeId, final long incarnation, final DirectBuffer buffer, final int offset)
+    /** The link of a node passes an event on to the node. */
+    default void onDelivered(final int nodeId, final long incarnation, final DirectBuffer buffer, final int offset)
     {
-        // Not about that.
+        // Nothing to check.
     }
 
-    /** A replica has answered a query about a user, which carried a position. */
-    default void onFound(
-        final long userId, final long askedPosition, final DirectBuffer answer, final Entry secured)
+    /** A replica has sent the result of a query about a user, which had a minimum position. */
+    default void onQueryResult(
+        final long userId, final long queryPosition, final DirectBuffer result, final LogEntry secured)
     {
-        // Not about that.
+        // Nothing to check.
     }
 
-    /** A replica stops because two others contradict it. */
-    default void onContradicted(final Replica replica, final String reason)
+    /** A replica stops because its results differ from those of two others. */
+    default void onDivergence(final SimulatedReplica replica, final String reason)
     {
-        // Not about that.
+        // Nothing to check.
     }
 
-    /** A replica has come back from a snapshot. */
-    default void onRestored(final Replica replica, final Snapshot snapshot)
+    /** A replica has restored a snapshot. */
+    default void onRestored(final SimulatedReplica replica, final SimulatedSnapshot snapshot)
     {
-        // Not about that.
+        // Nothing to check.
     }
 
-    /** That it does not hold. */
-    default Broken broken(final String format, final Object... arguments)
+    /** Returns the exception for a violation. */
+    default InvariantViolation violation(final String format, final Object... arguments)
     {
-        return new Broken(getClass().getSimpleName(), String.format(Locale.ROOT, format, arguments));
+        return new InvariantViolation(getClass().getSimpleName(), String.format(Locale.ROOT, format, arguments));
     }
 }

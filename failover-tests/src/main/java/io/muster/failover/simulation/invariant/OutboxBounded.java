@@ -1,49 +1,49 @@
 package io.muster.failover.simulation.invariant;
 
-import io.muster.failover.simulation.log.Entry;
-import io.muster.failover.simulation.log.Replica;
-import io.muster.failover.simulation.model.Model;
+import io.muster.failover.simulation.log.LogEntry;
+import io.muster.failover.simulation.log.SimulatedReplica;
+import io.muster.failover.simulation.model.MasterModel;
 import io.muster.failover.simulation.model.ModelNode;
-import io.muster.master.engine.Nodes;
-import io.muster.master.engine.command.Outcome;
+import io.muster.master.engine.NodeView;
+import io.muster.master.engine.command.ApplyResult;
 import io.muster.master.engine.outbox.Outbox;
 
-/** An outbox holds exactly what its node has not acknowledged, and never more than its limit. */
+/** An outbox has exactly the events that its node has not acknowledged, within its limit. */
 final class OutboxBounded implements Invariant
 {
-    private Model model;
-    private int turn;
+    private MasterModel model;
+    private int nextSlot;
 
     @Override
-    public void begin(final Model itsModel)
+    public void onStart(final MasterModel newModel)
     {
-        model = itsModel;
+        model = newModel;
     }
 
-    /** One slot an entry, in turn. */
+    /** Checks one slot per entry, in turn. */
     @Override
-    public void onSecured(
-        final Replica replica, final Entry entry, final Outcome outcome, final Outcome expected)
+    public void onWitnessed(
+        final SimulatedReplica replica, final LogEntry entry, final ApplyResult outcome, final ApplyResult expected)
     {
         if (replica.applied() == entry)
         {
-            turn = (turn + 1) % Math.max(1, replica.engine().nodes().slotsUsed());
-            look(replica, entry, turn);
+            nextSlot = (nextSlot + 1) % Math.max(1, replica.engine().nodes().slotsUsed());
+            check(replica, entry, nextSlot);
         }
     }
 
     @Override
-    public void onStill(final Replica replica, final Entry entry)
+    public void onFullCheck(final SimulatedReplica replica, final LogEntry entry)
     {
         for (int slot = 0; slot < replica.engine().nodes().slotsUsed(); slot++)
         {
-            look(replica, entry, slot);
+            check(replica, entry, slot);
         }
     }
 
-    private void look(final Replica replica, final Entry entry, final int slot)
+    private void check(final SimulatedReplica replica, final LogEntry entry, final int slot)
     {
-        final Nodes nodes = replica.engine().nodes();
+        final NodeView nodes = replica.engine().nodes();
         if (!nodes.isTaken(slot))
         {
             return;
@@ -51,15 +51,15 @@ final class OutboxBounded implements Invariant
         final Outbox outbox = nodes.outbox(slot);
         final ModelNode node = model.node(nodes.nodeId(slot));
         if (node == null || outbox.bytes() != node.bytes() || outbox.bytes() > model.outboxBytesMax() ||
-            outbox.firstSeq() != node.firstSeq() || outbox.lastSeq() != node.told().size())
+            outbox.firstSeq() != node.firstSeq() || outbox.lastSeq() != node.sentEvents().size())
         {
-            throw broken("after %s the outbox of node %d holds %d to %d in %d bytes, and it should be %s", entry,
+            throw violation("after %s the outbox of node %d has events %d to %d in %d bytes, not %s", entry,
                 nodes.nodeId(slot), outbox.firstSeq(), outbox.lastSeq(), outbox.bytes(), node == null ? "none" :
-                    node.firstSeq() + " to " + node.told().size() + " in " + node.bytes());
+                    node.firstSeq() + " to " + node.sentEvents().size() + " in " + node.bytes());
         }
         if (node.isUp() != nodes.isUp(slot) || node.incarnation() != nodes.incarnation(slot))
         {
-            throw broken("after %s node %d is %s in incarnation %d, and it should be otherwise", entry, node.id(),
+            throw violation("after %s node %d is %s in incarnation %d, unlike in the model", entry, node.id(),
                 nodes.isUp(slot) ? "up" : "down", nodes.incarnation(slot));
         }
     }

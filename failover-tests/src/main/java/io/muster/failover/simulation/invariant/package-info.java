@@ -1,5 +1,6 @@
 /**
- * What must hold in a simulation, each in a small class with the name by which a failure is told; the {@code Judge}
- * shows them everything that happens. Owned by the one thread of the simulation.
+ * The invariants of a simulation, each in a small class whose name identifies a failure. {@code InvariantChecker}
+ * passes every
+ * event to them. Owned by the one thread of the simulation.
  */
 package io.muster.failover.simulation.invariant;

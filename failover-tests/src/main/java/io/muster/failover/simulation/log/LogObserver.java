@@ -1,30 +1,30 @@
 package io.muster.failover.simulation.log;
 
-import io.muster.master.engine.command.Outcome;
+import io.muster.master.engine.command.ApplyResult;
 import org.agrona.DirectBuffer;
 
-/** Sees everything that invariants are about. */
+/** Receives everything that invariants check. */
 public interface LogObserver
 {
-    /** Of entries that are no batch. */
-    Outcome NO_BATCH = null;
+    /** The outcome of an entry that is not a batch. */
+    ApplyResult NO_BATCH = null;
 
     /**
      * A replica has applied an entry.
      *
      * @param outcome of a batch, or {@link #NO_BATCH}.
      */
-    void onApplied(Replica replica, Entry entry, Outcome outcome);
+    void onApplied(SimulatedReplica replica, LogEntry entry, ApplyResult outcome);
 
-    /** A member leads from now on, with this log. */
-    void onLeader(int memberId, Entry head);
+    /** A member has become the leader. @param head its last entry. */
+    void onLeader(int memberId, LogEntry head);
 
     /** A replica is about to send events to a node. */
     void onSending(int memberId, DirectBuffer batch, int length);
 
-    /** A replica stops because two others contradict it. */
-    void onContradicted(Replica replica, String reason);
+    /** A replica stops because its results differ from those of two others. */
+    void onDivergence(SimulatedReplica replica, String reason);
 
-    /** A replica has come back from a snapshot, and this is what it was taken of. */
-    void onRestored(Replica replica, Snapshot snapshot);
+    /** A replica has restored a snapshot. */
+    void onRestored(SimulatedReplica replica, SimulatedSnapshot snapshot);
 }

@@ -3,14 +3,14 @@ package io.muster.failover.simulation.log;
 import io.muster.master.engine.settings.EngineSettings;
 
 /**
- * What a simulated cluster is like.
+ * The settings of a simulated cluster.
  *
  * @param engine        of all replicas.
- * @param isTermBlind   whether a leader counts the log of a member of an older term, as Aeron 1.51 does.
- * @param datagramBytes of a batch of events, at most.
- * @param witnessMax    positions that a witness remembers.
- * @param cycleNs       the longest between two cycles of a process that has nothing to do.
- * @param isOlderBuild  whether replicas go on from snapshots of schema version 0, and no game declares anything.
+ * @param isTermBlind   true if a leader counts the log of a member of an older term, as Aeron 1.51 does.
+ * @param datagramBytes maximum length of an event batch.
+ * @param witnessMax    number of positions that a witness stores.
+ * @param cycleNs       maximum time between two cycles of an idle process.
+ * @param isOlderBuild  true if replicas restore snapshots of schema version 0, and no game declares attributes.
  */
 public record LogSettings(
     EngineSettings engine,

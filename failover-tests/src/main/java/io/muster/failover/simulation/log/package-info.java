@@ -1,8 +1,8 @@
 /**
- * A replicated log as Aeron Cluster keeps it, and on it the real engine, witness and sender of events.
+ * A replicated log like that of Aeron Cluster, with the real engine, witness and event sender.
  * <p>
- * Terms, leaders, quorums and truncation are as in Raft; an election is decided at once instead of by messages. Where a
- * world is told to, a leader counts the log of a member of an older term as Aeron 1.51 does, and so commits what it can
- * lose. Owned by the one thread of the simulation.
+ * Terms, leaders, quorums and truncation follow Raft, but an election is decided at once, without messages. If a seed
+ * says so, a leader counts the log of a member of an older term, as Aeron 1.51 does, and so commits entries that can be
+ * lost. Owned by the one thread of the simulation.
  */
 package io.muster.failover.simulation.log;

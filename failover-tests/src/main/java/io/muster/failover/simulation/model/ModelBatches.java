@@ -6,23 +6,30 @@ import io.muster.codecs.CommandsWantedEncoder;
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.RegisterNodeDecoder;
-import io.muster.master.engine.command.Outcome;
+import io.muster.failover.simulation.event.EventFields;
+import io.muster.master.engine.command.ApplyResult;
 import org.agrona.DirectBuffer;
 
-/** The master's end of every link, in the model. */
+/** Applies command batches of nodes to the model. */
 final class ModelBatches
 {
-    private final Model model;
+    private static final long FORGET_MS = 60_000;
+
+    private final MasterModel model;
     private final ModelNodes nodes;
+    private final ModelUsers users;
     private final ModelCommands commands;
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final CommandBatchDecoder batch = new CommandBatchDecoder();
     private final RegisterNodeDecoder registerNode = new RegisterNodeDecoder();
+    /** True if the batch that was checked last registers an incarnation. */
+    private boolean isNew;
 
-    ModelBatches(final Model model, final ModelNodes nodes, final ModelUsers users)
+    ModelBatches(final MasterModel model, final ModelNodes nodes, final ModelUsers users)
     {
         this.model = model;
         this.nodes = nodes;
+        this.users = users;
         commands = new ModelCommands(model, nodes, users);
     }
 
@@ -30,15 +37,39 @@ final class ModelBatches
     {
         batch.wrapAndApplyHeader(payload, 0, header);
         final ModelNode node = model.nodes.get(batch.nodeId());
-        if (node == null || batch.incarnation() > node.incarnation)
+        isNew = node == null || isLater(node);
+        if (isNew)
         {
-            return registration() >= 0 ? RefusalCode.NONE : RefusalCode.NODE_UNKNOWN;
+            return registration() < 0 ? RefusalCode.NODE_UNKNOWN :
+                isTooOld(payload) ? RefusalCode.BUILD_TOO_OLD :
+                node != null && isInUse(node, payload) ? RefusalCode.NODE_ID_IN_USE : RefusalCode.NONE;
         }
         return batch.incarnation() < node.incarnation ? RefusalCode.INCARNATION_STALE :
             node.isUp ? RefusalCode.NONE : RefusalCode.NODE_UNKNOWN;
     }
 
-    /** Where the registration is that the batch begins with, or -1. */
+    /** A node that has been down for a minute is forgotten, and a lower incarnation may register. */
+    private boolean isLater(final ModelNode node)
+    {
+        return batch.incarnation() > node.incarnation || batch.incarnation() < node.incarnation && !node.isUp &&
+            model.nowMs - node.lastContactMs >= FORGET_MS;
+    }
+
+    private boolean isTooOld(final DirectBuffer payload)
+    {
+        return registerNode.wrapAndApplyHeader(payload, registration(), header).featureLevel() < model.featureLevel;
+    }
+
+    /** True if the node is running at another endpoint. */
+    private boolean isInUse(final ModelNode node, final DirectBuffer payload)
+    {
+        registerNode.wrapAndApplyHeader(payload, registration(), header);
+        registerNode.gameTypes().forEach((game) -> {});
+        return node.isUp && model.nowMs - node.lastContactMs < model.settings.leaseMs() / 2 &&
+            !node.eventEndpoint.equals(registerNode.eventEndpoint());
+    }
+
+    /** Returns the offset of the registration with which the batch begins, or -1. */
     private int registration()
     {
         final CommandBatchDecoder.CommandsDecoder group = batch.sbeRewind().commands();
@@ -51,17 +82,30 @@ final class ModelBatches
         return header.wrap(batch.buffer(), at).templateId() == RegisterNodeDecoder.TEMPLATE_ID ? at : -1;
     }
 
-    /** Apply a batch that is not refused. */
-    Outcome apply(final DirectBuffer payload)
+    /** Makes the keys of a user invalid, and closes its connection. */
+    void revokeKeys(final ModelUser user)
+    {
+        users.revokeKeys(user);
+        nodes.declareOverflowedDown();
+    }
+
+    /** Declares the nodes down whose outboxes are full after a message of an operator. */
+    void finishEntry()
+    {
+        nodes.declareOverflowedDown();
+    }
+
+    /** Applies a batch that is not refused. */
+    ApplyResult apply(final DirectBuffer payload)
     {
         batch.wrapAndApplyHeader(payload, 0, header);
         ModelNode node = model.nodes.get(batch.nodeId());
-        if (node == null || batch.incarnation() > node.incarnation)
+        if (isNew)
         {
             node = nodes.register(batch.nodeId(), batch.incarnation(),
                 registerNode.wrapAndApplyHeader(payload, registration(), header));
         }
-        node.heardMs = model.nowMs;
+        node.lastContactMs = model.nowMs;
         node.acknowledge(batch.ackedEventSeq());
 
         final CommandBatchDecoder.CommandsDecoder group = batch.sbeRewind().commands();
@@ -70,33 +114,33 @@ final class ModelBatches
         if (batch.firstCommandSeq() > nextSeq)
         {
             refuseGap(node);
-            return Outcome.GAP;
+            return ApplyResult.GAP;
         }
         if (batch.firstCommandSeq() + count <= nextSeq)
         {
-            return count == 0 ? Outcome.APPLIED : Outcome.DUPLICATE;
+            return count == 0 ? ApplyResult.APPLIED : ApplyResult.DUPLICATE;
         }
         applyFrom(nextSeq, node, group);
-        return Outcome.APPLIED;
+        return ApplyResult.APPLIED;
     }
 
     private void refuseGap(final ModelNode node)
     {
-        if (!node.isWantedTold)
+        if (!node.isGapReported)
         {
-            node.isWantedTold = true;
-            model.voice.say(node, Said.of(CommandsWantedEncoder.TEMPLATE_ID, node.commandSeq + 1));
-            nodes.declareOverrunDown();
+            node.isGapReported = true;
+            model.events.send(node, EventFields.of(CommandsWantedEncoder.TEMPLATE_ID, node.commandSeq + 1));
+            nodes.declareOverflowedDown();
         }
     }
 
     private void applyFrom(
         final long nextSeq, final ModelNode node, final CommandBatchDecoder.CommandsDecoder group)
     {
-        final long saidSeq = node.saidSeq();
+        final long previousSeq = node.lastSeq();
         final long firstSeq = batch.firstCommandSeq();
         node.commandSeq = firstSeq + group.count() - 1;
-        node.isWantedTold = false;
+        node.isGapReported = false;
         for (long seq = firstSeq; group.hasNext() && node.isUp; seq++)
         {
             group.next();
@@ -106,13 +150,13 @@ final class ModelBatches
             {
                 model.commands++;
                 commands.apply(node, batch.buffer(), at);
-                nodes.declareOverrunDown();
+                nodes.declareOverflowedDown();
             }
         }
-        if (node.isUp && node.saidSeq() == saidSeq)
+        if (node.isUp && node.lastSeq() == previousSeq)
         {
-            model.voice.say(node, Said.of(CommandsAppliedEncoder.TEMPLATE_ID, node.commandSeq));
-            nodes.declareOverrunDown();
+            model.events.send(node, EventFields.of(CommandsAppliedEncoder.TEMPLATE_ID, node.commandSeq));
+            nodes.declareOverflowedDown();
         }
     }
 }

@@ -12,6 +12,7 @@ import io.muster.codecs.LeaveDecoder;
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.RegisterNodeDecoder;
+import io.muster.codecs.ReportDrainDecoder;
 import io.muster.codecs.SeatAcceptedDecoder;
 import io.muster.codecs.SeatDeclinedDecoder;
 import io.muster.codecs.SeatReleasedDecoder;
@@ -23,21 +24,22 @@ import io.muster.codecs.UserRequestDecoder;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** Reads commands and has the model do them. */
+/** Decodes commands and applies them to the model. */
 final class ModelCommands
 {
-    private final Model model;
+    private final MasterModel model;
     private final ModelNodes nodes;
     private final ModelUsers users;
     private final ModelRequests requests;
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final UserEnterDecoder userEnter = new UserEnterDecoder();
+    private final UserLeaveDecoder userLeave = new UserLeaveDecoder();
     private final UserRequestDecoder userRequest = new UserRequestDecoder();
     private final UnsafeBuffer message = new UnsafeBuffer(0, 0);
     private final InstanceNotStartedDecoder notStarted = new InstanceNotStartedDecoder();
     private final DescribeInstanceDecoder describe = new DescribeInstanceDecoder();
 
-    ModelCommands(final Model model, final ModelNodes nodes, final ModelUsers users)
+    ModelCommands(final MasterModel model, final ModelNodes nodes, final ModelUsers users)
     {
         this.model = model;
         this.nodes = nodes;
@@ -50,11 +52,11 @@ final class ModelCommands
         final int at = offset + MessageHeaderDecoder.ENCODED_LENGTH;
         switch (header.wrap(buffer, offset).templateId())
         {
-            case RegisterNodeDecoder.TEMPLATE_ID -> nodes.greet(from);
+            case RegisterNodeDecoder.TEMPLATE_ID -> nodes.announce(from);
             case DeregisterNodeDecoder.TEMPLATE_ID -> nodes.declareDown(from, RefusalCode.NODE_STOPPED);
             case UserEnterDecoder.TEMPLATE_ID -> enter(from, userEnter.wrapAndApplyHeader(buffer, offset, header));
             case UserDetachDecoder.TEMPLATE_ID -> detach(from, buffer.getLong(at), second(buffer, at));
-            case UserLeaveDecoder.TEMPLATE_ID -> logOut(from, buffer.getLong(at), second(buffer, at));
+            case UserLeaveDecoder.TEMPLATE_ID -> logOut(from, userLeave.wrapAndApplyHeader(buffer, offset, header));
             case UserRequestDecoder.TEMPLATE_ID ->
                 request(from, userRequest.wrapAndApplyHeader(buffer, offset, header));
             case UserAckDecoder.TEMPLATE_ID -> acknowledge(from, buffer.getLong(at), second(buffer, at));
@@ -64,14 +66,15 @@ final class ModelCommands
             case InstanceEndedDecoder.TEMPLATE_ID -> requests.ended(from, buffer.getLong(at));
             case SeatAcceptedDecoder.TEMPLATE_ID -> requests.accepted(from, buffer.getLong(at), second(buffer, at));
             case SeatDeclinedDecoder.TEMPLATE_ID ->
-                requests.putOut(from, buffer.getLong(at), second(buffer, at), true);
+                requests.removeUser(from, buffer.getLong(at), second(buffer, at), true);
             case SeatReleasedDecoder.TEMPLATE_ID ->
-                requests.putOut(from, buffer.getLong(at), second(buffer, at), false);
+                requests.removeUser(from, buffer.getLong(at), second(buffer, at), false);
             case DescribeInstanceDecoder.TEMPLATE_ID ->
                 describe(from, describe.wrapAndApplyHeader(buffer, offset, header));
+            case ReportDrainDecoder.TEMPLATE_ID -> from.drainLeft = buffer.getInt(at);
             default ->
             {
-                // A declaration, which all game nodes here make alike.
+                // A declaration, which is the same for all game nodes here.
             }
         }
     }
@@ -85,12 +88,13 @@ final class ModelCommands
     {
         if (command.userId() != 0)
         {
-            users.enterProven(from, command.connectionId(), command.userId(), command.eventSeq());
+            users.enterProven(
+                from, command.connectionId(), command.userId(), command.keyGeneration(), command.eventSeq());
         }
-        else
+        else if (users.enterNamed(
+            from, command.connectionId(), command.clientId(), command.eventSeq(), command.name()))
         {
-            users.enterNamed(
-                from, command.connectionId(), command.clientId(), command.eventSeq(), command.name());
+            model.users.get(model.nextUserId - 1).keyGeneration = command.keyGeneration();
         }
     }
 
@@ -103,12 +107,13 @@ final class ModelCommands
         }
     }
 
-    private void logOut(final ModelNode from, final long userId, final long connection)
+    private void logOut(final ModelNode from, final UserLeaveDecoder command)
     {
-        final ModelUser user = users.attachedBy(from, userId, connection);
-        if (user != null)
+        final ModelUser user = model.users.get(command.userId());
+        if (user != null && (users.attachedBy(from, user.id, command.connectionId()) != null ||
+            user.session == null && user.attachment == command.attachment()))
         {
-            users.logOut(from, user, connection);
+            users.logOut(from, user, command.connectionId());
         }
     }
 

@@ -3,51 +3,54 @@ package io.muster.failover.simulation.model;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.SeatReason;
 import io.muster.codecs.StopInstanceEncoder;
+import io.muster.failover.simulation.event.EventFields;
 
 import java.util.ArrayList;
 
-/** What happens because time has passed. */
+/** Applies the deadlines of the model: leases, grace times and start timeouts. */
 final class ModelDeadlines
 {
-    private final Model model;
+    private final MasterModel model;
     private final ModelNodes nodes;
     private final ModelUsers users;
 
-    ModelDeadlines(final Model model, final ModelNodes nodes, final ModelUsers users)
+    ModelDeadlines(final MasterModel model, final ModelNodes nodes, final ModelUsers users)
     {
         this.model = model;
         this.nodes = nodes;
         this.users = users;
     }
 
-    void judge()
+    void enforce()
     {
         for (final ModelNode node : model.nodes.values())
         {
-            if (model.nowMs - node.heardMs >= model.settings.leaseMs())
+            if (model.nowMs - node.lastContactMs >= model.settings.leaseMs())
             {
-                judge(node);
+                enforce(node);
             }
         }
         for (final ModelUser user : new ArrayList<>(model.detached))
         {
             if (model.nowMs - user.detachedMs >= model.settings.graceMs())
             {
-                users.forget(user);
+                users.remove(user);
             }
         }
         for (final ModelInstance instance : new ArrayList<>(model.instances.values()))
         {
             if (!instance.isRunning && model.nowMs - instance.createdMs >= model.settings.startTimeoutMs())
             {
-                model.voice.say(instance.node, Said.of(StopInstanceEncoder.TEMPLATE_ID, instance.id));
+                model.events.sendRequired(instance.node, EventFields.of(StopInstanceEncoder.TEMPLATE_ID, instance.id));
                 users.close(instance, SeatReason.INSTANCE_ENDED, RefusalCode.INSTANCE_NOT_STARTED);
             }
         }
-        nodes.declareOverrunDown();
+        nodes.declareOverflowedDown();
+        model.operations.enforceDeadlines();
+        nodes.declareOverflowedDown();
     }
 
-    private void judge(final ModelNode node)
+    private void enforce(final ModelNode node)
     {
         if (node.isUp)
         {
@@ -55,7 +58,7 @@ final class ModelDeadlines
         }
         else
         {
-            node.acknowledge(node.saidSeq());
+            node.acknowledge(node.lastSeq());
         }
     }
 }

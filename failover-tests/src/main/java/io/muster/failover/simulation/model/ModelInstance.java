@@ -6,7 +6,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** An instance as the model has it. */
+/** An instance in the model. */
 public final class ModelInstance
 {
     final long id;
@@ -29,7 +29,7 @@ public final class ModelInstance
         seats = new ModelUser[seatsMax];
     }
 
-    /** The lowest, or -1. */
+    /** Returns the lowest free seat, or -1. */
     int freeSeat()
     {
         for (int seat = 0; seat < seats.length; seat++)
@@ -72,13 +72,19 @@ public final class ModelInstance
         return isRunning;
     }
 
-    /** Values by the attributes' names. */
+    /** True if players find it while it has free seats. */
+    public boolean isOpen()
+    {
+        return isRunning && node.isOpen();
+    }
+
+    /** Values of the attributes, by name. */
     public Map<Long, Long> attributes()
     {
         return attributes;
     }
 
-    /** Names of the tags that it has. */
+    /** Names of the tags that are set. */
     public Set<Long> tags()
     {
         return tags;

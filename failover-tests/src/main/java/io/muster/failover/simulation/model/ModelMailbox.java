@@ -9,19 +9,22 @@ import io.muster.codecs.SeatGrantedEncoder;
 import io.muster.codecs.SeatReason;
 import io.muster.codecs.UserMessageEncoder;
 import io.muster.codecs.frame.RefusalSentences;
+import io.muster.failover.simulation.event.EventFields;
 
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/** The messages that a user has not received. */
+/** The messages that a user has not acknowledged. */
 final class ModelMailbox
 {
     private static final int RECORDS_MAX = 64;
+    /** Records that a user may have while more than half of the records of all users are taken. */
+    private static final int RECORDS_GUARANTEED = 4;
     private static final int RECORD_BYTES = 64;
     private static final int HEADER_BYTES = MessageHeaderEncoder.ENCODED_LENGTH;
 
-    private record Message(Said said, long eventSeq, long requestSeq, boolean isTopic, int bytes)
+    private record MailboxMessage(EventFields event, long eventSeq, long requestSeq, boolean isTopic, int bytes)
     {
         int records()
         {
@@ -30,28 +33,30 @@ final class ModelMailbox
     }
 
     private final ModelUser user;
-    private final Voice voice;
-    private final List<Message> messages = new ArrayList<>();
-    private Message resync;
+    private final MasterModel model;
+    private final ModelEventSender events;
+    private final List<MailboxMessage> messages = new ArrayList<>();
+    private MailboxMessage resync;
     private boolean acknowledges;
 
-    ModelMailbox(final ModelUser user, final Voice voice)
+    ModelMailbox(final ModelUser user, final MasterModel model)
     {
         this.user = user;
-        this.voice = voice;
+        this.model = model;
+        events = model.events;
     }
 
     void granted(final long requestSeq)
     {
-        final ModelInstance in = user.instance;
+        final ModelInstance instance = user.instance;
         deliver(message(
             SeatGrantedEncoder.TEMPLATE_ID,
             requestSeq,
             HEADER_BYTES + SeatGrantedEncoder.BLOCK_LENGTH,
-            in.id, in.type, user.seat, in.seats.length));
+            instance.id, instance.type, user.seat, instance.seats.length));
     }
 
-    /** @param requestSeq that asked for it, or 0: then a later loss of a seat takes the place of this one. */
+    /** @param requestSeq the request that caused it, or 0: then a later loss of a seat replaces this message. */
     void closed(final long requestSeq, final long instanceId, final SeatReason reason)
     {
         deliver(message(
@@ -66,11 +71,13 @@ final class ModelMailbox
         deliver(message(RefusedEncoder.TEMPLATE_ID, requestSeq, refusedBytes(code), code.value()));
     }
 
-    /** A refusal that is not kept. */
-    static void refuseInPassing(
-        final Voice voice, final ModelNode from, final long userId, final long requestSeq, final RefusalCode code)
+    /** Sends a refusal that is not stored. */
+    static void refuseOnce(
+        final ModelEventSender events, final ModelNode from, final long userId, final long requestSeq,
+            final RefusalCode code)
     {
-        voice.say(from, Said.of(UserMessageEncoder.TEMPLATE_ID, userId, 0, requestSeq, RefusedEncoder.TEMPLATE_ID,
+        events.send(from, EventFields.of(UserMessageEncoder.TEMPLATE_ID, userId, 0, requestSeq,
+            RefusedEncoder.TEMPLATE_ID,
             code.value()), UserMessageEncoder.messageHeaderLength() + refusedBytes(code));
     }
 
@@ -80,8 +87,8 @@ final class ModelMailbox
             RefusalSentences.of(code).length();
     }
 
-    /** The message with the user's next event number. */
-    private Message message(final int template, final long requestSeq, final int bytes, final long... fields)
+    /** Creates a message with the user's next event number. */
+    private MailboxMessage message(final int template, final long requestSeq, final int bytes, final long... fields)
     {
         final long[] all = new long[4 + fields.length];
         all[0] = user.id;
@@ -90,17 +97,17 @@ final class ModelMailbox
         all[3] = template;
         System.arraycopy(fields, 0, all, 4, fields.length);
         final boolean isTopic = template == SeatClosedEncoder.TEMPLATE_ID && requestSeq == 0;
-        return new Message(
-            Said.of(UserMessageEncoder.TEMPLATE_ID, all), user.eventSeq, requestSeq, isTopic, bytes);
+        return new MailboxMessage(
+            EventFields.of(UserMessageEncoder.TEMPLATE_ID, all), user.eventSeq, requestSeq, isTopic, bytes);
     }
 
-    private void deliver(final Message message)
+    private void deliver(final MailboxMessage message)
     {
         messages.removeIf((it) -> message.isTopic && it.isTopic);
         send(message);
         if (!hasRoomFor(message))
         {
-            messages.removeIf(Message::isTopic);
+            messages.removeIf(MailboxMessage::isTopic);
             if (!hasRoomFor(message))
             {
                 messages.clear();
@@ -109,24 +116,31 @@ final class ModelMailbox
                 ResyncEncoder.TEMPLATE_ID, 0, HEADER_BYTES + ResyncEncoder.BLOCK_LENGTH, user.requestSeq);
             send(resync);
         }
-        messages.add(message);
+        if (hasRoomFor(message))
+        {
+            messages.add(message);
+        }
     }
 
-    private boolean hasRoomFor(final Message message)
+    private boolean hasRoomFor(final MailboxMessage message)
     {
-        return records() + message.records() <= RECORDS_MAX;
+        final int userRecords = records() + message.records();
+        final int allRecords = model.mailboxRecords() + message.records();
+        final int allRecordsMax = model.settings.mailboxRecordsMax();
+        return userRecords <= RECORDS_GUARANTEED ? allRecords <= allRecordsMax :
+            userRecords <= RECORDS_MAX && allRecords <= allRecordsMax / 2;
     }
 
     int records()
     {
-        return messages.stream().mapToInt(Message::records).sum();
+        return messages.stream().mapToInt(MailboxMessage::records).sum();
     }
 
-    private void send(final Message message)
+    private void send(final MailboxMessage message)
     {
         if (user.session != null)
         {
-            voice.say(user.session, message.said, UserMessageEncoder.messageHeaderLength() + message.bytes);
+            events.send(user.session, message.event, UserMessageEncoder.messageHeaderLength() + message.bytes);
         }
     }
 
@@ -136,39 +150,39 @@ final class ModelMailbox
         resync = resync != null && resync.eventSeq <= eventSeq ? null : resync;
     }
 
-    /** An EventAck of the player. */
+    /** Applies an {@code EventAck} of the player. */
     void onAck(final long eventSeq)
     {
         acknowledges |= eventSeq > 0;
         acknowledge(eventSeq);
     }
 
-    /** A player that never acknowledges has so many requests without an answer at most. */
+    /** Acknowledges for a player that never does: it cannot have more unanswered requests than the maximum. */
     void acknowledgeByRequest(final int unansweredMax)
     {
-        final List<Message> answers = messages.stream().filter((it) -> it.requestSeq != 0).toList();
+        final List<MailboxMessage> answers = messages.stream().filter((it) -> it.requestSeq != 0).toList();
         if (!acknowledges && answers.size() >= unansweredMax)
         {
             acknowledge(answers.get(answers.size() - unansweredMax).eventSeq);
         }
     }
 
-    /** Sends what the user has not received, in the order of the event numbers. */
+    /** Sends the messages that the user has not received, in the order of their event numbers. */
     void sendMissed()
     {
-        final List<Message> missed = new ArrayList<>(messages);
+        final List<MailboxMessage> missed = new ArrayList<>(messages);
         if (resync != null)
         {
             missed.add(resync);
         }
-        missed.sort(Comparator.comparingLong(Message::eventSeq));
+        missed.sort(Comparator.comparingLong(MailboxMessage::eventSeq));
         missed.forEach(this::send);
     }
 
-    /** False: the user has received the answer to the request, or it has none yet. */
+    /** Sends the answer to a request again. @return false if the user has received it, or there is none yet. */
     boolean sendAnswer(final long requestSeq)
     {
-        final Message answer = messages.stream()
+        final MailboxMessage answer = messages.stream()
             .filter((it) -> requestSeq > 0 && it.requestSeq == requestSeq).findFirst().orElse(null);
         if (answer != null)
         {

@@ -1,6 +1,7 @@
 package io.muster.failover.simulation.model;
 
 import io.muster.codecs.NodeKind;
+import io.muster.failover.simulation.event.EventFields;
 
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -9,41 +10,49 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** A node as the model has it, with everything that was said to its incarnation. */
+/** A node in the model, with all events that were sent to it. */
 public final class ModelNode
 {
-    /** An event, and what an outbox keeps beside it. */
-    public record Told(Said said, long position, long applied, int bytes)
+    /** An event, with its position, the last applied command and its size in the outbox. */
+    public record OutboxEvent(EventFields event, long position, long applied, int bytes)
     {
     }
 
-    /** What a game type offers. */
-    record Offer(int seatsMin, int seatsMax)
+    /** Limits of a game type. */
+    record GameTypeLimits(int seatsMin, int seatsMax)
     {
-        int seatsFor(final int asked)
+        int seatsFor(final int requested)
         {
-            return asked == 0 ? seatsMax : asked >= seatsMin && asked <= seatsMax ? asked : 0;
+            return requested == 0 ? seatsMax : requested >= seatsMin && requested <= seatsMax ? requested : 0;
         }
     }
 
     final int id;
     NodeKind kind;
     int capacity;
+    int featureLevel;
     int tcpPort;
     int addressBytes;
-    final Map<Long, Offer> games = new TreeMap<>();
-    /** In the order in which it began to carry them. */
+    String eventEndpoint;
+    final Map<Long, GameTypeLimits> games = new TreeMap<>();
+    /** In the order of their attachment. */
     final Set<ModelUser> carried = new LinkedHashSet<>();
-    /** By age. */
+    /** Ordered by age. */
     final Map<Long, ModelInstance> instances = new TreeMap<>();
     long incarnation;
     boolean isUp;
-    long heardMs;
+    long lastContactMs;
     long commandSeq;
-    boolean isWantedTold;
-    boolean isOverrun;
-    private final Map<Long, List<Told>> toldTo = new TreeMap<>();
-    private List<Told> told = new ArrayList<>();
+    boolean isGapReported;
+    boolean isOverflowed;
+    /** The operation that drains the node, or 0. */
+    long drainId;
+    boolean allowsJoins;
+    boolean isDrainKept;
+    /** The last report of the node since it is drained, or -1. */
+    int drainLeft;
+    private final Map<Long, List<OutboxEvent>> eventsByIncarnation = new TreeMap<>();
+    private List<OutboxEvent> sentEvents = new ArrayList<>();
     private long firstSeq;
     private int bytes;
 
@@ -52,72 +61,92 @@ public final class ModelNode
         this.id = id;
     }
 
-    void begin(final long itsIncarnation, final long nowMs)
+    void begin(final long newIncarnation, final long nowMs)
     {
-        incarnation = itsIncarnation;
+        incarnation = newIncarnation;
         isUp = true;
-        isOverrun = false;
-        heardMs = nowMs;
+        isOverflowed = false;
+        lastContactMs = nowMs;
         commandSeq = 0;
-        isWantedTold = false;
-        told = new ArrayList<>();
-        toldTo.put(incarnation, told);
+        isGapReported = false;
+        sentEvents = new ArrayList<>();
+        eventsByIncarnation.put(incarnation, sentEvents);
         firstSeq = 1;
         bytes = 0;
     }
 
-    /** False: it does not fit any more. */
-    boolean say(final Said said, final long position, final int recordBytes, final int bytesMax)
+    /** Begins or ends a drain. @param newDrainId id of the operation, or 0. */
+    void drain(final long newDrainId, final boolean allowsNewJoins, final boolean isKept)
+    {
+        drainId = newDrainId;
+        allowsJoins = allowsNewJoins;
+        isDrainKept = isKept;
+        drainLeft = -1;
+    }
+
+    boolean isDraining()
+    {
+        return drainId != 0;
+    }
+
+    /** True if players can join instances here. */
+    boolean isOpen()
+    {
+        return !isDraining() || allowsJoins;
+    }
+
+    /** Appends an event. @return false if the outbox is full. */
+    boolean append(final EventFields event, final long position, final int recordBytes, final int bytesMax)
     {
         if (bytes + recordBytes > bytesMax)
         {
-            isOverrun = true;
+            isOverflowed = true;
             return false;
         }
-        told.add(new Told(said, position, commandSeq, recordBytes));
+        sentEvents.add(new OutboxEvent(event, position, commandSeq, recordBytes));
         bytes += recordBytes;
         return true;
     }
 
     void acknowledge(final long eventSeq)
     {
-        while (eventSeq <= told.size() && firstSeq <= eventSeq)
+        while (eventSeq <= sentEvents.size() && firstSeq <= eventSeq)
         {
-            bytes -= told.get((int)firstSeq - 1).bytes;
+            bytes -= sentEvents.get((int)firstSeq - 1).bytes;
             firstSeq++;
         }
     }
 
-    void forgetUntold()
+    void discardEvents()
     {
-        firstSeq = told.size() + 1L;
+        firstSeq = sentEvents.size() + 1L;
         bytes = 0;
     }
 
-    long saidSeq()
+    long lastSeq()
     {
-        return told.size();
+        return sentEvents.size();
     }
 
-    /** Everything that was said to this incarnation, by number from 1 on. */
-    public List<Told> told()
+    /** All events of this incarnation, by number from 1 on. */
+    public List<OutboxEvent> sentEvents()
     {
-        return told;
+        return sentEvents;
     }
 
-    /** Everything that was said to an incarnation of it, or null when there was none. */
-    public List<Told> told(final long itsIncarnation)
+    /** All events of an incarnation, or null if there was none. */
+    public List<OutboxEvent> sentEvents(final long newIncarnation)
     {
-        return toldTo.get(itsIncarnation);
+        return eventsByIncarnation.get(newIncarnation);
     }
 
-    /** The first event that it has not acknowledged. */
+    /** Number of the first event that the node has not acknowledged. */
     public long firstSeq()
     {
         return firstSeq;
     }
 
-    /** Of the events that it has not acknowledged. */
+    /** Size of the events that the node has not acknowledged. */
     public int bytes()
     {
         return bytes;
@@ -143,8 +172,8 @@ public final class ModelNode
         return carried.size() + instances.size();
     }
 
-    /** Game nodes do not need each other. */
-    boolean isToldOf(final ModelNode other)
+    /** True if this node receives events about the other one: game nodes do not need each other. */
+    boolean isNotifiedOf(final ModelNode other)
     {
         return kind != other.kind || kind == NodeKind.SESSION;
     }
@@ -153,6 +182,6 @@ public final class ModelNode
     public String toString()
     {
         return "incarnation " + incarnation + (isUp ? " up" : " down") + ", command " + commandSeq + ", events " +
-            firstSeq + " to " + told.size() + " in " + bytes + " bytes";
+            firstSeq + " to " + sentEvents.size() + " in " + bytes + " bytes";
     }
 }

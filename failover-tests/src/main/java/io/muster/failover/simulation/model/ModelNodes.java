@@ -8,17 +8,20 @@ import io.muster.codecs.NodeUpEncoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.RegisterNodeDecoder;
 import io.muster.codecs.SeatReason;
+import io.muster.failover.simulation.event.EventFields;
 
 import java.util.ArrayList;
 
-/** Nodes come up and go down. */
+/** Registers nodes in the model, and declares them down. */
 final class ModelNodes
 {
-    private final Model model;
+    private final MasterModel model;
     private final ModelUsers users;
+    private final ModelDrains drains;
 
-    ModelNodes(final Model model, final ModelUsers users)
+    ModelNodes(final MasterModel model, final ModelUsers users, final ModelDrains drains)
     {
+        this.drains = drains;
         this.model = model;
         this.users = users;
     }
@@ -28,9 +31,11 @@ final class ModelNodes
         final ModelNode node = model.nodes.computeIfAbsent(nodeId, ModelNode::new);
         if (node.isUp)
         {
-            goDown(node);
+            markDown(node);
         }
+        drains.onRegister(node, incarnation);
         node.kind = command.kind();
+        node.featureLevel = command.featureLevel();
         node.capacity = command.capacity();
         node.tcpPort = command.tcpPort();
         node.games.clear();
@@ -38,67 +43,69 @@ final class ModelNodes
         {
             final int at = command.limit() - RegisterNodeDecoder.GameTypesDecoder.sbeBlockLength();
             node.games.put(GameTypes.head(command.buffer(), at),
-                new ModelNode.Offer(game.seatsMin(), game.seatsMax()));
+                new ModelNode.GameTypeLimits(game.seatsMin(), game.seatsMax()));
         }
-        command.skipEventEndpoint();
-        node.addressBytes = 2 * Short.BYTES + command.skipPlayEndpoint() + command.skipPlayerHost();
+        node.eventEndpoint = command.eventEndpoint();
+        node.addressBytes =
+            3 * Short.BYTES + command.skipPlayEndpoint() + command.skipPlayerHost() + command.skipWebSocketUrl();
         node.begin(incarnation, model.nowMs);
         return node;
     }
 
-    void greet(final ModelNode node)
+    void announce(final ModelNode node)
     {
-        model.voice.say(node, Said.of(NodeRegisteredEncoder.TEMPLATE_ID, model.settings.leaseMs()));
+        model.events.send(node, EventFields.of(NodeRegisteredEncoder.TEMPLATE_ID, model.settings.leaseMs()));
         for (final ModelNode other : model.nodes.values())
         {
             if (other.isUp && other != node)
             {
-                sayUp(node, other);
-                sayUp(other, node);
+                sendNodeUp(node, other);
+                sendNodeUp(other, node);
             }
         }
+        drains.onRegistered(node, model.timestampMs);
     }
 
-    private void sayUp(final ModelNode hearer, final ModelNode node)
+    private void sendNodeUp(final ModelNode receiver, final ModelNode node)
     {
-        if (hearer.isToldOf(node))
+        if (receiver.isNotifiedOf(node))
         {
-            model.voice.say(hearer,
-                Said.of(NodeUpEncoder.TEMPLATE_ID, node.id, node.kind.value(), node.tcpPort), node.addressBytes);
+            model.events.send(receiver,
+                EventFields.of(NodeUpEncoder.TEMPLATE_ID, node.id, node.kind.value(), node.tcpPort), node.addressBytes);
         }
     }
 
     void declareDown(final ModelNode node, final RefusalCode code)
     {
-        goDown(node);
-        model.voice.sayLast(node, Said.of(NodeDownEncoder.TEMPLATE_ID, code.value()));
+        markDown(node);
+        model.events.sendLast(node, EventFields.of(NodeDownEncoder.TEMPLATE_ID, code.value()));
     }
 
-    private void goDown(final ModelNode node)
+    private void markDown(final ModelNode node)
     {
         node.isUp = false;
-        node.heardMs = model.nowMs;
+        node.lastContactMs = model.nowMs;
         new ArrayList<>(node.carried).forEach(users::detach);
         new ArrayList<>(node.instances.values()).forEach((instance) ->
             users.close(instance, SeatReason.GAME_NODE_LOST, RefusalCode.GAME_NODE_LOST));
         for (final ModelNode other : model.nodes.values())
         {
-            if (other.isUp && other.isToldOf(node))
+            if (other.isUp && other.isNotifiedOf(node))
             {
-                model.voice.say(other, Said.of(NodeGoneEncoder.TEMPLATE_ID, node.id));
+                model.events.send(other, EventFields.of(NodeGoneEncoder.TEMPLATE_ID, node.id));
             }
         }
     }
 
-    void declareOverrunDown()
+    void declareOverflowedDown()
     {
-        while (model.voice.takeOverrun())
+        while (model.events.takeOverflow())
         {
             for (final ModelNode node : model.nodes.values())
             {
-                if (node.isUp && node.isOverrun)
+                if (node.isUp && node.isOverflowed)
                 {
-                    model.overruns++;
+                    model.overflows++;
                     declareDown(node, RefusalCode.OUTBOX_FULL);
                 }
             }

@@ -7,31 +7,33 @@ import io.muster.codecs.StartInstanceEncoder;
 import io.muster.codecs.UserRequestDecoder;
 import io.muster.codecs.UserSeatedEncoder;
 import io.muster.codecs.UserUnseatedEncoder;
+import io.muster.failover.simulation.event.EventFields;
 
 import java.nio.charset.StandardCharsets;
 
-/** What players ask for, and what games say about it. */
+/** Applies the requests of players, and the replies of games, to the model. */
 final class ModelRequests
 {
     private static final int UNANSWERED_MAX = 8;
+    private static final int CREATES_AHEAD_MAX = 9;
 
-    private final Model model;
+    private final MasterModel model;
     private final ModelUsers users;
 
-    ModelRequests(final Model model, final ModelUsers users)
+    ModelRequests(final MasterModel model, final ModelUsers users)
     {
         this.model = model;
         this.users = users;
     }
 
-    /** The user whose new request a UserRequest is, or null. */
+    /** Returns the user if its UserRequest is new, or null. */
     ModelUser begin(final ModelNode from, final UserRequestDecoder request, final int playerVersion)
     {
         final long requestSeq = request.requestSeq();
         final ModelUser user = model.users.get(request.userId());
         if (user == null || user.session != from)
         {
-            ModelMailbox.refuseInPassing(model.voice, from, request.userId(), requestSeq,
+            ModelMailbox.refuseOnce(model.events, from, request.userId(), requestSeq,
                 user == null ? RefusalCode.USER_UNKNOWN : RefusalCode.USER_MOVED);
             return null;
         }
@@ -41,7 +43,7 @@ final class ModelRequests
             final boolean isWaiting = requestSeq > 0 && requestSeq == user.seatRequestSeq;
             if (!isWaiting && !user.mailbox.sendAnswer(requestSeq))
             {
-                ModelMailbox.refuseInPassing(model.voice, from, user.id, requestSeq, RefusalCode.REQUEST_STALE);
+                ModelMailbox.refuseOnce(model.events, from, user.id, requestSeq, RefusalCode.REQUEST_STALE);
             }
             return null;
         }
@@ -63,19 +65,24 @@ final class ModelRequests
             users.refuse(user, refusalOfSeat(user));
             return;
         }
+        if (user.createsUntilMs - model.nowMs > CREATES_AHEAD_MAX * model.settings.createIntervalMs())
+        {
+            users.refuse(user, RefusalCode.RATE_LIMITED);
+            return;
+        }
         RefusalCode refusal = RefusalCode.GAME_TYPE_UNKNOWN;
         ModelNode best = null;
         for (final ModelNode node : model.nodes.values())
         {
-            final ModelNode.Offer offer = node.isUp ? node.games.get(type) : null;
+            final ModelNode.GameTypeLimits offer = node.isUp && !node.isDraining() ? node.games.get(type) : null;
             if (offer != null)
             {
                 final boolean hasSeats = offer.seatsFor(seats) != 0;
-                final boolean hasRoom = hasSeats && node.load() < node.capacity;
+                final boolean hasRoom = hasSeats && node.load() < node.capacity && isResponsive(node);
                 refusal = hasRoom || refusal == RefusalCode.NONE ? RefusalCode.NONE :
                     hasSeats || refusal == RefusalCode.GAME_NODES_FULL ?
                         RefusalCode.GAME_NODES_FULL : RefusalCode.SEATS_OUT_OF_RANGE;
-                best = hasRoom && (best == null || isLessLoaded(node, best)) ? node : best;
+                best = hasRoom && (best == null || isBetter(node, best)) ? node : best;
             }
         }
         if (refusal == RefusalCode.NONE && model.instances.size() == model.settings.instancesMax())
@@ -87,11 +94,22 @@ final class ModelRequests
             users.refuse(user, refusal);
             return;
         }
+        user.createsUntilMs = Math.max(user.createsUntilMs, model.nowMs) + model.settings.createIntervalMs();
         open(user, best, type, best.games.get(type).seatsFor(seats));
     }
 
-    private static boolean isLessLoaded(final ModelNode node, final ModelNode other)
+    private boolean isResponsive(final ModelNode node)
     {
+        return node.bytes() <= model.settings.outboxBytesMax() / 2;
+    }
+
+    private boolean isBetter(final ModelNode node, final ModelNode other)
+    {
+        final boolean isRolled = model.operations().isRolled(node);
+        if (isRolled != model.operations().isRolled(other))
+        {
+            return isRolled;
+        }
         return node.load() < other.load() || node.load() == other.load() && node.id < other.id;
     }
 
@@ -101,7 +119,7 @@ final class ModelRequests
             new ModelInstance(model.nextInstanceId++, node, type, seatsMax, model.nowMs);
         model.instances.put(instance.id, instance);
         node.instances.put(instance.id, instance);
-        model.voice.say(node, Said.of(StartInstanceEncoder.TEMPLATE_ID, instance.id, type, seatsMax),
+        model.events.send(node, EventFields.of(StartInstanceEncoder.TEMPLATE_ID, instance.id, type, seatsMax),
             StartInstanceEncoder.AttributesEncoder.HEADER_SIZE + StartInstanceEncoder.parametersHeaderLength());
         offer(user, instance);
     }
@@ -115,7 +133,7 @@ final class ModelRequests
         instance.seats[user.seat] = user;
         instance.users.add(user);
         model.touched.add(user);
-        model.voice.say(instance.node, Said.of(OfferSeatEncoder.TEMPLATE_ID, instance.id, user.id, user.seat),
+        model.events.send(instance.node, EventFields.of(OfferSeatEncoder.TEMPLATE_ID, instance.id, user.id, user.seat),
             OfferSeatEncoder.nameHeaderLength() + user.name.getBytes(StandardCharsets.UTF_8).length +
                 OfferSeatEncoder.joinDataHeaderLength());
     }
@@ -123,11 +141,13 @@ final class ModelRequests
     void join(final ModelUser user, final long instanceId)
     {
         final ModelInstance instance = model.instances.get(instanceId);
-        final boolean wasThere = instanceId > 0 && instanceId < model.nextInstanceId;
+        final boolean hasExisted = instanceId > 0 && instanceId < model.nextInstanceId;
         final RefusalCode refusal = user.instance != null ? refusalOfSeat(user) :
-            instance == null && wasThere ? RefusalCode.INSTANCE_ENDED :
+            instance == null && hasExisted ? RefusalCode.INSTANCE_ENDED :
                 instance == null ? RefusalCode.INSTANCE_UNKNOWN :
-                    instance.freeSeat() < 0 ? RefusalCode.INSTANCE_FULL : RefusalCode.NONE;
+                    instance.freeSeat() < 0 ? RefusalCode.INSTANCE_FULL :
+                        !instance.node.isOpen() ? RefusalCode.NODE_DRAINING :
+                            isResponsive(instance.node) ? RefusalCode.NONE : RefusalCode.GAME_NODES_FULL;
         if (refusal != RefusalCode.NONE)
         {
             users.refuse(user, refusal);
@@ -147,7 +167,7 @@ final class ModelRequests
         else
         {
             users.vacate(user, SeatReason.LEFT);
-            users.tell(user, Said.of(UserUnseatedEncoder.TEMPLATE_ID,
+            users.send(user, EventFields.of(UserUnseatedEncoder.TEMPLATE_ID,
                 user.id, user.requestSeq, user.eventSeq + 1, instanceId, SeatReason.LEFT.value()));
             user.mailbox.closed(user.requestSeq, instanceId, SeatReason.LEFT);
         }
@@ -179,7 +199,7 @@ final class ModelRequests
     private void seated(final ModelUser user)
     {
         final ModelInstance in = user.instance;
-        users.tell(user, Said.of(UserSeatedEncoder.TEMPLATE_ID, user.id, user.seatRequestSeq, user.eventSeq + 1,
+        users.send(user, EventFields.of(UserSeatedEncoder.TEMPLATE_ID, user.id, user.seatRequestSeq, user.eventSeq + 1,
             in.id, in.node.id, in.type, user.seat, in.seats.length));
         user.mailbox.granted(user.seatRequestSeq);
         user.seatRequestSeq = 0;
@@ -218,13 +238,13 @@ final class ModelRequests
         }
     }
 
-    /** @param isOffer whether the game has declined an offer, and not put out who was in. */
-    void putOut(final ModelNode from, final long instanceId, final long userId, final boolean isOffer)
+    /** @param isOffer true if the game declined an offered seat, false if it removed a user from a seat. */
+    void removeUser(final ModelNode from, final long instanceId, final long userId, final boolean isOffer)
     {
         final ModelUser user = offered(from, instanceId, userId);
         if (user != null && user.isAccepted != isOffer)
         {
-            users.lose(user, SeatReason.REMOVED_BY_GAME, RefusalCode.SEAT_DECLINED);
+            users.closeSeat(user, SeatReason.REMOVED_BY_GAME, RefusalCode.SEAT_DECLINED);
             users.free(user);
         }
     }

@@ -3,34 +3,39 @@ package io.muster.failover.simulation.model;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** A user as the model has it. */
+/** A user in the model. */
 public final class ModelUser
 {
-    /** What a query tells of a user. */
-    public record Fact(long requestSeq, long eventSeq, long instanceId, int seat)
+    /** The part of a user's state that a query returns. */
+    public record UserFacts(long requestSeq, long eventSeq, long instanceId, int seat)
     {
     }
 
     final long id;
     final long clientId;
     final String name;
-    final Map<Long, Fact> facts = new TreeMap<>();
+    final Map<Long, UserFacts> facts = new TreeMap<>();
     ModelNode session;
     long connectionId;
     long detachedMs;
+    /** The operation that drained its last session node when the user was detached, or 0. */
+    long movedBy;
     int attachment;
+    long keyGeneration;
     long requestSeq;
+    /** The time up to which the user has used its rate of Creates. */
+    long createsUntilMs;
     long eventSeq;
     ModelInstance instance;
     int seat;
     boolean isAccepted;
-    /** The Create or Join that waits for its game, or 0. */
+    /** The Create or Join that waits for a game node, or 0. */
     long seatRequestSeq;
     final ModelMailbox mailbox;
 
-    ModelUser(final long id, final long clientId, final String name, final Voice voice)
+    ModelUser(final long id, final long clientId, final String name, final MasterModel model)
     {
-        mailbox = new ModelMailbox(this, voice);
+        mailbox = new ModelMailbox(this, model);
         this.id = id;
         this.clientId = clientId;
         this.name = name;
@@ -56,7 +61,7 @@ public final class ModelUser
         return name;
     }
 
-    /** Whether a session node carries it. */
+    /** True if the user is attached to a session node. */
     public boolean isAttached()
     {
         return session != null;
@@ -68,7 +73,7 @@ public final class ModelUser
         return session == null ? 0 : session.id;
     }
 
-    /** Where it has a seat, offered or taken, or 0. */
+    /** Returns the instance in which the user has a seat, offered or taken, or 0. */
     public long instanceId()
     {
         return instance == null ? 0 : instance.id;
@@ -79,13 +84,13 @@ public final class ModelUser
         return instance == null ? 0 : seat;
     }
 
-    /** The last request that was applied. */
+    /** Returns the number of the last request that was applied. */
     public long requestSeq()
     {
         return requestSeq;
     }
 
-    /** The last event. */
+    /** Returns the number of the last event. */
     public long eventSeq()
     {
         return eventSeq;

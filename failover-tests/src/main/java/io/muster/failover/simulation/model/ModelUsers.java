@@ -9,18 +9,24 @@ import io.muster.codecs.UserMovedEncoder;
 import io.muster.codecs.UserRefusedEncoder;
 import io.muster.codecs.UserUnseatedEncoder;
 import io.muster.codecs.VacateSeatEncoder;
+import io.muster.failover.simulation.event.EventFields;
 
-/** Users come, are cut off and go, and what they are told and keep. */
+/** Logins, disconnects, logouts and seats of users in the model, and the events that these cause. */
 final class ModelUsers
 {
-    private final Model model;
+    private final MasterModel model;
 
-    ModelUsers(final Model model)
+    ModelUsers(final MasterModel model)
     {
         this.model = model;
     }
 
-    void enterProven(final ModelNode from, final long connection, final long userId, final long seen)
+    void enterProven(
+        final ModelNode from,
+        final long connection,
+        final long userId,
+        final long keyGeneration,
+        final long receivedSeq)
     {
         final ModelUser user = model.users.get(userId);
         if (user == null)
@@ -28,22 +34,28 @@ final class ModelUsers
             refuse(from, connection, RefusalCode.USER_UNKNOWN);
             return;
         }
+        if (user.keyGeneration != keyGeneration)
+        {
+            refuse(from, connection, RefusalCode.KEY_FORGED);
+            return;
+        }
         attach(user, from, connection, true);
-        tellMissed(user, seen);
+        sendMissed(user, receivedSeq);
     }
 
-    void enterNamed(
-        final ModelNode from, final long connection, final long client, final long seen, final String name)
+    /** Returns true if this created a user. */
+    boolean enterNamed(
+        final ModelNode from, final long connection, final long client, final long receivedSeq, final String name)
     {
-        final ModelUser known = model.usersByName.get(name);
-        if (known != null && known.clientId != client)
+        final ModelUser existing = model.usersByName.get(name);
+        if (existing != null && existing.clientId != client)
         {
             refuse(from, connection, RefusalCode.NAME_TAKEN);
         }
-        else if (known != null)
+        else if (existing != null)
         {
-            attach(known, from, connection, true);
-            tellMissed(known, seen);
+            attach(existing, from, connection, true);
+            sendMissed(existing, receivedSeq);
         }
         else if (model.users.size() == model.settings.usersMax())
         {
@@ -51,16 +63,37 @@ final class ModelUsers
         }
         else
         {
-            final ModelUser user = new ModelUser(model.nextUserId++, client, name, model.voice);
+            final ModelUser user = new ModelUser(model.nextUserId++, client, name, model);
             model.users.put(user.id, user);
             model.usersByName.put(name, user);
             attach(user, from, connection, false);
+            return true;
         }
+        return false;
+    }
+
+    void revokeKeys(final ModelUser user)
+    {
+        user.keyGeneration++;
+        if (user.session != null)
+        {
+            refuse(user.session, user.connectionId, RefusalCode.KEY_EXPIRED);
+            detach(user);
+        }
+    }
+
+    void kick(final ModelUser user)
+    {
+        if (user.session != null)
+        {
+            refuse(user.session, user.connectionId, RefusalCode.LOGGED_OUT);
+        }
+        remove(user);
     }
 
     private void refuse(final ModelNode from, final long connection, final RefusalCode code)
     {
-        model.voice.say(from, Said.of(UserRefusedEncoder.TEMPLATE_ID, connection, code.value()));
+        model.events.send(from, EventFields.of(UserRefusedEncoder.TEMPLATE_ID, connection, code.value()));
     }
 
     private void attach(
@@ -68,24 +101,26 @@ final class ModelUsers
     {
         if (user.session != from || user.connectionId != connection)
         {
-            tell(user, Said.of(UserMovedEncoder.TEMPLATE_ID, user.connectionId, user.id));
+            send(user, EventFields.of(UserMovedEncoder.TEMPLATE_ID, user.connectionId, user.id));
         }
         if (user.session != from)
         {
-            leaveCarrier(user);
+            removeFromNode(user);
             from.carried.add(user);
         }
+        user.movedBy = 0;
         user.session = from;
         user.connectionId = connection;
         user.attachment++;
         model.touched.add(user);
-        final ModelInstance in = user.isSeated() ? user.instance : null;
-        tell(user, Said.of(UserEnteredEncoder.TEMPLATE_ID, connection, user.id, user.requestSeq, user.eventSeq,
-            in == null ? 0 : in.id, in == null ? 0 : in.node.id, user.attachment, in == null ? 0 : in.type,
-            in == null ? 0 : user.seat, in == null ? 0 : in.seats.length, isResumed ? 1 : 0));
+        final ModelInstance instance = user.isSeated() ? user.instance : null;
+        send(user, EventFields.of(UserEnteredEncoder.TEMPLATE_ID, connection, user.id, user.requestSeq, user.eventSeq,
+            instance == null ? 0 : instance.id, instance == null ? 0 : instance.node.id, user.attachment,
+            instance == null ? 0 : instance.type,
+            instance == null ? 0 : user.seat, instance == null ? 0 : instance.seats.length, isResumed ? 1 : 0));
     }
 
-    private void leaveCarrier(final ModelUser user)
+    private void removeFromNode(final ModelUser user)
     {
         model.detached.remove(user);
         if (user.session != null)
@@ -94,17 +129,17 @@ final class ModelUsers
         }
     }
 
-    private void tellMissed(final ModelUser user, final long seen)
+    private void sendMissed(final ModelUser user, final long receivedSeq)
     {
-        user.mailbox.acknowledge(seen);
+        user.mailbox.acknowledge(receivedSeq);
         user.mailbox.sendMissed();
     }
 
-    void tell(final ModelUser user, final Said said)
+    void send(final ModelUser user, final EventFields event)
     {
         if (user.session != null)
         {
-            model.voice.say(user.session, said);
+            model.events.send(user.session, event);
         }
     }
 
@@ -116,6 +151,7 @@ final class ModelUsers
 
     void detach(final ModelUser user)
     {
+        user.movedBy = user.session.drainId;
         user.session.carried.remove(user);
         user.session = null;
         user.connectionId = 0;
@@ -126,17 +162,17 @@ final class ModelUsers
 
     void logOut(final ModelNode from, final ModelUser user, final long connection)
     {
-        forget(user);
-        model.voice.say(from, Said.of(UserLeftEncoder.TEMPLATE_ID, connection, user.id));
+        remove(user);
+        model.events.send(from, EventFields.of(UserLeftEncoder.TEMPLATE_ID, connection, user.id));
     }
 
-    void forget(final ModelUser user)
+    void remove(final ModelUser user)
     {
         if (user.instance != null)
         {
             vacate(user, SeatReason.USER_GONE);
         }
-        leaveCarrier(user);
+        removeFromNode(user);
         model.users.remove(user.id);
         model.usersByName.remove(user.name);
         model.touched.add(user);
@@ -144,19 +180,20 @@ final class ModelUsers
 
     void vacate(final ModelUser user, final SeatReason reason)
     {
-        final ModelInstance in = user.instance;
-        model.voice.say(in.node, Said.of(VacateSeatEncoder.TEMPLATE_ID, in.id, user.id, reason.value()));
+        final ModelInstance instance = user.instance;
+        model.events.sendRequired(
+            instance.node, EventFields.of(VacateSeatEncoder.TEMPLATE_ID, instance.id, user.id, reason.value()));
         free(user);
     }
 
     void free(final ModelUser user)
     {
-        final ModelInstance in = user.instance;
+        final ModelInstance instance = user.instance;
         unseat(user);
-        if (in.users.isEmpty())
+        if (instance.users.isEmpty())
         {
-            model.voice.say(in.node, Said.of(StopInstanceEncoder.TEMPLATE_ID, in.id));
-            remove(in);
+            model.events.sendRequired(instance.node, EventFields.of(StopInstanceEncoder.TEMPLATE_ID, instance.id));
+            remove(instance);
         }
     }
 
@@ -179,26 +216,26 @@ final class ModelUsers
     {
         for (final ModelUser user : instance.users.toArray(new ModelUser[0]))
         {
-            lose(user, reason, code);
+            closeSeat(user, reason, code);
             unseat(user);
         }
         remove(instance);
     }
 
-    void lose(final ModelUser user, final SeatReason reason, final RefusalCode code)
+    void closeSeat(final ModelUser user, final SeatReason reason, final RefusalCode code)
     {
         if (!user.isSeated())
         {
             refuseSeat(user, code);
             return;
         }
-        tell(user, Said.of(UserUnseatedEncoder.TEMPLATE_ID,
+        send(user, EventFields.of(UserUnseatedEncoder.TEMPLATE_ID,
             user.id, 0, user.eventSeq + 1, user.instance.id, reason.value()));
         user.mailbox.closed(0, user.instance.id, reason);
         model.touched.add(user);
     }
 
-    /** Answers the request that waits for its game. */
+    /** Refuses the request that waits for a game node. */
     private void refuseSeat(final ModelUser user, final RefusalCode code)
     {
         user.mailbox.refused(user.seatRequestSeq, code);
@@ -206,7 +243,7 @@ final class ModelUsers
         model.touched.add(user);
     }
 
-    /** Answers the latest request. */
+    /** Refuses the latest request. */
     void refuse(final ModelUser user, final RefusalCode code)
     {
         user.mailbox.refused(user.requestSeq, code);

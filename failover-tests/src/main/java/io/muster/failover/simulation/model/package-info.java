@@ -1,5 +1,5 @@
 /**
- * What ARCHITECTURE.md says, in plain Java: the oracle that every replica is held to. It shares no code with the master
- * but the codecs, the settings' record and the names of outcomes. Owned by the one thread of the simulation.
+ * The model of the master: the rules of ARCHITECTURE.md in simple Java, as the reference for every replica. It shares
+ * only the codecs, the settings and the names of outcomes with the master. Owned by the one thread of the simulation.
  */
 package io.muster.failover.simulation.model;

@@ -8,17 +8,17 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * One defect.
+ * A defect that is inserted into a source file.
  *
- * @param file        in the project.
- * @param text        that stands exactly once in the file.
- * @param replacement that stands there instead.
+ * @param file        path in the project.
+ * @param text        occurs exactly once in the file.
+ * @param replacement of that text.
  */
 public record Mutant(String name, String file, String text, String replacement)
 {
     private static final String[] KEYS = { "name: ", "file: ", "text: ", "with: " };
 
-    /** All that there are, in the order of the list. */
+    /** Returns all defects, in the order of the list. */
     public static List<Mutant> all()
     {
         final List<Mutant> mutants = new ArrayList<>();
@@ -59,14 +59,14 @@ public record Mutant(String name, String file, String text, String replacement)
         }
     }
 
-    /** How often the text stands in a source; 1, unless the source has changed. */
+    /** Number of occurrences of the text in a source; 1, unless the source has changed. */
     public int countIn(final String source)
     {
         return (source.length() - source.replace(text, "").length()) / text.length();
     }
 
-    /** The source with the defect. */
-    String plantInto(final String source)
+    /** Returns the source with the defect. */
+    String applyTo(final String source)
     {
         return source.replace(text, replacement);
     }

@@ -1,6 +1,6 @@
 /**
- * Defects to plant into the product, one after the other, to see whether the simulation finds them: it is only worth
- * what it can find. The sources stay as they are; a changed class is compiled beside them and put first on the class
- * path of a process of its own. Owned by the thread that runs them.
+ * Inserts defects into the product, one at a time, to check that the simulation finds them. The sources are not
+ * changed: the altered class is compiled separately, and comes first on the class path of a new process. Owned by the
+ * calling thread.
  */
 package io.muster.failover.simulation.mutant;

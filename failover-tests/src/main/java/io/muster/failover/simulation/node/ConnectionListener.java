@@ -3,12 +3,12 @@ package io.muster.failover.simulation.node;
 import io.muster.codecs.RefusalCode;
 import org.agrona.DirectBuffer;
 
-/** The player's end of a {@link PlayerConnection}. */
+/** The player's end of a {@link SimulatedConnection}. */
 public interface ConnectionListener
 {
-    /** A frame of the session node. */
+    /** Handles a frame of the session node. */
     void onFrame(DirectBuffer frame);
 
-    /** The connection is gone. @param code why the session node closed it, or NONE. */
+    /** Handles the end of the connection. @param code reason of the session node, or NONE. */
     void onLost(RefusalCode code);
 }

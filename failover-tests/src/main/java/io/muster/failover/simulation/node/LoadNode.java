@@ -1,22 +1,20 @@
 package io.muster.failover.simulation.node;
 
 import io.muster.codecs.MessageHeaderEncoder;
-import io.muster.codecs.NodeKind;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.UserEnterEncoder;
-import io.muster.failover.simulation.world.Chance;
-import io.muster.node.link.Link;
+import io.muster.failover.simulation.runtime.SeededRandom;
+import io.muster.node.link.LinkProtocol;
 import io.muster.node.link.LinkListener;
-import io.muster.node.link.Registration;
+import io.muster.node.link.NodeRegistration;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 import java.nio.charset.StandardCharsets;
-import java.util.List;
 
 /**
- * A load generator on a real link: it lets the same user in over one connection after the other, in bursts. So its
- * command window and its outbox fill, which a few hundred players cannot do.
+ * A load generator on a real link. In bursts, it logs in the same user over one connection after another. This fills
+ * its command window and its outbox, which a few hundred players cannot do.
  */
 public final class LoadNode extends SimulatedNode implements LinkListener
 {
@@ -27,16 +25,16 @@ public final class LoadNode extends SimulatedNode implements LinkListener
     private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[128]);
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
     private final UserEnterEncoder userEnter = new UserEnterEncoder();
-    private Link link;
+    private LinkProtocol link;
     private long connections;
     private long burstNs;
     private int due;
     private boolean isCalm;
 
-    public LoadNode(final int nodeId, final Surroundings world, final Chance chance)
+    public LoadNode(final int nodeId, final SimulationContext context, final SeededRandom random)
     {
-        super(nodeId, world, chance, new Registration(
-            NodeKind.SESSION, 1, 0, 0, "localhost", "node:" + nodeId, "play:" + nodeId, List.of()));
+        super(nodeId, context, random, new NodeRegistration(
+            1, "node:" + nodeId, "play:" + nodeId, new NodeRegistration.SessionPart(0, 0, "localhost")));
     }
 
     @Override
@@ -46,8 +44,8 @@ public final class LoadNode extends SimulatedNode implements LinkListener
         due = 0;
     }
 
-    /** No more load. */
-    public void calm()
+    /** Stops the load. */
+    public void stopLoad()
     {
         isCalm = true;
     }
@@ -57,8 +55,8 @@ public final class LoadNode extends SimulatedNode implements LinkListener
     {
         if (!isCalm && nowNs >= burstNs)
         {
-            burstNs = nowNs + chance().between(0, BURST_EVERY_MAX_NS);
-            due += chance().below(BURST_MAX);
+            burstNs = nowNs + random().between(0, BURST_EVERY_MAX_NS);
+            due += random().below(BURST_MAX);
         }
         while (due > 0 && enter())
         {
@@ -74,6 +72,10 @@ public final class LoadNode extends SimulatedNode implements LinkListener
             .clientId(Long.MAX_VALUE)
             .userId(0)
             .eventSeq(0)
+            .nameKeyHigh(0)
+            .nameKeyLow(0)
+            .clusterId(0)
+            .keyGeneration(0)
             .putName(NAME, 0, NAME.length);
         return link.send(buffer, 0, MessageHeaderEncoder.ENCODED_LENGTH + userEnter.encodedLength());
     }
@@ -99,7 +101,7 @@ public final class LoadNode extends SimulatedNode implements LinkListener
     @Override
     public void onEvent(final int templateId, final DirectBuffer event, final int offset, final int length)
     {
-        // That the master has sent it is enough.
+        // The load needs no reply.
     }
 
     @Override
@@ -111,12 +113,12 @@ public final class LoadNode extends SimulatedNode implements LinkListener
     @Override
     protected void onAnswer(final int memberId, final DirectBuffer answer, final int length)
     {
-        throw new IllegalStateException("this node asks nothing");
+        throw new IllegalStateException("this node sends no queries");
     }
 
     @Override
     public void onPacket(final int fromNodeId, final DirectBuffer packet)
     {
-        throw new IllegalStateException("nobody plays here");
+        throw new IllegalStateException("this node has no players");
     }
 }

@@ -2,16 +2,16 @@ package io.muster.failover.simulation.node;
 
 import org.agrona.DirectBuffer;
 
-/** Receives each event that a node is given, and each answer about a user. */
+/** Receives the events that nodes receive, and the results of queries about users. */
 public interface NodeObserver
 {
-    /** The link of a node gives an event to the node's agent. */
-    void onShown(int nodeId, long incarnation, DirectBuffer buffer, int offset);
+    /** The link of a node passes an event on to the node. */
+    void onDelivered(int nodeId, long incarnation, DirectBuffer buffer, int offset);
 
     /**
-     * A replica has answered a query about a user.
+     * A replica has sent the result of a query about a user.
      *
-     * @param askedPosition that the query carried.
+     * @param queryPosition minimum position in the query.
      */
-    void onFound(long userId, long askedPosition, DirectBuffer answer);
+    void onQueryResult(long userId, long queryPosition, DirectBuffer result);
 }

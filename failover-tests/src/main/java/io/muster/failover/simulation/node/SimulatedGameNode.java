@@ -1,18 +1,17 @@
 package io.muster.failover.simulation.node;
 
-import io.muster.codecs.NodeKind;
-import io.muster.failover.simulation.world.Broken;
-import io.muster.failover.simulation.world.Chance;
+import io.muster.failover.simulation.runtime.InvariantViolation;
+import io.muster.failover.simulation.runtime.SeededRandom;
 import io.muster.game.GameType;
 import io.muster.game.host.GameAgent;
 import io.muster.game.host.GameHost;
-import io.muster.game.host.GamePorts;
+import io.muster.game.host.HostEnvironment;
 import io.muster.game.host.GameSettings;
 import io.muster.game.journal.Journal;
-import io.muster.game.report.HostReports;
+import io.muster.game.report.HostListener;
 import io.muster.game.worker.WorkerAgent;
-import io.muster.node.link.Registration;
-import io.muster.node.link.Registration.GameTypeOffer;
+import io.muster.node.link.NodeRegistration;
+import io.muster.node.link.NodeRegistration.GameTypeOffer;
 import io.muster.node.settings.Settings;
 import io.muster.node.status.Counters;
 import org.agrona.DirectBuffer;
@@ -26,19 +25,19 @@ public final class SimulatedGameNode extends SimulatedNode
     private final List<GameType> types;
     private final GameSettings settings;
     private Counters counters;
-    private PacketPort packets;
+    private SimulatedPlayPort packets;
     private GameHost host;
 
-    /** @param capacity instances that the master may place here. */
+    /** @param capacity number of instances that the master may place here. */
     public SimulatedGameNode(
         final int nodeId,
-        final Surroundings world,
-        final Chance chance,
+        final SimulationContext context,
+        final SeededRandom random,
         final int capacity,
         final List<? extends GameType> types)
     {
-        super(nodeId, world, chance, new Registration(
-            NodeKind.GAME, capacity, 0, 0, "", "node:" + nodeId, "play:" + nodeId, offersOf(types)));
+        super(nodeId, context, random, new NodeRegistration(
+            capacity, "node:" + nodeId, "play:" + nodeId, new NodeRegistration.GamePart(offersOf(types))));
         this.types = List.copyOf(types);
         settings = new GameSettings(Settings.of(null, Map.of(
             "game.instancesMax", String.valueOf(capacity),
@@ -58,9 +57,10 @@ public final class SimulatedGameNode extends SimulatedNode
     void startAgents()
     {
         counters = new Counters();
-        packets = new PacketPort(this);
-        host = new GameHost(settings, types, schedule()::nowNs, counters, new GamePorts(
-            (listener) -> new LinkPort(this, listener), packets, Runnable::run, Journal::off, new FailedGames()));
+        packets = new SimulatedPlayPort(this);
+        host = new GameHost(settings, types, schedule()::nowNs, counters, new HostEnvironment(
+            (listener) -> new SimulatedMasterPort(this, listener), packets, Runnable::run, Journal::off,
+                new GameFailureReports()));
     }
 
     @Override
@@ -87,13 +87,13 @@ public final class SimulatedGameNode extends SimulatedNode
         packets.close();
     }
 
-    /** Instances that run here or wait for their last acknowledgements. */
+    /** Number of instances that run here or wait for their last acknowledgements. */
     public long instances()
     {
         return counters.value("instances");
     }
 
-    /** Players that have a seat in an instance here. */
+    /** Number of players with a seat here. */
     public long seatsTaken()
     {
         return counters.value("seats_taken");
@@ -102,7 +102,7 @@ public final class SimulatedGameNode extends SimulatedNode
     @Override
     protected void onAnswer(final int memberId, final DirectBuffer answer, final int length)
     {
-        throw new IllegalStateException("a game node asks nothing");
+        throw new IllegalStateException("a game node sends no queries");
     }
 
     @Override
@@ -111,13 +111,13 @@ public final class SimulatedGameNode extends SimulatedNode
         packets.onPacket(fromNodeId, packet);
     }
 
-    /** A game that throws ends its instance; a ledger that does not hold ends the simulation. */
-    private static final class FailedGames implements HostReports
+    /** An exception of a game ends its instance, but a violation of its ledger ends the simulation. */
+    private static final class GameFailureReports implements HostListener
     {
         @Override
         public void onError(final Throwable failure)
         {
-            if (failure.getCause() instanceof Broken broken)
+            if (failure.getCause() instanceof InvariantViolation broken)
             {
                 throw broken;
             }
@@ -126,7 +126,7 @@ public final class SimulatedGameNode extends SimulatedNode
         @Override
         public void onWorkerStuck(final int worker, final long instanceId)
         {
-            throw new IllegalStateException("a worker that is run in each cycle is stuck");
+            throw new IllegalStateException("a worker that runs in every cycle is reported as stuck");
         }
 
         @Override
@@ -135,9 +135,9 @@ public final class SimulatedGameNode extends SimulatedNode
         }
 
         @Override
-        public void onInstancesGivenUp(final int worker, final int instances)
+        public void onInstancesAbandoned(final int worker, final int instances)
         {
-            throw new IllegalStateException("a worker lets its events wait");
+            throw new IllegalStateException("a worker has too many pending events");
         }
     }
 }

@@ -1,89 +1,104 @@
 package io.muster.failover.simulation.node;
 
+import io.muster.codecs.CommandBatchEncoder;
+import io.muster.codecs.CommandBatchEncoder.CommandsEncoder;
+import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.codecs.RefusalCode;
-import io.muster.failover.simulation.log.Cluster;
-import io.muster.failover.simulation.log.Endpoint;
-import io.muster.failover.simulation.log.Member;
-import io.muster.failover.simulation.world.Chance;
-import io.muster.failover.simulation.world.Schedule;
+import io.muster.codecs.RegisterNodeEncoder;
+import io.muster.codecs.frame.FrameSchema;
+import io.muster.failover.simulation.log.NodeEndpoint;
+import io.muster.failover.simulation.log.SimulatedCluster;
+import io.muster.failover.simulation.log.SimulatedMember;
+import io.muster.failover.simulation.runtime.SeededRandom;
+import io.muster.failover.simulation.runtime.SimulatedFault;
+import io.muster.failover.simulation.runtime.SimulationScheduler;
+import io.muster.master.engine.settings.FeatureLevel;
+import io.muster.node.error.CodedException;
+import io.muster.node.error.ErrorCode;
 import io.muster.node.link.Ingress;
-import io.muster.node.link.Link;
 import io.muster.node.link.LinkCounters;
 import io.muster.node.link.LinkListener;
-import io.muster.node.link.Registration;
+import io.muster.node.link.LinkProtocol;
+import io.muster.node.link.NodeRegistration;
 import io.muster.node.status.Counters;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * The process of a node: its real agents, run in one thread, and the real link over a simulated session with the
- * cluster. Subclasses make the agents, and the ports through which these reach the simulated network.
+ * A simulated node process: its real agents in one thread, and the real link over a simulated session with the cluster.
+ * Subclasses create the agents, and connect them to the simulated network.
  */
-public abstract class SimulatedNode extends Endpoint
+public abstract class SimulatedNode extends NodeEndpoint
 {
     private static final long MS = 1_000_000L;
     private static final long CONNECT_NS = 100 * MS;
     private static final long EPOCH_MS = 1_700_000_000_000L;
-    private static final int PRESSED_PER_MILLE = 5;
+    private static final int FIRST_COMMAND = MessageHeaderEncoder.ENCODED_LENGTH + CommandBatchEncoder.BLOCK_LENGTH +
+        CommandsEncoder.HEADER_SIZE + CommandsEncoder.sbeBlockLength() + CommandsEncoder.messageHeaderLength();
+    private static final int BACK_PRESSURE_PER_MILLE = 5;
     private static final ThreadLocal<LinkCounters> COUNTERS =
         ThreadLocal.withInitial(() -> new LinkCounters(new Counters()));
 
-    private final Surroundings world;
-    private final Chance chance;
-    private final Registration registration;
+    private final SimulationContext context;
+    private final SeededRandom random;
+    private final NodeRegistration registration;
     private final Ingress ingress = new ClusterIngress();
-    private Link link;
+    private LinkProtocol link;
     private int leaderId;
     private long connectNs;
-    /** When the member that it speaks to was last seen to lead. */
-    private long ledNs;
-    private long setBackMs;
-    private boolean isLeaving;
+    /** The last time at which its member was the leader. */
+    private long lastLeaderNs;
+    private long clockLagMs;
+    private boolean isStopping;
+    private int installedLevel = FeatureLevel.NEWEST;
+    private int runningLevel;
 
     SimulatedNode(
-        final int nodeId, final Surroundings world, final Chance chance, final Registration registration)
+        final int nodeId, final SimulationContext context, final SeededRandom random,
+        final NodeRegistration registration)
     {
         super(nodeId);
-        this.world = world;
-        this.chance = chance;
+        this.context = context;
+        this.random = random;
         this.registration = registration;
     }
 
-    /** Starts the process. @param newSetBackMs by how much its clock is slow. */
-    public final void start(final long newSetBackMs)
+    /** Starts the process. @param newClockLagMs by how much its clock is behind. */
+    public final void start(final long newClockLagMs)
     {
         if (isUp())
         {
             return;
         }
         up(true);
-        isLeaving = false;
-        leaderId = Cluster.NOBODY;
-        setBackMs = newSetBackMs;
+        isStopping = false;
+        leaderId = SimulatedCluster.NO_MEMBER;
+        clockLagMs = newClockLagMs;
+        runningLevel = installedLevel;
         startAgents();
     }
 
-    /** Makes new agents, which call {@link #connect} once. */
+    /** Creates the agents, which call {@link #connect} once. */
     abstract void startAgents();
 
     /** Runs one duty cycle of each agent; one of them calls {@link #pollLink}. @return work done. */
     abstract int runAgents(long nowNs);
 
-    /** Closes the agents as their process does when it is stopped in order. */
+    /** Closes the agents, as an orderly stop of the process does. */
     abstract void closeAgents();
 
-    /** The process is gone. */
+    /** Discards the agents of a killed process. */
     abstract void onKilled();
 
-    /** Makes the link of this life of the process. @param listener of the agent that owns it. */
-    final Link connect(final LinkListener listener)
+    /** Creates the link for this run of the process. @param listener of the agent that owns the link. */
+    final LinkProtocol connect(final LinkListener listener)
     {
-        link = new Link(
-            LinkShapes.of(nodeId()), registration, new ObservedEvents(listener), COUNTERS.get(), epochMs());
+        link = new LinkProtocol(
+            SimulatedLinkSettings.of(nodeId()), registration, new ObservedEvents(listener), COUNTERS.get(), epochMs());
         return link;
     }
 
-    /** Kills the process: everything that it knew is lost. */
+    /** Kills the process, which loses its state. */
     public final void kill()
     {
         if (isUp())
@@ -93,32 +108,60 @@ public abstract class SimulatedNode extends Endpoint
         }
     }
 
-    /** Stops the process in order: it deregisters, ends, and starts again after a while. */
-    public final void leave()
+    /** Stops the process in order: it deregisters, ends, and starts again after a delay. */
+    public final void stop()
     {
-        if (isUp() && !isLeaving)
+        if (isUp() && !isStopping)
         {
-            isLeaving = true;
+            isStopping = true;
             closeAgents();
-            link.leave();
+            link.deregister();
         }
     }
 
-    /** Starts a node that is down after a while. */
-    public final void restartLater(final long itsSetBackMs)
+    /** Restarts the process with a build that supports a feature level. */
+    public final void install(final int featureLevel)
     {
-        world.schedule().after(chance.between(20 * MS, 3_000 * MS), () -> start(itsSetBackMs));
+        installedLevel = featureLevel;
+        stop();
+    }
+
+    /** Starts the stopped process after a delay. */
+    public final void restartLater(final long nextClockLagMs)
+    {
+        context.schedule().schedule(random.between(20 * MS, 3_000 * MS), () -> start(nextClockLagMs));
     }
 
     @Override
     protected final int work(final long nowNs)
     {
-        if (!isLeaving)
+        try
+        {
+            return run(nowNs);
+        }
+        catch (final CodedException ex)
+        {
+            if (ex.error() != ErrorCode.NODE_TOO_OLD || runningLevel == SimulatedCluster.NEXT_LEVEL)
+            {
+                throw ex;
+            }
+            // The process ends, and an operator installs the new build.
+            context.counters().count(SimulatedFault.OLD_NODE_REFUSED);
+            installedLevel = SimulatedCluster.NEXT_LEVEL;
+            kill();
+            restartLater(0);
+            return 0;
+        }
+    }
+
+    private int run(final long nowNs)
+    {
+        if (!isStopping)
         {
             return runAgents(nowNs);
         }
         final int polled = pollLink(nowNs);
-        if (link.isLeft())
+        if (link.isDeregistered())
         {
             kill();
             restartLater(0);
@@ -126,56 +169,68 @@ public abstract class SimulatedNode extends Endpoint
         return polled;
     }
 
-    /** Receives what has arrived, then sends commands and heartbeats, as {@code MasterLink} does. @return work done. */
+    /** Receives messages, then sends commands and heartbeats, as {@code MasterLink} does. @return work done. */
     final int pollLink(final long nowNs)
     {
         final int received = receive();
-        if (leaderId == Cluster.NOBODY && nowNs - connectNs >= CONNECT_NS)
+        if (leaderId == SimulatedCluster.NO_MEMBER && nowNs - connectNs >= CONNECT_NS)
         {
             connectNs = nowNs;
             connectToLeader(nowNs);
         }
-        if (link.isStuck() || isLeaderless(nowNs))
+        if (link.isStalled() || isLeaderless(nowNs))
         {
-            leaderId = Cluster.NOBODY;
+            leaderId = SimulatedCluster.NO_MEMBER;
         }
         return received + link.poll(nowNs, ingress);
     }
 
     /**
-     * A member that does not lead closes its ingress. The client of the cluster then waits for news of a leader, which
-     * may be lost, and closes its session after {@code link.newLeaderTimeout}.
+     * True if there has been no leader for too long. A member that loses leadership closes its ingress. The client then
+     * waits for the news of a leader, which may be lost, and closes its session after {@code link.newLeaderTimeout}.
      */
     private boolean isLeaderless(final long nowNs)
     {
-        if (leaderId == Cluster.NOBODY || world.cluster().members().get(leaderId).leads())
+        if (leaderId == SimulatedCluster.NO_MEMBER || context.cluster().members().get(leaderId).isLeader())
         {
-            ledNs = nowNs;
+            lastLeaderNs = nowNs;
         }
-        return nowNs - ledNs >= LinkShapes.of(nodeId()).newLeaderTimeoutNs;
+        return nowNs - lastLeaderNs >= SimulatedLinkSettings.of(nodeId()).newLeaderTimeoutNs;
     }
 
     private void connectToLeader(final long nowNs)
     {
-        final Member leader = world.cluster().leader();
-        if (leader != null && !world.cluster().wire().isCut(address(), leader.address()))
+        final SimulatedMember leader = context.cluster().leader();
+        if (leader != null && !context.cluster().network().isDisconnected(address(), leader.address()))
         {
             leaderId = leader.address();
             link.onNewLeader(nowNs);
         }
     }
 
-    /** Sends a packet to another node past the log. @return false: it could not be sent, and is lost. */
+    /** Sends a packet directly to another node. @return false if it could not be sent, and is lost. */
     final boolean offer(final int toNodeId, final DirectBuffer buffer, final int offset, final int length)
     {
-        final Endpoint to = world.cluster().node(toNodeId);
-        if (to == null || chance.perMille(PRESSED_PER_MILLE))
+        final NodeEndpoint to = context.cluster().node(toNodeId);
+        if (to == null || random.perMille(BACK_PRESSURE_PER_MILLE))
         {
             return false;
         }
         final DirectBuffer packet = copyOf(buffer, offset, length);
-        world.cluster().wire().stream(address(), to, () -> to.onPacket(nodeId(), packet));
+        context.cluster().network().packet(address(), to, () -> to.onPacket(nodeId(), packet));
         return true;
+    }
+
+    /** Sets the level of a registration, which is the first command of its batch. The real link knows one build. */
+    private DirectBuffer withFeatureLevel(final UnsafeBuffer batch)
+    {
+        if (batch.capacity() > FIRST_COMMAND &&
+            FrameSchema.templateId(batch, FIRST_COMMAND) == RegisterNodeEncoder.TEMPLATE_ID)
+        {
+            new RegisterNodeEncoder().wrap(batch, FIRST_COMMAND + MessageHeaderEncoder.ENCODED_LENGTH)
+                .featureLevel(runningLevel);
+        }
+        return batch;
     }
 
     static DirectBuffer copyOf(final DirectBuffer buffer, final int offset, final int length)
@@ -189,48 +244,48 @@ public abstract class SimulatedNode extends Endpoint
     protected final void onLeader(final int memberId)
     {
         leaderId = memberId;
-        link.onNewLeader(world.schedule().nowNs());
+        link.onNewLeader(context.schedule().nowNs());
     }
 
     @Override
     protected final void onEvents(final DirectBuffer batch, final int length)
     {
-        link.onEventBatch(world.schedule().nowNs(), batch, 0, length);
+        link.onEventBatch(context.schedule().nowNs(), batch, 0, length);
     }
 
     @Override
     protected final void onEgress(final DirectBuffer message, final int length)
     {
-        link.onEgress(world.schedule().nowNs(), message, 0, length);
+        link.onEgress(context.schedule().nowNs(), message, 0, length);
     }
 
-    /** Epoch time by the clock of this process. */
+    /** Returns the epoch time by the clock of this process. */
     final long epochMs()
     {
-        return EPOCH_MS + world.schedule().nowNs() / MS - setBackMs;
+        return EPOCH_MS + context.schedule().nowNs() / MS - clockLagMs;
     }
 
-    final Surroundings world()
+    final SimulationContext context()
     {
-        return world;
+        return context;
     }
 
-    final Schedule schedule()
+    final SimulationScheduler schedule()
     {
-        return world.schedule();
+        return context.schedule();
     }
 
-    final Chance chance()
+    final SeededRandom random()
     {
-        return chance;
+        return random;
     }
 
-    final boolean isLeaving()
+    final boolean isStopping()
     {
-        return isLeaving;
+        return isStopping;
     }
 
-    /** True if the master knows it. */
+    /** True if the node is registered with the master. */
     public final boolean isRegistered()
     {
         return isUp() && link.isRegistered();
@@ -240,11 +295,11 @@ public abstract class SimulatedNode extends Endpoint
     public String toString()
     {
         return "node " + nodeId() + (isUp() ? " is up, incarnation " + link.incarnation() +
-            (link.isRegistered() ? " registered" : " refused " + link.lastRefusal()) + ", seen " + link.position() +
-            ", leader " + leaderId + (link.isStuck() ? ", stuck" : "") : " is down");
+            (link.isRegistered() ? " registered" : " refused " + link.lastRefusal()) + ", position " + link.position() +
+            ", leader " + leaderId + (link.isStalled() ? ", stalled" : "") : " is down");
     }
 
-    /** Gives events to the observer before the agent receives them. */
+    /** Passes events to the observer before the agent receives them. */
     private final class ObservedEvents implements LinkListener
     {
         private final LinkListener agent;
@@ -263,7 +318,7 @@ public abstract class SimulatedNode extends Endpoint
         @Override
         public void onEvent(final int templateId, final DirectBuffer buffer, final int offset, final int length)
         {
-            world.observer().onShown(nodeId(), link.incarnation(), buffer, offset);
+            context.observer().onDelivered(nodeId(), link.incarnation(), buffer, offset);
             agent.onEvent(templateId, buffer, offset, length);
         }
 
@@ -274,21 +329,21 @@ public abstract class SimulatedNode extends Endpoint
         }
     }
 
-    /** The cluster's ingress. */
+    /** The ingress of the cluster. */
     private final class ClusterIngress implements Ingress
     {
         @Override
         public int messageBytesMax()
         {
-            return leaderId == Cluster.NOBODY ? 0 : world.cluster().settings().datagramBytes();
+            return leaderId == SimulatedCluster.NO_MEMBER ? 0 : context.cluster().settings().datagramBytes();
         }
 
         @Override
         public boolean offer(final DirectBuffer buffer, final int offset, final int length)
         {
-            final DirectBuffer batch = copyOf(buffer, offset, length);
-            final Member member = world.cluster().members().get(leaderId);
-            world.cluster().wire().datagram(address(), member, () -> member.onIngress(batch));
+            final DirectBuffer batch = withFeatureLevel(new UnsafeBuffer(copyOf(buffer, offset, length)));
+            final SimulatedMember member = context.cluster().members().get(leaderId);
+            context.cluster().network().sendDatagram(address(), member, () -> member.onIngress(batch));
             return true;
         }
     }

@@ -1,8 +1,7 @@
 package io.muster.failover.simulation.node;
 
-import io.muster.codecs.NodeKind;
-import io.muster.failover.simulation.world.Chance;
-import io.muster.node.link.Registration;
+import io.muster.failover.simulation.runtime.SeededRandom;
+import io.muster.node.link.NodeRegistration;
 import io.muster.node.settings.Settings;
 import io.muster.node.status.Counters;
 import io.muster.session.CycleClock;
@@ -11,7 +10,7 @@ import io.muster.session.SessionCounters;
 import io.muster.session.SessionSettings;
 import io.muster.session.frame.RefusalCounters;
 import io.muster.session.key.UserKeys;
-import io.muster.session.player.SessionNodes;
+import io.muster.session.player.SessionNodeList;
 import org.agrona.DirectBuffer;
 
 import java.nio.charset.StandardCharsets;
@@ -21,7 +20,7 @@ import java.util.Map;
 /** A session node: the real {@link SessionAgent} between simulated connections and a simulated backend. */
 public final class SimulatedSessionNode extends SimulatedNode
 {
-    /** Connections of one session node. */
+    /** Maximum number of connections of a session node. */
     static final int CONNECTIONS_MAX = 1_000;
 
     private static final int FIRST_PORT = 40_000;
@@ -30,32 +29,33 @@ public final class SimulatedSessionNode extends SimulatedNode
         "session.keyFile", "none",
         "session.loginMax", "2s",
         "session.enterMax", "2500ms",
+        "session.drainSettle", "100ms",
         "session.connectionsMax", Integer.toString(CONNECTIONS_MAX)));
     private static final SessionSettings SESSION = new SessionSettings(SETTINGS);
     private static final ThreadLocal<RefusalCounters> REFUSALS =
         ThreadLocal.withInitial(() -> new RefusalCounters(new Counters()));
 
-    private PlayerPort players;
-    private SessionBackend backend;
+    private SimulatedConnections players;
+    private SimulatedBackend backend;
     private SessionAgent agent;
 
-    public SimulatedSessionNode(final int nodeId, final Surroundings world, final Chance chance)
+    public SimulatedSessionNode(final int nodeId, final SimulationContext context, final SeededRandom random)
     {
-        super(nodeId, world, chance, new Registration(NodeKind.SESSION, CONNECTIONS_MAX, FIRST_PORT + nodeId, 0,
-            "localhost", "node:" + nodeId, "play:" + nodeId, List.of()));
+        super(nodeId, context, random, new NodeRegistration(CONNECTIONS_MAX, "node:" + nodeId, "play:" + nodeId,
+            new NodeRegistration.SessionPart(FIRST_PORT + nodeId, 0, "localhost")));
     }
 
     @Override
     void startAgents()
     {
-        players = new PlayerPort(schedule(), chance(), this::wakeUp);
-        backend = new SessionBackend(this);
+        players = new SimulatedConnections(schedule(), random(), this::wakeUp);
+        backend = new SimulatedBackend(this);
         agent = new SessionAgent(
             SESSION,
             new CycleClock(schedule()::nowNs, this::epochMs),
             players.rings(),
             backend,
-            new SessionNodes(nodeId(), FIRST_PORT + nodeId(), 0, "localhost"),
+            new SessionNodeList(nodeId(), new NodeRegistration.SessionPart(FIRST_PORT + nodeId(), 0, "localhost", "")),
             new UserKeys(List.of(SECRET), SESSION.keyLifetimeMs),
             new SessionCounters(new Counters(), REFUSALS.get()));
     }
@@ -82,7 +82,7 @@ public final class SimulatedSessionNode extends SimulatedNode
     @Override
     protected void onAnswer(final int memberId, final DirectBuffer answer, final int length)
     {
-        if (!isLeaving())
+        if (!isStopping())
         {
             backend.onAnswer(answer, length);
         }
@@ -91,15 +91,21 @@ public final class SimulatedSessionNode extends SimulatedNode
     @Override
     public void onPacket(final int fromNodeId, final DirectBuffer packet)
     {
-        if (!isLeaving())
+        if (!isStopping())
         {
             backend.onPacket(packet);
         }
     }
 
-    /** Opens a connection of a player. @return null when the node is down or full. */
-    public PlayerConnection connect(final ConnectionListener player)
+    /** True if load balancers send players here. */
+    public boolean isReady()
     {
-        return isUp() && !isLeaving() ? players.connect(player) : null;
+        return isRegistered() && !agent.isDraining();
+    }
+
+    /** Opens a connection of a player. @return null if the node is down or full. */
+    public SimulatedConnection connect(final ConnectionListener player)
+    {
+        return isUp() && !isStopping() ? players.connect(player) : null;
     }
 }

@@ -1,46 +1,46 @@
 package io.muster.failover.simulation.player;
 
-import io.muster.client.memory.Seat;
+import io.muster.client.state.Seat;
 import io.muster.codecs.OutputDecoder;
 import io.muster.failover.simulation.game.LedgerPayload;
-import io.muster.failover.simulation.game.Wish;
-import io.muster.failover.simulation.node.PlayerConnection;
-import io.muster.failover.simulation.world.Broken;
+import io.muster.failover.simulation.game.GameAction;
+import io.muster.failover.simulation.node.SimulatedConnection;
+import io.muster.failover.simulation.runtime.InvariantViolation;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * A player's seat, as the client keeps it, and the ledger of what was sent and shown there. Each output comes once and
- * in order, and the game answers each input once.
+ * A player's seat, as the client keeps it, with the inputs sent and the outputs received there. Checks that each output
+ * arrives once and in order, and that the game answers each input once.
  */
 final class PlayLedger
 {
     private static final int INPUTS_MAX = 12;
 
     private final int player;
-    private final FrameWriter writer;
+    private final PlayerFrameWriter writer;
     private final Seat seat = new Seat(INPUTS_MAX, (INPUTS_MAX + 1) * LedgerPayload.BYTES);
     private final UnsafeBuffer input = new UnsafeBuffer(new byte[LedgerPayload.BYTES]);
-    private int stay;
+    private int seating;
     private int inputs;
     private int outputs;
     private int answeredInputs;
-    private boolean hasAskedLast;
+    private boolean isLastInputSent;
 
-    PlayLedger(final int player, final FrameWriter writer)
+    PlayLedger(final int player, final PlayerFrameWriter writer)
     {
         this.player = player;
         this.writer = writer;
     }
 
-    /** The player sits down. */
+    /** Takes a seat. */
     void take(final long instanceId, final int index, final int seatsMax, final long nowNs)
     {
         seat.take(instanceId, index, seatsMax, nowNs);
-        stay++;
+        seating++;
         inputs = 0;
         outputs = 0;
         answeredInputs = 0;
-        hasAskedLast = false;
+        isLastInputSent = false;
     }
 
     void release()
@@ -48,29 +48,29 @@ final class PlayLedger
         seat.release();
     }
 
-    /** There is a new connection. */
+    /** Continues over a new connection. */
     void resume(final long nowNs)
     {
         seat.resume(nowNs);
     }
 
-    /** Plays: adds an input, if there is room for one. */
-    void play(final Wish wish, final long nowNs)
+    /** Adds an input, if there is room for one. */
+    void play(final GameAction action, final long nowNs)
     {
-        LedgerPayload.putInput(input, player, stay, inputs + 1, wish);
+        LedgerPayload.putInput(input, player, seating, inputs + 1, action);
         if (seat.instanceId() != 0 && seat.addInput(input, 0, LedgerPayload.BYTES, nowNs) != 0)
         {
             inputs++;
         }
     }
 
-    /** Sends one last input, so that a game that does not answer any more shows. */
-    void askLast(final long nowNs)
+    /** Sends one last input, which shows whether the game still answers. */
+    void playLast(final long nowNs)
     {
-        if (!hasAskedLast)
+        if (!isLastInputSent)
         {
-            hasAskedLast = true;
-            play(Wish.NOTHING, nowNs);
+            isLastInputSent = true;
+            play(GameAction.NOTHING, nowNs);
         }
     }
 
@@ -102,42 +102,46 @@ final class PlayLedger
         if (forPlayer != player || number != outputs + 1 || inputCount < answeredInputs ||
             inputCount > answeredInputs + 1 || inputCount > inputs)
         {
-            throw new Broken("OutputsOnce", "player " + player + " in instance " + seat.instanceId() +
-                " is shown output " + number + " for player " + forPlayer + " after " + inputCount +
-                " inputs, and it has seen output " + outputs + " after " + answeredInputs + " of " + inputs);
+            throw new InvariantViolation("OutputsOnce", "player " + player + " in instance " + seat.instanceId() +
+                " receives output " + number + " for player " + forPlayer + " after " + inputCount +
+                " inputs, but the last one was output " + outputs + " after " + answeredInputs + " of " + inputs);
         }
         outputs++;
         answeredInputs = inputCount;
     }
 
-    /** Sends what is to be sent. */
-    void speak(final PlayerConnection connection, final long nowNs)
+    /**
+     * Sends the inputs and acknowledgements that are due.
+     *
+     * @param eventSeq the last message of its mailbox that the player has received.
+     */
+    void sendDue(final SimulatedConnection connection, final long eventSeq, final long nowNs)
     {
         if (seat.instanceId() == 0)
         {
             return;
         }
         seat.checkProgress(nowNs);
-        while (seat.inputToSend() != 0 && writer.input(connection, seat))
+        while (seat.inputToSend() != 0 && writer.input(connection, seat, eventSeq))
         {
             seat.onInputSent();
         }
-        if (seat.isAckDue(nowNs) && writer.outputAck(connection, seat))
+        if (seat.isAckDue(nowNs) && writer.outputAck(connection, seat, eventSeq))
         {
             seat.onAcksSent();
         }
     }
 
-    /** Where the player sits, or 0. */
+    /** Returns the instance in which the player has a seat, or 0. */
     long instanceId()
     {
         return seat.instanceId();
     }
 
-    /** True if the game has answered every input, and the last one. */
+    /** True if the game has answered every input, including the last one. */
     boolean isAnswered()
     {
-        return seat.instanceId() == 0 || hasAskedLast && answeredInputs == inputs;
+        return seat.instanceId() == 0 || isLastInputSent && answeredInputs == inputs;
     }
 
     @Override

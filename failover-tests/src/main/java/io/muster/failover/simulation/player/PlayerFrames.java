@@ -4,17 +4,18 @@ import io.muster.codecs.AttachedDecoder;
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.OutputDecoder;
 import io.muster.codecs.RefusedDecoder;
+import io.muster.codecs.ResyncDecoder;
 import io.muster.codecs.SeatClosedDecoder;
 import io.muster.codecs.SeatGrantedDecoder;
 import io.muster.codecs.UserDescribedDecoder;
 import io.muster.codecs.WelcomeDecoder;
-import io.muster.failover.simulation.world.Schedule;
+import io.muster.failover.simulation.runtime.SimulationScheduler;
 import org.agrona.DirectBuffer;
 
-/** Frames of all players, out and in, and their clock. */
+/** Decodes the frames that players receive; also has the frame writer and the clock of all players. */
 final class PlayerFrames
 {
-    private final FrameWriter writer = new FrameWriter();
+    private final PlayerFrameWriter writer = new PlayerFrameWriter();
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final WelcomeDecoder welcome = new WelcomeDecoder();
     private final RefusedDecoder refused = new RefusedDecoder();
@@ -23,9 +24,9 @@ final class PlayerFrames
     private final AttachedDecoder attached = new AttachedDecoder();
     private final OutputDecoder output = new OutputDecoder();
     private final UserDescribedDecoder userDescribed = new UserDescribedDecoder();
-    private final Schedule schedule;
+    private final SimulationScheduler schedule;
 
-    PlayerFrames(final Schedule schedule)
+    PlayerFrames(final SimulationScheduler schedule)
     {
         this.schedule = schedule;
     }
@@ -35,13 +36,13 @@ final class PlayerFrames
         return schedule.nowNs();
     }
 
-    FrameWriter writer()
+    PlayerFrameWriter writer()
     {
         return writer;
     }
 
-    /** Gives a frame to the player that has received it. */
-    void read(final Player player, final DirectBuffer frame)
+    /** Passes a frame to the player that has received it. */
+    void read(final SimulatedPlayer player, final DirectBuffer frame)
     {
         switch (header.wrap(frame, 0).templateId())
         {
@@ -51,6 +52,7 @@ final class PlayerFrames
                 player.on(seatGranted.wrapAndApplyHeader(frame, 0, header));
             case SeatClosedDecoder.TEMPLATE_ID -> player.on(seatClosed.wrapAndApplyHeader(frame, 0, header));
             case AttachedDecoder.TEMPLATE_ID -> player.on(attached.wrapAndApplyHeader(frame, 0, header));
+            case ResyncDecoder.TEMPLATE_ID -> player.onResync();
             case OutputDecoder.TEMPLATE_ID -> player.on(output.wrapAndApplyHeader(frame, 0, header));
             case UserDescribedDecoder.TEMPLATE_ID ->
             {
@@ -59,19 +61,19 @@ final class PlayerFrames
             }
             default ->
             {
-                // Nothing that a ledger is about.
+                // No ledger needs the other messages.
             }
         }
     }
 
-    private static void on(final Player player, final WelcomeDecoder message)
+    private static void on(final SimulatedPlayer player, final WelcomeDecoder message)
     {
         final byte[] key = new byte[message.keyLength()];
         message.getKey(key, 0, key.length);
         player.onWelcome(message.userId(), message.requestSeq(), message.eventSeq(), key);
     }
 
-    private static void on(final Player player, final RefusedDecoder message)
+    private static void on(final SimulatedPlayer player, final RefusedDecoder message)
     {
         if (message.requestSeq() != 0)
         {

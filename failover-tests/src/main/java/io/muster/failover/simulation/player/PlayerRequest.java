@@ -4,30 +4,30 @@ package io.muster.failover.simulation.player;
  * A request of a player to the master.
  *
  * @param instanceId of a join or leave.
- * @param gameType   of a create, as frames have it.
+ * @param gameType   of a create, in the format of frames.
  * @param seatsMax   of a create.
  */
-record PlayerRequest(long requestSeq, Kind kind, long instanceId, byte[] gameType, int seatsMax)
+record PlayerRequest(long requestSeq, PlayerRequestKind kind, long instanceId, byte[] gameType, int seatsMax)
 {
-    /** Requests that there are. */
-    enum Kind
+    /** Kinds of requests. */
+    enum PlayerRequestKind
     {
         CREATE, JOIN, LEAVE
     }
 
     static PlayerRequest create(final long requestSeq, final byte[] gameType, final int seatsMax)
     {
-        return new PlayerRequest(requestSeq, Kind.CREATE, 0, gameType, seatsMax);
+        return new PlayerRequest(requestSeq, PlayerRequestKind.CREATE, 0, gameType, seatsMax);
     }
 
     static PlayerRequest join(final long requestSeq, final long instanceId)
     {
-        return new PlayerRequest(requestSeq, Kind.JOIN, instanceId, null, 0);
+        return new PlayerRequest(requestSeq, PlayerRequestKind.JOIN, instanceId, null, 0);
     }
 
     static PlayerRequest leave(final long requestSeq, final long instanceId)
     {
-        return new PlayerRequest(requestSeq, Kind.LEAVE, instanceId, null, 0);
+        return new PlayerRequest(requestSeq, PlayerRequestKind.LEAVE, instanceId, null, 0);
     }
 
     @Override

@@ -1,5 +1,5 @@
 /**
- * Players of a simulation: state machines that speak the frames of the protocol to simulated session nodes, and hold
- * ledgers of what they were told. Owned by the one thread of the simulation.
+ * The players of a simulation: state machines that exchange frames with simulated session nodes, and record in ledgers
+ * what they receive. Owned by the one thread of the simulation.
  */
 package io.muster.failover.simulation.player;

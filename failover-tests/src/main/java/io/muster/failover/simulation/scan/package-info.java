@@ -1,5 +1,5 @@
 /**
- * All that an engine holds, as its queries tell it: through every index, page by page. Owned by the one thread of the
+ * Reads all records of an engine by queries, through every index and page by page. Owned by the one thread of the
  * simulation.
  */
 package io.muster.failover.simulation.scan;

@@ -1,7 +1,7 @@
 package io.muster.failover.history.check;
 
 import io.muster.codecs.RefusalCode;
-import io.muster.failover.history.Script;
+import io.muster.failover.history.ScriptedHistory;
 import io.muster.failover.history.record.OpenInstance;
 import io.muster.failover.history.record.Operation;
 import org.junit.jupiter.api.BeforeEach;
@@ -12,193 +12,193 @@ import java.util.List;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** A legal life passes; each violation that is planted in it is named. */
+/** A legal history passes, and each violation added to it is reported. */
 class PositionReplayTest
 {
-    private final Script life = new Script();
+    private final ScriptedHistory history = new ScriptedHistory();
 
     @BeforeEach
     void live()
     {
-        life.enter(1, "ann");
-        life.enter(2, "bob");
-        life.enter(3, "cyd");
-        life.enter(4, "dee");
-        life.create(1, 50);
-        life.join(2, 50, 1);
-        life.join(3, 50, 2);
+        history.enter(1, "ann");
+        history.enter(2, "bob");
+        history.enter(3, "cyd");
+        history.enter(4, "dee");
+        history.create(1, 50);
+        history.join(2, 50, 1);
+        history.join(3, 50, 2);
     }
 
     private void shouldBeLegal()
     {
-        assertEquals(List.of(), PositionReplay.violations(life.operations()));
+        assertEquals(List.of(), PositionReplay.violations(history.operations()));
     }
 
-    private void shouldSay(final String sentence)
+    private void shouldReport(final String sentence)
     {
-        final List<String> violations = PositionReplay.violations(life.operations());
+        final List<String> violations = PositionReplay.violations(history.operations());
         assertTrue(violations.stream().anyMatch((it) -> it.contains(sentence)), () -> sentence + " in " + violations);
     }
 
     @Test
-    void shouldPassALegalLife()
+    void shouldPassALegalHistory()
     {
-        life.joinRefused(4, 50, RefusalCode.INSTANCE_FULL);
-        life.joinRefused(1, 50, RefusalCode.ALREADY_SEATED);
-        life.readUser(2, 50, 1);
-        life.leave(2, 50);
-        life.join(4, 50, 1);
-        life.kick(1, 50);
-        life.readInstances(new OpenInstance(50, 2, 3));
-        life.logOut(3, 50);
-        life.leave(4, 50);
-        life.joinRefused(2, 50, RefusalCode.INSTANCE_ENDED);
-        life.enterTaken(9, "dee");
-        life.enter(9, "cyd");
+        history.joinRefused(4, 50, RefusalCode.INSTANCE_FULL);
+        history.joinRefused(1, 50, RefusalCode.ALREADY_SEATED);
+        history.readUser(2, 50, 1);
+        history.leave(2, 50);
+        history.join(4, 50, 1);
+        history.kick(1, 50);
+        history.readInstances(new OpenInstance(50, 2, 3));
+        history.logOut(3, 50);
+        history.leave(4, 50);
+        history.joinRefused(2, 50, RefusalCode.INSTANCE_ENDED);
+        history.enterTaken(9, "dee");
+        history.enter(9, "cyd");
         shouldBeLegal();
     }
 
     @Test
-    void shouldPassAnInstanceThatWasFullOfPromises()
+    void shouldPassAnInstanceThatWasFullOfReservations()
     {
-        life.leave(3, 50);
-        final Operation declined = life.joinRefused(4, 50, RefusalCode.SEAT_DECLINED);
-        final Operation full = life.joinRefused(3, 50, RefusalCode.INSTANCE_FULL);
-        shouldSay("not every seat is taken");
+        history.leave(3, 50);
+        final Operation declined = history.joinRefused(4, 50, RefusalCode.SEAT_DECLINED);
+        final Operation full = history.joinRefused(3, 50, RefusalCode.INSTANCE_FULL);
+        shouldReport("there is a free seat");
 
-        declined.answer(RefusalCode.SEAT_DECLINED, full.position + 96, full.returnedNs + 10);
+        declined.complete(RefusalCode.SEAT_DECLINED, full.position + 96, full.returnedNs + 10);
         shouldBeLegal();
     }
 
     @Test
-    void shouldPassAUserWhoWasPutOutAndWentOfWhichOneDatagramTold()
+    void shouldPassARemovalAndALogoutInOneDatagram()
     {
-        final Operation gone = life.logOut(2, 50);
-        final Operation kick = life.kick(2, 50);
-        shouldSay("the user sits in 0");
+        final Operation gone = history.logOut(2, 50);
+        final Operation kick = history.kick(2, 50);
+        shouldReport("the user has a seat in 0");
 
-        gone.answer(RefusalCode.NONE, kick.position, kick.returnedNs);
+        gone.complete(RefusalCode.NONE, kick.position, kick.returnedNs);
         gone.afterPosition = kick.position - 300;
         kick.afterPosition = gone.afterPosition;
         shouldBeLegal();
     }
 
     @Test
-    void shouldSeeAnInstanceWithOneTooMany()
+    void shouldReportAnInstanceWithTooManyUsers()
     {
-        life.join(4, 50, 3);
-        shouldSay("there is no such seat");
+        history.join(4, 50, 3);
+        shouldReport("there is no such seat");
     }
 
     @Test
-    void shouldSeeTwoOnOneSeat()
+    void shouldReportTwoUsersInOneSeat()
     {
-        life.join(4, 50, 1);
-        shouldSay("user 2 has the seat");
+        history.join(4, 50, 1);
+        shouldReport("user 2 has the seat");
     }
 
     @Test
-    void shouldSeeAUserInTwoInstances()
+    void shouldReportAUserInTwoInstances()
     {
-        life.create(2, 51);
-        shouldSay("the user sits in 50");
+        history.create(2, 51);
+        shouldReport("the user has a seat in 50");
     }
 
     @Test
-    void shouldSeeANameGivenTwice()
+    void shouldReportANameWithTwoOwners()
     {
-        life.enter(9, "bob");
-        shouldSay("the name belongs to");
+        history.enter(9, "bob");
+        shouldReport("the name belongs to");
     }
 
     @Test
-    void shouldSeeANameRefusedThatNobodyHas()
+    void shouldReportARefusedNameThatIsFree()
     {
-        life.logOut(2, 50);
-        life.enterTaken(9, "bob");
-        shouldSay("nobody has the name");
+        history.logOut(2, 50);
+        history.enterTaken(9, "bob");
+        shouldReport("no user has the name");
     }
 
     @Test
-    void shouldSeeASeatRefusedThatIsFree()
+    void shouldReportARefusedSeatThatIsFree()
     {
-        life.leave(2, 50);
-        life.joinRefused(4, 50, RefusalCode.INSTANCE_FULL);
-        shouldSay("not every seat is taken");
+        history.leave(2, 50);
+        history.joinRefused(4, 50, RefusalCode.INSTANCE_FULL);
+        shouldReport("there is a free seat");
     }
 
     @Test
-    void shouldSeeAnAcknowledgedSeatLost()
+    void shouldReportAnAcknowledgedSeatThatIsLost()
     {
-        life.operations().removeIf((it) -> it.user == 2 && it.instance == 50);
-        life.leave(2, 50);
-        shouldSay("the user sits in 0");
+        history.operations().removeIf((it) -> it.user == 2 && it.instance == 50);
+        history.leave(2, 50);
+        shouldReport("the user has a seat in 0");
     }
 
     @Test
-    void shouldSeeALeaveDoneTwice()
+    void shouldReportALeaveThatWasAppliedTwice()
     {
-        life.leave(2, 50);
-        life.leave(2, 50);
-        shouldSay("the user sits in 0");
+        history.leave(2, 50);
+        history.leave(2, 50);
+        shouldReport("the user has a seat in 0");
     }
 
     @Test
-    void shouldSeeAnInstanceThatEndsUnderItsUsers()
+    void shouldReportAnInstanceThatEndsWithUsersInIt()
     {
-        life.joinRefused(4, 50, RefusalCode.INSTANCE_ENDED);
-        shouldSay("it goes on");
+        history.joinRefused(4, 50, RefusalCode.INSTANCE_ENDED);
+        shouldReport("it has not ended");
     }
 
     @Test
-    void shouldSeeAReadOfWhatIsNotSo()
+    void shouldReportAReadOfAWrongState()
     {
-        life.readUser(2, 50, 2);
-        shouldSay("the user is in 50, seat 1");
+        history.readUser(2, 50, 2);
+        shouldReport("the user is in 50, seat 1");
     }
 
     @Test
-    void shouldSeeAReplicaThatForgotAnInstance()
+    void shouldReportAReplicaThatOmitsAnInstance()
     {
-        life.leave(2, 50);
-        life.readInstances();
-        shouldSay("50 is missing");
+        history.leave(2, 50);
+        history.readInstances();
+        shouldReport("50 is missing");
     }
 
     @Test
-    void shouldSeeAReplicaThatCountsSeatsWrongly()
+    void shouldReportAReplicaThatCountsSeatsWrongly()
     {
-        life.leave(2, 50);
-        life.readInstances(new OpenInstance(50, 1, 3));
-        shouldSay("50 has 2 of 3 seats");
+        history.leave(2, 50);
+        history.readInstances(new OpenInstance(50, 1, 3));
+        shouldReport("50 has 2 of 3 seats");
     }
 
     @Test
-    void shouldSeeAnEventThatWasToldTwice()
+    void shouldReportAnEventThatWasSentTwice()
     {
-        life.leave(2, 50).eventSeq = 1;
-        shouldSay("the user's last event was 1");
+        history.leave(2, 50).eventSeq = 1;
+        shouldReport("the user's last event was 1");
     }
 
     @Test
-    void shouldSeePositionsThatGoAgainstTime()
+    void shouldReportPositionsThatContradictTheClocks()
     {
-        final Operation early = life.leave(2, 50);
-        final Operation late = life.join(4, 50, 1);
+        final Operation early = history.leave(2, 50);
+        final Operation late = history.join(4, 50, 1);
         final long position = early.position;
         early.position = late.position;
         late.position = position;
-        shouldSay("began after this had ended");
+        shouldReport("began after this one had ended");
     }
 
     @Test
-    void shouldLetWhatHasNoAnswerBeDoneOrNot()
+    void shouldAcceptAnOperationWithoutAReplyAppliedOrNot()
     {
-        life.leave(2, 50);
-        life.unanswered();
-        life.readInstances(new OpenInstance(50, 2, 3));
-        life.joinRefused(4, 50, RefusalCode.INSTANCE_FULL);
-        life.join(4, 50, 1);
+        history.leave(2, 50);
+        history.unanswered();
+        history.readInstances(new OpenInstance(50, 2, 3));
+        history.joinRefused(4, 50, RefusalCode.INSTANCE_FULL);
+        history.join(4, 50, 1);
         shouldBeLegal();
     }
 }

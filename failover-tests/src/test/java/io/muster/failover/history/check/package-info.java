@@ -1,2 +1,2 @@
-/** Tests of the judges: against brute force, and against planted violations. */
+/** Tests of the checkers: against brute force, and with known violations. */
 package io.muster.failover.history.check;

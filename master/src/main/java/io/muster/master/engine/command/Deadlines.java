@@ -7,38 +7,38 @@ import io.muster.master.engine.directory.GameOffer;
 import io.muster.master.engine.directory.Node;
 import io.muster.master.engine.directory.NodeDirectory;
 import io.muster.master.engine.event.GameEvents;
-import io.muster.master.engine.event.Outboxes;
+import io.muster.master.engine.event.OutboxWriter;
 import io.muster.master.engine.settings.ClusterSettings;
 import io.muster.master.engine.settings.EngineSettings;
 
 import java.util.function.IntConsumer;
 
-/** What happens because time has passed: judged at every tick, in this order. */
+/** Applies everything that is due at a tick, in a fixed order: leases, grace times and start timeouts. */
 final class Deadlines
 {
     private final Directories directories;
     private final NodeCommands nodeCommands;
-    private final Outboxes outboxes;
+    private final OutboxWriter outboxes;
     private final ClusterSettings settings;
-    private final IntConsumer forget;
-    private final IntConsumer giveUp;
+    private final IntConsumer removeUser;
+    private final IntConsumer abandon;
     private long nowMs;
 
     Deadlines(
         final Directories directories,
         final NodeCommands nodeCommands,
         final UserCommands userCommands,
-        final Seats seats,
+        final SeatAssigner seats,
         final GameEvents gameEvents,
-        final Outboxes outboxes,
+        final OutboxWriter outboxes,
         final ClusterSettings settings)
     {
         this.directories = directories;
         this.nodeCommands = nodeCommands;
         this.outboxes = outboxes;
         this.settings = settings;
-        forget = userCommands::forget;
-        giveUp = (instance) ->
+        removeUser = userCommands::remove;
+        abandon = (instance) ->
         {
             if (nowMs - directories.instances().createdMs(instance) >= startTimeoutMsOf(instance))
             {
@@ -48,17 +48,17 @@ final class Deadlines
         };
     }
 
-    void judge(final long newNowMs)
+    void enforce(final long newNowMs)
     {
         nowMs = newNowMs;
         final EngineSettings times = settings.inForce();
-        judgeLeases(nowMs - times.leaseMs());
-        directories.users().visitDetachedSince(nowMs - times.graceMs(), forget);
-        directories.instances().visitStartingSince(nowMs, giveUp);
-        nodeCommands.declareOverrunDown(outboxes);
+        expireLeases(nowMs - times.leaseMs());
+        directories.users().visitDetachedSince(nowMs - times.graceMs(), removeUser);
+        directories.instances().visitStartingSince(nowMs, abandon);
+        nodeCommands.declareOverflowedDown(outboxes);
     }
 
-    /** As the game type has it on this node, or as all games have it. */
+    /** Returns the start timeout of the game type on its node, or the general one. */
     private long startTimeoutMsOf(final int instance)
     {
         final int type = directories.instances().type(instance);
@@ -69,13 +69,13 @@ final class Deadlines
             settings.inForce().startTimeoutMs() : offer.startTimeoutMs();
     }
 
-    /** A node that is down has been told so for a lease; then nothing more is to be sent to it. */
-    private void judgeLeases(final long heardMs)
+    /** Declares silent nodes down. After another lease, the events of a node that is down are discarded. */
+    private void expireLeases(final long contactMs)
     {
         final NodeDirectory nodes = directories.nodes();
         for (Node node = nodes.first(); node != null; node = nodes.next(node))
         {
-            if (node.heardMs() <= heardMs)
+            if (node.lastContactMs() <= contactMs)
             {
                 if (node.isUp())
                 {

@@ -18,8 +18,9 @@ import static io.muster.codecs.RefusalCode.NONE;
 import static io.muster.codecs.RefusalCode.REGISTRATION_MALFORMED;
 
 /**
- * What game nodes say that their instances can be found by. A declaration that does not fit takes its node down, as a
- * registration would be refused: it is a game of another version under the same name, or a node that is wrong.
+ * Handles the attributes and tags by which instances can be found. A node with an invalid declaration is declared down,
+ * just as an invalid registration is refused. The cause is another version of the game under the same name, or a
+ * defect.
  */
 final class DescriptionCommands
 {
@@ -66,12 +67,12 @@ final class DescriptionCommands
         }
         if (isFirst)
         {
-            attributes.close(type);
+            attributes.clear(type);
         }
         open(type);
     }
 
-    /** Take the names out of the message. False when one is malformed, or there twice, or there are too many. */
+    /** Reads the names of a declaration. @return false if a name is malformed or duplicate, or there are too many. */
     private boolean read(final DeclareGameTypeDecoder command)
     {
         attributeCount = 0;
@@ -135,7 +136,9 @@ final class DescriptionCommands
         return true;
     }
 
-    /** While instances or other nodes count on a name, it keeps its kind; new names are welcome while they fit. */
+    /**
+     * Checks a declaration against instances and other nodes that use the same names. New names are added if they fit.
+     */
     private RefusalCode refusalOf(final int type)
     {
         int attributesAfter = attributes.attributeCount(type);
@@ -162,16 +165,16 @@ final class DescriptionCommands
         {
             if (i < attributeCount)
             {
-                attributes.openAttribute(type, names[i], kinds[i]);
+                attributes.addAttribute(type, names[i], kinds[i]);
             }
             else
             {
-                attributes.openTag(type, names[i]);
+                attributes.addTag(type, names[i]);
             }
         }
     }
 
-    /** An instance of another node, or one that is no more, is none of its business. */
+    /** Ignores instances of other nodes and instances that have ended. */
     void on(final Node from, final DescribeInstanceDecoder command)
     {
         final int instance = instances.byId(command.instanceId());

@@ -11,19 +11,19 @@ import io.muster.codecs.SeatReleasedDecoder;
 import io.muster.master.engine.directory.InstanceDirectory;
 import io.muster.master.engine.directory.Node;
 import io.muster.master.engine.directory.UserDirectory;
-import io.muster.master.engine.log.Refusals;
+import io.muster.master.engine.log.RefusalCounts;
 
 /**
- * What game nodes say about their instances and seats. What is about an instance or a seat that is no more has crossed
- * on its way with the message that said so, and is ignored.
+ * Handles the commands of game nodes about their instances and seats. Commands about an instance or a seat that no
+ * longer exists are ignored: they were sent before the node received the event that reported its end.
  */
 final class GameCommands
 {
     private final UserDirectory users;
     private final InstanceDirectory instances;
-    private final Seats seats;
+    private final SeatAssigner seats;
 
-    GameCommands(final UserDirectory users, final InstanceDirectory instances, final Seats seats)
+    GameCommands(final UserDirectory users, final InstanceDirectory instances, final SeatAssigner seats)
     {
         this.users = users;
         this.instances = instances;
@@ -44,7 +44,7 @@ final class GameCommands
         final int instance = instanceOf(from, command.instanceId());
         if (instance != InstanceDirectory.NONE && !instances.isRunning(instance))
         {
-            final RefusalCode code = Refusals.codeOf(command.codeRaw(), RefusalCode.INSTANCE_NOT_STARTED);
+            final RefusalCode code = RefusalCounts.codeOf(command.codeRaw(), RefusalCode.INSTANCE_NOT_STARTED);
             seats.close(instance, SeatReason.INSTANCE_ENDED, code);
         }
     }
@@ -56,6 +56,18 @@ final class GameCommands
         {
             seats.close(instance, SeatReason.INSTANCE_ENDED, RefusalCode.INSTANCE_ENDED);
         }
+    }
+
+    /** Closes an instance at an operator's request. */
+    RefusalCode close(final long instanceId)
+    {
+        final int instance = instances.byId(instanceId);
+        if (instance == InstanceDirectory.NONE)
+        {
+            return RefusalCode.INSTANCE_UNKNOWN;
+        }
+        seats.stop(instance);
+        return RefusalCode.NONE;
     }
 
     void on(final Node from, final SeatAcceptedDecoder command)
@@ -72,24 +84,24 @@ final class GameCommands
         final int user = userOf(from, command.instanceId(), command.userId());
         if (user != UserDirectory.NONE && !users.isAccepted(user))
         {
-            takeSeatOf(user);
+            revokeSeatOf(user);
         }
     }
 
-    /** An offer that is not answered yet is not meant: the user had a seat, left, and asks for one again. */
+    /** Ignores seats that are offered but not accepted: the user left the released seat and has requested a new one. */
     void on(final Node from, final SeatReleasedDecoder command)
     {
         final int user = userOf(from, command.instanceId(), command.userId());
         if (user != UserDirectory.NONE && users.isAccepted(user))
         {
-            takeSeatOf(user);
+            revokeSeatOf(user);
         }
     }
 
-    private void takeSeatOf(final int user)
+    private void revokeSeatOf(final int user)
     {
         final int instance = instances.byId(users.instanceId(user));
-        seats.take(user, instance, SeatReason.REMOVED_BY_GAME, RefusalCode.SEAT_DECLINED);
+        seats.revoke(user, instance, SeatReason.REMOVED_BY_GAME, RefusalCode.SEAT_DECLINED);
     }
 
     private int instanceOf(final Node from, final long instanceId)

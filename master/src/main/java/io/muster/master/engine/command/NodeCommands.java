@@ -5,22 +5,27 @@ import io.muster.codecs.GameTypes;
 import io.muster.codecs.NodeKind;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.RegisterNodeDecoder;
+import io.muster.codecs.ReportDrainDecoder;
 import io.muster.master.engine.directory.Directories;
 import io.muster.master.engine.directory.GameOffer;
 import io.muster.master.engine.directory.GameTypeDirectory;
 import io.muster.master.engine.directory.Node;
 import io.muster.master.engine.directory.NodeDirectory;
 import io.muster.master.engine.directory.Registration;
+import io.muster.master.engine.directory.RolePart;
+import io.muster.master.engine.directory.RolePart.SessionPart;
 import io.muster.master.engine.event.NodeEvents;
-import io.muster.master.engine.event.Outboxes;
+import io.muster.master.engine.event.OutboxWriter;
 import io.muster.master.engine.log.LogClock;
+import io.muster.master.engine.operation.NodeDrains;
 import io.muster.master.engine.role.NodeRoles;
 import io.muster.master.engine.settings.ClusterSettings;
+import org.agrona.concurrent.UnsafeBuffer;
 
 import java.util.ArrayList;
 import java.util.List;
 
-/** Nodes come up and go down, and with them what they carry. */
+/** Registers nodes and declares them down, together with the users or instances that they carry. */
 final class NodeCommands
 {
     private final NodeDirectory nodes;
@@ -29,25 +34,30 @@ final class NodeCommands
     private final NodeEvents nodeEvents;
     private final LogClock clock;
     private final ClusterSettings settings;
+    private final UnsafeBuffer build = new UnsafeBuffer(new byte[RegisterNodeDecoder.buildLength()]);
+    private final NodeDrains drains;
+    private int featureLevel;
 
     NodeCommands(
         final Directories directories,
         final NodeRoles roles,
         final NodeEvents nodeEvents,
-        final LogClock clock,
-        final ClusterSettings settings)
+        final NodeDrains drains,
+        final LogClock clock)
     {
+        this.drains = drains;
+        settings = directories.settings();
         nodes = directories.nodes();
         gameTypes = directories.gameTypes();
         this.roles = roles;
         this.nodeEvents = nodeEvents;
         this.clock = clock;
-        this.settings = settings;
     }
 
-    /** What RegisterNode says, or null when a field is out of range. The only command that makes objects. */
+    /** Reads a registration. @return null if a field is out of range. No other command creates objects. */
     Registration registrationOf(final RegisterNodeDecoder command)
     {
+        readBuild(command);
         final NodeKind kind = command.kind();
         final int capacity = command.capacity();
         final int tcpPort = command.tcpPort();
@@ -55,14 +65,28 @@ final class NodeCommands
         final List<GameOffer> games = gamesOf(command.gameTypes());
         final String eventEndpoint = command.eventEndpoint();
         final String playEndpoint = command.playEndpoint();
-        final String playerHost = command.playerHost();
+        final RolePart role = RolePart.of(
+            kind, new SessionPart(tcpPort, webSocketPort, command.playerHost(), command.webSocketUrl()), games);
 
-        final Registration registration = new Registration(
-            kind, capacity, tcpPort, webSocketPort, games, eventEndpoint, playEndpoint, playerHost);
-        return roles.areWellFormed(registration) ? registration : null;
+        final Registration registration = new Registration(capacity, eventEndpoint, playEndpoint, role);
+        return role != null && roles.areWellFormed(registration) ? registration : null;
     }
 
-    /** One more than the limit is enough to see that there are too many. */
+    private void readBuild(final RegisterNodeDecoder command)
+    {
+        featureLevel = command.featureLevel() == RegisterNodeDecoder.featureLevelNullValue() ? 0 :
+            command.featureLevel();
+        build.setMemory(0, build.capacity(), (byte)0);
+        command.getBuild(build.byteArray(), 0);
+    }
+
+    /** True if the build of the registration that was read last supports the feature level of the cluster. */
+    boolean isBuildSupported()
+    {
+        return settings.level().isSupportedBy(featureLevel);
+    }
+
+    /** Reads at most one game more than the limit, which is enough to detect an excess. */
     private static List<GameOffer> gamesOf(final RegisterNodeDecoder.GameTypesDecoder group)
     {
         final List<GameOffer> games = new ArrayList<>();
@@ -83,46 +107,58 @@ final class NodeCommands
         return List.copyOf(games);
     }
 
-    /** A node comes up, and what its earlier incarnation had is cleaned up first. */
+    /** Registers a node, after the cleanup of its earlier incarnation. */
     Node register(final Node known, final int nodeId, final long incarnation, final Registration registration)
     {
-        gameTypes.open(registration.games());
-        if (known == null)
+        gameTypes.open(registration.role().games());
+        final Node node = known == null ? nodes.open(nodeId, incarnation, registration, clock.nowMs()) : known;
+        if (known != null)
         {
-            return nodes.open(nodeId, incarnation, registration, clock.nowMs());
+            if (known.isUp())
+            {
+                goDown(known);
+            }
+            drains.onRegister(known, incarnation);
+            nodes.reopen(known, incarnation, registration, clock.nowMs());
         }
-        if (known.isUp())
-        {
-            goDown(known);
-        }
-        nodes.reopen(known, incarnation, registration, clock.nowMs());
-        return known;
+        node.setBuild(featureLevel, build, build.capacity());
+        return node;
     }
 
-    /** Tells the node, and those that are up, of the nodes that they need. */
-    void greet(final Node node)
+    /** Confirms a registration, and exchanges NodeUp between the node and those that need each other. */
+    void announce(final Node node)
     {
         nodeEvents.nodeRegistered(node, settings.inForce().leaseMs());
         for (Node other = nodes.first(); other != null; other = nodes.next(other))
         {
-            if (other.isUp() && roles.isToldOf(node, other))
+            if (other.isUp() && roles.isNotifiedOf(node, other))
             {
                 nodeEvents.nodeUp(node, other);
             }
-            if (other.isUp() && roles.isToldOf(other, node))
+            if (other.isUp() && roles.isNotifiedOf(other, node))
             {
                 nodeEvents.nodeUp(other, node);
             }
         }
+        drains.onRegistered(node);
     }
 
-    /** A game node takes more instances or fewer from now on. */
+    /** Changes how many instances a game node accepts. */
     void on(final Node from, final ChangeCapacityDecoder command)
     {
         from.changeCapacity(Math.max(0, command.capacity()));
     }
 
-    /** The node is to register anew, and is told why. */
+    /** Handles the report of a draining node. One from before the drain has no meaning. */
+    void on(final Node from, final ReportDrainDecoder command)
+    {
+        if (from.isDraining())
+        {
+            from.setDrainLeft(Math.max(0, command.left()));
+        }
+    }
+
+    /** Declares a node down and sends it the reason. The node then registers again. */
     void declareDown(final Node node, final RefusalCode code)
     {
         goDown(node);
@@ -132,26 +168,26 @@ final class NodeCommands
     private void goDown(final Node node)
     {
         nodes.takeDown(node);
-        node.heardAt(clock.nowMs());
-        roles.of(node.kind()).clean(node);
+        node.setLastContact(clock.nowMs());
+        roles.of(node.kind()).onNodeLost(node);
 
         for (Node other = nodes.first(); other != null; other = nodes.next(other))
         {
-            if (other.isUp() && roles.isToldOf(other, node))
+            if (other.isUp() && roles.isNotifiedOf(other, node))
             {
                 nodeEvents.nodeGone(other, node);
             }
         }
     }
 
-    /** Those whose outbox was full go down, and those whose outbox that has filled, until there is none. */
-    void declareOverrunDown(final Outboxes outboxes)
+    /** Declares down all nodes whose outboxes are full. The resulting events may fill further outboxes. */
+    void declareOverflowedDown(final OutboxWriter outboxes)
     {
-        while (outboxes.takeOverrun())
+        while (outboxes.takeOverflow())
         {
             for (Node node = nodes.first(); node != null; node = nodes.next(node))
             {
-                if (node.isUp() && node.isOverrun())
+                if (node.isUp() && node.isOverflowed())
                 {
                     declareDown(node, RefusalCode.OUTBOX_FULL);
                 }

@@ -8,36 +8,47 @@ import io.muster.master.engine.directory.InstanceDirectory;
 import io.muster.master.engine.directory.Node;
 import io.muster.master.engine.directory.NodeDirectory;
 import io.muster.master.engine.index.SortedCursor;
+import io.muster.master.engine.operation.OperationDirectory;
 import io.muster.master.engine.slab.Slab;
 
 /**
- * Finds the game node for a new instance: of those that run the game and have room, the one with the fewest
- * instances.
+ * Selects the game node for a new instance: among those that run the game and have capacity, the least loaded one.
+ * During a roll those that have restarted come first, because the others would soon end the instance.
  */
 final class Placement
 {
     private final NodeDirectory nodes;
     private final InstanceDirectory instances;
     private final GameTypeDirectory gameTypes;
+    private final OperationDirectory operations;
     private final SortedCursor byLoad = new SortedCursor();
     private Node node;
     private int type;
     private int seats;
 
-    Placement(final Directories directories)
+    Placement(final Directories directories, final OperationDirectory operations)
     {
+        this.operations = operations;
         nodes = directories.nodes();
         instances = directories.instances();
         gameTypes = directories.gameTypes();
     }
 
     /**
-     * Look for a node.
+     * Selects a node.
      *
-     * @param seatsAsked 0: as the game has it.
-     * @return why there is none, from the farthest to the nearest miss, or NONE.
+     * @param seatsAsked requested number of seats; 0: the game's default.
+     * @return NONE, or the refusal of the node that came closest.
      */
     RefusalCode find(final long typeHead, final long typeTail, final int seatsAsked)
+    {
+        final long rollBeganMs = operations.rollBeganMs();
+        final boolean isFound =
+            rollBeganMs != 0 && find(typeHead, typeTail, seatsAsked, rollBeganMs) == RefusalCode.NONE;
+        return isFound ? RefusalCode.NONE : find(typeHead, typeTail, seatsAsked, 0);
+    }
+
+    private RefusalCode find(final long typeHead, final long typeTail, final int seatsAsked, final long startedSinceMs)
     {
         RefusalCode refusal = RefusalCode.GAME_TYPE_UNKNOWN;
         nodes.seekLeastLoaded(byLoad);
@@ -45,7 +56,7 @@ final class Placement
         {
             final Node candidate = nodes.at(byLoad.slot());
             final GameOffer offer = offerOf(candidate, typeHead, typeTail);
-            if (offer != null)
+            if (offer != null && candidate.hasStartedSince(startedSinceMs))
             {
                 refusal = nearer(refusal, consider(candidate, offer.seatsFor(seatsAsked)));
             }
@@ -57,7 +68,8 @@ final class Placement
 
     private static GameOffer offerOf(final Node candidate, final long typeHead, final long typeTail)
     {
-        return candidate.isUp() ? candidate.registration().offerOf(typeHead, typeTail) : null;
+        return candidate.isUp() && !candidate.isDraining() ?
+            candidate.registration().offerOf(typeHead, typeTail) : null;
     }
 
     private RefusalCode consider(final Node candidate, final int seatsOffered)
@@ -66,7 +78,8 @@ final class Placement
         {
             return RefusalCode.SEATS_OUT_OF_RANGE;
         }
-        if (candidate.load() >= candidate.registration().capacity())
+        if (candidate.load() >= candidate.registration().capacity() ||
+            !candidate.isResponsive() || !candidate.mayStartMore())
         {
             return RefusalCode.GAME_NODES_FULL;
         }
@@ -91,19 +104,19 @@ final class Placement
         };
     }
 
-    /** Where the instance is to run. */
+    /** Returns the selected node. */
     Node node()
     {
         return node;
     }
 
-    /** What it is to run: the number of the game type. */
+    /** Returns the number of the game type. */
     int type()
     {
         return type;
     }
 
-    /** How many seats it is to have. */
+    /** Returns the number of seats for the instance. */
     int seats()
     {
         return seats;

@@ -14,6 +14,7 @@ import io.muster.codecs.frame.Flow;
 import io.muster.master.engine.directory.Directories;
 import io.muster.master.engine.directory.InstanceDirectory;
 import io.muster.master.engine.directory.Node;
+import io.muster.master.engine.directory.NodeDirectory;
 import io.muster.master.engine.directory.UserDirectory;
 import io.muster.master.engine.event.GameEvents;
 import io.muster.master.engine.event.MailboxEvents;
@@ -24,17 +25,17 @@ import org.agrona.concurrent.UnsafeBuffer;
 import static io.muster.codecs.frame.MusterFrames.FRAMES;
 
 /**
- * Requests of players. A session node forwards the player's message unread, so it is checked here: a malformed one is
- * refused like any other request, and does not disturb the link of the session node.
+ * Handles requests of players. Session nodes forward them without decoding them, so they are checked here. A malformed
+ * request is refused like any other one and does not affect the session node's link.
  * <p>
- * Each request is applied once and answered once, in the order of requestSeq. A Create or Join is answered when its
- * game has answered; until then requests for seats are refused, and others are answered at once.
+ * Each request is applied once and gets one reply, in the order of requestSeq. The reply to a Create or Join waits for
+ * the game. Meanwhile further requests for seats are refused, and all others get their replies at once.
  */
 final class RequestCommands
 {
     private static final Flow REQUESTS = Flow.of("player>master");
     private static final int FIRST_VERSION_WITH_ACKS = 2;
-    /** Requests that a player may have without an answer; one of version 1 waits for each. */
+    /** Maximum number of requests without a reply. Players of schema version 1 send one at a time. */
     private static final int UNANSWERED_MAX = 8;
 
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
@@ -45,8 +46,10 @@ final class RequestCommands
     private final UnsafeBuffer joinData = new UnsafeBuffer(0, 0);
     private final UserDirectory users;
     private final InstanceDirectory instances;
+    private final NodeDirectory nodes;
     private final Placement placement;
-    private final Seats seats;
+    private final CreateRate rate;
+    private final SeatAssigner seats;
     private final UserEvents userEvents;
     private final GameEvents gameEvents;
     private final MailboxEvents mailboxes;
@@ -54,7 +57,8 @@ final class RequestCommands
 
     RequestCommands(
         final Directories directories,
-        final Seats seats,
+        final Placement placement,
+        final SeatAssigner seats,
         final UserEvents userEvents,
         final GameEvents gameEvents,
         final MailboxEvents mailboxes,
@@ -62,7 +66,9 @@ final class RequestCommands
     {
         users = directories.users();
         instances = directories.instances();
-        placement = new Placement(directories);
+        nodes = directories.nodes();
+        this.placement = placement;
+        rate = new CreateRate(directories);
         this.seats = seats;
         this.userEvents = userEvents;
         this.gameEvents = gameEvents;
@@ -70,7 +76,7 @@ final class RequestCommands
         this.clock = clock;
     }
 
-    /** A player's request, as its session node forwards it. */
+    /** Handles a request that a session node has forwarded. */
     void on(final Node from, final UserRequestDecoder command)
     {
         final long userId = command.userId();
@@ -94,16 +100,16 @@ final class RequestCommands
             }
             else
             {
-                answerAgain(from, user, requestSeq);
+                resendReply(from, user, requestSeq);
             }
         }
     }
 
-    /** A request that waits for its game is left alone: its answer will come. */
-    private void answerAgain(final Node from, final int user, final long requestSeq)
+    /** Sends the reply to an earlier request again. If the request still waits for its game, the reply will follow. */
+    private void resendReply(final Node from, final int user, final long requestSeq)
     {
         final boolean isWaiting = requestSeq > 0 && requestSeq == users.replies().seatRequestSeq(user);
-        if (!isWaiting && (requestSeq < 1 || !mailboxes.sendAnswer(user, requestSeq)))
+        if (!isWaiting && (requestSeq < 1 || !mailboxes.resendReply(user, requestSeq)))
         {
             userEvents.userRequestRefused(from, users.id(user), requestSeq, RefusalCode.REQUEST_STALE);
         }
@@ -136,6 +142,8 @@ final class RequestCommands
         final int typeIndex = request.offset() + CreateDecoder.gameTypeEncodingOffset();
         RefusalCode refusal = refusalOfSeat(user);
         refusal = refusal != RefusalCode.NONE ? refusal : refusalOf(request.attributes());
+        refusal = refusal != RefusalCode.NONE || rate.mayCreate(user, clock.nowMs()) ? refusal :
+            RefusalCode.RATE_LIMITED;
         refusal = refusal != RefusalCode.NONE ? refusal : placement.find(
             GameTypes.head(message, typeIndex), GameTypes.tail(message, typeIndex), request.seatsMax());
         if (refusal != RefusalCode.NONE)
@@ -144,6 +152,7 @@ final class RequestCommands
             return;
         }
 
+        rate.count(user, clock.nowMs());
         final int instance = open();
         gameEvents.startInstance(instance, seedOf(instances.id(instance), clock.timestampMs()), request.sbeRewind());
         request.wrapJoinData(joinData);
@@ -174,12 +183,12 @@ final class RequestCommands
         return instances.open(placement.node(), placement.type(), placement.seats(), clock.nowMs());
     }
 
-    /** Looks random, and is the same on every replica. */
+    /** Returns a pseudorandom seed that is equal on all replicas. */
     private static long seedOf(final long instanceId, final long timestampMs)
     {
         final long mixed = (instanceId * 0x9E37_79B9_7F4A_7C15L ^ timestampMs) * 0xBF58_476D_1CE4_E5B9L;
-        final long again = (mixed ^ mixed >>> 29) * 0x94D0_49BB_1331_11EBL;
-        return again ^ again >>> 32;
+        final long remixed = (mixed ^ mixed >>> 29) * 0x94D0_49BB_1331_11EBL;
+        return remixed ^ remixed >>> 32;
     }
 
     private void on(final int user, final JoinDecoder request)
@@ -204,9 +213,15 @@ final class RequestCommands
         }
         if (instance == InstanceDirectory.NONE)
         {
-            return instances.wasThere(instanceId) ? RefusalCode.INSTANCE_ENDED : RefusalCode.INSTANCE_UNKNOWN;
+            return instances.hasExisted(instanceId) ? RefusalCode.INSTANCE_ENDED : RefusalCode.INSTANCE_UNKNOWN;
         }
-        return instances.isFull(instance) ? RefusalCode.INSTANCE_FULL : RefusalCode.NONE;
+        if (instances.isFull(instance))
+        {
+            return RefusalCode.INSTANCE_FULL;
+        }
+        final Node gameNode = nodes.byId(instances.nodeId(instance));
+        return !gameNode.isOpen() ? RefusalCode.NODE_DRAINING :
+            gameNode.isResponsive() ? RefusalCode.NONE : RefusalCode.GAME_NODES_FULL;
     }
 
     private RefusalCode refusalOfSeat(final int user)
@@ -220,7 +235,7 @@ final class RequestCommands
 
     private void offer(final int user, final int instance)
     {
-        users.replies().keepSeatRequest(user, users.requestSeq(user));
+        users.replies().setSeatRequest(user, users.requestSeq(user));
         seats.offer(user, instance, joinData);
     }
 
@@ -237,7 +252,7 @@ final class RequestCommands
         }
         else
         {
-            seats.vacate(user, SeatReason.LEFT);
+            seats.giveUp(user, SeatReason.LEFT);
             userEvents.userLeftSeat(user, instanceId);
         }
     }

@@ -6,33 +6,46 @@ import io.muster.codecs.UserAckDecoder;
 import io.muster.codecs.UserDetachDecoder;
 import io.muster.codecs.UserEnterDecoder;
 import io.muster.codecs.UserLeaveDecoder;
+import io.muster.master.engine.directory.Directories;
 import io.muster.master.engine.directory.Node;
 import io.muster.master.engine.directory.PlayerName;
 import io.muster.master.engine.directory.UserDirectory;
+import io.muster.master.engine.directory.UserFields;
 import io.muster.master.engine.event.MailboxEvents;
 import io.muster.master.engine.event.UserEvents;
 import io.muster.master.engine.log.LogClock;
+import io.muster.master.engine.operation.MovedUsers;
+import io.muster.master.engine.settings.ClusterSettings;
+import io.muster.master.engine.slab.Slab;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** Users come, are cut off, and go. */
+/** Handles users who log in, disconnect, reconnect and log out. */
 final class UserCommands
 {
+    /** Session nodes refuse a login with this number. */
+    private static final long REVOKED_CLIENT_ID = 0;
+
     private final UserDirectory users;
-    private final Seats seats;
+    private final ClusterSettings settings;
+    private final SeatAssigner seats;
     private final UserEvents userEvents;
     private final MailboxEvents mailboxes;
     private final LogClock clock;
+    private final MovedUsers movedUsers;
     private final UnsafeBuffer name = new UnsafeBuffer(0, 0);
 
     UserCommands(
-        final UserDirectory users,
-        final Seats seats,
+        final Directories directories,
+        final SeatAssigner seats,
         final UserEvents userEvents,
         final MailboxEvents mailboxes,
+        final MovedUsers movedUsers,
         final LogClock clock)
     {
+        this.movedUsers = movedUsers;
         this.mailboxes = mailboxes;
-        this.users = users;
+        users = directories.users();
+        settings = directories.settings();
         this.seats = seats;
         this.userEvents = userEvents;
         this.clock = clock;
@@ -40,29 +53,52 @@ final class UserCommands
 
     void on(final Node from, final UserEnterDecoder command)
     {
-        final long connectionId = command.connectionId();
-        final long seenEventSeq = command.eventSeq();
-
-        if (command.userId() != 0)
+        if (command.userId() == 0)
         {
-            final int user = users.byId(command.userId());
-            if (user == UserDirectory.NONE)
-            {
-                userEvents.userRefused(from, connectionId, RefusalCode.USER_UNKNOWN);
-                return;
-            }
-            enter(user, from, connectionId, seenEventSeq);
+            enterByName(from, command);
             return;
         }
-
-        final long clientId = command.clientId();
-        command.wrapName(name);
-        enterByName(from, connectionId, clientId, seenEventSeq);
+        final int user = users.byId(command.userId());
+        final RefusalCode refusal = refusalOfKey(user, command);
+        if (refusal == RefusalCode.NONE)
+        {
+            enter(user, from, command.connectionId(), command.eventSeq());
+        }
+        else
+        {
+            userEvents.userRefused(from, command.connectionId(), refusal);
+        }
     }
 
-    private void enterByName(
-        final Node from, final long connectionId, final long clientId, final long seenEventSeq)
+    /**
+     * Refuses a key of another cluster, or of another user that had the same id before the data of the masters was
+     * deleted or restored. Commands before version 3 have neither number.
+     */
+    private RefusalCode refusalOfKey(final int user, final UserEnterDecoder command)
     {
+        final long clusterId = command.clusterId();
+        final boolean isEarlier = clusterId == UserEnterDecoder.clusterIdNullValue();
+        if (!isEarlier && clusterId != settings.clusterId() && clusterId != 0)
+        {
+            return RefusalCode.KEY_FORGED;
+        }
+        if (user == UserDirectory.NONE)
+        {
+            return RefusalCode.USER_UNKNOWN;
+        }
+        return isEarlier || command.keyGeneration() == users.table().slab().get(user, UserFields.KEY_GENERATION) ?
+            RefusalCode.NONE : RefusalCode.KEY_FORGED;
+    }
+
+    private void enterByName(final Node from, final UserEnterDecoder command)
+    {
+        final long connectionId = command.connectionId();
+        final long clientId = command.clientId();
+        final boolean hasKey = command.nameKeyHigh() != UserEnterDecoder.nameKeyHighNullValue();
+        final long keyHigh = hasKey ? command.nameKeyHigh() : 0;
+        final long keyLow = hasKey ? command.nameKeyLow() : 0;
+        final long receivedEventSeq = command.eventSeq();
+        command.wrapName(name);
         final RefusalCode refusal = PlayerName.refusalOf(name);
         if (refusal != RefusalCode.NONE)
         {
@@ -70,14 +106,16 @@ final class UserCommands
             return;
         }
 
-        final int user = users.byName(name);
+        final int userWithKey = users.byNameKey(keyHigh, keyLow);
+        final int user = userWithKey == UserDirectory.NONE ? users.byName(name) : userWithKey;
         if (user != UserDirectory.NONE && users.clientId(user) != clientId)
         {
             userEvents.userRefused(from, connectionId, RefusalCode.NAME_TAKEN);
         }
         else if (user != UserDirectory.NONE)
         {
-            enter(user, from, connectionId, seenEventSeq);
+            users.setNameKey(user, keyHigh, keyLow);
+            enter(user, from, connectionId, receivedEventSeq);
         }
         else if (users.isFull())
         {
@@ -86,20 +124,23 @@ final class UserCommands
         else
         {
             final int opened = users.open(clientId, name, clock.nowMs());
+            users.setNameKey(opened, keyHigh, keyLow);
+            users.table().slab().put(opened, UserFields.KEY_GENERATION, hasKey ? command.keyGeneration() : 0);
             users.attach(opened, from, connectionId);
             userEvents.userEntered(opened, false);
         }
     }
 
-    private void enter(final int user, final Node from, final long connectionId, final long seenEventSeq)
+    private void enter(final int user, final Node from, final long connectionId, final long receivedEventSeq)
     {
         if (!users.isAttachedBy(user, from, connectionId))
         {
             userEvents.userMoved(user);
         }
+        movedUsers.onAttach(user, from);
         users.attach(user, from, connectionId);
         userEvents.userEntered(user, true);
-        userEvents.missedSince(user, seenEventSeq);
+        userEvents.resendSince(user, receivedEventSeq);
     }
 
     void on(final Node from, final UserDetachDecoder command)
@@ -114,14 +155,21 @@ final class UserCommands
     void on(final Node from, final UserLeaveDecoder command)
     {
         final int user = users.byId(command.userId());
-        if (user != UserDirectory.NONE && users.isAttachedBy(user, from, command.connectionId()))
+        if (user != UserDirectory.NONE && mayLeave(user, from, command))
         {
-            forget(user);
+            remove(user);
             userEvents.userLeft(from, command.connectionId(), command.userId());
         }
     }
 
-    /** The player has received messages of its mailbox. */
+    /** True if the user was not attached again since the player logged out. Its session node may be lost. */
+    private boolean mayLeave(final int user, final Node from, final UserLeaveDecoder command)
+    {
+        return users.isAttachedBy(user, from, command.connectionId()) ||
+            users.isDetached(user) && users.attachment(user) == command.attachment();
+    }
+
+    /** Handles the acknowledgement of messages in the user's mailbox. */
     void on(final Node from, final UserAckDecoder command)
     {
         final int user = users.byId(command.userId());
@@ -131,20 +179,76 @@ final class UserCommands
         }
     }
 
-    /** The user's connection is gone. */
+    /** True if there is a user with this id. */
+    boolean exists(final long userId)
+    {
+        return users.byId(userId) != UserDirectory.NONE;
+    }
+
+    /** Makes the keys of a user invalid, and closes its connection, which may belong to a thief of the key. */
+    void revokeKeys(final long userId, final boolean isClientIdRevoked)
+    {
+        final int user = users.byId(userId);
+        raiseKeyGeneration(user);
+        if (isClientIdRevoked)
+        {
+            users.table().slab().put(user, UserFields.CLIENT, REVOKED_CLIENT_ID);
+        }
+        if (!users.isDetached(user))
+        {
+            userEvents.userDisconnected(user, RefusalCode.KEY_EXPIRED);
+            detach(user);
+        }
+    }
+
+    /** Logs a user out. Its client does not log in again by itself. */
+    RefusalCode kick(final long userId)
+    {
+        final int user = users.byId(userId);
+        if (user == UserDirectory.NONE)
+        {
+            return RefusalCode.USER_UNKNOWN;
+        }
+        if (!users.isDetached(user))
+        {
+            userEvents.userDisconnected(user, RefusalCode.LOGGED_OUT);
+        }
+        remove(user);
+        return RefusalCode.NONE;
+    }
+
+    /** Makes the keys of all users invalid. */
+    void revokeAllKeys()
+    {
+        final Slab slab = users.table().slab();
+        for (int user = slab.next(0); user != Slab.NONE; user = slab.next(user + 1))
+        {
+            raiseKeyGeneration(user);
+        }
+    }
+
+    private void raiseKeyGeneration(final int user)
+    {
+        final Slab slab = users.table().slab();
+        slab.put(user, UserFields.KEY_GENERATION, slab.get(user, UserFields.KEY_GENERATION) + 1);
+    }
+
+    /** Detaches a user whose connection is lost. */
     void detach(final int user)
     {
+        movedUsers.onDetach(user);
         users.detach(user, clock.nowMs());
     }
 
-    /** The user is gone, and its seat and name are free. */
-    void forget(final int user)
+    /** Removes a user, which frees its seat and its name. */
+    void remove(final int user)
     {
         if (users.instanceId(user) != 0)
         {
-            seats.vacate(user, SeatReason.USER_GONE);
+            seats.giveUp(user, SeatReason.USER_GONE);
         }
-        mailboxes.forget(user);
-        users.forget(user);
+        mailboxes.removeAll(user);
+        movedUsers.onRemove(user);
+        users.remove(user);
     }
 }

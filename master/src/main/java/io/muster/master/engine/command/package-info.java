@@ -1,5 +1,5 @@
 /**
- * The meaning of each command. Hears CommandBatch and the commands of session and game nodes; says their events.
- * Owned by the engine's thread. Every handler rejects, then changes, then replies; nothing may fail after a change.
+ * The handlers of all commands. They receive CommandBatch and the commands in it, and send events. The engine's thread
+ * owns them. Every handler first checks, then changes the state, then sends. Nothing may fail after a change.
  */
 package io.muster.master.engine.command;

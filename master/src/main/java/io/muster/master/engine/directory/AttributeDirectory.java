@@ -12,18 +12,18 @@ import io.muster.master.engine.table.Tables;
 import java.util.List;
 
 /**
- * Which attributes and tags the instances of each game may have, as its nodes declare them: which name stands for which
- * field or bit of an instance's record. A game type is known by its number.
+ * The attributes and tags that each game type has declared, and the field or bit of an instance's record that each name
+ * stands for. A game type is identified by its number.
  */
 public final class AttributeDirectory
 {
-    /** Attributes of one game. */
+    /** Maximum number of attributes of a game type. */
     public static final int ATTRIBUTES_MAX = 8;
 
-    /** Tags of one game. */
+    /** Maximum number of tags of a game type. */
     public static final int TAGS_MAX = 64;
 
-    /** No such attribute or tag. */
+    /** The result for an unknown attribute or tag. */
     public static final int NONE = -1;
 
     private static final int TAG = 3;
@@ -32,8 +32,7 @@ public final class AttributeDirectory
         new TableDefinition("attributes", AttributeRecordDecoder.TEMPLATE_ID, AttributeRecordDecoder.BLOCK_LENGTH);
     private static final Field NUMBER =
         ATTRIBUTES.id("number", AttributeRecordDecoder.numberEncodingOffset(), Long.BYTES);
-    private static final Field NAME =
-        ATTRIBUTES.number("name", AttributeRecordDecoder.nameEncodingOffset(), Long.BYTES);
+    private static final Field NAME = ATTRIBUTES.keyword("name", AttributeRecordDecoder.nameEncodingOffset());
     private static final Field KIND = ATTRIBUTES.words(
         "kind", AttributeRecordDecoder.kindEncodingOffset(), List.of("", "keyword", "integer", "tag"));
 
@@ -46,64 +45,64 @@ public final class AttributeDirectory
         slab = table.slab();
     }
 
-    /** Which attribute of a game has a name, or {@link #NONE}. */
+    /** Returns the number of the attribute with a name, or {@link #NONE}. */
     public int attribute(final int type, final long name)
     {
         return find(type, 0, ATTRIBUTES_MAX, name);
     }
 
-    /** Which tag of a game has a name, or {@link #NONE}. */
+    /** Returns the number of the tag with a name, or {@link #NONE}. */
     public int tag(final int type, final long name)
     {
         return find(type, ATTRIBUTES_MAX, TAGS_MAX, name);
     }
 
-    /** The name of an attribute that an instance of the game has. */
+    /** Returns the name of a declared attribute. */
     public long attributeName(final int type, final int attribute)
     {
         return slab.get(table.find(numberOf(type, attribute)), NAME);
     }
 
-    /** The kind of an attribute that there is. */
+    /** Returns the kind of a declared attribute. */
     public AttributeKind kind(final int type, final int attribute)
     {
         return slab.get(table.find(numberOf(type, attribute)), KIND) == AttributeKind.KEYWORD.value() ?
             AttributeKind.KEYWORD : AttributeKind.INTEGER;
     }
 
-    /** The name of a tag that an instance of the game has. */
+    /** Returns the name of a declared tag. */
     public long tagName(final int type, final int tag)
     {
         return slab.get(table.find(numberOf(type, ATTRIBUTES_MAX + tag)), NAME);
     }
 
-    /** Whether a game has, or may have, an attribute with this name and of this kind. */
+    /** True if a game type has, or could add, an attribute with this name and kind. */
     public boolean mayHaveAttribute(final int type, final long name, final AttributeKind kind)
     {
         final int attribute = attribute(type, name);
         return tag(type, name) == NONE && (attribute == NONE || kind(type, attribute) == kind);
     }
 
-    /** Whether a game has, or may have, a tag with this name. */
+    /** True if a game type has, or could add, a tag with this name. */
     public boolean mayHaveTag(final int type, final long name)
     {
         return attribute(type, name) == NONE;
     }
 
-    /** How many attributes a game has. */
+    /** Returns the number of attributes of a game type. */
     public int attributeCount(final int type)
     {
         return count(type, 0, ATTRIBUTES_MAX);
     }
 
-    /** How many tags a game has. */
+    /** Returns the number of tags of a game type. */
     public int tagCount(final int type)
     {
         return count(type, ATTRIBUTES_MAX, TAGS_MAX);
     }
 
-    /** A game has this attribute from here on, if it had not before. */
-    public void openAttribute(final int type, final long name, final AttributeKind kind)
+    /** Adds an attribute to a game type, unless it has it already. */
+    public void addAttribute(final int type, final long name, final AttributeKind kind)
     {
         if (attribute(type, name) == NONE)
         {
@@ -112,8 +111,8 @@ public final class AttributeDirectory
         }
     }
 
-    /** A game has this tag from here on, if it had not before. */
-    public void openTag(final int type, final long name)
+    /** Adds a tag to a game type, unless it has it already. */
+    public void addTag(final int type, final long name)
     {
         if (tag(type, name) == NONE)
         {
@@ -122,8 +121,8 @@ public final class AttributeDirectory
         }
     }
 
-    /** Forget what a game has declared. Nothing of it may be set in any instance. */
-    public void close(final int type)
+    /** Removes all attributes and tags of a game type. No instance may have any of them set. */
+    public void clear(final int type)
     {
         for (int i = 0; i < ATTRIBUTES_MAX + TAGS_MAX; i++)
         {
@@ -135,7 +134,7 @@ public final class AttributeDirectory
         }
     }
 
-    /** The records and their index, for snapshots. */
+    /** Returns the table of attributes and tags. */
     public Table table()
     {
         return table;
@@ -151,7 +150,7 @@ public final class AttributeDirectory
         table.link(slot);
     }
 
-    /** Numbers are given out without gaps. */
+    /** Searches by number. The numbers have no gaps, so the first missing one ends the search. */
     private int find(final int type, final int first, final int countMax, final long name)
     {
         for (int i = 0; i < countMax; i++)
@@ -179,11 +178,11 @@ public final class AttributeDirectory
         return count;
     }
 
-    private static void check(final boolean holds)
+    private static void check(final boolean isValid)
     {
-        if (!holds)
+        if (!isValid)
         {
-            throw new IllegalStateException("the game has too many attributes or tags, or one without a name");
+            throw new IllegalStateException("the game has too many attributes or tags, or one has no name");
         }
     }
 

@@ -3,17 +3,18 @@ package io.muster.master.engine.directory;
 import io.muster.codecs.UserRecordDecoder;
 import io.muster.master.engine.settings.ClusterSettings;
 import io.muster.master.engine.settings.EngineSettings;
-import io.muster.master.engine.slab.Mix;
+import io.muster.master.engine.settings.FeatureLevel;
+import io.muster.master.engine.slab.Hash64;
 import io.muster.master.engine.table.Table;
 import io.muster.master.engine.table.Tables;
 
 /**
- * Every directory that other directories or queries need, and the tables of all. A directory that only its own commands
- * need adds its table by itself, and is not named here.
+ * The directories that other directories and queries use, and the tables of all directories. A directory that only its
+ * own commands use adds its table itself and is not listed here.
  */
 public final class Directories
 {
-    /** Version 0 had a table for each template id up to here. */
+    /** Schema version 0 had a table for each template id up to this one. */
     private static final int LAST_OF_VERSION_0 = UserRecordDecoder.TEMPLATE_ID;
 
     private final Tables tables = new Tables();
@@ -24,10 +25,16 @@ public final class Directories
     private final InstanceDirectory instances;
     private final UserDirectory users;
 
-    /** Empty directories, with limits that are in force until the log has its own. */
+    /** @param initial limits and times in force until the log has its own. */
     public Directories(final EngineSettings initial)
     {
-        settings = new ClusterSettings(tables, initial);
+        this(initial, FeatureLevel.NEWEST);
+    }
+
+    /** @param supported the highest feature level of this build. */
+    public Directories(final EngineSettings initial, final int supported)
+    {
+        settings = new ClusterSettings(tables, initial, supported);
         nodes = new NodeDirectory(tables, initial.nodesMax(), initial.outboxBytesMax());
         instances = new InstanceDirectory(tables, initial.instancesMax(), nodes);
         users = new UserDirectory(tables, initial.usersMax(), nodes);
@@ -39,7 +46,7 @@ public final class Directories
         return settings;
     }
 
-    /** Applies the limits in force. Records that are there already stay, even if they are more. */
+    /** Applies the limits in force. Existing records stay, even beyond them. */
     public void applyLimits()
     {
         final EngineSettings inForce = settings.inForce();
@@ -48,57 +55,57 @@ public final class Directories
         users.table().slab().limit(inForce.usersMax());
     }
 
-    /** Game types that were ever offered. */
+    /** Returns the game types that nodes have registered. */
     public GameTypeDirectory gameTypes()
     {
         return gameTypes;
     }
 
-    /** What instances of each game can be found by. */
+    /** Returns the attributes and tags of game types. */
     public AttributeDirectory attributes()
     {
         return attributes;
     }
 
-    /** Session nodes and game nodes. */
+    /** Returns the session nodes and game nodes. */
     public NodeDirectory nodes()
     {
         return nodes;
     }
 
-    /** Starting or running. */
+    /** Returns the instances, starting or running. */
     public InstanceDirectory instances()
     {
         return instances;
     }
 
-    /** Attached or detached. */
+    /** Returns the users, attached or detached. */
     public UserDirectory users()
     {
         return users;
     }
 
-    /** The records of every directory. */
+    /** Returns the tables of all directories. */
     public Tables tables()
     {
         return tables;
     }
 
     /**
-     * Returns the digest of every byte in every table and of the next ids; registrations and outboxes are covered by
-     * their hashes. A table that came after version 0 adds nothing until it is used, so that a snapshot of a version
-     * without it keeps its digest.
+     * Returns the digest of all tables and of the next ids. Registrations and outboxes are covered by their hashes in
+     * the records. A table that was added after version 0 changes nothing while it is unused, so snapshots of earlier
+     * versions keep their digests.
      */
     public long digest()
     {
-        long digest = Mix.of(users.table().nextId(), instances.table().nextId());
+        long digest = Hash64.of(users.table().nextId(), instances.table().nextId());
         for (int i = 0; i < tables.count(); i++)
         {
             final Table table = tables.get(i);
             final boolean isOfVersion0 = table.definition().templateId() <= LAST_OF_VERSION_0;
-            final long ofRecords = table.slab().digest();
-            digest = isOfVersion0 || ofRecords != 0 ? Mix.of(digest, ofRecords) : digest;
-            digest = isOfVersion0 || table.nextId() == 1 ? digest : Mix.of(digest, table.nextId());
+            final long tableDigest = table.slab().digest();
+            digest = isOfVersion0 || tableDigest != 0 ? Hash64.of(digest, tableDigest) : digest;
+            digest = isOfVersion0 || table.nextId() == 1 ? digest : Hash64.of(digest, table.nextId());
         }
         return digest;
     }

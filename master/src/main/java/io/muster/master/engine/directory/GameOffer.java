@@ -4,23 +4,23 @@ import io.muster.codecs.GameTypes;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * A game that a game node runs.
+ * A game type that a game node runs.
  *
- * @param typeHead       first half of the game type, as {@link GameTypes} has it.
+ * @param typeHead       first half of the game type, see {@link GameTypes}.
  * @param typeTail       second half.
- * @param seatsMin       least seats of an instance.
- * @param seatsMax       most seats, and what an instance has when its creator does not say.
- * @param startTimeoutMs how long an instance may take to start; 0: as long as the master allows all games.
+ * @param seatsMin       minimum number of seats of an instance.
+ * @param seatsMax       maximum number of seats, which is also the default.
+ * @param startTimeoutMs time to start an instance; 0: the master's general timeout.
  */
 public record GameOffer(long typeHead, long typeTail, int seatsMin, int seatsMax, int startTimeoutMs)
 {
-    /** Longest start time-out. Beyond: REGISTRATION_MALFORMED. */
+    /** Maximum start timeout. Beyond it the registration is refused with REGISTRATION_MALFORMED. */
     public static final int START_TIMEOUT_MS_MAX = 600_000;
 
-    /** Most seats of any instance. */
+    /** Maximum number of seats of any instance. */
     public static final int SEATS_MAX = 200;
 
-    /** An offer as messages have it: the type as {@link GameTypes#LENGTH} bytes. */
+    /** Creates an offer from the {@link GameTypes#LENGTH} bytes of a game type in a message. */
     public static GameOffer of(
         final byte[] gameType, final int seatsMin, final int seatsMax, final int startTimeoutMs)
     {
@@ -28,7 +28,7 @@ public record GameOffer(long typeHead, long typeTail, int seatsMin, int seatsMax
         return new GameOffer(GameTypes.head(type, 0), GameTypes.tail(type, 0), seatsMin, seatsMax, startTimeoutMs);
     }
 
-    /** The type as messages have it. */
+    /** Returns the game type as bytes, as in messages. */
     public byte[] gameType()
     {
         final UnsafeBuffer type = new UnsafeBuffer(new byte[GameTypes.LENGTH]);
@@ -36,13 +36,13 @@ public record GameOffer(long typeHead, long typeTail, int seatsMin, int seatsMax
         return type.byteArray();
     }
 
-    /** Whether this is about a type. */
+    /** True if this is the offer of a game type. */
     public boolean isOf(final long head, final long tail)
     {
         return typeHead == head && typeTail == tail;
     }
 
-    /** How many seats an instance gets when so many are asked for, or 0 when the game does not have that. */
+    /** Returns the number of seats for a requested number (0: the default), or 0 if the game does not allow it. */
     public int seatsFor(final int seatsAsked)
     {
         if (seatsAsked == 0)

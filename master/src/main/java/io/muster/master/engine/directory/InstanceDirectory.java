@@ -2,23 +2,24 @@ package io.muster.master.engine.directory;
 
 import io.muster.codecs.InstanceState;
 import io.muster.master.engine.index.GroupIndex;
-import io.muster.master.engine.index.Indexed;
+import io.muster.master.engine.index.IndexDefinition;
 import io.muster.master.engine.index.SortedCursor;
 import io.muster.master.engine.index.SortedIndex;
 import io.muster.master.engine.slab.Field;
 import io.muster.master.engine.slab.Slab;
+import io.muster.master.engine.table.ResultColumn;
 import io.muster.master.engine.table.Table;
 import io.muster.master.engine.table.Tables;
 
 import java.util.function.IntConsumer;
 
 /**
- * Every instance, found by its id, by the node it runs on, by its game type, by how long it has been starting, or, when
- * it runs and has a free seat, by its game type and age. An instance is known by its slot for as long as it is here.
+ * All instances, found by id, by node, by game type, and by start time while they are starting. Running instances with
+ * a free seat are also found by game type and age. An instance is identified by its slot while it exists.
  */
 public final class InstanceDirectory
 {
-    /** No instance. */
+    /** The result if there is no instance. */
     public static final int NONE = Slab.NONE;
 
     private final Table table;
@@ -31,22 +32,26 @@ public final class InstanceDirectory
     private final NodeDirectory nodes;
 
     /**
-     * @param tables       to which this one is added.
-     * @param instancesMax starting or running.
-     * @param nodes        whose load they are.
+     * @param tables       receives the table of instances.
+     * @param instancesMax limit of instances, starting or running.
+     * @param nodes        the nodes that run them, whose load is updated.
      */
     public InstanceDirectory(final Tables tables, final int instancesMax, final NodeDirectory nodes)
     {
         this.nodes = nodes;
         table = tables.add(InstanceFields.INSTANCES, instancesMax);
         slab = table.slab();
-        byNode = (GroupIndex)table.index(Indexed.Kind.GROUP, InstanceFields.NODE);
-        byType = (GroupIndex)table.index(Indexed.Kind.GROUP, InstanceFields.TYPE);
-        byState = (GroupIndex)table.index(Indexed.Kind.GROUP, InstanceFields.STATE);
-        byOpenType = (SortedIndex)table.index(Indexed.Kind.SORTED, InstanceFields.OPEN_TYPE);
+        byNode = (GroupIndex)table.index(IndexDefinition.Kind.GROUP, InstanceFields.NODE);
+        byType = (GroupIndex)table.index(IndexDefinition.Kind.GROUP, InstanceFields.TYPE);
+        byState = (GroupIndex)table.index(IndexDefinition.Kind.GROUP, InstanceFields.STATE);
+        byOpenType = (SortedIndex)table.index(IndexDefinition.Kind.SORTED, InstanceFields.OPEN_TYPE);
+        table.show(ResultColumn.number("age-ms", Long.BYTES, (instance, nowMs) -> nowMs - createdMs(instance))
+            .insteadOf(InstanceFields.CREATED_MS));
+        table.show(ResultColumn.number("seats-taken", Byte.BYTES, (instance, nowMs) -> seatsTakenCount(instance))
+            .insteadOf(InstanceFields.OPEN_TYPE));
     }
 
-    /** A new instance, starting, with every seat free. */
+    /** Adds an instance that is starting and whose seats are all free. */
     public int open(final Node gameNode, final int type, final int seatsMax, final long nowMs)
     {
         check(seatsMax > 0 && seatsMax <= GameOffer.SEATS_MAX, "instance has no seats");
@@ -62,19 +67,39 @@ public final class InstanceDirectory
         slab.put(instance, InstanceFields.SEATS_FREE, seatsMax);
         table.link(instance);
         gameNode.addLoad(1);
+        gameNode.addStarting(1);
         return instance;
     }
 
-    /** The instance runs from here on. */
+    /** Counts the instances that each node is starting, after the table was restored. */
+    public void finishRestore()
+    {
+        visitStartingSince(Long.MAX_VALUE, (instance) -> nodes.byId(nodeId(instance)).addStarting(1));
+    }
+
+    /** Marks an instance as running. */
     public void run(final int instance)
     {
         check(!isRunning(instance), "instance runs already");
 
         table.put(instance, InstanceFields.STATE, InstanceState.RUNNING.value());
-        table.put(instance, InstanceFields.OPEN_TYPE, isFull(instance) ? 0 : type(instance));
+        nodes.byId(nodeId(instance)).addStarting(-1);
+        updateOpenType(instance);
     }
 
-    /** Take the lowest free seat. */
+    private void updateOpenType(final int instance)
+    {
+        final boolean isOpen = isRunning(instance) && !isFull(instance) && nodes.byId(nodeId(instance)).isOpen();
+        table.put(instance, InstanceFields.OPEN_TYPE, isOpen ? type(instance) : 0);
+    }
+
+    /** Updates the instances that players find, after {@link Node#isOpen} has changed. */
+    public void updateOpen(final Node gameNode)
+    {
+        visitOnNode(gameNode, this::updateOpenType);
+    }
+
+    /** Takes the lowest free seat. */
     public int takeSeat(final int instance)
     {
         check(!isFull(instance), "every seat is taken");
@@ -88,7 +113,7 @@ public final class InstanceDirectory
         return seat;
     }
 
-    /** A seat is free again. */
+    /** Frees a seat. */
     public void freeSeat(final int instance, final int seat)
     {
         check(isTaken(instance, seat), "seat is free");
@@ -101,7 +126,7 @@ public final class InstanceDirectory
         final Field field = InstanceFields.SEATS_TAKEN.get(seat / Long.SIZE);
         slab.put(instance, field, slab.get(instance, field) ^ 1L << seat);
         table.put(instance, InstanceFields.SEATS_FREE, seatsFree(instance) + seatsFreed);
-        table.put(instance, InstanceFields.OPEN_TYPE, isRunning(instance) && !isFull(instance) ? type(instance) : 0);
+        updateOpenType(instance);
     }
 
     /** Returns the bits of a seat and those that follow it in the same field. */
@@ -111,11 +136,11 @@ public final class InstanceDirectory
     }
 
     /**
-     * What an instance can be found by from here on, all of it.
+     * Replaces all attributes and tags of an instance.
      *
-     * @param attributesSet a bit for each attribute that has a value; the others are taken away.
-     * @param values        by attribute.
-     * @param tags          a bit for each.
+     * @param attributesSet a bit for each attribute that has a value.
+     * @param values        by the attribute's number.
+     * @param tags          a bit for each tag.
      */
     public void describe(final int instance, final long attributesSet, final long[] values, final long tags)
     {
@@ -128,78 +153,80 @@ public final class InstanceDirectory
         table.put(instance, InstanceFields.TAGS, tags);
     }
 
-    /** A bit for each attribute that has a value. */
+    /** Returns a bit for each attribute that has a value. */
     public long attributesSet(final int instance)
     {
         return slab.get(instance, InstanceFields.ATTRIBUTES_SET);
     }
 
-    /** The value of an attribute that has one. */
+    /** Returns the value of an attribute that has one. */
     public long attribute(final int instance, final int attribute)
     {
         return slab.get(instance, InstanceFields.ATTRIBUTES.get(attribute));
     }
 
-    /** A bit for each tag. */
+    /** Returns a bit for each tag. */
     public long tags(final int instance)
     {
         return slab.get(instance, InstanceFields.TAGS);
     }
 
-    /** Forget an instance. Its seats must be free. */
+    /** Removes an instance whose seats are all free. */
     public void close(final int instance)
     {
         check(slab.isLive(instance) && isEmpty(instance), "instance is not open, or has a user");
 
-        nodes.byId(nodeId(instance)).addLoad(-1);
+        final Node gameNode = nodes.byId(nodeId(instance));
+        gameNode.addLoad(-1);
+        gameNode.addStarting(isRunning(instance) ? 0 : -1);
         table.remove(instance);
     }
 
-    /** Whether no more instances fit. */
+    /** True if the limit of instances is reached. */
     public boolean isFull()
     {
         return slab.isFull();
     }
 
-    /** Starting or running. */
+    /** Returns the number of instances, starting or running. */
     public int count()
     {
         return slab.count();
     }
 
-    /** Starting or running, of a game type. */
+    /** Returns the number of instances of a game type. */
     public int countOf(final int type)
     {
         return byType.count(type);
     }
 
-    /** Starting or running on a node. */
+    /** Returns the number of instances on a node. */
     public int countOn(final Node gameNode)
     {
         return byNode.count(gameNode.nodeId());
     }
 
-    /** The instance with an id, or {@link #NONE}. */
+    /** Returns the instance with an id, or {@link #NONE}. */
     public int byId(final long id)
     {
         return table.find(id);
     }
 
-    /** Whether there was ever an instance with an id. */
-    public boolean wasThere(final long id)
+    /** True if there is or was an instance with an id. */
+    public boolean hasExisted(final long id)
     {
         return id > 0 && id < table.nextId();
     }
 
-    /** The oldest running instance of a game with a free seat that is younger than one with an id, or {@link #NONE}. */
+    /** Returns the oldest running instance of a game type with a free seat and a higher id, or {@link #NONE}. */
     public int openAfter(final int type, final long id)
     {
         cursor.seek(byOpenType, type, id + 1);
         return type != 0 && cursor.slot() != NONE && cursor.value() == type ? cursor.slot() : NONE;
     }
 
-    /** Those of a node, oldest first. The visitor may close the instance it is shown. */
-    public void visitRunOn(final Node gameNode, final IntConsumer visitor)
+    /** Visits the instances on a node, oldest first. The visitor may close the current one. */
+    public void visitOnNode(final Node gameNode, final IntConsumer visitor)
     {
         int instance = byNode.first(gameNode.nodeId());
         while (instance != NONE)
@@ -210,7 +237,7 @@ public final class InstanceDirectory
         }
     }
 
-    /** Those that were asked for at a time or before and do not run yet, oldest first. The visitor may close them. */
+    /** Visits the instances that were created up to a time and are still starting, oldest first. It may close them. */
     public void visitStartingSince(final long createdMs, final IntConsumer visitor)
     {
         int instance = byState.first(InstanceState.STARTING.value());
@@ -222,31 +249,31 @@ public final class InstanceDirectory
         }
     }
 
-    /** Never given to another. */
+    /** Returns the id, which is never reused. */
     public long id(final int instance)
     {
         return slab.get(instance, InstanceFields.ID);
     }
 
-    /** When it was asked for, by the log's clock. */
+    /** Returns the creation time by the log's clock. */
     public long createdMs(final int instance)
     {
         return slab.get(instance, InstanceFields.CREATED_MS);
     }
 
-    /** The node where it runs. */
+    /** Returns the id of the game node. */
     public int nodeId(final int instance)
     {
         return (int)slab.get(instance, InstanceFields.NODE);
     }
 
-    /** Number of its game type, in the {@link GameTypeDirectory}. */
+    /** Returns the number of the game type in the {@link GameTypeDirectory}. */
     public int type(final int instance)
     {
         return (int)slab.get(instance, InstanceFields.TYPE);
     }
 
-    /** How many seats it has. */
+    /** Returns the number of seats. */
     public int seatsMax(final int instance)
     {
         return (int)slab.get(instance, InstanceFields.SEATS_MAX);
@@ -263,41 +290,41 @@ public final class InstanceDirectory
         return (int)slab.get(instance, InstanceFields.SEATS_FREE);
     }
 
-    /** How many seats are taken. */
+    /** Returns the number of seats that are taken. */
     public int seatsTakenCount(final int instance)
     {
         return seatsMax(instance) - seatsFree(instance);
     }
 
-    /** Whether its game node has said that it runs. */
+    /** True after the game node has reported that the instance runs. */
     public boolean isRunning(final int instance)
     {
         return slab.get(instance, InstanceFields.STATE) == InstanceState.RUNNING.value();
     }
 
-    /** Whether every seat is taken. */
+    /** True if every seat is taken. */
     public boolean isFull(final int instance)
     {
         return seatsFree(instance) == 0;
     }
 
-    /** Whether no seat is taken. */
+    /** True if no seat is taken. */
     public boolean isEmpty(final int instance)
     {
         return seatsTakenCount(instance) == 0;
     }
 
-    /** The records and their indexes, for searches and snapshots. */
+    /** Returns the table of instances. */
     public Table table()
     {
         return table;
     }
 
-    private static void check(final boolean holds, final String otherwise)
+    private static void check(final boolean isValid, final String error)
     {
-        if (!holds)
+        if (!isValid)
         {
-            throw new IllegalStateException(otherwise);
+            throw new IllegalStateException(error);
         }
     }
 }

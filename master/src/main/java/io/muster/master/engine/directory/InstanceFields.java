@@ -7,39 +7,39 @@ import io.muster.master.engine.table.TableDefinition;
 import java.util.ArrayList;
 import java.util.List;
 
-import static io.muster.master.engine.index.Indexed.Kind.BITS;
-import static io.muster.master.engine.index.Indexed.Kind.GROUP;
-import static io.muster.master.engine.index.Indexed.Kind.SORTED;
-import static io.muster.master.engine.index.Indexed.Kind.SORTED_SOME;
+import static io.muster.master.engine.index.IndexDefinition.Kind.BITMAP;
+import static io.muster.master.engine.index.IndexDefinition.Kind.GROUP;
+import static io.muster.master.engine.index.IndexDefinition.Kind.SORTED;
+import static io.muster.master.engine.index.IndexDefinition.Kind.SORTED_NONZERO;
 
-/** The definition of the table of instances: a line for each field. */
+/** The definition of the table of instances. */
 public final class InstanceFields
 {
-    /** The records of instances. */
+    /** The table. */
     public static final TableDefinition INSTANCES =
         new TableDefinition("instances", InstanceRecordDecoder.TEMPLATE_ID, InstanceRecordDecoder.BLOCK_LENGTH);
 
-    /** Never given to another. */
+    /** The id, which is never reused. */
     public static final Field ID = INSTANCES.id("id", InstanceRecordDecoder.instanceIdEncodingOffset(), Long.BYTES);
-    /** When it was asked for, by the log's clock. */
+    /** The creation time by the log's clock. */
     public static final Field CREATED_MS =
         INSTANCES.number("created-ms", InstanceRecordDecoder.createdMsEncodingOffset(), Long.BYTES, SORTED);
     /** The game node's id. */
     public static final Field NODE =
         INSTANCES.number("node", InstanceRecordDecoder.nodeIdEncodingOffset(), Integer.BYTES, GROUP);
-    /** Number of its game type. */
+    /** The number of the game type. */
     public static final Field TYPE =
-        INSTANCES.internal("type", InstanceRecordDecoder.gameTypeEncodingOffset(), Integer.BYTES, GROUP);
-    /** Number of its game type while it runs and has a free seat, else 0. */
+        INSTANCES.gameType("type", InstanceRecordDecoder.gameTypeEncodingOffset(), GROUP);
+    /** The number of the game type while the instance is running and has a free seat, otherwise 0. */
     public static final Field OPEN_TYPE =
-        INSTANCES.internal("open-type", InstanceRecordDecoder.openTypeEncodingOffset(), Integer.BYTES, SORTED);
-    /** An InstanceState. */
+        INSTANCES.gameType("open-type", InstanceRecordDecoder.openTypeEncodingOffset(), SORTED);
+    /** The InstanceState. */
     public static final Field STATE = INSTANCES.words(
         "state", InstanceRecordDecoder.stateEncodingOffset(), List.of("", "starting", "running"), GROUP);
-    /** Seats there are. */
+    /** The number of seats. */
     public static final Field SEATS_MAX =
         INSTANCES.number("seats-max", InstanceRecordDecoder.seatsMaxEncodingOffset(), Byte.BYTES);
-    /** Seats that nobody has. */
+    /** The number of free seats. */
     public static final Field SEATS_FREE =
         INSTANCES.number("seats-free", InstanceRecordDecoder.seatsFreeEncodingOffset(), Byte.BYTES, SORTED);
 
@@ -48,8 +48,8 @@ public final class InstanceFields
         INSTANCES.internal("attributes-set", InstanceRecordDecoder.attributesSetEncodingOffset(), Byte.BYTES);
     /** A bit for each tag. */
     public static final Field TAGS =
-        INSTANCES.internal("tags", InstanceRecordDecoder.tagsEncodingOffset(), Long.BYTES, BITS);
-    /** What games declare, by the numbers of the {@link AttributeDirectory}. */
+        INSTANCES.internal("tags", InstanceRecordDecoder.tagsEncodingOffset(), Long.BYTES, BITMAP);
+    /** The values of the attributes, by their numbers in the {@link AttributeDirectory}. */
     public static final List<Field> ATTRIBUTES = attributes();
 
     /** A bit for each seat, 64 in a field. */
@@ -69,7 +69,7 @@ public final class InstanceFields
         final List<Field> fields = new ArrayList<>();
         for (int i = 0; i < AttributeDirectory.ATTRIBUTES_MAX; i++)
         {
-            fields.add(INSTANCES.internal("attribute" + i, first + i * Long.BYTES, Long.BYTES, SORTED_SOME));
+            fields.add(INSTANCES.internal("attribute" + i, first + i * Long.BYTES, Long.BYTES, SORTED_NONZERO));
         }
         return List.copyOf(fields);
     }

@@ -8,17 +8,21 @@ import io.muster.master.engine.table.Table;
 import org.agrona.DirectBuffer;
 
 /**
- * A node, and the master's end of its link: a record of the directory, and what is too long for one, the registration
- * and the outbox. Of these the record holds hashes, so that its digest covers them too.
+ * A node and the master's end of its link: a record of the directory, the registration and the outbox. The last two are
+ * too long for the record, which contains their hashes instead, so that its digest covers them.
  */
 public final class Node
 {
+    /** Maximum number of instances that a node starts at the same time. Beyond it the node counts as full. */
+    public static final int STARTING_MAX = 1_024;
+
     private final Table table;
     private final int slot;
     private final Outbox outbox;
     private final Digest hash = new Digest();
     private Registration registration;
-    private boolean isOverrun;
+    private boolean isOverflowed;
+    private int startingCount;
 
     Node(final Table table, final int slot, final int outboxBytesMax)
     {
@@ -27,24 +31,42 @@ public final class Node
         outbox = new Outbox(outboxBytesMax);
     }
 
-    /** A new incarnation: its link begins anew in both directions. */
+    /** Starts a new incarnation, which resets the link in both directions. */
     void begin(final long incarnation, final Registration newRegistration, final long nowMs)
     {
         register(newRegistration);
-        isOverrun = false;
+        isOverflowed = false;
         outbox.startAfter(0);
         put(NodeFields.INCARNATION, incarnation);
-        table.put(slot, NodeFields.KIND, newRegistration.kind().value());
+        table.put(slot, NodeFields.KIND, newRegistration.role().kind().value());
         put(NodeFields.UP, 1);
-        put(NodeFields.HEARD_MS, nowMs);
+        put(NodeFields.LAST_CONTACT_MS, nowMs);
         put(NodeFields.COMMAND_SEQ, 0);
         put(NodeFields.EVENT_SEQ, 0);
         put(NodeFields.ACKED_SEQ, 0);
-        put(NodeFields.SAID, 0);
-        put(NodeFields.WANTED_TOLD, 0);
+        put(NodeFields.EVENTS_HASH, 0);
+        put(NodeFields.GAP_REPORTED, 0);
     }
 
-    /** From now on the node takes so many instances; those that it has stay. */
+    /**
+     * Sets the build of this incarnation.
+     *
+     * @param featureLevel the highest that it supports.
+     * @param name         its version.
+     */
+    public void setBuild(final int featureLevel, final DirectBuffer name, final int length)
+    {
+        put(NodeFields.FEATURE_LEVEL, featureLevel);
+        table.slab().putText(slot, NodeFields.BUILD, name, 0, length);
+    }
+
+    /** Returns the highest feature level that the node supports. */
+    public int featureLevel()
+    {
+        return (int)get(NodeFields.FEATURE_LEVEL);
+    }
+
+    /** Changes how many instances the node accepts. Existing ones stay. */
     public void changeCapacity(final int capacity)
     {
         register(registration.withCapacity(capacity));
@@ -56,26 +78,26 @@ public final class Node
         put(NodeFields.REGISTRATION, hashOf(newRegistration));
     }
 
-    private long hashOf(final Registration itsRegistration)
+    private long hashOf(final Registration newRegistration)
     {
         hash.restore(0);
-        itsRegistration.addTo(hash);
+        newRegistration.addTo(hash);
         return hash.value();
     }
 
     /**
-     * The record came back from a snapshot, and this is what it says nothing of; the outbox follows.
+     * Restores the registration, which is not in the record. The events of the outbox follow.
      *
-     * @throws IllegalStateException when it is another registration than the record's.
+     * @throws IllegalStateException if it does not match the hash in the record.
      */
-    public void restore(final Registration itsRegistration)
+    public void restore(final Registration restored)
     {
         final long expected = get(NodeFields.REGISTRATION);
-        register(itsRegistration);
-        isOverrun = false;
-        if (expected != get(NodeFields.REGISTRATION) || get(NodeFields.KIND) != itsRegistration.kind().value())
+        register(restored);
+        isOverflowed = false;
+        if (expected != get(NodeFields.REGISTRATION) || get(NodeFields.KIND) != restored.role().kind().value())
         {
-            throw new IllegalStateException("the registration is another node's");
+            throw new IllegalStateException("the registration belongs to another node");
         }
         outbox.startAfter(get(NodeFields.ACKED_SEQ));
     }
@@ -85,54 +107,96 @@ public final class Node
         put(NodeFields.UP, 0);
     }
 
-    /** The node was heard, or went down: what leases are judged by. */
-    public void heardAt(final long nowMs)
+    /** Sets the time of the last batch from the node, or of its end. The lease starts at that time. */
+    public void setLastContact(final long nowMs)
     {
-        put(NodeFields.HEARD_MS, nowMs);
+        put(NodeFields.LAST_CONTACT_MS, nowMs);
     }
 
-    /** Commands up to here are applied, as soon as the log's entry is. */
-    public void appliedUpTo(final long newCommandSeq)
+    /** Sets the last applied command. */
+    public void setCommandSeq(final long newCommandSeq)
     {
         put(NodeFields.COMMAND_SEQ, newCommandSeq);
-        put(NodeFields.WANTED_TOLD, 0);
+        put(NodeFields.GAP_REPORTED, 0);
     }
 
-    /** CommandsWanted was said, and is not said again until there is progress. */
-    public void wantedWasTold()
+    /** Notes that CommandsWanted was sent. It is not repeated until another command was applied. */
+    public void setGapReported()
     {
-        put(NodeFields.WANTED_TOLD, 1);
+        put(NodeFields.GAP_REPORTED, 1);
     }
 
     /**
-     * Say a message: append it to the outbox.
+     * Appends an event to the outbox.
      *
-     * @param position of the log at which it is said.
-     * @return false when it does not fit: it is not said, and the node is to be declared down when the command is done.
+     * @param position of the log at which it was created.
+     * @return false if it does not fit. It is then dropped, and the node must be declared down after the command.
      */
-    public boolean say(final long position, final DirectBuffer message, final int offset, final int length)
+    public boolean send(final long position, final DirectBuffer message, final int offset, final int length)
     {
         if (!outbox.append(position, commandSeq(), message, offset, length))
         {
-            isOverrun = true;
+            isOverflowed = true;
             return false;
         }
-        hash.restore(get(NodeFields.SAID) ^ position);
-        hash.addMessage(message, offset, length);
-        put(NodeFields.SAID, hash.value());
-        put(NodeFields.EVENT_SEQ, outbox.lastSeq());
+        recordEvent(position, message, offset, length);
         return true;
     }
 
-    /** The node has taken every event up to one; numbers that were never given out change nothing. */
+    /**
+     * Appends an event that frees a seat or an instance, even beyond the limit of the outbox. There are at most as many
+     * of them as the node has seats and instances.
+     *
+     * @return false if the outbox has reached its largest possible size. Then this is the same as {@link #send}.
+     */
+    public boolean sendRequired(final long position, final DirectBuffer message, final int offset, final int length)
+    {
+        if (!outbox.mayExceedLimit())
+        {
+            return send(position, message, offset, length);
+        }
+        outbox.appendRequired(position, commandSeq(), message, offset, length);
+        recordEvent(position, message, offset, length);
+        return true;
+    }
+
+    private void recordEvent(final long position, final DirectBuffer message, final int offset, final int length)
+    {
+        hash.restore(get(NodeFields.EVENTS_HASH) ^ position);
+        hash.addMessage(message, offset, length);
+        put(NodeFields.EVENTS_HASH, hash.value());
+        put(NodeFields.EVENT_SEQ, outbox.lastSeq());
+    }
+
+    /**
+     * True if the node can receive more players and instances: it has acknowledged most of its events. The other half
+     * of the outbox remains for events about other nodes.
+     */
+    public boolean isResponsive()
+    {
+        return !outbox.isHalfFull();
+    }
+
+    /** True if the node has reported most of its new instances as started or failed. */
+    public boolean mayStartMore()
+    {
+        return startingCount < STARTING_MAX;
+    }
+
+    void addStarting(final int change)
+    {
+        startingCount += change;
+    }
+
+    /** Removes all events up to an acknowledged one. A number that was never assigned changes nothing. */
     public void acknowledge(final long eventSeq)
     {
         outbox.trim(eventSeq);
         put(NodeFields.ACKED_SEQ, outbox.firstSeq() - 1);
     }
 
-    /** What the node was not told yet, it is not told any more. */
-    public void forgetUntold()
+    /** Removes all events that the node has not acknowledged. */
+    public void discardEvents()
     {
         outbox.startAfter(outbox.lastSeq());
         put(NodeFields.ACKED_SEQ, outbox.lastSeq());
@@ -143,13 +207,78 @@ public final class Node
         table.put(slot, NodeFields.LOAD, load() + change);
     }
 
-    /** Where its record is, from 0. */
+    /**
+     * Keeps new players and instances away, so that the node can stop.
+     *
+     * @param drainId     id of the operation.
+     * @param allowsJoins true if running instances accept more players.
+     * @param isKept      true if a restart does not end it.
+     */
+    public void beginDrain(final long drainId, final boolean allowsJoins, final boolean isKept)
+    {
+        put(NodeFields.DRAINING, 1);
+        put(NodeFields.DRAIN_ID, drainId);
+        put(NodeFields.ALLOWS_JOINS, allowsJoins ? 1 : 0);
+        put(NodeFields.DRAIN_KEPT, isKept ? 1 : 0);
+        put(NodeFields.DRAIN_LEFT, 0);
+    }
+
+    /** True if the process of this node has started since an epoch time, by its own clock. Always true for 0. */
+    public boolean hasStartedSince(final long epochMs)
+    {
+        return epochMs == 0 || incarnation() >= epochMs;
+    }
+
+    /** Allows new players and instances again. */
+    public void endDrain()
+    {
+        beginDrain(0, false, false);
+        put(NodeFields.DRAINING, 0);
+    }
+
+    /** Sets the number of connections or instances that a draining node has reported. */
+    public void setDrainLeft(final int left)
+    {
+        put(NodeFields.DRAIN_LEFT, left + 1L);
+    }
+
+    /** Returns the number of connections or instances that a draining node has reported, or -1 if it has not yet. */
+    public int drainLeft()
+    {
+        return (int)get(NodeFields.DRAIN_LEFT) - 1;
+    }
+
+    /** True if the node takes no new players or instances. */
+    public boolean isDraining()
+    {
+        return get(NodeFields.DRAINING) != 0;
+    }
+
+    /** True if running instances of the node accept more players. */
+    public boolean isOpen()
+    {
+        return !isDraining() || get(NodeFields.ALLOWS_JOINS) != 0;
+    }
+
+    /** True if a restart does not end the drain. */
+    public boolean isDrainKept()
+    {
+        return get(NodeFields.DRAIN_KEPT) != 0;
+    }
+
+    /** Returns the id of the operation that drains the node, or 0. */
+    public long drainId()
+    {
+        return get(NodeFields.DRAIN_ID);
+    }
+
+    /** Returns the slot of the node's record. */
     public int slot()
     {
         return slot;
     }
 
-    /** Who it is, for ever. */
+    /** Returns the permanent id. */
     public int nodeId()
     {
         return (int)get(NodeFields.ID);
@@ -161,76 +290,76 @@ public final class Node
         outbox.limit(outboxBytesMax);
     }
 
-    /** Whether the slot has the node with this id: its place may have gone to another, or to none. */
-    boolean isNow(final int nodeId)
+    /** True if this is still the node with an id. The slot may have been reused or freed. */
+    boolean hasId(final int nodeId)
     {
         return nodeId != 0 && nodeId() == nodeId;
     }
 
-    /** Which start of it this is. */
+    /** Returns the current incarnation. */
     public long incarnation()
     {
         return get(NodeFields.INCARNATION);
     }
 
-    /** Whether it is up; it is said nothing more when it is down. */
+    /** True if the node is up. A node that is down receives no more events. */
     public boolean isUp()
     {
         return get(NodeFields.UP) != 0;
     }
 
-    /** What it is. */
+    /** Returns the kind of the node. */
     public NodeKind kind()
     {
-        return registration.kind();
+        return registration.role().kind();
     }
 
-    /** What it said about itself. */
+    /** Returns the registration of the current incarnation. */
     public Registration registration()
     {
         return registration;
     }
 
-    /** What it is to be told. */
+    /** Returns the events that the node has not acknowledged. */
     public Outbox outbox()
     {
         return outbox;
     }
 
-    /** Users of a session node, instances of a game node. */
+    /** Returns the number of users of a session node, or of instances of a game node. */
     public int load()
     {
         return (int)get(NodeFields.LOAD);
     }
 
-    /** Its last command that was applied. */
+    /** Returns the number of the last applied command. */
     public long commandSeq()
     {
         return get(NodeFields.COMMAND_SEQ);
     }
 
-    /** The last event that was said to it. */
+    /** Returns the number of the last event. */
     public long eventSeq()
     {
         return get(NodeFields.EVENT_SEQ);
     }
 
-    /** When it was last heard, or went down, by the log's clock. */
-    public long heardMs()
+    /** Returns the time of the last batch from the node, or of its end, by the log's clock. */
+    public long lastContactMs()
     {
-        return get(NodeFields.HEARD_MS);
+        return get(NodeFields.LAST_CONTACT_MS);
     }
 
-    /** Whether it knows that commands are missing. */
-    public boolean isWantedTold()
+    /** True if CommandsWanted was sent and no command was applied since. */
+    public boolean isGapReported()
     {
-        return get(NodeFields.WANTED_TOLD) != 0;
+        return get(NodeFields.GAP_REPORTED) != 0;
     }
 
-    /** Whether it is about to be declared down. */
-    public boolean isOverrun()
+    /** True if the outbox was full. The node is declared down after the current command. */
+    public boolean isOverflowed()
     {
-        return isOverrun;
+        return isOverflowed;
     }
 
     private long get(final Field field)

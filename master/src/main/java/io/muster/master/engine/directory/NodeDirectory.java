@@ -2,17 +2,21 @@ package io.muster.master.engine.directory;
 
 import io.muster.codecs.NodeKind;
 import io.muster.master.engine.index.GroupIndex;
-import io.muster.master.engine.index.Indexed;
+import io.muster.master.engine.index.IndexDefinition;
 import io.muster.master.engine.index.SortedCursor;
 import io.muster.master.engine.index.SortedIndex;
 import io.muster.master.engine.settings.EngineSettings;
 import io.muster.master.engine.slab.Slab;
+import io.muster.master.engine.table.ResultColumn;
 import io.muster.master.engine.table.Table;
 import io.muster.master.engine.table.Tables;
 
+import java.util.function.Function;
+import java.util.function.ToIntFunction;
+
 /**
- * Every node, up or down, found by its id. A node that is down is kept, because its incarnation must not come back,
- * until its slot is needed for another.
+ * All nodes, up or down, found by their ids. A node that is down stays until its slot is needed, so that its earlier
+ * incarnations are still recognized.
  */
 public final class NodeDirectory
 {
@@ -23,27 +27,50 @@ public final class NodeDirectory
     private final GroupIndex byKind;
     private final SortedIndex byLoad;
     private final Node[] nodes = new Node[EngineSettings.NODES_MAX];
-    /** Those that were asked for last, for they are asked for with each event. */
+    /** A cache of the last lookups, because each event needs one. */
     private final Node[] recents = new Node[RECENTS];
     private int outboxBytesMax;
     private int slotsUsed;
     private long changes;
 
     /**
-     * @param tables         to which this one is added.
-     * @param nodesMax       up or down.
-     * @param outboxBytesMax of each node; allocated when its slot is first used.
+     * @param tables         receives the table of nodes.
+     * @param nodesMax       limit of nodes, up or down.
+     * @param outboxBytesMax size of each outbox, which is allocated when the slot is first used.
      */
     public NodeDirectory(final Tables tables, final int nodesMax, final int outboxBytesMax)
     {
         table = tables.add(NodeFields.NODES, nodesMax);
         slab = table.slab();
-        byKind = (GroupIndex)table.index(Indexed.Kind.GROUP, NodeFields.KIND);
-        byLoad = (SortedIndex)table.index(Indexed.Kind.SORTED, NodeFields.LOAD);
+        byKind = (GroupIndex)table.index(IndexDefinition.Kind.GROUP, NodeFields.KIND);
+        byLoad = (SortedIndex)table.index(IndexDefinition.Kind.SORTED, NodeFields.LOAD);
         this.outboxBytesMax = outboxBytesMax;
+        showRegistrations();
     }
 
-    /** Changes how many nodes are known at once, and the limit of their outboxes. */
+    private void showRegistrations()
+    {
+        showNumber("capacity", Registration::capacity);
+        showNumber("tcp-port", (it) -> it.role().tcpPort());
+        showNumber("web-socket-port", (it) -> it.role().webSocketPort());
+        showText("event-endpoint", Registration::eventEndpoint);
+        showText("play-endpoint", Registration::playEndpoint);
+        showText("player-host", (it) -> it.role().playerHost());
+        showText("web-socket-url", (it) -> it.role().webSocketUrl());
+    }
+
+    private void showNumber(final String name, final ToIntFunction<Registration> number)
+    {
+        table.show(ResultColumn.number(
+            name, Integer.BYTES, (slot, nowMs) -> number.applyAsInt(nodes[slot].registration())));
+    }
+
+    private void showText(final String name, final Function<Registration, String> text)
+    {
+        table.show(ResultColumn.text(name, (slot) -> text.apply(nodes[slot].registration())));
+    }
+
+    /** Changes the limit of nodes and the size of their outboxes. */
     public void limit(final int nodesMax, final int newOutboxBytesMax)
     {
         slab.limit(nodesMax);
@@ -57,7 +84,7 @@ public final class NodeDirectory
         }
     }
 
-    /** A node that was not known comes up. When no slot is free, the node that is down for longest is forgotten. */
+    /** Adds an unknown node. If no slot is free, the node that has been down for longest is removed. */
     public Node open(final int nodeId, final long incarnation, final Registration registration, final long nowMs)
     {
         check(byId(nodeId) == null, "node is known");
@@ -77,16 +104,16 @@ public final class NodeDirectory
         return node;
     }
 
-    /** A node that is known comes up again. */
+    /** Starts another incarnation of a known node that is down. */
     public void reopen(final Node node, final long incarnation, final Registration registration, final long nowMs)
     {
-        check(!node.isUp() && incarnation > node.incarnation(), "incarnation is not new");
+        check(!node.isUp() && incarnation != node.incarnation(), "incarnation is not new");
 
         node.begin(incarnation, registration, nowMs);
         changes++;
     }
 
-    /** A node goes down, and its record stays. */
+    /** Marks a node as down. Its record stays. */
     public void takeDown(final Node node)
     {
         check(node.isUp(), "node is not up");
@@ -95,8 +122,8 @@ public final class NodeDirectory
         changes++;
     }
 
-    /** The records came back from a snapshot; {@link Node#restore} follows for each. */
-    public void restored()
+    /** Creates the nodes after the table was restored. {@link Node#restore} follows for each. */
+    public void finishRestore()
     {
         for (int slot = slab.next(0); slot != Slab.NONE; slot = slab.next(slot + 1))
         {
@@ -115,7 +142,7 @@ public final class NodeDirectory
         return nodes[slot];
     }
 
-    /** Whether a node that is not known cannot come up. */
+    /** True if no unknown node can be added. */
     public boolean isFull()
     {
         return slab.isFull() && downForLongest() == null;
@@ -126,7 +153,7 @@ public final class NodeDirectory
         Node longest = null;
         for (Node node = first(); node != null; node = next(node))
         {
-            if (!node.isUp() && (longest == null || node.heardMs() < longest.heardMs()))
+            if (!node.isUp() && (longest == null || node.lastContactMs() < longest.lastContactMs()))
             {
                 longest = node;
             }
@@ -134,11 +161,11 @@ public final class NodeDirectory
         return longest;
     }
 
-    /** The node with an id, or null. */
+    /** Returns the node with an id, or null. */
     public Node byId(final int nodeId)
     {
         final Node recent = recents[nodeId & RECENTS - 1];
-        return recent != null && recent.isNow(nodeId) ? recent : seek(nodeId);
+        return recent != null && recent.hasId(nodeId) ? recent : seek(nodeId);
     }
 
     private Node seek(final int nodeId)
@@ -152,59 +179,59 @@ public final class NodeDirectory
         return nodes[slot];
     }
 
-    /** The node in a slot, or null. */
+    /** Returns the node in a slot, or null. */
     public Node at(final int slot)
     {
         return slab.isLive(slot) ? nodes[slot] : null;
     }
 
-    /** The node in the lowest slot, or null. */
+    /** Returns the node in the lowest slot, or null. */
     public Node first()
     {
         return at(slab.next(0));
     }
 
-    /** The node in the next higher slot, or null. */
+    /** Returns the node in the next slot, or null. */
     public Node next(final Node node)
     {
         return at(slab.next(node.slot() + 1));
     }
 
-    /** Put a cursor on the node with the least load; where it stands is a slot. */
+    /** Moves a cursor to the node with the lowest load. The cursor returns slots of nodes. */
     public void seekLeastLoaded(final SortedCursor cursor)
     {
         cursor.seek(byLoad, Long.MIN_VALUE, Long.MIN_VALUE);
     }
 
-    /** Nodes of a kind, up or down. */
+    /** Returns the number of nodes of a kind, up or down. */
     public int count(final NodeKind kind)
     {
         return byKind.count(kind.value());
     }
 
-    /** Returns one more than the highest slot that was ever used here. */
+    /** Returns the highest slot ever used plus one. */
     public int slotsUsed()
     {
         return slotsUsed;
     }
 
-    /** Rises when a node comes, goes, or begins a new incarnation. */
+    /** Returns a counter that rises when a node registers or goes down. */
     public long changes()
     {
         return changes;
     }
 
-    /** The records and their indexes, for searches and snapshots. */
+    /** Returns the table of nodes. */
     public Table table()
     {
         return table;
     }
 
-    private static void check(final boolean holds, final String otherwise)
+    private static void check(final boolean isValid, final String error)
     {
-        if (!holds)
+        if (!isValid)
         {
-            throw new IllegalStateException(otherwise);
+            throw new IllegalStateException(error);
         }
     }
 }

@@ -9,30 +9,36 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 
-import static io.muster.master.engine.index.Indexed.Kind.GROUP;
-import static io.muster.master.engine.index.Indexed.Kind.SORTED;
+import static io.muster.master.engine.index.IndexDefinition.Kind.GROUP;
+import static io.muster.master.engine.index.IndexDefinition.Kind.SORTED;
 
-/** The definition of the table of nodes: a line for each field. */
+/** The definition of the table of nodes. */
 public final class NodeFields
 {
-    /** The records of nodes. */
+    /** The table. */
     public static final TableDefinition NODES =
         new TableDefinition("nodes", NodeRecordDecoder.TEMPLATE_ID, NodeRecordDecoder.BLOCK_LENGTH);
 
-    /** Who it is, for ever. */
+    /** The permanent id. */
     public static final Field ID = NODES.id("id", NodeRecordDecoder.nodeIdEncodingOffset(), Integer.BYTES);
-    /** A NodeKind. */
+    /** The NodeKind. */
     public static final Field KIND = NODES.words(
         "kind", NodeRecordDecoder.kindEncodingOffset(), kindNames(), GROUP);
-    /** 1 while it is up. */
-    public static final Field UP = NODES.words(
-        "up", NodeRecordDecoder.upEncodingOffset(), List.of("no", "yes"));
+    /** 1 while the node is up. */
+    public static final Field UP = NODES.flag("up", NodeRecordDecoder.upEncodingOffset());
     /** Users of a session node, instances of a game node. */
     public static final Field LOAD =
         NODES.number("load", NodeRecordDecoder.loadEncodingOffset(), Integer.BYTES, SORTED);
-    /** When it was last heard, or went down, by the log's clock. */
-    public static final Field HEARD_MS =
-        NODES.internal("heard-ms", NodeRecordDecoder.heardMsEncodingOffset(), Long.BYTES);
+    /** The time of the last batch from the node, or of its end, by the log's clock. */
+    public static final Field LAST_CONTACT_MS =
+        NODES.internal("last-contact-ms", NodeRecordDecoder.heardMsEncodingOffset(), Long.BYTES);
+
+    /** The highest feature level that the node supports. */
+    public static final Field FEATURE_LEVEL =
+        NODES.number("level", NodeRecordDecoder.featureLevelEncodingOffset(), Short.BYTES);
+    /** The version of its build. */
+    static final Field BUILD =
+        NODES.text("build", NodeRecordDecoder.buildEncodingOffset(), NodeRecordDecoder.buildLength());
 
     static final Field INCARNATION =
         NODES.internal("incarnation", NodeRecordDecoder.incarnationEncodingOffset(), Long.BYTES);
@@ -41,17 +47,25 @@ public final class NodeFields
     static final Field EVENT_SEQ = NODES.internal("event-seq", NodeRecordDecoder.eventSeqEncodingOffset(), Long.BYTES);
     static final Field ACKED_SEQ =
         NODES.internal("acked-seq", NodeRecordDecoder.ackedEventSeqEncodingOffset(), Long.BYTES);
-    static final Field SAID = NODES.internal("said", NodeRecordDecoder.saidEncodingOffset(), Long.BYTES);
+    static final Field EVENTS_HASH = NODES.internal("events-hash", NodeRecordDecoder.saidEncodingOffset(), Long.BYTES);
     static final Field REGISTRATION =
         NODES.internal("registration", NodeRecordDecoder.registrationEncodingOffset(), Long.BYTES);
-    static final Field WANTED_TOLD =
-        NODES.internal("wanted-told", NodeRecordDecoder.wantedToldEncodingOffset(), Byte.BYTES);
+    static final Field DRAINING = NODES.flag("draining", NodeRecordDecoder.isDrainingEncodingOffset());
+    static final Field ALLOWS_JOINS =
+        NODES.internal("allows-joins", NodeRecordDecoder.allowsJoinsEncodingOffset(), Byte.BYTES);
+    static final Field DRAIN_KEPT =
+        NODES.internal("drain-kept", NodeRecordDecoder.isDrainKeptEncodingOffset(), Byte.BYTES);
+    static final Field DRAIN_ID = NODES.internal("drain-id", NodeRecordDecoder.drainIdEncodingOffset(), Long.BYTES);
+    static final Field DRAIN_LEFT =
+        NODES.internal("drain-left", NodeRecordDecoder.drainLeftEncodingOffset(), Integer.BYTES);
+    static final Field GAP_REPORTED =
+        NODES.internal("gap-reported", NodeRecordDecoder.wantedToldEncodingOffset(), Byte.BYTES);
 
     private NodeFields()
     {
     }
 
-    /** Returns the name of each kind by its value; value 0 has none. */
+    /** Returns the names of the kinds by their values. The value 0 has none. */
     private static List<String> kindNames()
     {
         return Stream.concat(Stream.of(""), Stream.of(NodeKind.values())

@@ -3,10 +3,10 @@ package io.muster.master.engine.directory;
 import io.muster.codecs.RefusalCode;
 import org.agrona.DirectBuffer;
 
-/** What may be a player's name: 1 to 32 bytes of well-formed UTF-8 without control characters. */
+/** The rules for player names: 1 to 32 bytes of well-formed UTF-8 without control characters. */
 public final class PlayerName
 {
-    /** Longest name, in bytes. */
+    /** Maximum length in bytes. */
     public static final int BYTES_MAX = 32;
 
     private static final int SURROGATE_FIRST = 0xD800;
@@ -17,7 +17,7 @@ public final class PlayerName
     {
     }
 
-    /** Why these bytes, all of the buffer, are no name, or NONE. */
+    /** Returns the reason why the content of a buffer is no valid name, or NONE. */
     public static RefusalCode refusalOf(final DirectBuffer name)
     {
         if (name.capacity() == 0)
@@ -51,7 +51,7 @@ public final class PlayerName
         return true;
     }
 
-    /** How many bytes a character has that begins so, or 0 when none does. */
+    /** Returns the length of a character by its first byte, or 0 if no character begins with it. */
     private static int bytesOf(final int lead)
     {
         if (lead < 0x80)
@@ -65,7 +65,7 @@ public final class PlayerName
         return lead < 0xE0 ? 2 : lead < 0xF0 ? 3 : 4;
     }
 
-    /** The character, or -1 when a byte after the first is not one that continues. */
+    /** Returns the character, or -1 if a continuation byte is invalid. */
     private static int characterAt(final DirectBuffer name, final int index, final int bytes)
     {
         final int lead = name.getByte(index) & 0xFF;
@@ -89,7 +89,7 @@ public final class PlayerName
         return !isControl && !isSurrogate && character <= CHARACTER_LAST && bytes == bytesFor(character);
     }
 
-    /** The one length in which a character may be written. */
+    /** Returns the only valid length of a character. */
     private static int bytesFor(final int character)
     {
         return character < 0x80 ? 1 : character < 0x800 ? 2 : character < 0x10000 ? 3 : 4;

@@ -1,47 +1,35 @@
 package io.muster.master.engine.directory;
 
-import io.muster.codecs.NodeKind;
 import io.muster.master.engine.log.Digest;
 
 import java.util.List;
 
 /**
- * What a node said about itself when it registered. Made once an incarnation, so it may be made of objects.
+ * The registration of a node. Each incarnation creates one, so it may consist of objects.
  *
- * @param kind          session or game.
- * @param capacity      users of a session node, instances of a game node.
- * @param tcpPort       where players connect, or 0.
- * @param webSocketPort where browsers connect, or 0.
- * @param games         that a game node runs.
- * @param eventEndpoint host:port at which the node hears the master.
- * @param playEndpoint  host:port at which the node hears the other kind.
- * @param playerHost    where players connect, or empty.
+ * @param capacity      maximum number of users of a session node, or of instances of a game node.
+ * @param eventEndpoint host:port at which the node receives events.
+ * @param playEndpoint  host:port at which the node receives inputs or outputs from the other kind of node.
+ * @param role          fields that only nodes of this kind have.
  */
-public record Registration(
-    NodeKind kind,
-    int capacity,
-    int tcpPort,
-    int webSocketPort,
-    List<GameOffer> games,
-    String eventEndpoint,
-    String playEndpoint,
-    String playerHost)
+public record Registration(int capacity, String eventEndpoint, String playEndpoint, RolePart role)
 {
-    /** Most games of one node. Beyond: REGISTRATION_MALFORMED. */
+    /** Maximum number of games of one node. Beyond it the registration is refused with REGISTRATION_MALFORMED. */
     public static final int GAMES_MAX = 32;
 
-    /** Longest endpoint or host, in bytes. Beyond: REGISTRATION_MALFORMED. */
+    /** Maximum length of an endpoint or host, in bytes. Beyond it: REGISTRATION_MALFORMED. */
     public static final int TEXT_BYTES_MAX = 255;
 
     private static final int PORT_MAX = 65_535;
 
-    /** Add all that it says to a hash: equal registrations add the same, on every replica. */
+    /** Adds all fields to a hash. Equal registrations have equal hashes on all replicas. */
     void addTo(final Digest hash)
     {
-        hash.add(kind.value());
+        hash.add(role.kind().value());
         hash.add(capacity);
-        hash.add(tcpPort);
-        hash.add(webSocketPort);
+        hash.add(role.tcpPort());
+        hash.add(role.webSocketPort());
+        final List<GameOffer> games = role.games();
         for (int i = 0; i < games.size(); i++)
         {
             final GameOffer game = games.get(i);
@@ -50,12 +38,16 @@ public record Registration(
             hash.add((long)game.seatsMin() << Integer.SIZE | game.seatsMax());
             if (game.startTimeoutMs() != 0)
             {
-                hash.add(game.startTimeoutMs()); // Registrations of version 1 keep the hash that their snapshots have.
+                hash.add(game.startTimeoutMs()); // Without it the hash is the same as in snapshots of version 1.
             }
         }
         add(hash, eventEndpoint);
         add(hash, playEndpoint);
-        add(hash, playerHost);
+        add(hash, role.playerHost());
+        if (!role.webSocketUrl().isEmpty())
+        {
+            add(hash, role.webSocketUrl()); // Without it the hash is the same as in snapshots of version 3.
+        }
     }
 
     private static void add(final Digest hash, final String text)
@@ -67,18 +59,16 @@ public record Registration(
         }
     }
 
-    /** True if every field that all roles have is in its range; the others are for the role of the node to judge. */
+    /** True if the fields that all roles share are valid. The node's role checks the others. */
     public boolean isCommonPartWellFormed()
     {
         return capacity > 0 &&
-            isPortOrNone(tcpPort) &&
-            isPortOrNone(webSocketPort) &&
             isEndpoint(eventEndpoint) &&
-            isEndpoint(playEndpoint) &&
-            isPrintable(playerHost);
+            isEndpoint(playEndpoint);
     }
 
-    private static boolean isPortOrNone(final int port)
+    /** True for a port and for 0. */
+    public static boolean isPortOrNone(final int port)
     {
         return port >= 0 && port <= PORT_MAX;
     }
@@ -103,8 +93,8 @@ public record Registration(
         return port > 0 && port <= PORT_MAX;
     }
 
-    /** Printable ASCII without blanks, so that it may stand in a channel's URI or a log line. */
-    private static boolean isPrintable(final String text)
+    /** Requires printable ASCII without blanks, so that the text is safe in a channel URI or a log line. */
+    public static boolean isPrintable(final String text)
     {
         for (int i = 0; i < text.length(); i++)
         {
@@ -116,16 +106,16 @@ public record Registration(
         return text.length() <= TEXT_BYTES_MAX;
     }
 
-    /** Returns the same with another capacity, which may be 0 after the node has registered. */
+    /** Returns a copy with another capacity, which may be 0 after the node has registered. */
     Registration withCapacity(final int newCapacity)
     {
-        return new Registration(
-            kind, newCapacity, tcpPort, webSocketPort, games, eventEndpoint, playEndpoint, playerHost);
+        return new Registration(newCapacity, eventEndpoint, playEndpoint, role);
     }
 
-    /** What the node offers of a game type, or null. */
+    /** Returns the node's offer of a game type, or null. */
     public GameOffer offerOf(final long typeHead, final long typeTail)
     {
+        final List<GameOffer> games = role.games();
         for (int i = 0; i < games.size(); i++)
         {
             if (games.get(i).isOf(typeHead, typeTail))

@@ -2,22 +2,25 @@ package io.muster.master.engine.directory;
 
 import io.muster.codecs.UserState;
 import io.muster.master.engine.index.GroupIndex;
-import io.muster.master.engine.index.Indexed;
+import io.muster.master.engine.index.IndexDefinition;
 import io.muster.master.engine.index.UniqueTextIndex;
 import io.muster.master.engine.slab.Slab;
+import io.muster.master.engine.table.ResultColumn;
 import io.muster.master.engine.table.Table;
 import io.muster.master.engine.table.Tables;
 import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
 
+import java.nio.ByteOrder;
 import java.util.function.IntConsumer;
 
 /**
- * Every user, found by its id, by its name, by the session node that carries it, by the instance where it has a seat,
- * or, while it is detached, by how long. A user is known by its slot for as long as it is here.
+ * All users, found by id, by name, by session node, by the instance where they have a seat, and by detach time. A user
+ * is identified by its slot while it exists.
  */
 public final class UserDirectory
 {
-    /** No user. */
+    /** The result if there is no user. */
     public static final int NONE = Slab.NONE;
 
     private static final long DETACHED = -1;
@@ -25,34 +28,42 @@ public final class UserDirectory
     private final Table table;
     private final Slab slab;
     private final UniqueTextIndex byName;
+    private final UniqueTextIndex byNameKey;
+    private final UnsafeBuffer nameKey = new UnsafeBuffer(new byte[2 * Long.BYTES]);
     private final GroupIndex byNode;
     private final GroupIndex byInstance;
-    private final Replies replies;
+    private final ReplyFields replies;
     private final NodeDirectory nodes;
 
     /**
-     * @param tables   to which this one is added.
-     * @param usersMax attached or detached.
-     * @param nodes    whose load the attached are.
+     * @param tables   receives the table of users.
+     * @param usersMax limit of users, attached or detached.
+     * @param nodes    the session nodes, whose load is updated.
      */
     public UserDirectory(final Tables tables, final int usersMax, final NodeDirectory nodes)
     {
         this.nodes = nodes;
         table = tables.add(UserFields.USERS, usersMax);
         slab = table.slab();
-        byName = (UniqueTextIndex)table.index(Indexed.Kind.UNIQUE_TEXT, UserFields.NAME);
-        byNode = (GroupIndex)table.index(Indexed.Kind.GROUP, UserFields.NODE);
-        byInstance = (GroupIndex)table.index(Indexed.Kind.GROUP, UserFields.INSTANCE);
-        replies = new Replies(slab);
+        byName = (UniqueTextIndex)table.index(IndexDefinition.Kind.UNIQUE_TEXT, UserFields.NAME);
+        byNameKey = (UniqueTextIndex)table.index(IndexDefinition.Kind.UNIQUE_TEXT, UserFields.NAME_KEY);
+        byNode = (GroupIndex)table.index(IndexDefinition.Kind.GROUP, UserFields.NODE);
+        byInstance = (GroupIndex)table.index(IndexDefinition.Kind.GROUP, UserFields.INSTANCE);
+        replies = new ReplyFields(slab);
+        table.show(ResultColumn.number("node", Integer.BYTES, (user, nowMs) -> isDetached(user) ? 0 : nodeId(user))
+            .insteadOf(UserFields.NODE));
+        table.show(ResultColumn.number("away-ms", Long.BYTES, (user, nowMs) ->
+            isDetached(user) ? nowMs - detachedMs(user) : 0).insteadOf(UserFields.DETACHED_MS));
     }
 
-    /** Hash names by a number that a stranger can't guess. To be done before there are users. */
+    /** Sets a secret seed for the hashes of names, before there are users. */
     public void seedNames(final long seed)
     {
         byName.seed(seed);
+        byNameKey.seed(seed);
     }
 
-    /** A new user, detached until it is attached, which must follow at once. */
+    /** Adds a user that is detached. The caller must attach it at once. */
     public int open(final long clientId, final DirectBuffer name, final long nowMs)
     {
         check(byName(name) == NONE, "name is taken");
@@ -68,8 +79,18 @@ public final class UserDirectory
         return user;
     }
 
-    /** Forget a user. It must have no seat. */
-    public void forget(final int user)
+    /** Sets the key of the user's name, unless the user has one. */
+    public void setNameKey(final int user, final long keyHigh, final long keyLow)
+    {
+        if (slab.get(user, UserFields.NAME_KEY_HIGH) == 0 && keyHigh != 0)
+        {
+            slab.put(user, UserFields.NAME_KEY_LOW, keyLow);
+            table.put(user, UserFields.NAME_KEY_HIGH, keyHigh); // Last, since it adds the user to the index.
+        }
+    }
+
+    /** Removes a user without a seat. */
+    public void remove(final int user)
     {
         check(slab.isLive(user) && instanceId(user) == 0, "user is not here, or has a seat");
 
@@ -77,7 +98,7 @@ public final class UserDirectory
         table.remove(user);
     }
 
-    /** A connection of a session node carries the user from here on, whatever did before. */
+    /** Attaches a user to a connection of a session node. An earlier attachment ends. */
     public void attach(final int user, final Node session, final long connectionId)
     {
         leaveNode(user);
@@ -88,7 +109,7 @@ public final class UserDirectory
         slab.put(user, UserFields.ATTACHMENT, attachment(user) + 1);
     }
 
-    /** Nothing carries the user from here on. */
+    /** Detaches a user. */
     public void detach(final int user, final long nowMs)
     {
         check(!isDetached(user), "user is detached");
@@ -107,7 +128,7 @@ public final class UserDirectory
         }
     }
 
-    /** The user has a seat, which the game has yet to accept. */
+    /** Gives the user a seat that the game has yet to accept. */
     public void seat(final int user, final long instanceId, final int seat)
     {
         check(instanceId(user) == 0, "user has a seat");
@@ -117,7 +138,7 @@ public final class UserDirectory
         become(user, UserState.OFFERED);
     }
 
-    /** The game has let the user in. */
+    /** Marks the seat as accepted by the game. */
     public void accept(final int user, final boolean isInstanceRunning)
     {
         check(instanceId(user) != 0, "user has no seat");
@@ -125,7 +146,7 @@ public final class UserDirectory
         become(user, isInstanceRunning ? UserState.SEATED : UserState.ACCEPTED);
     }
 
-    /** The user has no seat any more. */
+    /** Takes the seat from the user. */
     public void unseat(final int user)
     {
         check(instanceId(user) != 0, "user has no seat");
@@ -139,13 +160,13 @@ public final class UserDirectory
         table.put(user, UserFields.STATE, state.value());
     }
 
-    /** Applies a request whose answer goes into the mailbox. */
+    /** Sets the last applied request. Its reply goes into the mailbox. */
     public void applyRequest(final int user, final long requestSeq)
     {
         slab.put(user, UserFields.REQUEST_SEQ, requestSeq);
     }
 
-    /** Number the next event. */
+    /** Returns the number for the user's next event. */
     public long nextEventSeq(final int user)
     {
         final long eventSeq = eventSeq(user) + 1;
@@ -153,68 +174,80 @@ public final class UserDirectory
         return eventSeq;
     }
 
-    /** What is told again to a user that comes back. */
-    public Replies replies()
+    /** Returns the fields about replies to users. */
+    public ReplyFields replies()
     {
         return replies;
     }
 
-    /** Whether no more users fit. */
+    /** True if the limit of users is reached. */
     public boolean isFull()
     {
         return slab.isFull();
     }
 
-    /** Attached or detached. */
+    /** Returns the number of users, attached or detached. */
     public int count()
     {
         return slab.count();
     }
 
-    /** Detached. */
+    /** Returns the number of detached users. */
     public int countDetached()
     {
         return byNode.count(DETACHED);
     }
 
-    /** The user with an id, or {@link #NONE}. */
+    /** Returns the user with an id, or {@link #NONE}. */
     public int byId(final long id)
     {
         return table.find(id);
     }
 
-    /** The user with a name, which is all of the buffer, or {@link #NONE}. */
+    /** Returns the user with a name, which is the whole buffer, or {@link #NONE}. */
     public int byName(final DirectBuffer name)
     {
         return byName.find(name, 0, name.capacity());
     }
 
-    /** The user that has been longest in an instance, or {@link #NONE}. */
+    /** Returns the user whose name has a key, or {@link #NONE}. */
+    public int byNameKey(final long keyHigh, final long keyLow)
+    {
+        if (keyHigh == 0)
+        {
+            return NONE;
+        }
+        nameKey.putLong(0, keyHigh, ByteOrder.LITTLE_ENDIAN);
+        nameKey.putLong(Long.BYTES, keyLow, ByteOrder.LITTLE_ENDIAN);
+        return byNameKey.find(nameKey, 0, nameKey.capacity());
+    }
+
+    /** Returns the user that got its seat in an instance first, or {@link #NONE}. */
     public int firstIn(final long instanceId)
     {
         return byInstance.first(instanceId);
     }
 
-    /** The next user of the same instance, or {@link #NONE}. To be asked before the user is unseated. */
+    /** Returns the next user of the same instance, or {@link #NONE}. Call it before the user loses its seat. */
     public int nextIn(final int user)
     {
         return byInstance.next(user);
     }
 
-    /** How many users have a seat in an instance. */
+    /** Returns the number of users with a seat in an instance. */
     public int countIn(final long instanceId)
     {
         return byInstance.count(instanceId);
     }
 
-    /** How many users a session node carries. */
-    public int countCarriedBy(final Node session)
+    /** Returns the number of users that are attached to a session node. */
+    public int countAttachedTo(final Node session)
     {
         return byNode.count(session.nodeId());
     }
 
-    /** Those that a session node carries, longest first. The visitor may detach the user it is shown. */
-    public void visitCarriedBy(final Node session, final IntConsumer visitor)
+    /** Visits the users that are attached to a session node, in the order of attachment. It may detach them. */
+    public void visitAttachedTo(final Node session, final IntConsumer visitor)
     {
         int user = byNode.first(session.nodeId());
         while (user != NONE)
@@ -225,7 +258,7 @@ public final class UserDirectory
         }
     }
 
-    /** Those that were detached at a time or before, longest first. The visitor may forget the user it is shown. */
+    /** Visits the users that were detached up to a time, in the order of detachment. The visitor may remove them. */
     public void visitDetachedSince(final long detachedMs, final IntConsumer visitor)
     {
         int user = byNode.first(DETACHED);
@@ -237,109 +270,109 @@ public final class UserDirectory
         }
     }
 
-    /** Never given to another. */
+    /** Returns the id, which is never reused. */
     public long id(final int user)
     {
         return slab.get(user, UserFields.ID);
     }
 
-    /** Of the client that made this user. */
+    /** Returns the id of the client that created the user. */
     public long clientId(final int user)
     {
         return slab.get(user, UserFields.CLIENT);
     }
 
-    /** The session node that carries it; means nothing while it is detached. */
+    /** Returns the id of the session node; undefined while the user is detached. */
     public int nodeId(final int user)
     {
         return (int)slab.get(user, UserFields.NODE);
     }
 
-    /** Whether nothing carries it. */
+    /** True if the user is detached. */
     public boolean isDetached(final int user)
     {
         return nodeId(user) == DETACHED;
     }
 
-    /** By which it is attached, or 0. */
+    /** Returns the connection to which the user is attached, or 0. */
     public long connectionId(final int user)
     {
         return slab.get(user, UserFields.CONNECTION);
     }
 
-    /** Whether it is attached by this connection of this node. */
+    /** True if the user is attached to this connection of this node. */
     public boolean isAttachedBy(final int user, final Node node, final long connectionId)
     {
         return nodeId(user) == node.nodeId() && connectionId(user) == connectionId;
     }
 
-    /** When it was detached, by the log's clock; 0 while it is attached. */
+    /** Returns the detach time by the log's clock; 0 while the user is attached. */
     public long detachedMs(final int user)
     {
         return slab.get(user, UserFields.DETACHED_MS);
     }
 
-    /** How often it was attached. */
+    /** Returns the number of times that the user was attached. */
     public int attachment(final int user)
     {
         return (int)slab.get(user, UserFields.ATTACHMENT);
     }
 
-    /** Where it has a seat, offered or accepted, or 0. */
+    /** Returns the instance where the user has a seat, accepted or not, or 0. */
     public long instanceId(final int user)
     {
         return slab.get(user, UserFields.INSTANCE);
     }
 
-    /** Its seat, from 0; means nothing without an instance. */
+    /** Returns the seat, from 0; undefined without an instance. */
     public int seat(final int user)
     {
         return (int)slab.get(user, UserFields.SEAT);
     }
 
-    /** Whether the game has let it in, be the instance running or not. */
+    /** True if the game has accepted the user, even if the instance is still starting. */
     public boolean isAccepted(final int user)
     {
         return slab.get(user, UserFields.STATE) >= UserState.ACCEPTED.value();
     }
 
-    /** Whether it sits in a running instance, and was told so. */
+    /** True if the user has a seat in a running instance. */
     public boolean isSeated(final int user)
     {
         return slab.get(user, UserFields.STATE) == UserState.SEATED.value();
     }
 
-    /** Whether its last request has no answer yet. */
+    /** True if a request for a seat has no reply yet. */
     public boolean isPending(final int user)
     {
         return instanceId(user) != 0 && !isSeated(user);
     }
 
-    /** Number of its last request that was applied. */
+    /** Returns the number of the last applied request. */
     public long requestSeq(final int user)
     {
         return slab.get(user, UserFields.REQUEST_SEQ);
     }
 
-    /** Number of its last event. */
+    /** Returns the number of the last event. */
     public long eventSeq(final int user)
     {
         return slab.get(user, UserFields.EVENT_SEQ);
     }
 
-    /** Holds its name. */
+    /** Returns the buffer with the user's name. */
     public DirectBuffer nameBuffer(final int user)
     {
         return slab.buffer(user);
     }
 
-    /** Where in {@link #nameBuffer} its name begins. */
+    /** Returns the offset of the name in {@link #nameBuffer}. */
     public int nameOffset(final int user)
     {
         return slab.offset(user) + UserFields.NAME.offset();
     }
 
-    /** Of its name, in bytes: a name has no zeros, which pad it. */
+    /** Returns the length of the name in bytes, without its padding. Names contain no zeros. */
     public int nameLength(final int user)
     {
         int length = UserFields.NAME.bytes();
@@ -350,17 +383,17 @@ public final class UserDirectory
         return length;
     }
 
-    /** The records and their indexes, for searches and snapshots. */
+    /** Returns the table of users. */
     public Table table()
     {
         return table;
     }
 
-    private static void check(final boolean holds, final String otherwise)
+    private static void check(final boolean isValid, final String error)
     {
-        if (!holds)
+        if (!isValid)
         {
-            throw new IllegalStateException(otherwise);
+            throw new IllegalStateException(error);
         }
     }
 }

@@ -6,63 +6,91 @@ import io.muster.master.engine.table.TableDefinition;
 
 import java.util.List;
 
-import static io.muster.master.engine.index.Indexed.Kind.GROUP;
-import static io.muster.master.engine.index.Indexed.Kind.UNIQUE_TEXT;
+import static io.muster.master.engine.index.IndexDefinition.Kind.GROUP;
+import static io.muster.master.engine.index.IndexDefinition.Kind.UNIQUE_TEXT;
 
-/** The definition of the table of users: a line for each field. */
+/** The definition of the table of users. */
 public final class UserFields
 {
-    /** The records of users. */
+    /** The table. */
     public static final TableDefinition USERS =
         new TableDefinition("users", UserRecordDecoder.TEMPLATE_ID, UserRecordDecoder.BLOCK_LENGTH);
 
-    /** Never given to another. */
+    /** The id, which is never reused. */
     public static final Field ID = USERS.id("id", UserRecordDecoder.userIdEncodingOffset(), Long.BYTES);
-    /** Unique among the users of a moment. */
+    /** The name, unique among existing users. */
     public static final Field NAME = USERS.text(
         "name", UserRecordDecoder.nameEncodingOffset(), UserRecordDecoder.nameEncodingLength(), UNIQUE_TEXT);
-    /** The session node's id, or -1 while detached. */
+    /** The session node's id, or -1 while the user is detached. */
     public static final Field NODE =
         USERS.number("node", UserRecordDecoder.nodeIdEncodingOffset(), Integer.BYTES, GROUP);
-    /** Where the user has a seat. */
+    /** The instance where the user has a seat. */
     public static final Field INSTANCE =
         USERS.number("instance", UserRecordDecoder.instanceIdEncodingOffset(), Long.BYTES, GROUP);
-    /** A UserState. */
+    /** The number of the user's seat, from 0; undefined without an instance. */
+    public static final Field SEAT = USERS.number("seat", UserRecordDecoder.seatEncodingOffset(), Byte.BYTES);
+    /** The UserState. */
     public static final Field STATE = USERS.words(
         "state", UserRecordDecoder.stateEncodingOffset(), List.of("seatless", "offered", "accepted", "seated"));
-    /** By the log's clock; 0 while attached. */
+    /** The detach time by the log's clock; 0 while the user is attached. */
     public static final Field DETACHED_MS =
         USERS.number("detached-ms", UserRecordDecoder.detachedMsEncodingOffset(), Long.BYTES);
+    /** A random number in the keys of the user. */
+    public static final Field KEY_GENERATION =
+        USERS.internal("key-gen", UserRecordDecoder.keyGenerationEncodingOffset(), Long.BYTES);
 
-    static final Field CLIENT = USERS.internal("client", UserRecordDecoder.clientIdEncodingOffset(), Long.BYTES);
+    static final Field NAME_KEY_HIGH =
+        USERS.internal("name-key-high", UserRecordDecoder.nameKeyHighEncodingOffset(), Long.BYTES);
+    static final Field NAME_KEY_LOW =
+        USERS.internal("name-key-low", UserRecordDecoder.nameKeyLowEncodingOffset(), Long.BYTES);
+    /** Both numbers as a text of 16 bytes. Names with the same key are the same name. */
+    static final Field NAME_KEY =
+        USERS.internal("name-key", UserRecordDecoder.nameKeyHighEncodingOffset(), 2 * Long.BYTES, UNIQUE_TEXT);
+    /** The operation that drained the session node of a detached user, or 0. */
+    public static final Field MOVED_BY =
+        USERS.internal("moved-by", UserRecordDecoder.movedByEncodingOffset(), Long.BYTES);
+    static final Field CREATES_UNTIL_MS =
+        USERS.internal("creates-until", UserRecordDecoder.createsUntilMsEncodingOffset(), Long.BYTES);
+    public static final Field CLIENT = USERS.internal("client", UserRecordDecoder.clientIdEncodingOffset(), Long.BYTES);
     static final Field CONNECTION =
         USERS.internal("connection", UserRecordDecoder.connectionIdEncodingOffset(), Long.BYTES);
     static final Field REQUEST_SEQ =
         USERS.internal("request-seq", UserRecordDecoder.requestSeqEncodingOffset(), Long.BYTES);
-    static final Field EVENT_SEQ = USERS.internal("event-seq", UserRecordDecoder.eventSeqEncodingOffset(), Long.BYTES);
+    /** The number of the user's latest event. */
+    public static final Field EVENT_SEQ =
+        USERS.internal("event-seq", UserRecordDecoder.eventSeqEncodingOffset(), Long.BYTES);
     static final Field ATTACHMENT =
         USERS.internal("attachment", UserRecordDecoder.attachmentEncodingOffset(), Integer.BYTES);
-    static final Field SEAT = USERS.internal("seat", UserRecordDecoder.seatEncodingOffset(), Byte.BYTES);
-    static final Field REPLY_KIND =
+    /** The kind of the latest reply that the user has not acknowledged. */
+    public static final Field REPLY_KIND =
         USERS.internal("reply-kind", UserRecordDecoder.replyKindEncodingOffset(), Byte.BYTES);
     static final Field REPLY_SEQ = USERS.internal("reply-seq", UserRecordDecoder.replySeqEncodingOffset(), Long.BYTES);
-    static final Field REPLY_INSTANCE =
+    /** The instance of that reply. */
+    public static final Field REPLY_INSTANCE =
         USERS.internal("reply-inst", UserRecordDecoder.replyInstanceIdEncodingOffset(), Long.BYTES);
-    static final Field REPLY_NODE =
-        USERS.internal("reply-node", UserRecordDecoder.replyNodeIdEncodingOffset(), Integer.BYTES);
-    static final Field REPLY_TYPE =
+    /** The lower half of its event number. */
+    public static final Field REPLY_EVENT =
+        USERS.internal("reply-event", UserRecordDecoder.replyNodeIdEncodingOffset(), Integer.BYTES);
+    /** The game type of the granted seat. */
+    public static final Field REPLY_TYPE =
         USERS.internal("reply-type", UserRecordDecoder.replyGameTypeEncodingOffset(), Integer.BYTES);
-    static final Field REPLY_CODE =
+    /** The reason of a refusal, or the granted seat. */
+    public static final Field REPLY_CODE =
         USERS.internal("reply-code", UserRecordDecoder.replyCodeEncodingOffset(), Short.BYTES);
     static final Field REPLY_SEAT =
         USERS.internal("reply-seat", UserRecordDecoder.replySeatEncodingOffset(), Byte.BYTES);
-    static final Field REPLY_SEATS_MAX =
+    /** The number of seats of the instance. */
+    public static final Field REPLY_SEATS_MAX =
         USERS.internal("reply-seats", UserRecordDecoder.replySeatsMaxEncodingOffset(), Byte.BYTES);
     static final Field FACT_SEQ = USERS.internal("fact-seq", UserRecordDecoder.factSeqEncodingOffset(), Long.BYTES);
     static final Field FACT_INSTANCE =
         USERS.internal("fact-inst", UserRecordDecoder.factInstanceIdEncodingOffset(), Long.BYTES);
     static final Field FACT_REASON =
         USERS.internal("fact-reason", UserRecordDecoder.factReasonEncodingOffset(), Byte.BYTES);
+
+    /** The request to which the reply belongs. */
+    public static final Field REPLY_REQUEST =
+        USERS.internal("reply-req", UserRecordDecoder.replyRequestSeqEncodingOffset(), Long.BYTES);
 
     private UserFields()
     {

@@ -1,10 +1,9 @@
 /**
- * Every node, user and instance, and the ways to find them. Told what to change by the commands, and asked by them.
+ * The directories of nodes, users, instances and game types. Commands change and read them.
  * <p>
- * Owned by the engine's thread. A record has a slot, the lowest that was free; it is linked into every index, and
- * unlinked from every one, in one place. Maps are for looking up; what is visited is visited in slot order or in an
- * order that its own fields give, so that a directory restored from a snapshot acts like one that never stopped.
- * Records are made when a slot is first used, and used again: only growth allocates. A directory throws on what a
- * handler should have refused.
+ * The engine's thread owns them. A new record gets the lowest free slot. Its table adds it to every index and removes
+ * it from every index. Hash tables are only used for lookups. Iteration is in slot order or in an order given by the
+ * records' fields, so a restored directory behaves like the original. Only growth allocates memory. A directory throws
+ * an exception if a handler has not refused an invalid change.
  */
 package io.muster.master.engine.directory;

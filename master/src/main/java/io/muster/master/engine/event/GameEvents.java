@@ -17,7 +17,7 @@ import io.muster.master.engine.directory.UserDirectory;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** Says to game nodes what is to be said about their instances and seats. */
+/** Sends events about instances and seats to game nodes. */
 public final class GameEvents
 {
     private static final int HEADER_BYTES = MessageHeaderEncoder.ENCODED_LENGTH;
@@ -31,9 +31,9 @@ public final class GameEvents
     private final InstanceDirectory instances;
     private final UserDirectory users;
     private final GameTypeDirectory gameTypes;
-    private final Outboxes outboxes;
+    private final OutboxWriter outboxes;
 
-    public GameEvents(final Directories directories, final Outboxes outboxes)
+    public GameEvents(final Directories directories, final OutboxWriter outboxes)
     {
         nodes = directories.nodes();
         instances = directories.instances();
@@ -43,33 +43,33 @@ public final class GameEvents
     }
 
     /**
-     * Has an instance started.
+     * Sends a request to start an instance.
      *
-     * @param request by which it was asked for, read up to its attributes; read up to joinData afterwards.
+     * @param request of the player, read up to its attributes; afterwards read up to joinData.
      */
     public void startInstance(final int instance, final long seed, final CreateDecoder request)
     {
         writeStart(instance, seed);
-        final CreateDecoder.AttributesDecoder asked = request.attributes();
-        final StartInstanceEncoder.AttributesEncoder given = startInstance.attributesCount(asked.count());
-        while (asked.hasNext())
+        final CreateDecoder.AttributesDecoder requested = request.attributes();
+        final StartInstanceEncoder.AttributesEncoder sent = startInstance.attributesCount(requested.count());
+        while (requested.hasNext())
         {
-            asked.next();
-            given.next().name(asked.name()).value(asked.value()).kind(asked.kind());
+            requested.next();
+            sent.next().name(requested.name()).value(requested.value()).kind(requested.kind());
         }
         final int length = request.parametersLength();
         request.wrapParameters(data);
         startInstance.putParameters(data, 0, length);
-        outboxes.say(gameNodeOf(instance), HEADER_BYTES + startInstance.encodedLength());
+        outboxes.send(gameNodeOf(instance), HEADER_BYTES + startInstance.encodedLength());
     }
 
-    /** Has an instance started without parameters. */
+    /** Sends a request to start an instance without parameters. */
     public void startInstance(final int instance, final long seed)
     {
         writeStart(instance, seed);
         startInstance.attributesCount(0);
         startInstance.putParameters(data, 0, 0);
-        outboxes.say(gameNodeOf(instance), HEADER_BYTES + startInstance.encodedLength());
+        outboxes.send(gameNodeOf(instance), HEADER_BYTES + startInstance.encodedLength());
     }
 
     private void writeStart(final int instance, final long seed)
@@ -88,10 +88,10 @@ public final class GameEvents
     public void stopInstance(final int instance)
     {
         stopInstance.wrapAndApplyHeader(outboxes.scratch(), 0, outboxes.header()).instanceId(instances.id(instance));
-        outboxes.say(gameNodeOf(instance), HEADER_BYTES + stopInstance.encodedLength());
+        outboxes.sendRequired(gameNodeOf(instance), HEADER_BYTES + stopInstance.encodedLength());
     }
 
-    /** @param joinData of the player, all of the buffer. */
+    /** @param joinData of the player, the whole buffer. */
     public void offerSeat(final int user, final int instance, final DirectBuffer joinData)
     {
         offerSeat.wrapAndApplyHeader(outboxes.scratch(), 0, outboxes.header())
@@ -100,9 +100,10 @@ public final class GameEvents
             .seat((short)users.seat(user))
             .team((short)0)
             .partyId(0)
+            .eventSeq(users.eventSeq(user))
             .putName(users.nameBuffer(user), users.nameOffset(user), users.nameLength(user))
             .putJoinData(joinData, 0, joinData.capacity());
-        outboxes.say(gameNodeOf(instance), HEADER_BYTES + offerSeat.encodedLength());
+        outboxes.send(gameNodeOf(instance), HEADER_BYTES + offerSeat.encodedLength());
     }
 
     public void vacateSeat(final int user, final int instance, final SeatReason reason)
@@ -111,7 +112,7 @@ public final class GameEvents
             .instanceId(instances.id(instance))
             .userId(users.id(user))
             .reason(reason);
-        outboxes.say(gameNodeOf(instance), HEADER_BYTES + vacateSeat.encodedLength());
+        outboxes.sendRequired(gameNodeOf(instance), HEADER_BYTES + vacateSeat.encodedLength());
     }
 
     private Node gameNodeOf(final int instance)

@@ -2,21 +2,24 @@ package io.muster.master.engine.event;
 
 import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.codecs.ResyncEncoder;
+import io.muster.codecs.SeatReason;
 import io.muster.codecs.UserMessageEncoder;
 import io.muster.master.engine.directory.Directories;
 import io.muster.master.engine.directory.Node;
 import io.muster.master.engine.directory.NodeDirectory;
-import io.muster.master.engine.directory.Replies;
+import io.muster.master.engine.directory.ReplyFields;
 import io.muster.master.engine.directory.UserDirectory;
+import io.muster.master.engine.mailbox.LatestReply;
 import io.muster.master.engine.mailbox.MailboxMessage;
 import io.muster.master.engine.mailbox.Mailboxes;
+import io.muster.master.engine.slab.Slab;
 
 /**
- * Delivers messages to users: keeps each in the user's mailbox until the user has received it, and sends it to the
- * session node that forwards it.
+ * Delivers messages to users. Each message stays in the user's mailbox until the user has received it, and is sent to
+ * the session node that forwards it.
  * <p>
- * A message that finds the mailbox full drops the messages of topics, and then all others. The user gets Resync behind
- * whatever is left, and reads its state again. Resync needs no room: its number is a field of the user's record.
+ * When a mailbox is full, first the messages of topics are dropped, then all others. The user then receives Resync and
+ * reads its state again. Resync takes no room in the mailbox, because its number is a field of the user's record.
  */
 public final class MailboxEvents
 {
@@ -28,48 +31,145 @@ public final class MailboxEvents
     private final MailboxMessage copy = new MailboxMessage();
     private final Mailboxes mailboxes;
     private final UserDirectory users;
-    private final Replies replies;
+    private final ReplyFields replies;
+    private final LatestReply latestReply;
+    private final ReplyWriter writer;
     private final NodeDirectory nodes;
-    private final Outboxes outboxes;
+    private final OutboxWriter outboxes;
+    /** Records that the replies in the users' records would take in mailboxes: they count towards the same limits. */
+    private int replyRecords;
 
-    public MailboxEvents(final Mailboxes mailboxes, final Directories directories, final Outboxes outboxes)
+    public MailboxEvents(final Mailboxes mailboxes, final Directories directories, final OutboxWriter outboxes)
     {
         this.mailboxes = mailboxes;
         users = directories.users();
         replies = users.replies();
+        latestReply = new LatestReply(users);
+        writer = new ReplyWriter(directories);
         nodes = directories.nodes();
         this.outboxes = outboxes;
+    }
+
+    /** Returns the number of records that the messages of all users take. */
+    public int records()
+    {
+        return mailboxes.records() + replyRecords;
+    }
+
+    /** Counts the replies of a restored state, or after a new feature level has changed their lengths. */
+    public void countReplies()
+    {
+        replyRecords = 0;
+        final Slab slab = users.table().slab();
+        for (int user = slab.next(0); user != Slab.NONE; user = slab.next(user + 1))
+        {
+            replyRecords += replyRecords(user);
+        }
+    }
+
+    private int replyRecords(final int user)
+    {
+        return latestReply.isStored(user) ?
+            Mailboxes.recordsOf(writer.lengthOf(latestReply.kind(user), latestReply.code(user))) : 0;
     }
 
     /** Delivers a message with the latest event number of the user. */
     public void deliver(final int user, final MailboxMessage message)
     {
-        final long userId = users.id(user);
-        if (message.topic() != MailboxMessage.ORDERED)
+        if (admit(user, message))
         {
-            mailboxes.removeTopic(userId, message.topic());
+            add(user, message);
+        }
+    }
+
+    /**
+     * Delivers a reply.
+     *
+     * @return true if it must be stored as the {@link LatestReply}; false if there is no room for it.
+     */
+    boolean deliverReply(final int user, final MailboxMessage message)
+    {
+        final boolean isAdmitted = admit(user, message);
+        replyRecords += isAdmitted ? Mailboxes.recordsOf(message) : 0;
+        return isAdmitted;
+    }
+
+    /** Sends a message and makes room for it. Drops others if necessary, and itself if there is no room in total. */
+    private boolean admit(final int user, final MailboxMessage message)
+    {
+        if (message.topic() != MailboxMessage.ORDERED && replies.hasMailbox(user))
+        {
+            mailboxes.removeTopic(users.id(user), message.topic());
         }
         send(user, message);
-        if (!mailboxes.add(userId, message))
+        moveReplyToMailbox(user);
+        final int records = Mailboxes.recordsOf(message);
+        if (hasRoomFor(user, records))
         {
-            dropFor(userId, message);
-            replies.keepResync(user, users.nextEventSeq(user));
-            sendResync(user);
+            return true;
         }
+        mailboxes.removeTopics(users.id(user));
+        if (!hasRoomFor(user, records))
+        {
+            mailboxes.removeUpTo(users.id(user), Long.MAX_VALUE);
+        }
+        replies.setResync(user, users.nextEventSeq(user));
+        sendResync(user);
+        return hasRoomFor(user, records);
     }
 
-    /** When there is no room in all, the message is lost too, and Resync stands for it. */
-    private void dropFor(final long userId, final MailboxMessage message)
+    /** Only the latest message can be in the user's record. It had room before, and takes as much in the mailbox. */
+    private void moveReplyToMailbox(final int user)
     {
-        mailboxes.removeTopics(userId);
-        if (!mailboxes.add(userId, message))
+        if (latestReply.isStored(user))
         {
-            mailboxes.removeUpTo(userId, Long.MAX_VALUE);
-            mailboxes.add(userId, message);
+            readReply(user);
+            removeReply(user);
+            add(user, copy);
         }
     }
 
-    /** Sends a message that is not kept. */
+    /** Removes the reply from the user's record. */
+    private void removeReply(final int user)
+    {
+        replyRecords -= replyRecords(user);
+        latestReply.clear(user);
+    }
+
+    private void readReply(final int user)
+    {
+        copy.set(latestReply.eventSeq(user), latestReply.requestSeq(user), MailboxMessage.ORDERED, 0);
+        switch (latestReply.kind(user))
+        {
+            case SEATED -> writer.seatGranted(copy, latestReply.instanceId(user), latestReply.type(user),
+                latestReply.seat(user), latestReply.seatsMax(user));
+            case LEFT -> writer.seatClosed(copy, latestReply.instanceId(user), SeatReason.LEFT);
+            default -> writer.refused(copy, latestReply.code(user));
+        }
+    }
+
+    private boolean hasRoomFor(final int user, final int messageRecords)
+    {
+        final int recordsOfUser = replies.hasMailbox(user) ? mailboxes.records(users.id(user)) : 0;
+        return mailboxes.hasRoom(recordsOfUser + messageRecords, records() + messageRecords);
+    }
+
+    private void add(final int user, final MailboxMessage message)
+    {
+        mailboxes.add(users.id(user), message);
+        replies.setHasMailbox(user, true);
+    }
+
+    /** Stores a message of an earlier build's snapshot, if there is room. */
+    void restore(final int user, final MailboxMessage message)
+    {
+        if (hasRoomFor(user, Mailboxes.recordsOf(message)))
+        {
+            add(user, message);
+        }
+    }
+
+    /** Sends a message without storing it. */
     public void sendOnce(final Node session, final long userId, final MailboxMessage message)
     {
         userMessage.wrapAndApplyHeader(outboxes.scratch(), 0, outboxes.header())
@@ -77,80 +177,127 @@ public final class MailboxEvents
             .eventSeq(message.eventSeq())
             .requestSeq(message.requestSeq())
             .putMessage(message.buffer(), 0, message.length());
-        outboxes.say(session, HEADER_BYTES + userMessage.encodedLength());
+        outboxes.send(session, HEADER_BYTES + userMessage.encodedLength());
     }
 
-    /** The player has acknowledged every message up to an event number; 0 acknowledges nothing. */
+    /** Handles an acknowledgement of all messages up to an event number; 0 acknowledges nothing. */
     public void onAck(final int user, final long eventSeq)
     {
         if (eventSeq > 0)
         {
-            replies.keepAcknowledges(user);
+            replies.setSendsAcks(user);
             acknowledge(user, eventSeq);
         }
     }
 
-    /** Forgets what the user has received: everything up to an event number. */
+    /** Removes all messages up to an event number. */
     public void acknowledge(final int user, final long eventSeq)
     {
-        mailboxes.removeUpTo(users.id(user), eventSeq);
-        if (replies.resyncSeq(user) <= eventSeq)
+        if (latestReply.isStored(user) && latestReply.eventSeq(user) <= eventSeq)
         {
-            replies.keepResync(user, 0);
+            removeReply(user);
+        }
+        removeUpTo(user, eventSeq);
+        if (replies.resyncSeq(user) != 0 && replies.resyncSeq(user) <= eventSeq)
+        {
+            replies.setResync(user, 0);
+        }
+    }
+
+    private void removeUpTo(final int user, final long eventSeq)
+    {
+        if (replies.hasMailbox(user))
+        {
+            mailboxes.removeUpTo(users.id(user), eventSeq);
+            replies.setHasMailbox(user, mailboxes.first(users.id(user)) != Mailboxes.NONE);
         }
     }
 
     /**
-     * Forgets what a player has received that sends a new request. A player that acknowledges is not affected. Any
-     * other one has received all answers but the latest few, since only so many of its requests may have no answer.
+     * Removes the messages that a new request acknowledges. This only affects players that never send acknowledgements.
+     * Since the number of their requests without a reply is limited, they have received all replies but the latest few.
      *
-     * @param unansweredMax requests that such a player may have without an answer, the new one included.
+     * @param unansweredMax maximum number of such requests, the new one included.
      */
     public void acknowledgeByRequest(final int user, final int unansweredMax)
     {
-        if (!replies.acknowledges(user))
+        if (!replies.sendsAcks(user))
         {
-            acknowledge(user, mailboxes.answerSeqBefore(users.id(user), unansweredMax - 1));
+            acknowledge(user, replySeqBefore(user, unansweredMax - 1));
         }
     }
 
-    /** Forgets the mailbox of a user that is gone. */
-    public void forget(final int user)
+    /** Returns the event number of the latest reply that has so many replies after it, or 0. */
+    private long replySeqBefore(final int user, final int laterReplies)
     {
-        mailboxes.removeUpTo(users.id(user), Long.MAX_VALUE);
+        final boolean isReplyStored = latestReply.isStored(user);
+        if (isReplyStored && laterReplies == 0)
+        {
+            return latestReply.eventSeq(user);
+        }
+        return replies.hasMailbox(user) ?
+            mailboxes.replySeqBefore(users.id(user), laterReplies - (isReplyStored ? 1 : 0)) : 0;
     }
 
-    /** Sends everything that the user has not received, in the order of the event numbers. */
+    /** Removes all messages of a user that is removed. */
+    public void removeAll(final int user)
+    {
+        if (latestReply.isStored(user))
+        {
+            removeReply(user);
+        }
+        removeUpTo(user, Long.MAX_VALUE);
+    }
+
+    /** Sends all messages that the user has not received, in the order of their event numbers. */
     public void sendAll(final int user)
     {
         final long resyncSeq = replies.resyncSeq(user);
-        boolean isResyncDue = resyncSeq != 0;
-        int message = mailboxes.first(users.id(user));
+        long sentSeq = 0;
+        int message = replies.hasMailbox(user) ? mailboxes.first(users.id(user)) : Mailboxes.NONE;
         while (message != Mailboxes.NONE)
         {
-            if (isResyncDue && mailboxes.eventSeq(message) > resyncSeq)
-            {
-                sendResync(user);
-                isResyncDue = false;
-            }
+            sentSeq = sendResyncBetween(user, sentSeq, mailboxes.eventSeq(message));
             mailboxes.read(message, copy);
             send(user, copy);
             message = mailboxes.next(message);
         }
-        if (isResyncDue)
+        if (latestReply.isStored(user))
+        {
+            sentSeq = sendResyncBetween(user, sentSeq, latestReply.eventSeq(user));
+            readReply(user);
+            send(user, copy);
+        }
+        if (resyncSeq > sentSeq)
         {
             sendResync(user);
         }
     }
 
-    /**
-     * Sends the answer to a request again.
-     *
-     * @return false when the user has received it, or it was dropped.
-     */
-    public boolean sendAnswer(final int user, final long requestSeq)
+    /** Sends Resync if its number is between those of two messages. @return the number of the next message. */
+    private long sendResyncBetween(final int user, final long sentSeq, final long nextSeq)
     {
-        final int message = mailboxes.answerTo(users.id(user), requestSeq);
+        if (replies.resyncSeq(user) > sentSeq && replies.resyncSeq(user) < nextSeq)
+        {
+            sendResync(user);
+        }
+        return nextSeq;
+    }
+
+    /**
+     * Sends the reply to a request again.
+     *
+     * @return false if the user has received it or it was dropped.
+     */
+    public boolean resendReply(final int user, final long requestSeq)
+    {
+        if (latestReply.isStored(user) && latestReply.requestSeq(user) == requestSeq)
+        {
+            readReply(user);
+            send(user, copy);
+            return true;
+        }
+        final int message = replies.hasMailbox(user) ? mailboxes.replyTo(users.id(user), requestSeq) : Mailboxes.NONE;
         if (message != Mailboxes.NONE)
         {
             mailboxes.read(message, copy);

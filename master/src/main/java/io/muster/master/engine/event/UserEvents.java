@@ -16,13 +16,15 @@ import io.muster.master.engine.directory.GameTypeDirectory;
 import io.muster.master.engine.directory.InstanceDirectory;
 import io.muster.master.engine.directory.Node;
 import io.muster.master.engine.directory.NodeDirectory;
-import io.muster.master.engine.directory.Replies;
+import io.muster.master.engine.directory.ReplyFields;
 import io.muster.master.engine.directory.UserDirectory;
-import io.muster.master.engine.log.Refusals;
+import io.muster.master.engine.directory.UserFields;
+import io.muster.master.engine.log.RefusalCounts;
+import io.muster.master.engine.settings.ClusterSettings;
 
 /**
- * Sends events about users to their session nodes. Answers to requests, and lost seats, go into the user's mailbox;
- * UserSeated and UserUnseated before them tell the session node where it sends the user's play.
+ * Sends events about users to their session nodes. Replies and lost seats go into the user's mailbox.
+ * UserSeated and UserUnseated precede them, so that the session node sends the user's inputs to the right game node.
  */
 public final class UserEvents
 {
@@ -38,18 +40,19 @@ public final class UserEvents
     private final InstanceDirectory instances;
     private final UserDirectory users;
     private final GameTypeDirectory gameTypes;
-    private final Replies replies;
+    private final ClusterSettings settings;
+    private final ReplyFields replies;
     private final PlayerMessages playerMessages;
     private final MailboxEvents mailboxes;
-    private final Outboxes outboxes;
-    private final Refusals refusals;
+    private final OutboxWriter outboxes;
+    private final RefusalCounts refusals;
 
     public UserEvents(
         final Directories directories,
         final PlayerMessages playerMessages,
         final MailboxEvents mailboxes,
-        final Outboxes outboxes,
-        final Refusals refusals)
+        final OutboxWriter outboxes,
+        final RefusalCounts refusals)
     {
         this.playerMessages = playerMessages;
         this.mailboxes = mailboxes;
@@ -57,6 +60,7 @@ public final class UserEvents
         instances = directories.instances();
         users = directories.users();
         gameTypes = directories.gameTypes();
+        settings = directories.settings();
         replies = users.replies();
         this.outboxes = outboxes;
         this.refusals = refusals;
@@ -76,9 +80,11 @@ public final class UserEvents
             .attachment(users.attachment(user))
             .seat((short)(isSeated ? users.seat(user) : 0))
             .seatsMax((short)(isSeated ? instances.seatsMax(instance) : 0))
-            .resumed(isResumed ? BooleanType.TRUE : BooleanType.FALSE);
+            .resumed(isResumed ? BooleanType.TRUE : BooleanType.FALSE)
+            .clusterId(settings.clusterId())
+            .keyGeneration(users.table().slab().get(user, UserFields.KEY_GENERATION));
         putType(UserEnteredEncoder.gameTypeEncodingOffset(), isSeated ? instances.type(instance) : 0);
-        sayToSession(user, HEADER_BYTES + userEntered.encodedLength());
+        sendToSession(user, HEADER_BYTES + userEntered.encodedLength());
     }
 
     public void userRefused(final Node session, final long connectionId, final RefusalCode code)
@@ -86,17 +92,23 @@ public final class UserEvents
         userRefused.wrapAndApplyHeader(outboxes.scratch(), 0, outboxes.header())
             .connectionId(connectionId)
             .code(code);
-        outboxes.say(session, HEADER_BYTES + userRefused.encodedLength());
+        outboxes.send(session, HEADER_BYTES + userRefused.encodedLength());
         refusals.count(code);
     }
 
-    /** To the connection that carries the user still. */
+    /** Closes the connection of a user that is attached. */
+    public void userDisconnected(final int user, final RefusalCode code)
+    {
+        userRefused(nodes.byId(users.nodeId(user)), users.connectionId(user), code);
+    }
+
+    /** Sends UserMoved to the connection that the user leaves. */
     public void userMoved(final int user)
     {
         userMoved.wrapAndApplyHeader(outboxes.scratch(), 0, outboxes.header())
             .connectionId(users.connectionId(user))
             .userId(users.id(user));
-        sayToSession(user, HEADER_BYTES + userMoved.encodedLength());
+        sendToSession(user, HEADER_BYTES + userMoved.encodedLength());
     }
 
     public void userLeft(final Node session, final long connectionId, final long userId)
@@ -104,26 +116,26 @@ public final class UserEvents
         userLeft.wrapAndApplyHeader(outboxes.scratch(), 0, outboxes.header())
             .connectionId(connectionId)
             .userId(userId);
-        outboxes.say(session, HEADER_BYTES + userLeft.encodedLength());
+        outboxes.send(session, HEADER_BYTES + userLeft.encodedLength());
     }
 
-    /** Answers the request that waits for its game. */
+    /** Replies to the request that waits for its game. */
     public void userSeated(final int user)
     {
         final long requestSeq = replies.seatRequestSeq(user);
         final long eventSeq = users.nextEventSeq(user);
-        replies.keepSeatRequest(user, 0);
-        sayToSession(user, encodeSeated(user, requestSeq, eventSeq));
+        replies.setSeatRequest(user, 0);
+        sendToSession(user, encodeSeated(user, requestSeq, eventSeq));
         playerMessages.seatGranted(user, requestSeq, eventSeq);
     }
 
-    /** Answers the user's request to leave. */
+    /** Replies to the user's request to leave. */
     public void userLeftSeat(final int user, final long instanceId)
     {
         closeSeat(user, users.requestSeq(user), instanceId, SeatReason.LEFT);
     }
 
-    /** Tells the user that it lost its seat without a request. */
+    /** Notifies the user of a seat that was lost without a request. */
     public void userLostSeat(final int user, final long instanceId, final SeatReason reason)
     {
         closeSeat(user, 0, instanceId, reason);
@@ -133,39 +145,39 @@ public final class UserEvents
         final int user, final long requestSeq, final long instanceId, final SeatReason reason)
     {
         final long eventSeq = users.nextEventSeq(user);
-        sayToSession(user, encodeUnseated(user, requestSeq, eventSeq, instanceId, reason));
+        sendToSession(user, encodeUnseated(user, requestSeq, eventSeq, instanceId, reason));
         playerMessages.seatClosed(user, requestSeq, eventSeq, instanceId, reason);
     }
 
-    /** Answers the request that waits for its game. */
+    /** Refuses the request that waits for its game. */
     public void seatRefused(final int user, final RefusalCode code)
     {
         playerMessages.refused(user, replies.seatRequestSeq(user), code);
-        replies.keepSeatRequest(user, 0);
+        replies.setSeatRequest(user, 0);
         refusals.count(code);
     }
 
-    /** Answers the user's latest request. */
+    /** Refuses the user's latest request. */
     public void requestRefused(final int user, final RefusalCode code)
     {
         playerMessages.refused(user, users.requestSeq(user), code);
         refusals.count(code);
     }
 
-    /** Refuses a request that is not the user's next one; not kept. */
+    /** Refuses a request that is not the user's next one. The refusal is sent once and not stored. */
     public void userRequestRefused(
         final Node session, final long userId, final long requestSeq, final RefusalCode code)
     {
-        playerMessages.refusedInPassing(session, userId, requestSeq, code);
+        playerMessages.refusedOnce(session, userId, requestSeq, code);
         refusals.count(code);
     }
 
     /**
-     * Sends the messages that the player has not received, in the order in which they were sent first.
+     * Sends the messages that the player has not received, in their original order.
      *
-     * @param receivedSeq the last message that the player says to have received; below 0 means none.
+     * @param receivedSeq the last message that the player has received; 0 or less means none.
      */
-    public void missedSince(final int user, final long receivedSeq)
+    public void resendSince(final int user, final long receivedSeq)
     {
         mailboxes.acknowledge(user, receivedSeq);
         mailboxes.sendAll(user);
@@ -204,8 +216,8 @@ public final class UserEvents
             outboxes.scratch(), HEADER_BYTES + encodingOffset, gameTypes.head(type), gameTypes.tail(type));
     }
 
-    private void sayToSession(final int user, final int length)
+    private void sendToSession(final int user, final int length)
     {
-        outboxes.say(nodes.byId(users.nodeId(user)), length);
+        outboxes.send(nodes.byId(users.nodeId(user)), length);
     }
 }

@@ -1,6 +1,6 @@
 /**
- * What the master says, a class a hearer: nodes in general, session nodes, game nodes. All of it goes into outboxes and
- * into the digest, by one door. Hears nothing. Owned by the engine's thread. Never decides: what is said was done
- * before.
+ * Writers of all events, one class for each kind of receiver: any node, session nodes, game nodes. All events go into
+ * outboxes and into the digest through one method. The engine's thread owns everything here. Nothing here makes
+ * decisions: the state has already changed.
  */
 package io.muster.master.engine.event;

@@ -1,31 +1,33 @@
 package io.muster.master.engine.index;
 
 import io.muster.master.engine.slab.Field;
-import io.muster.master.engine.slab.Mix;
+import io.muster.master.engine.slab.Hash64;
 import io.muster.master.engine.slab.Slab;
 
 /**
- * All records with the same value of a number, in the order in which they came to it. The value 0 is "none", and not
- * indexed.
+ * An index that groups the records with the same number, in the order in which they were added. The value 0 means
+ * "none" and is not indexed.
  * <p>
- * The members are a list threaded through their records by two links. The first member's link back holds the
- * complement of the last member's slot, the last one's link onward the complement of the count; both are negative, so
- * a record shows what it is. The group needs no memory but one entry of a hash, and a slab that is written out has its
- * groups, with their order, in it.
+ * A group is a doubly linked list in the records themselves. The first member's link to the previous one contains the
+ * complement of the last member's slot. The last member's link to the next one contains the complement of the group's
+ * size. Both are negative and therefore differ from slots. Besides the links a group needs only one hash entry, and a
+ * snapshot of the slab contains all groups with their order.
  */
-public final class GroupIndex implements Index, SlotHash.Keys
+public final class GroupIndex implements Index, SlotHash.RecordKeys
 {
     private final Slab slab;
     private final Field field;
     private final int nextAt;
     private final int previousAt;
     private final SlotHash firsts = new SlotHash(this);
-    private long sought;
+    /** The value that was looked up last, and its first member: a change of a group needs it several times. */
+    private long searchValue;
+    private int searchFirst = Slab.NONE;
 
     /**
-     * An index over a slab without records.
+     * Creates an index over an empty slab.
      *
-     * @param link the first of two links of the records that are this index's own; even.
+     * @param link the first of the two links in each record that this index uses; even.
      */
     public GroupIndex(final Slab slab, final Field field, final int link)
     {
@@ -35,20 +37,24 @@ public final class GroupIndex implements Index, SlotHash.Keys
         previousAt = slab.linkOffset(link + 1);
     }
 
-    /** The first member, or {@link Slab#NONE}. */
+    /** Returns the first member of a group, or {@link Slab#NONE}. */
     public int first(final long value)
     {
-        sought = value;
-        return value == 0 ? Slab.NONE : firsts.find(Mix.of(value));
+        if (value != searchValue)
+        {
+            searchValue = value;
+            searchFirst = firsts.find(Hash64.of(value));
+        }
+        return searchFirst;
     }
 
-    /** The member after this one, or {@link Slab#NONE}. */
+    /** Returns the next member of the same group, or {@link Slab#NONE}. */
     public int next(final int slot)
     {
         return Math.max(slab.getInt(slot, nextAt), Slab.NONE);
     }
 
-    /** Members. */
+    /** Returns the number of members of a group. */
     public int count(final long value)
     {
         final int first = first(value);
@@ -67,7 +73,8 @@ public final class GroupIndex implements Index, SlotHash.Keys
         final int first = first(value);
         if (first == Slab.NONE)
         {
-            firsts.add(Mix.of(value), slot);
+            firsts.add(Hash64.of(value), slot);
+            searchFirst = slot;
             links(slot, ~1, ~slot);
         }
         else
@@ -93,26 +100,29 @@ public final class GroupIndex implements Index, SlotHash.Keys
         final int count = countOf(last);
         if (count == 1)
         {
-            firsts.remove(Mix.of(value), slot);
+            firsts.remove(Hash64.of(value), slot);
+            searchFirst = Slab.NONE;
         }
         else
         {
-            unlinkFromMany(slot, first, last, count);
+            unlinkFromGroup(slot, first, last, count);
         }
         links(slot, 0, 0);
     }
 
-    /** Both links are one word, and one change of the digest. */
+    /** Sets both links at once. They are in one word, so this costs one change of the digest. */
     private void links(final int slot, final int next, final int previous)
     {
         slab.putLong(slot, nextAt, (long)previous << Integer.SIZE | next & 0xFFFF_FFFFL);
     }
 
-    /** The links came with the records; only the ways to the first members are to be made. */
+    /** Builds the hash of the first members. The links were loaded with the records. */
     @Override
     public void rebuild()
     {
-        new SlotHashFill(firsts, this, slab).fill();
+        new SlotHashBuilder(firsts, this, slab).fill();
+        searchValue = 0;
+        searchFirst = Slab.NONE;
     }
 
     @Override
@@ -124,29 +134,30 @@ public final class GroupIndex implements Index, SlotHash.Keys
     @Override
     public long hashOf(final int slot)
     {
-        return Mix.of(slab.get(slot, field));
+        return Hash64.of(slab.get(slot, field));
     }
 
     @Override
-    public boolean isSought(final int slot)
+    public boolean matches(final int slot)
     {
-        return slab.get(slot, field) == sought;
+        return slab.get(slot, field) == searchValue;
     }
 
-    /** First members alone. */
+    /** True for the first members of groups. */
     @Override
-    public boolean isKept(final int slot)
+    public boolean isIndexed(final int slot)
     {
         return slab.getInt(slot, previousAt) < 0;
     }
 
-    private void unlinkFromMany(final int slot, final int first, final int last, final int count)
+    private void unlinkFromGroup(final int slot, final int first, final int last, final int count)
     {
         final int next = slab.getInt(slot, nextAt);
         final int previous = slab.getInt(slot, previousAt);
         if (slot == first)
         {
             firsts.replace(hashOf(slot), slot, next);
+            searchFirst = next;
             slab.putInt(next, previousAt, ~last);
             slab.putInt(last, nextAt, ~(count - 1));
         }

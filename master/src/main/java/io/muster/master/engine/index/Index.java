@@ -1,17 +1,17 @@
 package io.muster.master.engine.index;
 
-/** What finds records by one of their fields. Links and unlinks are called by the {@code Table} alone, in one place. */
-public sealed interface Index permits UniqueIndex, UniqueTextIndex, GroupIndex, SortedIndex, BitsIndex
+/** An index of records by one of their fields. Only {@code Table} adds and removes records. */
+public sealed interface Index permits UniqueIndex, UniqueTextIndex, GroupIndex, SortedIndex, BitmapIndex
 {
-    /** The record at this slot has its fields; let it be found. */
+    /** Adds the record at a slot, after its fields were set. */
     void link(int slot);
 
-    /** The record at this slot is about to change or to go; it still has its fields. */
+    /** Removes the record at a slot, before its fields change. */
     void unlink(int slot);
 
-    /** All records of a snapshot are in the slab, links included, and none is in this index: put them in. */
+    /** Builds the index after a restore, when the slab has all records and this index is empty. */
     void rebuild();
 
-    /** Bytes that the index takes. */
+    /** Returns the size of the index in bytes. */
     long bytes();
 }

@@ -1,22 +1,22 @@
 package io.muster.master.engine.index;
 
-import io.muster.master.engine.slab.Pages;
+import io.muster.master.engine.slab.PagePool;
 import io.muster.master.engine.slab.Slab;
 import org.agrona.UnsafeApi;
 
 import java.util.Arrays;
 
 /**
- * Finds slots by a hash of what their records hold; the keys themselves stay in the records.
+ * A hash table of slots. The keys stay in the records.
  * <p>
- * Extendible hashing (Fagin and others, 1979): the first bits of the hash choose one of many small tables, and a
- * table that is full is split in two. So growing never moves more than one small table, at any size; only the numbers
- * of the tables' pages are copied when they double, which is 64 KiB at ten million slots. Inside a table, open
- * addressing with linear probing; deletion shifts back, so there are no tombstones. An entry is a slot and five bits
- * of the hash, which spare 31 of 32 looks at records that are not meant.
+ * It uses extendible hashing (Fagin and others, 1979): the first bits of a hash select one of many small tables, and a
+ * full table is split in two. Growing therefore moves the entries of one small table, at any size. Only the list of
+ * tables is copied when it doubles, 64 KiB at ten million slots. Each table uses open addressing with linear probing.
+ * Removal shifts entries back, so there are no tombstones. An entry contains a slot and five bits of the hash, which
+ * avoid 31 of 32 accesses to other records.
  * <p>
- * Whoever makes up keys with equal hashes makes them slow to find, and nothing worse: a table whose hashes share more
- * bits than chance explains is not split, but gets another one behind it.
+ * An attacker who creates keys with equal hashes can only slow down their lookup. If the hashes of a table share more
+ * bits than chance explains, the table is not split but gets an overflow table.
  */
 final class SlotHash
 {
@@ -25,31 +25,31 @@ final class SlotHash
     private static final int TABLE_COUNT_MAX = TABLE_LENGTH * 13 / 16;
     private static final int TABLE_COUNT_GOOD = TABLE_LENGTH * 11 / 16;
     private static final int DEPTH_MAX = 22;
-    /** Bits that the hashes of a table may share beyond those that tell apart as many tables as there are. */
+    /** Bits that the hashes of a table may share, beyond those that distinguish the existing tables. */
     private static final int DEPTH_SPARE = 4;
     private static final int SLOT_BITS = 27;
     private static final int SLOT_MASK = (1 << SLOT_BITS) - 1;
 
-    private final Keys keys;
-    private final Pages pages = new Pages(TABLE_LENGTH * Integer.BYTES);
+    private final RecordKeys keys;
+    private final PagePool pages = new PagePool(TABLE_LENGTH * Integer.BYTES);
     private final int[] splitSlots = new int[TABLE_COUNT_MAX];
     private final long[] splitHashes = new long[TABLE_COUNT_MAX];
-    /** The page of the table for each beginning of a hash that is as long as the depth. */
+    /** The page of the table for each hash prefix of "depth" bits. */
     private int[] tables = new int[1];
-    /** By page: entries, and bits that all of them begin with. */
+    /** The number of entries of each table, and the length of their common hash prefix, by page. */
     private short[] counts = new short[1];
     private byte[] depths = new byte[1];
-    /** By page: the page of the table behind it, and 0 for none, for the first page is behind no other. */
+    /** The page of each table's overflow table, or 0 for none: the first page is never an overflow table. */
     private int[] overflows = new int[1];
     private int depth;
 
-    SlotHash(final Keys keys)
+    SlotHash(final RecordKeys keys)
     {
         this.keys = keys;
         tables[0] = newTable(0);
     }
 
-    /** The slot that {@link Keys#isSought}, or {@link Slab#NONE}. */
+    /** Returns the slot that {@link RecordKeys#matches}, or {@link Slab#NONE}. */
     int find(final long hash)
     {
         int table = table(hash);
@@ -63,10 +63,12 @@ final class SlotHash
     }
 
     /**
-     * The slot that is probably {@link Keys#isSought}, to be looked at before {@link #find}; or {@link Slab#NONE}.
+     * Returns the slot that is probably {@link RecordKeys#matches}, to be checked before {@link #find}; or
+     * {@link Slab#NONE}.
      * <p>
-     * It is the first of four entries that has the bits of the hash. Which of the four that is can't be foreseen, and a
-     * processor that guesses wrong stops reading ahead: so all are looked at, and one is picked without a branch.
+     * It is the first of four entries with the right hash bits. A branch on these entries would be unpredictable, and
+     * each misprediction stops the processor from reading ahead. All four are therefore read, and one is selected
+     * without a branch.
      */
     int likely(final long hash)
     {
@@ -80,14 +82,14 @@ final class SlotHash
         return slotOf(pick(first, tag, pick(second, tag, pick(third, tag, fourth))));
     }
 
-    /** The entry if it has these bits of its hash, else another one. */
+    /** Returns the entry if it has these hash bits, otherwise the other one. */
     private static int pick(final int entry, final int tag, final int other)
     {
         final int isIt = (entry >>> SLOT_BITS ^ tag) - 1 >> Integer.SIZE - 1;
         return entry & isIt | other & ~isIt;
     }
 
-    /** Put a slot in that is not in. */
+    /** Adds a slot that is not in the table. */
     void add(final long hash, final int slot)
     {
         int table = table(hash);
@@ -96,10 +98,10 @@ final class SlotHash
             split(table, hash);
             table = table(hash);
         }
-        addTo(withRoom(table), hash, slot);
+        addTo(tableWithRoom(table), hash, slot);
     }
 
-    /** Take a slot out that is in. */
+    /** Removes a slot. */
     void remove(final long hash, final int slot)
     {
         final int table = tableWith(hash, slot);
@@ -108,14 +110,14 @@ final class SlotHash
         shiftBack(table, at);
     }
 
-    /** Replace a slot by another whose record has the same key. */
+    /** Replaces a slot by another one whose record has the same key. */
     void replace(final long hash, final int slot, final int bySlot)
     {
         final int table = tableWith(hash, slot);
         entry(table, indexOf(table, hash, slot), entryOf(hash, bySlot));
     }
 
-    /** Nothing is in: make tables for so many slots at once. */
+    /** Allocates tables for a number of slots, while the hash table is empty. */
     void reserve(final int count)
     {
         while ((long)TABLE_COUNT_GOOD << depth < count && depth < DEPTH_MAX)
@@ -151,7 +153,7 @@ final class SlotHash
         int entry = UnsafeApi.getInt(entries + (long)at * Integer.BYTES);
         while (entry != 0)
         {
-            if (entry >>> SLOT_BITS == tag && keys.isSought(slotOf(entry)))
+            if (entry >>> SLOT_BITS == tag && keys.matches(slotOf(entry)))
             {
                 return slotOf(entry);
             }
@@ -180,8 +182,8 @@ final class SlotHash
         return Math.min(DEPTH_MAX, Integer.SIZE - Integer.numberOfLeadingZeros(pages.limit()) + DEPTH_SPARE);
     }
 
-    /** The table, or one behind it. */
-    private int withRoom(final int first)
+    /** Returns the first table with room in a chain of overflow tables. */
+    private int tableWithRoom(final int first)
     {
         int table = first;
         while (counts[table] == TABLE_COUNT_MAX)
@@ -219,10 +221,10 @@ final class SlotHash
 
     private int indexOf(final int table, final long hash, final int slot)
     {
-        final int wanted = entryOf(hash, slot);
+        final int expected = entryOf(hash, slot);
         int at = home(hash);
         int entry = entry(table, at);
-        while (entry != wanted)
+        while (entry != expected)
         {
             if (entry == 0)
             {
@@ -234,7 +236,7 @@ final class SlotHash
         return at;
     }
 
-    /** Close the hole, so that no probe stops short of what lies behind it. */
+    /** Closes the gap after a removal, so that probes still find the entries behind it. */
     private void shiftBack(final int table, final int from)
     {
         int hole = from;
@@ -254,7 +256,7 @@ final class SlotHash
         entry(table, hole, 0);
     }
 
-    /** The upper half of a full table's hashes goes to a new one. */
+    /** Moves the upper half of a full table's hashes to a new table. */
     private void split(final int full, final long hash)
     {
         final int fullDepth = depths[full];
@@ -276,7 +278,7 @@ final class SlotHash
         Arrays.fill(tables, first + share / 2, first + share, high);
     }
 
-    /** The records are looked at in a loop of its own, so that the processor waits for many of them at once. */
+    /** Removes all entries. The hashes are read in a separate loop, so the processor loads many records in parallel. */
     private void takeOut(final int full)
     {
         int length = 0;
@@ -340,16 +342,16 @@ final class SlotHash
         return (entry & SLOT_MASK) - 1;
     }
 
-    /** What the hash does not know: the keys in the records, and the one that is sought. */
-    interface Keys
+    /** Access to the keys in the records. */
+    interface RecordKeys
     {
-        /** The hash of the key in the record at a slot. */
+        /** Returns the hash of the key of a record. */
         long hashOf(int slot);
 
-        /** Does the record at this slot have the key that is sought? */
-        boolean isSought(int slot);
+        /** True if a record has the key of the current lookup. */
+        boolean matches(int slot);
 
-        /** Is the record at this slot one that the hash holds, by what the record says? */
-        boolean isKept(int slot);
+        /** True if a record belongs into the hash table, according to its fields. */
+        boolean isIndexed(int slot);
     }
 }

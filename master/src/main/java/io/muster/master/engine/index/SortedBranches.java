@@ -1,12 +1,12 @@
 package io.muster.master.engine.index;
 
-import io.muster.master.engine.slab.Pages;
+import io.muster.master.engine.slab.PagePool;
 import org.agrona.UnsafeApi;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * The upper levels of a sorted index: branches of children in order, each with a key (a value and an id) that is not
- * above any of its entries, and a count; in pages outside the heap.
+ * The inner nodes of a sorted index, in pages outside the heap. Each has sorted children. For each child it stores a
+ * key (value and id) that is not above any entry below the child, and the number of those entries.
  */
 final class SortedBranches
 {
@@ -18,9 +18,9 @@ final class SortedBranches
     private static final int SIZE_AT = CHILDREN_AT + CHILDREN_MAX * Integer.BYTES;
     private static final int PAGE_BYTES = 1536;
 
-    private final Pages pages = new Pages(PAGE_BYTES);
+    private final PagePool pages = new PagePool(PAGE_BYTES);
 
-    /** A branch without children. */
+    /** Allocates an empty branch. */
     int allocate()
     {
         return pages.allocate();
@@ -68,7 +68,7 @@ final class SortedBranches
         UnsafeApi.putLong(address + IDS_AT, id);
     }
 
-    /** The last child whose key is not above this one; the first child serves for all that is below. */
+    /** Returns the last child whose key is not above the given one, or the first child if there is none. */
     int childFor(final int branch, final long value, final long id)
     {
         final long values = pages.address(branch);
@@ -91,7 +91,7 @@ final class SortedBranches
         return low - 1;
     }
 
-    /** Put a child in, whose key is to be put too. */
+    /** Inserts a child. The caller then sets its key. */
     void insert(final int branch, final int at, final int child, final int count)
     {
         final int size = size(branch);
@@ -108,7 +108,7 @@ final class SortedBranches
         putInt(branch, SIZE_AT, size);
     }
 
-    /** Move the children from an index on into a new branch. */
+    /** Moves the children from an index on to a new branch. */
     int split(final int branch, final int at)
     {
         final int right = allocate();
@@ -119,7 +119,7 @@ final class SortedBranches
         return right;
     }
 
-    /** Entries below the children that stand before an index. */
+    /** Returns the number of entries below the children before an index. */
     int countBefore(final int branch, final int at)
     {
         int sum = 0;
@@ -130,7 +130,7 @@ final class SortedBranches
         return sum;
     }
 
-    /** Entries below all children. */
+    /** Returns the number of entries below all children. */
     int countOf(final int branch)
     {
         return countBefore(branch, size(branch));

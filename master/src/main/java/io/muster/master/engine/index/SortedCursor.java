@@ -2,7 +2,7 @@ package io.muster.master.engine.index;
 
 import io.muster.master.engine.slab.Slab;
 
-/** A walk along a sorted index. It is made once, used for many walks, and not valid any more when the index changes. */
+/** A cursor in a sorted index. It is reusable, and becomes invalid when the index changes. */
 public final class SortedCursor
 {
     private SortedLeaves leaves;
@@ -10,7 +10,7 @@ public final class SortedCursor
     private int size;
     private int at;
 
-    /** Stand on the first record that is not below this value and id. */
+    /** Moves to the first record whose value and id are not below the given ones. */
     public void seek(final SortedIndex index, final long value, final long id)
     {
         leaves = index.leaves();
@@ -20,26 +20,26 @@ public final class SortedCursor
         skipToEntry();
     }
 
-    /** The slot of the record that the cursor stands on, or {@link Slab#NONE} behind the last. */
+    /** Returns the slot of the current record, or {@link Slab#NONE} after the last one. */
     public int slot()
     {
         return leaf == SortedLeaves.NONE ? Slab.NONE : leaves.slot(leaf, at);
     }
 
-    /** The number of that record that the index orders by. */
+    /** Returns the number by which the current record is sorted. */
     public long value()
     {
         return leaves.value(leaf, at);
     }
 
     /**
-     * Go on over some records, and tell of each the slot, the number that the index orders by, and the id.
+     * Reads records and moves behind them. For each it returns the slot, the number by which it is sorted, and the id.
      *
-     * @param countMax at most as many as the arrays hold.
-     * @param high     the largest number to be told of.
-     * @return how many; fewer than the most that were wanted only at the end of what there is.
+     * @param countMax maximum number of records; the arrays must be as long.
+     * @param high     highest number to read.
+     * @return the number of records, lower than the maximum only at the end of the range.
      */
-    public int take(
+    public int read(
         final int[] slots, final long[] values, final long[] ids, final int countMax, final long high)
     {
         int count = 0;
@@ -53,7 +53,7 @@ public final class SortedCursor
         return count;
     }
 
-    /** Go on to the next record. */
+    /** Moves to the next record. */
     public void advance()
     {
         at++;

@@ -4,12 +4,12 @@ import io.muster.master.engine.slab.Field;
 import io.muster.master.engine.slab.Slab;
 
 /**
- * All records in the order of a number, and of their id where the number is the same.
+ * An index of all records sorted by a number, and by id where the number is equal.
  * <p>
- * A B+ tree whose branches count what is below them, so that the size of any range is known in a few steps. A full
- * node is split on the way down, a leaf only if no neighbour has room for some of its entries; a leaf that shrinks
- * below a half joins its neighbour if both fit well into one. Nodes are pages outside the heap, and those that are no
- * longer used are kept for later.
+ * It is a B+ tree whose branches count the entries below them, so the size of a range is known in a few steps. Full
+ * branches are split on the way down. A full leaf is split only if no neighbour has room for some of its entries. A
+ * leaf that is less than half full is merged with a neighbour if both fit well into one. The nodes are pages outside
+ * the heap, and unused ones are kept for reuse.
  */
 public final class SortedIndex implements Index
 {
@@ -22,71 +22,71 @@ public final class SortedIndex implements Index
     private final Slab slab;
     private final Field field;
     private final Field idField;
-    /** What makes of a field the number that is ordered by: nothing, but for pairs. */
+    /** Bits to flip in a field before comparing: 0 except for pairs. */
     private final long sign;
-    private final boolean isOfSome;
+    private final boolean excludesZeros;
     private final SortedLeaves leaves = new SortedLeaves();
     private final SortedBranches branches = new SortedBranches();
     private final int[] path = new int[LEVELS_MAX];
     private final int[] pathIndexes = new int[LEVELS_MAX];
-    /** Levels of branches; with none the root is a leaf. */
+    /** Number of branch levels. At 0 the root is a leaf. */
     private int height;
     private int root = leaves.allocate();
     private int count;
 
     /**
-     * An index over a slab without records.
+     * Creates an index over an empty slab.
      *
-     * @param field   to be ordered by.
-     * @param idField unique among the records, to order what is equal.
+     * @param field   to sort by.
+     * @param idField unique number that sorts records with equal values.
      */
     public SortedIndex(final Slab slab, final Field field, final Field idField)
     {
         this(slab, field, idField, 0, false);
     }
 
-    /** @param isOfSome leaves out the records where the field is 0. */
+    /** @param excludesZeros true: records whose field is 0 are excluded. */
     public SortedIndex(
-        final Slab slab, final Field field, final Field idField, final long sign, final boolean isOfSome)
+        final Slab slab, final Field field, final Field idField, final long sign, final boolean excludesZeros)
     {
         this.slab = slab;
         this.field = field;
         this.idField = idField;
         this.sign = sign;
-        this.isOfSome = isOfSome;
+        this.excludesZeros = excludesZeros;
     }
 
-    /** Ordered by the word that begins with this field: by its upper half, then by its lower one, as {@link Pair}s. */
+    /** Creates an index over the word that begins with a field: sorted by its upper half, then by its lower half. */
     public static SortedIndex ofPairs(final Slab slab, final Field lower, final Field idField)
     {
         final Field word = new Field(lower.name(), lower.offset(), Long.BYTES);
-        return new SortedIndex(slab, word, idField, Pair.SIGN, false);
+        return new SortedIndex(slab, word, idField, PackedPair.SIGN, false);
     }
 
-    /** Are all records with a number from low to high in here? */
+    /** True if the index contains all records with numbers in a range. */
     public boolean covers(final long low, final long high)
     {
-        return !isOfSome || low > 0 || high < 0;
+        return !excludesZeros || low > 0 || high < 0;
     }
 
-    boolean isLeftOut(final int slot)
+    boolean isExcluded(final int slot)
     {
-        return isOfSome && slab.get(slot, field) == 0;
+        return excludesZeros && slab.get(slot, field) == 0;
     }
 
-    /** Records. */
+    /** Returns the number of records in the index. */
     public int count()
     {
         return count;
     }
 
-    /** Records whose number is from low to high, both included. */
+    /** Returns the number of records in a range, both ends included. */
     public int count(final long low, final long high)
     {
         return low > high ? 0 : rank(high, Long.MAX_VALUE) - rank(low, Long.MIN_VALUE);
     }
 
-    /** The number that this index orders by, of a record. */
+    /** Returns the number by which a record is sorted. */
     public long valueOf(final int slot)
     {
         return slab.get(slot, field) ^ sign;
@@ -95,7 +95,7 @@ public final class SortedIndex implements Index
     @Override
     public void link(final int slot)
     {
-        if (isLeftOut(slot))
+        if (isExcluded(slot))
         {
             return;
         }
@@ -115,7 +115,7 @@ public final class SortedIndex implements Index
             {
                 if (level == 1)
                 {
-                    makeRoom(node, at, isBehindAll(child, value, id));
+                    makeRoom(node, at, isAfterAll(child, value, id));
                 }
                 else
                 {
@@ -133,7 +133,7 @@ public final class SortedIndex implements Index
     @Override
     public void unlink(final int slot)
     {
-        if (isLeftOut(slot))
+        if (isExcluded(slot))
         {
             return;
         }
@@ -161,11 +161,11 @@ public final class SortedIndex implements Index
         }
     }
 
-    /** Sorts all records, and makes the tree from below. */
+    /** Sorts all records and builds the tree bottom-up. */
     @Override
     public void rebuild()
     {
-        final SortedFill fill = new SortedFill(this, slab, idField);
+        final RecordSorter fill = new RecordSorter(this, slab, idField);
         build(fill.values(), fill.ids(), fill.slots());
     }
 
@@ -180,7 +180,7 @@ public final class SortedIndex implements Index
         return leaves;
     }
 
-    /** The leaf that a key lies in, or would. */
+    /** Returns the leaf that contains a key, or would contain it. */
     int leafFor(final long value, final long id)
     {
         int node = root;
@@ -255,7 +255,7 @@ public final class SortedIndex implements Index
         height++;
     }
 
-    /** A leaf is full. What only grows at its end, as times do, leaves full leaves behind. */
+    /** Makes room in a full leaf. At the end of the index the leaf stays full, which suits values that only grow. */
     private void makeRoom(final int parent, final int at, final boolean isAtEnd)
     {
         final int leaf = branches.child(parent, at);
@@ -267,12 +267,12 @@ public final class SortedIndex implements Index
         else if (at + 1 < branches.size(parent) && branches.count(parent, at + 1) <= LEAF_SHARED)
         {
             leaves.moveToNext(leaf, (size - branches.count(parent, at + 1)) / 2);
-            border(parent, at);
+            updateBorder(parent, at);
         }
         else if (at > 0 && branches.count(parent, at - 1) <= LEAF_SHARED)
         {
             leaves.moveToPrevious(leaf, (size - branches.count(parent, at - 1)) / 2);
-            border(parent, at - 1);
+            updateBorder(parent, at - 1);
         }
         else
         {
@@ -284,11 +284,11 @@ public final class SortedIndex implements Index
     {
         final int right = leaves.split(branches.child(parent, at), size);
         branches.insert(parent, at + 1, right, 0);
-        border(parent, at);
+        updateBorder(parent, at);
     }
 
-    /** The border between a leaf and the next one moved. The key of the first stays, or a full leaf might be meant. */
-    private void border(final int parent, final int at)
+    /** Updates a parent after entries moved between two leaves. The first leaf's key stays, as a lower bound. */
+    private void updateBorder(final int parent, final int at)
     {
         final int right = branches.child(parent, at + 1);
         branches.count(parent, at, leaves.size(branches.child(parent, at)));
@@ -296,7 +296,7 @@ public final class SortedIndex implements Index
         branches.key(parent, at + 1, leaves.value(right, 0), leaves.id(right, 0));
     }
 
-    private boolean isBehindAll(final int leaf, final long value, final long id)
+    private boolean isAfterAll(final int leaf, final long value, final long id)
     {
         return leaves.next(leaf) == SortedLeaves.NONE && leaves.indexOf(leaf, value, id) == leaves.size(leaf);
     }
@@ -310,7 +310,7 @@ public final class SortedIndex implements Index
         branches.key(parent, at + 1, branches.value(right, 0), branches.id(right, 0));
     }
 
-    /** A leaf is small: join it with a neighbour under the same branch, or drop it once it is empty. */
+    /** Merges a small leaf with a neighbour under the same branch, or removes an empty one. */
     private void shrink(final int leaf, final int depth)
     {
         final int parent = path[depth];
@@ -339,7 +339,7 @@ public final class SortedIndex implements Index
     {
         final int parent = path[depth];
         final int left = branches.child(parent, at);
-        leaves.swallowNext(left);
+        leaves.mergeNext(left);
         branches.count(parent, at, leaves.size(left));
         removeChild(depth, at + 1);
     }

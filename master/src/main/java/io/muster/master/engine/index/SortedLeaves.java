@@ -1,16 +1,16 @@
 package io.muster.master.engine.index;
 
-import io.muster.master.engine.slab.Pages;
+import io.muster.master.engine.slab.PagePool;
 import org.agrona.UnsafeApi;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * The lowest level of a sorted index: leaves of slots in order, each with its value and id, in pages outside the heap.
- * The leaves are chained in both directions.
+ * The leaves of a sorted index, in pages outside the heap. Each has sorted entries: slot, value and id. The leaves form
+ * a doubly linked list.
  */
 final class SortedLeaves
 {
-    static final int NONE = Pages.NONE;
+    static final int NONE = PagePool.NONE;
     static final int ENTRIES_MAX = 62;
 
     private static final int IDS_AT = ENTRIES_MAX * Long.BYTES;
@@ -20,9 +20,9 @@ final class SortedLeaves
     private static final int PREVIOUS_AT = NEXT_AT + Integer.BYTES;
     private static final int PAGE_BYTES = 1280;
 
-    private final Pages pages = new Pages(PAGE_BYTES);
+    private final PagePool pages = new PagePool(PAGE_BYTES);
 
-    /** An empty leaf that is in no chain. */
+    /** Allocates an empty leaf that is not linked to others. */
     int allocate()
     {
         final int leaf = pages.allocate();
@@ -51,7 +51,7 @@ final class SortedLeaves
         return UnsafeApi.getLong(pages.address(leaf) + IDS_AT + (long)at * Long.BYTES);
     }
 
-    /** Where a key lies in a leaf, or would: the number of entries below it. */
+    /** Returns the index at which a key is, or would be inserted: the number of lower entries. */
     int indexOf(final int leaf, final long value, final long id)
     {
         final long values = pages.address(leaf);
@@ -104,7 +104,7 @@ final class SortedLeaves
         putInt(leaf, SIZE_AT, size);
     }
 
-    /** Move the entries from an index on into a new leaf, which comes to stand behind this one. */
+    /** Moves the entries from an index on to a new leaf, which follows this one. */
     int split(final int leaf, final int at)
     {
         final int right = allocate();
@@ -116,30 +116,30 @@ final class SortedLeaves
         return right;
     }
 
-    /** Move so many of the last entries to the leaf behind this one. */
+    /** Moves a number of entries from the end to the next leaf. */
     void moveToNext(final int leaf, final int length)
     {
         final int next = next(leaf);
-        final int kept = size(leaf) - length;
+        final int remaining = size(leaf) - length;
         move(next, 0, next, length, size(next));
-        move(leaf, kept, next, 0, length);
+        move(leaf, remaining, next, 0, length);
         putInt(next, SIZE_AT, size(next) + length);
-        putInt(leaf, SIZE_AT, kept);
+        putInt(leaf, SIZE_AT, remaining);
     }
 
-    /** Move so many of the first entries to the leaf before this one. */
+    /** Moves a number of entries from the start to the previous leaf. */
     void moveToPrevious(final int leaf, final int length)
     {
         final int previous = getInt(leaf, PREVIOUS_AT);
-        final int kept = size(leaf) - length;
+        final int remaining = size(leaf) - length;
         move(leaf, 0, previous, size(previous), length);
-        move(leaf, length, leaf, 0, kept);
+        move(leaf, length, leaf, 0, remaining);
         putInt(previous, SIZE_AT, size(previous) + length);
-        putInt(leaf, SIZE_AT, kept);
+        putInt(leaf, SIZE_AT, remaining);
     }
 
-    /** Take all entries of the leaf behind this one, which is freed. */
-    void swallowNext(final int leaf)
+    /** Takes all entries of the next leaf, and frees that leaf. */
+    void mergeNext(final int leaf)
     {
         final int right = next(leaf);
         final int size = size(leaf);
@@ -148,7 +148,7 @@ final class SortedLeaves
         free(right);
     }
 
-    /** Take a leaf out of its chain. */
+    /** Unlinks a leaf and frees it. */
     void free(final int leaf)
     {
         final int next = next(leaf);

@@ -1,31 +1,32 @@
 package io.muster.master.engine.index;
 
 import io.muster.master.engine.slab.Field;
-import io.muster.master.engine.slab.Mix;
+import io.muster.master.engine.slab.Hash64;
 import io.muster.master.engine.slab.Slab;
 import io.muster.master.engine.slab.SlotArray;
 
 /**
- * At most one record for each value of a number that counts up, as ids do. The value 0 is "none", and not indexed.
+ * An index with at most one record for each value of an ascending number, such as an id. The value 0 means "none" and
+ * is not indexed.
  * <p>
- * A value is found in an array; those that stayed when most of their neighbours went are found by their hash.
+ * Most values are in an array. Those that remain after most of their neighbours were removed are in a hash table.
  */
-public final class UniqueIndex implements Index, SlotHash.Keys
+public final class UniqueIndex implements Index, SlotHash.RecordKeys
 {
     private final Slab slab;
     private final Field field;
     private final SlotHash hash = new SlotHash(this);
-    private final SlotArray array = new SlotArray((value, slot) -> hash.add(Mix.of(value), slot));
-    private long sought;
+    private final SlotArray array = new SlotArray((value, slot) -> hash.add(Hash64.of(value), slot));
+    private long searchValue;
 
-    /** An index over a slab without records. */
+    /** Creates an index over an empty slab. */
     public UniqueIndex(final Slab slab, final Field field)
     {
         this.slab = slab;
         this.field = field;
     }
 
-    /** The slot of the record with this value, or {@link Slab#NONE}. */
+    /** Returns the slot of the record with a value, or {@link Slab#NONE}. */
     public int find(final long value)
     {
         final int slot = array.get(value);
@@ -38,7 +39,7 @@ public final class UniqueIndex implements Index, SlotHash.Keys
         final long value = slab.get(slot, field);
         if (value != 0 && !array.put(value, slot))
         {
-            hash.add(Mix.of(value), slot);
+            hash.add(Hash64.of(value), slot);
         }
     }
 
@@ -48,7 +49,7 @@ public final class UniqueIndex implements Index, SlotHash.Keys
         final long value = slab.get(slot, field);
         if (value != 0 && !array.remove(value))
         {
-            hash.remove(Mix.of(value), slot);
+            hash.remove(Hash64.of(value), slot);
         }
     }
 
@@ -59,12 +60,12 @@ public final class UniqueIndex implements Index, SlotHash.Keys
         {
             array.count(slab.get(slot, field));
         }
-        array.counted();
+        array.allocateCounted();
         for (int slot = slab.next(0); slot != Slab.NONE; slot = slab.next(slot + 1))
         {
             array.put(slab.get(slot, field), slot);
         }
-        new SlotHashFill(hash, this, slab).fill();
+        new SlotHashBuilder(hash, this, slab).fill();
     }
 
     @Override
@@ -76,17 +77,17 @@ public final class UniqueIndex implements Index, SlotHash.Keys
     @Override
     public long hashOf(final int slot)
     {
-        return Mix.of(slab.get(slot, field));
+        return Hash64.of(slab.get(slot, field));
     }
 
     @Override
-    public boolean isSought(final int slot)
+    public boolean matches(final int slot)
     {
-        return slab.get(slot, field) == sought;
+        return slab.get(slot, field) == searchValue;
     }
 
     @Override
-    public boolean isKept(final int slot)
+    public boolean isIndexed(final int slot)
     {
         final long value = slab.get(slot, field);
         return value != 0 && array.get(value) == Slab.NONE;
@@ -94,7 +95,7 @@ public final class UniqueIndex implements Index, SlotHash.Keys
 
     private int findSparse(final long value)
     {
-        sought = value;
-        return hash.find(Mix.of(value));
+        searchValue = value;
+        return hash.find(Hash64.of(value));
     }
 }

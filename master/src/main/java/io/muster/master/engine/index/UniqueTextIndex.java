@@ -1,33 +1,33 @@
 package io.muster.master.engine.index;
 
 import io.muster.master.engine.slab.Field;
-import io.muster.master.engine.slab.Mix;
+import io.muster.master.engine.slab.Hash64;
 import io.muster.master.engine.slab.Slab;
 import io.muster.master.engine.slab.TextKey;
 import org.agrona.DirectBuffer;
 
-/** At most one record for each text, compared byte by byte. The empty text is "none", and not indexed. */
-public final class UniqueTextIndex implements Index, SlotHash.Keys
+/** An index with at most one record for each text, compared byte by byte. Empty texts are not indexed. */
+public final class UniqueTextIndex implements Index, SlotHash.RecordKeys
 {
     private final Slab slab;
     private final Field field;
     private long seed;
     private final SlotHash hash = new SlotHash(this);
-    private final long[] sought;
+    private final long[] searchWords;
 
-    /** An index over a slab without records. */
+    /** Creates an index over an empty slab. */
     public UniqueTextIndex(final Slab slab, final Field field)
     {
         this.slab = slab;
         this.field = field;
-        sought = new long[field.bytes() / Long.BYTES];
+        searchWords = new long[field.bytes() / Long.BYTES];
     }
 
     /**
-     * Hash in a way of its own, which a stranger can't guess: so texts whose hashes collide can't be made up. What is
-     * found does not depend on it, and replicas need not have the same.
+     * Sets a secret seed for the hashes, so that an attacker cannot create texts whose hashes collide. Results do not
+     * depend on the seed, and replicas may have different ones.
      *
-     * @throws IllegalStateException once there are records.
+     * @throws IllegalStateException if there are records.
      */
     public void seed(final long newSeed)
     {
@@ -38,7 +38,7 @@ public final class UniqueTextIndex implements Index, SlotHash.Keys
         seed = newSeed;
     }
 
-    /** The slot of the record with this text, or {@link Slab#NONE}; a text longer than the field is in no record. */
+    /** Returns the slot of the record with a text, or {@link Slab#NONE}, as for any text longer than the field. */
     public int find(final DirectBuffer text, final int offset, final int length)
     {
         if (length == 0 || length > field.bytes())
@@ -46,13 +46,13 @@ public final class UniqueTextIndex implements Index, SlotHash.Keys
             return Slab.NONE;
         }
         long code = seed;
-        for (int i = 0; i < sought.length; i++)
+        for (int i = 0; i < searchWords.length; i++)
         {
-            sought[i] = TextKey.word(text, offset + i * Long.BYTES, length - i * Long.BYTES);
-            code = sought[i] == 0 ? code : Mix.of(code, sought[i]);
+            searchWords[i] = TextKey.word(text, offset + i * Long.BYTES, length - i * Long.BYTES);
+            code = searchWords[i] == 0 ? code : Hash64.of(code, searchWords[i]);
         }
         final int likely = hash.likely(code);
-        return likely != Slab.NONE && isSought(likely) ? likely : hash.find(code);
+        return likely != Slab.NONE && matches(likely) ? likely : hash.find(code);
     }
 
     @Override
@@ -76,7 +76,7 @@ public final class UniqueTextIndex implements Index, SlotHash.Keys
     @Override
     public void rebuild()
     {
-        new SlotHashFill(hash, this, slab).fill();
+        new SlotHashBuilder(hash, this, slab).fill();
     }
 
     @Override
@@ -89,20 +89,20 @@ public final class UniqueTextIndex implements Index, SlotHash.Keys
     public long hashOf(final int slot)
     {
         long code = seed;
-        for (int i = 0; i < sought.length; i++)
+        for (int i = 0; i < searchWords.length; i++)
         {
             final long word = slab.getLong(slot, field.offset() + i * Long.BYTES);
-            code = word == 0 ? code : Mix.of(code, word);
+            code = word == 0 ? code : Hash64.of(code, word);
         }
         return code;
     }
 
     @Override
-    public boolean isSought(final int slot)
+    public boolean matches(final int slot)
     {
-        for (int i = 0; i < sought.length; i++)
+        for (int i = 0; i < searchWords.length; i++)
         {
-            if (slab.getLong(slot, field.offset() + i * Long.BYTES) != sought[i])
+            if (slab.getLong(slot, field.offset() + i * Long.BYTES) != searchWords[i])
             {
                 return false;
             }
@@ -111,7 +111,7 @@ public final class UniqueTextIndex implements Index, SlotHash.Keys
     }
 
     @Override
-    public boolean isKept(final int slot)
+    public boolean isIndexed(final int slot)
     {
         return slab.getLong(slot, field.offset()) != 0;
     }

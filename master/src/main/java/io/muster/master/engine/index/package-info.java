@@ -1,7 +1,7 @@
 /**
- * What finds the records of a slab: by a unique number or text, by a group, in an order, by tags.
+ * Indexes of a slab's records: by a unique number or text, by groups, by order, by tags.
  * <p>
- * Owned by the master's log thread. Indexes hold slots, never objects, and never decide an order that replicas could
- * see differently: hashes are asked, not walked.
+ * The engine's thread owns them. Indexes contain slots, never objects. Hash tables are never iterated, so their order,
+ * which may differ between replicas, has no effect.
  */
 package io.muster.master.engine.index;

@@ -7,37 +7,38 @@ import org.agrona.concurrent.UnsafeBuffer;
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
 /**
- * A running hash over words and bytes, in order. Sixteen bytes a step: multiply to 128 bits, fold to 64.
+ * A running hash over words and bytes, in order. Each step takes sixteen bytes: it multiplies to 128 bits and folds
+ * them to 64.
  * <p>
- * Every bit of what was before and of what is added has a say in many bits of what comes out, so that two differences
- * do not undo each other but by chance. It finds accidents, not attacks: replicas trust each other.
+ * Every input bit affects many output bits, so two differences cancel only by chance. The hash detects accidents, not
+ * attacks: replicas trust each other.
  */
 public final class Digest
 {
     private static final long START = 0x6D75_7374_6572_2D31L;
     private static final long FACTOR = 0x9E37_79B9_7F4A_7C15L;
 
-    /** The header's last two bytes. */
+    /** Mask of the schema version: the last two bytes of a message header. */
     private static final long VERSION = 0xFFFFL << Byte.SIZE * MessageHeaderDecoder.versionEncodingOffset();
 
     private final UnsafeBuffer small = new UnsafeBuffer(new byte[2 * Long.BYTES]);
     private long value = START;
 
-    /** Add one word. */
+    /** Adds one word. */
     public void add(final long word)
     {
         value = step(value, word);
     }
 
-    /** Add bytes, and how many they are. */
+    /** Adds bytes and their number. */
     public void add(final DirectBuffer buffer, final int offset, final int length)
     {
         add(buffer, offset, length, -1L);
     }
 
     /**
-     * Add a message without its schema's version: the build says which that is, and not the log, so that replicas of
-     * two builds agree on what they say while it is the same.
+     * Adds a message without its schema version. The version depends on the build, not on the log, so replicas with two
+     * builds still agree on equal messages.
      */
     public void addMessage(final DirectBuffer message, final int offset, final int length)
     {
@@ -83,7 +84,7 @@ public final class Digest
         value = hash;
     }
 
-    /** Up to seven bytes are left. Reading some twice is quicker than reading each alone. */
+    /** Returns the last one to seven bytes. Reading some of them twice is faster than reading each byte. */
     private static long lastWord(final DirectBuffer buffer, final int offset, final int index, final int end)
     {
         if (end - offset >= Long.BYTES)
@@ -98,13 +99,13 @@ public final class Digest
         return word;
     }
 
-    /** Of everything added so far. */
+    /** Returns the hash of everything added so far. */
     public long value()
     {
         return value;
     }
 
-    /** Go on from a value that another digest had. */
+    /** Continues from the value of another digest. */
     public void restore(final long snapshotValue)
     {
         value = snapshotValue;

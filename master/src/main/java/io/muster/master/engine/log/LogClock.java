@@ -1,12 +1,12 @@
 package io.muster.master.engine.log;
 
 /**
- * The engine's only clock: it advances by the differences between successive timestamps of the log.
+ * The engine's only clock. It advances by the differences between successive timestamps of the log.
  * <p>
- * Timestamps are the leader's wall clock, which may be wrong, and another leader's is another clock. So a difference
- * counts only if it is one that a running leader produces, from 0 to silenceMaxMs. Any other difference is a change of
- * clocks or an outage of the master, and counts as one tick: leases and grace times neither expire at once after a jump
- * ahead, nor stand still for as long as an earlier leader's clock was ahead.
+ * Timestamps come from the leader's wall clock, which may be wrong and which changes with the leader. A difference
+ * therefore counts in full only if a running leader can produce it, from 0 to silenceMaxMs. Any other difference is a
+ * change of clocks or an outage of the master, and counts as one tick. Thus leases and grace times do not expire after
+ * a jump ahead, and do not stop while a new leader's clock is behind the previous one.
  */
 public final class LogClock
 {
@@ -17,13 +17,13 @@ public final class LogClock
     private long timestampMs;
     private long nowMs;
 
-    /** @param silenceMaxMs the greatest difference between two entries that counts in full. */
+    /** @param silenceMaxMs the longest difference that counts in full. */
     public LogClock(final long silenceMaxMs)
     {
         this.silenceMaxMs = silenceMaxMs;
     }
 
-    /** Sets the greatest difference between two entries that counts in full, in milliseconds. */
+    /** Sets the longest difference that counts in full, in milliseconds. */
     public void silenceMax(final long newSilenceMaxMs)
     {
         silenceMaxMs = newSilenceMaxMs;
@@ -36,25 +36,25 @@ public final class LogClock
         timestampMs = entryTimestampMs;
     }
 
-    /** Returns the time that counts for a difference between two successive timestamps, in milliseconds. */
+    /** Returns the time to count for a difference between two successive timestamps, in milliseconds. */
     public static long countedMs(final long differenceMs, final long silenceMaxMs)
     {
         return differenceMs >= 0 && differenceMs <= silenceMaxMs ? differenceMs : Math.min(TICK_MS, silenceMaxMs);
     }
 
-    /** Milliseconds that have counted since the log began. */
+    /** Returns the time counted since the log began, in milliseconds. */
     public long nowMs()
     {
         return nowMs;
     }
 
-    /** The timestamp of the last entry of the log. */
+    /** Returns the timestamp of the last entry of the log. */
     public long timestampMs()
     {
         return timestampMs;
     }
 
-    /** As a snapshot has it. */
+    /** Restores the clock from a snapshot. */
     public void restore(final long snapshotTimestampMs, final long snapshotNowMs)
     {
         timestampMs = snapshotTimestampMs;

@@ -1,5 +1,5 @@
 /**
- * What the engine takes from the log as a whole: its time, and a digest of it.
- * Owned by the engine's thread. Never reads a clock.
+ * The engine's clock, its digest and its refusal counts. The engine's thread owns them. The clock never reads the
+ * system's time.
  */
 package io.muster.master.engine.log;

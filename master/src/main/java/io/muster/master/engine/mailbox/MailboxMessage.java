@@ -2,13 +2,13 @@ package io.muster.master.engine.mailbox;
 
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** A message for a player on its way into or out of a mailbox. Used again and again. */
+/** A message for a player, on its way into or out of a mailbox. Objects are reused. */
 public final class MailboxMessage
 {
     /** Longest message, header included, in bytes. */
     public static final int BYTES_MAX = 960;
 
-    /** The topic of messages that are delivered in any case, each in order. */
+    /** The topic of messages that are all delivered, in order. */
     public static final int ORDERED = 0;
 
     private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[BYTES_MAX]);
@@ -21,8 +21,8 @@ public final class MailboxMessage
      * Sets everything but the bytes, which are in {@link #buffer}.
      *
      * @param number  the event number of the message.
-     * @param request the request that it answers, or 0.
-     * @param about   {@link #ORDERED}, or a topic of which only the newest message is kept.
+     * @param request the request that it replies to, or 0.
+     * @param about   {@link #ORDERED}, or a topic of which only the newest message is stored.
      * @param bytes   of the message, header included.
      */
     public void set(final long number, final long request, final int about, final int bytes)
@@ -45,7 +45,7 @@ public final class MailboxMessage
         return eventSeq;
     }
 
-    /** Returns the request that this answers, or 0. */
+    /** Returns the request that this replies to, or 0. */
     public long requestSeq()
     {
         return requestSeq;

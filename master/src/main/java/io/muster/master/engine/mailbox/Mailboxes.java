@@ -2,7 +2,7 @@ package io.muster.master.engine.mailbox;
 
 import io.muster.codecs.MailboxRecordDecoder;
 import io.muster.master.engine.index.GroupIndex;
-import io.muster.master.engine.index.Indexed;
+import io.muster.master.engine.index.IndexDefinition;
 import io.muster.master.engine.slab.Field;
 import io.muster.master.engine.slab.Slab;
 import io.muster.master.engine.table.Table;
@@ -10,28 +10,28 @@ import io.muster.master.engine.table.TableDefinition;
 import io.muster.master.engine.table.Tables;
 
 /**
- * The mailboxes of all users: for each user the messages that it has not received yet, in the order of their event
- * numbers. A user without such a message takes no memory here.
+ * The mailboxes of all users: the messages that each user has not received, in the order of their event numbers. An
+ * empty mailbox takes no memory.
  * <p>
- * A message takes a record for each 64 bytes. Its records follow each other in the group of the user; the first one is
- * how a message is known to callers.
+ * A message takes one record for each 64 bytes. Its records are consecutive in the user's group, and the first one
+ * identifies the message.
  */
 public final class Mailboxes
 {
     /** No message. */
     public static final int NONE = Slab.NONE;
 
-    /** Most records of one user: 4 KiB of messages. */
+    /** Maximum number of records of one user: 4 KiB of messages. */
     public static final int RECORDS_PER_USER_MAX = 64;
 
-    /** Records that a user may have while the mailboxes of all users are more than half full. */
+    /** Records that each user may have even if the mailboxes of all users are more than half full. */
     public static final int RECORDS_PER_USER_MIN = 4;
 
     private static final TableDefinition MAILBOXES =
         new TableDefinition("mailboxes", MailboxRecordDecoder.TEMPLATE_ID, MailboxRecordDecoder.BLOCK_LENGTH);
     private static final Field ID = MAILBOXES.id("id", MailboxRecordDecoder.recordIdEncodingOffset(), Long.BYTES);
     private static final Field USER = MAILBOXES.number(
-        "user", MailboxRecordDecoder.userIdEncodingOffset(), Long.BYTES, Indexed.Kind.GROUP);
+        "user", MailboxRecordDecoder.userIdEncodingOffset(), Long.BYTES, IndexDefinition.Kind.GROUP);
     private static final Field EVENT_SEQ =
         MAILBOXES.number("event-seq", MailboxRecordDecoder.eventSeqEncodingOffset(), Long.BYTES);
     private static final Field REQUEST_SEQ =
@@ -47,35 +47,51 @@ public final class Mailboxes
     private final Slab slab;
     private final GroupIndex byUser;
 
-    /** @param recordsMax of all users together. */
+    /** @param recordsMax limit for all users together. */
     public Mailboxes(final Tables tables, final int recordsMax)
     {
         table = tables.add(MAILBOXES, recordsMax);
         slab = table.slab();
-        byUser = (GroupIndex)table.index(Indexed.Kind.GROUP, USER);
+        byUser = (GroupIndex)table.index(IndexDefinition.Kind.GROUP, USER);
     }
 
-    /** Changes how many records fit, of all users together. */
+    /** Changes the limit for all users together. */
     public void limit(final int recordsMax)
     {
         slab.limit(recordsMax);
     }
 
-    /**
-     * Adds a message behind the others of the user.
-     *
-     * A user with many messages takes room from itself only: it may use the first half of what all users have together,
-     * and the second half is for users with few.
-     *
-     * @return false, and nothing is changed, when the user has no room left or there is none in all.
-     */
-    public boolean add(final long userId, final MailboxMessage message)
+    /** Returns the number of records that a message takes. */
+    public static int recordsOf(final MailboxMessage message)
     {
-        final int records = (message.length() + PART.bytes() - 1) / PART.bytes();
-        if (!hasRoom(byUser.count(userId) + records, slab.count() + records))
-        {
-            return false;
-        }
+        return recordsOf(message.length());
+    }
+
+    /** Returns the number of records that a message of a length in bytes takes. */
+    public static int recordsOf(final int length)
+    {
+        return (length + PART.bytes() - 1) / PART.bytes();
+    }
+
+    /**
+     * True if there is room for a message.
+     *
+     * Users with many messages share the first half of the records, so they cannot take the room of others. The second
+     * half is reserved for users with few messages.
+     *
+     * @param recordsOfUser the records of the user, with the new message.
+     * @param recordsOfAll  the records of all users, with the new message.
+     */
+    public boolean hasRoom(final int recordsOfUser, final int recordsOfAll)
+    {
+        return recordsOfUser <= RECORDS_PER_USER_MIN ?
+            recordsOfAll <= slab.recordsMax() :
+            recordsOfUser <= RECORDS_PER_USER_MAX && recordsOfAll <= slab.recordsMax() / 2;
+    }
+
+    /** Adds a message at the end of a user's mailbox, for which {@link #hasRoom}. */
+    public void add(final long userId, final MailboxMessage message)
+    {
         for (int at = 0; at < message.length(); at += PART.bytes())
         {
             final int record = table.allocate();
@@ -88,14 +104,6 @@ public final class Mailboxes
             slab.putText(record, PART, message.buffer(), at, Math.min(PART.bytes(), message.length() - at));
             table.link(record);
         }
-        return true;
-    }
-
-    private boolean hasRoom(final int recordsOfUser, final int recordsOfAll)
-    {
-        return recordsOfUser <= RECORDS_PER_USER_MIN ?
-            recordsOfAll <= slab.recordsMax() :
-            recordsOfUser <= RECORDS_PER_USER_MAX && recordsOfAll <= slab.recordsMax() / 2;
     }
 
     /** Removes every message up to an event number. */
@@ -156,8 +164,8 @@ public final class Mailboxes
         return record;
     }
 
-    /** Returns the message that answers a request, or {@link #NONE}. */
-    public int answerTo(final long userId, final long requestSeq)
+    /** Returns the reply to a request, or {@link #NONE}. */
+    public int replyTo(final long userId, final long requestSeq)
     {
         int message = first(userId);
         while (message != NONE && slab.get(message, REQUEST_SEQ) != requestSeq)
@@ -167,14 +175,14 @@ public final class Mailboxes
         return message;
     }
 
-    /** Returns the event number of the latest answer that has so many answers after it, or 0. */
-    public long answerSeqBefore(final long userId, final int laterAnswers)
+    /** Returns the event number of the latest reply that is followed by a number of others, or 0. */
+    public long replySeqBefore(final long userId, final int laterReplies)
     {
-        int left = answers(userId) - laterAnswers;
+        int left = replies(userId) - laterReplies;
         long eventSeq = 0;
         for (int message = first(userId); left > 0; message = next(message))
         {
-            if (isAnswer(message))
+            if (isReply(message))
             {
                 eventSeq = eventSeq(message);
                 left--;
@@ -183,17 +191,17 @@ public final class Mailboxes
         return eventSeq;
     }
 
-    private int answers(final long userId)
+    private int replies(final long userId)
     {
-        int answers = 0;
+        int replies = 0;
         for (int message = first(userId); message != NONE; message = next(message))
         {
-            answers += isAnswer(message) ? 1 : 0;
+            replies += isReply(message) ? 1 : 0;
         }
-        return answers;
+        return replies;
     }
 
-    private boolean isAnswer(final int message)
+    private boolean isReply(final int message)
     {
         return slab.get(message, REQUEST_SEQ) != 0;
     }

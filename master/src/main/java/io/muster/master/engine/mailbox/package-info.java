@@ -1,5 +1,5 @@
 /**
- * Messages that users have not received yet. A mailbox is replicated state: digest, snapshots and differences cover it.
- * Owned by the engine's thread. Never knows the meaning of a message.
+ * Messages that users have not received yet. Mailboxes are replicated state, so the digest and snapshots include them.
+ * The engine's thread owns them. Nothing here interprets a message.
  */
 package io.muster.master.engine.mailbox;

@@ -6,9 +6,11 @@ import org.agrona.concurrent.UnsafeBuffer;
 /**
  * The events that one node has not acknowledged, in order, numbered from 1 in each incarnation.
  * <p>
- * Replicated state, and so is the moment at which it is full: that depends only on the events kept, never on where in
- * the ring they lie, which a replica restored from a snapshot would not know. The ring is longer than its limit by one
- * event, which is the most that wrapping can waste, so what is within the limit always fits.
+ * An outbox is replicated state, and so is the moment at which it is full. That moment depends only on the stored
+ * events, not on their offsets in the ring, which a restored replica would not know. The ring grows with its contents.
+ * Its size is at most the limit and the longest event, because wrapping can waste almost that much.
+ * <p>
+ * Events that free something at the node are stored beyond the limit. Then the ring shrinks again once it is empty.
  */
 public final class Outbox
 {
@@ -20,9 +22,11 @@ public final class Outbox
     static final int APPLIED_OFFSET = 16;
     static final int MESSAGE_OFFSET = 24;
 
-    /** Stands where a record would, when the next record is at the start of the ring. */
+    /** A marker in place of a record: the next record is at the start of the ring. */
     private static final int WRAPPED = -1;
     private static final int ALIGNMENT = 8;
+    private static final int CAPACITY_MIN = 64 * 1024;
+    private static final int EXCEEDED_BYTES_MAX = 1 << 29;
 
     private int bytesMax;
     private int capacity;
@@ -34,28 +38,35 @@ public final class Outbox
     private int bytes;
     private long epoch;
 
-    /** @param bytesMax of all events kept, each counted with 24 bytes of its own and rounded up to 8. */
+    /** @param bytesMax limit of all stored events, each with 24 bytes of overhead and rounded up to 8. */
     public Outbox(final int bytesMax)
     {
         this.bytesMax = bytesMax;
-        capacity = bytesMax + recordBytes(MESSAGE_BYTES_MAX);
+        capacity = CAPACITY_MIN;
         ring = new UnsafeBuffer(new byte[capacity]);
         startAfter(0);
     }
 
-    /** Changes the limit. Events that are kept already stay, even if they are more. */
+    /** Changes the limit. Events that are already stored stay, even beyond it. */
     public void limit(final int newBytesMax)
     {
         bytesMax = newBytesMax;
-        final int neededCapacity = newBytesMax + recordBytes(MESSAGE_BYTES_MAX);
-        if (neededCapacity > capacity)
-        {
-            moveTo(new UnsafeBuffer(new byte[neededCapacity]));
-        }
     }
 
-    private void moveTo(final UnsafeBuffer larger)
+    /** True if the next record fits behind the latest one, or at the start of the ring. */
+    private boolean hasRoomFor(final int recordBytes)
     {
+        final boolean isWrapped = bytes > 0 && tail <= head;
+        return isWrapped ? recordBytes <= head - tail : recordBytes <= Math.max(capacity - tail, head);
+    }
+
+    /** Doubles the ring, up to the largest size that it can need for events within the limit. */
+    private void grow()
+    {
+        final long limitedCapacity = limitedCapacity();
+        final int grown = Math.toIntExact(
+            capacity < limitedCapacity ? Math.min(2L * capacity, limitedCapacity) : 2L * capacity);
+        final UnsafeBuffer larger = new UnsafeBuffer(new byte[grown]);
         int from = head;
         int to = 0;
         for (long seq = firstSeq; seq <= lastSeq; seq++)
@@ -67,27 +78,44 @@ public final class Outbox
             to += recordBytes;
         }
         ring = larger;
-        capacity = larger.capacity();
+        capacity = grown;
         head = 0;
         tail = to;
         epoch++;
     }
 
-    /** Drop everything; the next event follows the given one. */
+    private long limitedCapacity()
+    {
+        return Math.max(CAPACITY_MIN, (long)align(bytesMax) + recordBytes(MESSAGE_BYTES_MAX));
+    }
+
+    /** Removes all events. The next event follows the given number. */
     public void startAfter(final long eventSeq)
     {
         firstSeq = eventSeq + 1;
         lastSeq = eventSeq;
-        head = 0;
-        tail = 0;
         bytes = 0;
         epoch++;
+        restartRing();
+    }
+
+    /** Starting over at 0 keeps the outbox of a node that acknowledges promptly within a few cache lines. */
+    private void restartRing()
+    {
+        head = 0;
+        tail = 0;
+        if (capacity > limitedCapacity())
+        {
+            capacity = CAPACITY_MIN;
+            ring = new UnsafeBuffer(new byte[capacity]);
+            epoch++;
+        }
     }
 
     /**
-     * Append a message as the next event.
+     * Appends a message as the next event.
      *
-     * @return false, and nothing is changed, when it does not fit within the limit.
+     * @return false if it exceeds the limit; then nothing is changed.
      */
     public boolean append(
         final long position,
@@ -96,28 +124,57 @@ public final class Outbox
         final int offset,
         final int length)
     {
-        final int recordBytes = recordBytes(length);
+        final boolean isWithinLimit = bytes + recordBytes(length) <= bytesMax;
+        if (isWithinLimit)
+        {
+            appendRequired(position, appliedCommandSeq, message, offset, length);
+        }
+        return isWithinLimit;
+    }
+
+    /** Appends a message as the next event, even beyond the limit. */
+    public void appendRequired(
+        final long position,
+        final long appliedCommandSeq,
+        final DirectBuffer message,
+        final int offset,
+        final int length)
+    {
         if (length > MESSAGE_BYTES_MAX)
         {
             throw new IllegalArgumentException("an event of " + length + " bytes");
         }
-        if (bytes + recordBytes > bytesMax)
-        {
-            return false;
-        }
 
-        final int index = roomFor(recordBytes);
+        final int recordBytes = recordBytes(length);
+        while (!hasRoomFor(recordBytes))
+        {
+            grow();
+        }
+        final int index = reserve(recordBytes);
         ring.putInt(index + LENGTH_OFFSET, length);
         ring.putLong(index + POSITION_OFFSET, position);
         ring.putLong(index + APPLIED_OFFSET, appliedCommandSeq);
-        ring.putBytes(index + MESSAGE_OFFSET, message, offset, length);
+        copy(message, offset, index + MESSAGE_OFFSET, length);
         tail = index + recordBytes;
         bytes += recordBytes;
         lastSeq++;
-        return true;
     }
 
-    private int roomFor(final int recordBytes)
+    /** Copies a message by words: most are so short that a call of copyMemory costs more than the copy. */
+    private void copy(final DirectBuffer message, final int offset, final int index, final int length)
+    {
+        final int words = length & -Long.BYTES;
+        for (int at = 0; at < words; at += Long.BYTES)
+        {
+            ring.putLong(index + at, message.getLong(offset + at));
+        }
+        for (int at = words; at < length; at++)
+        {
+            ring.putByte(index + at, message.getByte(offset + at));
+        }
+    }
+
+    private int reserve(final int recordBytes)
     {
         if (recordBytes <= capacity - tail)
         {
@@ -130,7 +187,7 @@ public final class Outbox
         return 0;
     }
 
-    /** Forget every event up to one that the node has taken. Numbers that were never given out change nothing. */
+    /** Removes every event up to an acknowledged one. A number that was never assigned changes nothing. */
     public void trim(final long ackedEventSeq)
     {
         if (ackedEventSeq > lastSeq)
@@ -147,37 +204,47 @@ public final class Outbox
         }
         if (bytes == 0)
         {
-            // Starting over keeps a node that acknowledges promptly within a few cache lines.
-            head = 0;
-            tail = 0;
+            restartRing();
         }
     }
 
-    /** Number of the first event kept; one more than {@link #lastSeq()} when there is none. */
+    /** Returns the number of the first stored event, or {@link #lastSeq()} + 1 if there is none. */
     public long firstSeq()
     {
         return firstSeq;
     }
 
-    /** Number of the latest event, kept or not; 0 before the first one. */
+    /** Returns the number of the latest event, stored or not; 0 before the first one. */
     public long lastSeq()
     {
         return lastSeq;
     }
 
-    /** Whether the node has acknowledged everything. */
+    /** True if the node has acknowledged every event. */
     public boolean isEmpty()
     {
         return firstSeq > lastSeq;
     }
 
-    /** Bytes that count towards the limit. */
+    /** True while events beyond the limit may be stored: the ring cannot be larger than an array. */
+    public boolean mayExceedLimit()
+    {
+        return bytes < EXCEEDED_BYTES_MAX;
+    }
+
+    /** True if more than half of the limit is in use. */
+    public boolean isHalfFull()
+    {
+        return bytes > bytesMax / 2;
+    }
+
+    /** Returns the bytes that count towards the limit. */
     public int bytes()
     {
         return bytes;
     }
 
-    /** Changes when the outbox is restarted or moved, which makes a reader's place in it void. */
+    /** Returns a number that changes when the outbox is reset or moved, which invalidates the offsets of readers. */
     long epoch()
     {
         return epoch;
@@ -193,7 +260,7 @@ public final class Outbox
         return ring;
     }
 
-    /** Where the record that would be at an index really is. */
+    /** Returns the offset of a record, which may have wrapped to the start of the ring. */
     int recordAt(final int index)
     {
         return index == capacity || ring.getInt(index + LENGTH_OFFSET) == WRAPPED ? 0 : index;
@@ -201,6 +268,11 @@ public final class Outbox
 
     static int recordBytes(final int messageBytes)
     {
-        return (MESSAGE_OFFSET + messageBytes + ALIGNMENT - 1) & -ALIGNMENT;
+        return align(MESSAGE_OFFSET + messageBytes);
+    }
+
+    private static int align(final int bytes)
+    {
+        return (bytes + ALIGNMENT - 1) & -ALIGNMENT;
     }
 }

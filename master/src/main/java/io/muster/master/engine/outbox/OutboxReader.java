@@ -3,9 +3,9 @@ package io.muster.master.engine.outbox;
 import org.agrona.DirectBuffer;
 
 /**
- * A place in an outbox: stands on one event, or behind the last. Reads only, so it is no part of the replicated state.
+ * A cursor in an outbox: at an event, or after the last one. It only reads, so it is not replicated state.
  * <p>
- * Events that are trimmed under the reader are skipped. When the outbox starts anew the reader goes to its first event.
+ * Events that are removed under the cursor are skipped. When the outbox is reset, the cursor moves to its first event.
  */
 public final class OutboxReader
 {
@@ -14,24 +14,26 @@ public final class OutboxReader
     private long eventSeq;
     private int index;
 
-    /** A reader that stands on the first event kept. */
+    /** Creates a reader at the first stored event. */
     public OutboxReader(final Outbox outbox)
     {
         this.outbox = outbox;
     }
 
-    /** Go to an event, or to the first one kept when that is gone, or behind the last one when it is not there yet. */
-    public void seek(final long wantedSeq)
+    /**
+     * Moves to an event. If it was removed, moves to the first stored one; if it does not exist yet, after the last.
+     */
+    public void seek(final long seq)
     {
         toFirst();
-        while (eventSeq < wantedSeq && eventSeq <= outbox.lastSeq())
+        while (eventSeq < seq && eventSeq <= outbox.lastSeq())
         {
             step();
         }
     }
 
-    /** Whether there is an event here. To be asked before each of the following, which are about that event. */
-    public boolean isOnEvent()
+    /** True if there is an event at the cursor. Call it before each of the methods that read the event. */
+    public boolean hasEvent()
     {
         if (epoch != outbox.epoch() || eventSeq <= outbox.firstSeq())
         {
@@ -45,43 +47,43 @@ public final class OutboxReader
         return true;
     }
 
-    /** Go on to the next event, if {@link #isOnEvent()}. */
+    /** Moves to the next event, if {@link #hasEvent()}. */
     public void advance()
     {
         step();
     }
 
-    /** Number of the event. */
+    /** Returns the number of the event. */
     public long eventSeq()
     {
         return eventSeq;
     }
 
-    /** Of the log, when the event was said. */
+    /** Returns the log position at which the event was written. */
     public long position()
     {
         return outbox.ring().getLong(index + Outbox.POSITION_OFFSET);
     }
 
-    /** The node's commands that were applied when the event was said. */
+    /** Returns the node's last command that was applied when the event was written. */
     public long appliedCommandSeq()
     {
         return outbox.ring().getLong(index + Outbox.APPLIED_OFFSET);
     }
 
-    /** Holds the message, until the engine is given its next command. */
+    /** Returns the buffer with the message, which is valid until the engine applies another entry. */
     public DirectBuffer buffer()
     {
         return outbox.ring();
     }
 
-    /** Where the message begins, header first. */
+    /** Returns the offset of the message, header first. */
     public int offset()
     {
         return index + Outbox.MESSAGE_OFFSET;
     }
 
-    /** Of the message in bytes, at most {@link Outbox#MESSAGE_BYTES_MAX}. */
+    /** Returns the length of the message in bytes, at most {@link Outbox#MESSAGE_BYTES_MAX}. */
     public int length()
     {
         return outbox.ring().getInt(index + Outbox.LENGTH_OFFSET);

@@ -1,5 +1,5 @@
 /**
- * What each node is to be told, until it acknowledges. Written by the engine, read by the sender of events, on the same
- * thread. Never knows what a message means.
+ * The events for each node until the node acknowledges them. The engine writes them, and the event sender reads them on
+ * the same thread. Nothing here interprets a message.
  */
 package io.muster.master.engine.outbox;

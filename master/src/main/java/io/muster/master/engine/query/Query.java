@@ -6,16 +6,15 @@ import io.muster.master.engine.slab.TextKey;
 import org.agrona.DirectBuffer;
 
 /**
- * What is asked of a table: all of some conditions, in an order, up to a limit, after what an earlier page gave.
- * <p>
- * Made once and filled anew for each question.
+ * A query of one table: conditions, an order, a limit, and the key after which an earlier page ended. Objects are
+ * reused.
  */
 public final class Query
 {
-    /** Conditions of one query: eight that an asker may set, and what they imply. */
+    /** Maximum number of conditions: eight of the client, and those that they imply. */
     public static final int CONDITIONS_MAX = 12;
 
-    /** Records of one page. */
+    /** Maximum number of records in a page. */
     public static final int PAGE_MAX = 100;
 
     private static final int TEXT_WORDS_MAX = 8;
@@ -28,7 +27,7 @@ public final class Query
     private long afterValue;
     private long afterKey;
 
-    /** A query without conditions. */
+    /** Creates a query without conditions. */
     public Query()
     {
         for (int i = 0; i < CONDITIONS_MAX; i++)
@@ -38,7 +37,7 @@ public final class Query
         reset();
     }
 
-    /** Forget all conditions; the order is by slot, the limit {@link #PAGE_MAX}. */
+    /** Removes all conditions, and sets slot order and the limit {@link #PAGE_MAX}. */
     public Query reset()
     {
         size = 0;
@@ -48,14 +47,14 @@ public final class Query
         return this;
     }
 
-    /** The number is this one. */
+    /** Requires a number to be equal to a value. */
     public Query equalTo(final Field field, final long value)
     {
         return between(field, value, value);
     }
 
     /**
-     * The number is from low to high, both included.
+     * Requires a number to be in a range, both ends included.
      *
      * @throws IllegalStateException beyond {@link #CONDITIONS_MAX}.
      */
@@ -67,7 +66,7 @@ public final class Query
         return this;
     }
 
-    /** The text is this one. */
+    /** Requires a text to be equal to another one. */
     public Query equalTo(final Field field, final DirectBuffer text, final int offset, final int length)
     {
         final Condition condition = add(Condition.Test.TEXT, field);
@@ -81,21 +80,21 @@ public final class Query
         return this;
     }
 
-    /** All these tags are set. */
+    /** Requires all of these tags. */
     public Query tagged(final Field field, final long tags)
     {
         add(Condition.Test.TAGGED, field).low = tags;
         return this;
     }
 
-    /** In the order of this number, which the table has sorted. */
+    /** Sorts by a number for which the table has a sorted index. */
     public Query orderBy(final Field field)
     {
         order = field;
         return this;
     }
 
-    /** At most so many records, from 1 to {@link #PAGE_MAX}. */
+    /** Sets the maximum number of records, from 1 to {@link #PAGE_MAX}. */
     public Query limit(final int records)
     {
         limit = records;
@@ -103,9 +102,9 @@ public final class Query
     }
 
     /**
-     * Only what comes after a place that {@link Page} gave.
+     * Continues after the last record of an earlier {@link ResultPage}.
      *
-     * @param value of the order's field, or 0 in slot order.
+     * @param value of the sorted field, or 0 in slot order.
      * @param key   the id, or the slot in slot order.
      */
     public Query after(final long value, final long key)
@@ -151,12 +150,12 @@ public final class Query
         return afterKey;
     }
 
-    /** Does a record meet all conditions but one (or -1 for none), which its way here has shown? */
-    boolean isMetBy(final Slab slab, final int slot, final int shown)
+    /** True if a record matches all conditions except one that the access path satisfies (-1 for none). */
+    boolean matches(final Slab slab, final int slot, final int satisfied)
     {
         for (int i = 0; i < size; i++)
         {
-            if (i != shown && !conditions[i].isMetBy(slab, slot))
+            if (i != satisfied && !conditions[i].matches(slab, slot))
             {
                 return false;
             }
@@ -165,24 +164,25 @@ public final class Query
     }
 
     /**
-     * Which of some records meet all conditions but one (or -1 for none): a bit each, from the lowest.
+     * Returns the records that match all conditions except one that the access path satisfies (-1 for none): a bit for
+     * each, from the lowest.
      * <p>
-     * There is no branch by what a record holds. So the processor need not wait for one before it reads the next, and
-     * records that are in no cache cost little more together than one alone.
+     * No branch depends on the content of a record, so the processor loads many records in parallel. Records that are
+     * in no cache together cost little more than one.
      *
      * @param count at most 64.
      */
-    long metBy(final Slab slab, final int[] slots, final int count, final int shown)
+    long matching(final Slab slab, final int[] slots, final int count, final int satisfied)
     {
-        long met = -1L >>> Long.SIZE - count;
+        long matched = -1L >>> Long.SIZE - count;
         for (int i = 0; i < size; i++)
         {
-            if (i != shown)
+            if (i != satisfied)
             {
-                met &= conditions[i].metBy(slab, slots, count);
+                matched &= conditions[i].matching(slab, slots, count);
             }
         }
-        return met;
+        return matched;
     }
 
     private Condition add(final Condition.Test test, final Field field)
@@ -209,39 +209,39 @@ public final class Query
         int textOffset;
         int textLength;
 
-        private long metBy(final Slab slab, final int[] slots, final int count)
+        private long matching(final Slab slab, final int[] slots, final int count)
         {
             if (test == Test.BETWEEN)
             {
                 return between(slab, slots, count);
             }
-            long met = 0;
+            long matched = 0;
             for (int i = 0; i < count; i++)
             {
-                met |= isMetBy(slab, slots[i]) ? 1L << i : 0;
+                matched |= matches(slab, slots[i]) ? 1L << i : 0;
             }
-            return met;
+            return matched;
         }
 
-        /** The sign of a difference tells which number is larger; those that overflow are told by the first sign. */
+        /** Compares by the sign of a difference. If the difference overflows, the sign of the first number decides. */
         private long between(final Slab slab, final int[] slots, final int count)
         {
-            long met = 0;
+            long matched = 0;
             for (int i = 0; i < count; i++)
             {
                 final long value = slab.get(slots[i], field);
-                met |= (~(isBelow(value, low) | isBelow(high, value)) & 1) << i;
+                matched |= (~(isBelow(value, low) | isBelow(high, value)) & 1) << i;
             }
-            return met;
+            return matched;
         }
 
-        /** 1 or 0, without a branch (Hacker's Delight, 2-12). */
+        /** Returns 1 if the first number is lower, otherwise 0, without a branch (Hacker's Delight, 2-12). */
         private static long isBelow(final long one, final long other)
         {
             return (one & ~other | (~(one ^ other) & one - other)) >>> Long.SIZE - 1;
         }
 
-        boolean isMetBy(final Slab slab, final int slot)
+        boolean matches(final Slab slab, final int slot)
         {
             return switch (test)
             {
@@ -267,7 +267,7 @@ public final class Query
             return textLength <= field.bytes();
         }
 
-        /** How a record is looked at. */
+        /** The kind of a condition. */
         enum Test
         {
             BETWEEN,

@@ -1,6 +1,6 @@
 package io.muster.master.engine.query;
 
-import io.muster.master.engine.index.BitsIndex;
+import io.muster.master.engine.index.BitmapIndex;
 import io.muster.master.engine.index.GroupIndex;
 import io.muster.master.engine.index.SortedCursor;
 import io.muster.master.engine.index.SortedIndex;
@@ -8,73 +8,81 @@ import io.muster.master.engine.slab.Slab;
 import io.muster.master.engine.table.Table;
 
 /**
- * Answers queries to one table. Allocates nothing after it was made, and looks at no more than a set number of
- * records a page.
+ * Runs queries of one table. Only the constructor allocates, and each page reads a limited number of records.
  * <p>
- * Pages go on after the last value and key (id, or slot), not at a place in an index: so however many records come
- * and go between two pages, none is shown twice and none that stayed is left out.
+ * A page continues after the last value and key (id or slot) of the previous one, not at an offset. Records that are
+ * added or removed in between therefore neither duplicate nor hide others.
  */
 public final class Search
 {
-    /** Records that one page may look at. */
-    public static final int LOOKS_MAX = 100_000;
+    /** Maximum number of records that are read for a page. */
+    public static final int READS_MAX = 100_000;
 
-    /** Records that are looked at together. */
+    /** Number of records that are read together. */
     private static final int BATCH_MAX = Long.SIZE;
     private static final int BATCH_MIN = 8;
 
     private final Table table;
     private final Slab slab;
-    private final Plan plan;
-    private final Page page = new Page();
+    private final QueryPlan plan;
+    private final ResultPage page = new ResultPage();
     private final SortedCursor cursor = new SortedCursor();
     private final int[] slots = new int[BATCH_MAX];
     private final long[] values = new long[BATCH_MAX];
     private final long[] ids = new long[BATCH_MAX];
     private Query query;
+    private int recordsRead;
 
-    /** Searches of a table. */
+    /** Creates the search for a table. */
     public Search(final Table table)
     {
         this.table = table;
         this.slab = table.slab();
-        plan = new Plan(table);
+        plan = new QueryPlan(table);
     }
 
-    /** How the last query was answered. */
-    public Plan plan()
+    /** Returns the number of records that the last query has read: its cost. */
+    public int recordsRead()
+    {
+        return recordsRead;
+    }
+
+    /** Returns the plan of the last query. */
+    public QueryPlan plan()
     {
         return plan;
     }
 
-    /** How a query would be answered, in a line, for people. */
-    public String explain(final Query asked)
+    /** Describes the plan of a query in one line, for operators. */
+    public String explain(final Query newQuery)
     {
-        return plan.make(asked).explain(asked);
+        return plan.make(newQuery).explain(newQuery);
     }
 
     /**
-     * Answer a query.
+     * Runs a query.
      *
-     * @return the page, which belongs to this search and is valid until the next one; or null when the query would look
-     * at more than {@link #LOOKS_MAX} records before its first answer.
+     * @return the page, which is valid until the next call; or null if the query would read more than
+     *         {@link #READS_MAX} records before its first match.
      */
-    public Page run(final Query asked)
+    public ResultPage run(final Query newQuery)
     {
-        query = asked;
-        page.reset(asked.limit());
-        plan.make(asked);
-        switch (plan.way())
+        query = newQuery;
+        recordsRead = 0;
+        page.reset(newQuery.limit());
+        plan.make(newQuery);
+        switch (plan.accessPath())
         {
             case UNIQUE -> offer(plan.unique().find(condition().low));
             case UNIQUE_TEXT -> offer(plan.uniqueText().find(
                 condition().text, condition().textOffset, condition().textLength));
-            case IN_ORDER -> walkInOrder((SortedIndex)plan.index());
+            case IN_ORDER -> scanInOrder((SortedIndex)plan.index());
             default ->
             {
-                if (query.order() != null || plan.way() == Plan.Way.GROUP || plan.way() == Plan.Way.RANGE)
+                if (query.order() != null || plan.accessPath() == QueryPlan.AccessPath.GROUP ||
+                    plan.accessPath() == QueryPlan.AccessPath.RANGE)
                 {
-                    if (plan.looks() > LOOKS_MAX)
+                    if (plan.readsExpected() > READS_MAX)
                     {
                         return null;
                     }
@@ -82,7 +90,7 @@ public final class Search
                 }
                 else
                 {
-                    walkBySlot();
+                    scanBySlot();
                 }
             }
         }
@@ -92,21 +100,22 @@ public final class Search
 
     private Query.Condition condition()
     {
-        return query.condition(plan.shown());
+        return query.condition(plan.satisfied());
     }
 
-    /** The records come in the order that is asked for: stop when the page is full. */
-    private void walkInOrder(final SortedIndex index)
+    /** Reads records in the requested order, until the page is full. */
+    private void scanInOrder(final SortedIndex index)
     {
         final long after = query.isContinued() ? plan.keyOf(query.afterValue()) : Long.MIN_VALUE;
         cursor.seek(index, Math.max(plan.low(), after),
             query.isContinued() && after >= plan.low() ? query.afterKey() + 1 : Long.MIN_VALUE);
         final int batch = Math.min(BATCH_MAX, BATCH_MIN + query.limit());
-        int count = cursor.take(slots, values, ids, batch, plan.high());
-        for (int looks = count; count > 0; looks += count)
+        int count = cursor.read(slots, values, ids, batch, plan.high());
+        while (count > 0)
         {
-            final int last = appendMet(count);
-            if (page.isFull() || looks >= LOOKS_MAX)
+            recordsRead += count;
+            final int last = appendMatching(count);
+            if (page.isFull() || recordsRead >= READS_MAX)
             {
                 if (last + 1 < count || cursor.slot() != Slab.NONE && cursor.value() <= plan.high())
                 {
@@ -114,16 +123,16 @@ public final class Search
                 }
                 return;
             }
-            count = cursor.take(slots, values, ids, batch, plan.high());
+            count = cursor.read(slots, values, ids, batch, plan.high());
         }
     }
 
-    /** Those of a batch that meet all conditions. Returns the index of the last that was looked at. */
-    private int appendMet(final int count)
+    /** Appends the matching records of a batch. Returns the index of the last record that was checked. */
+    private int appendMatching(final int count)
     {
-        for (long met = query.metBy(slab, slots, count, plan.shown()); met != 0; met &= met - 1)
+        for (long matched = query.matching(slab, slots, count, plan.satisfied()); matched != 0; matched &= matched - 1)
         {
-            final int at = Long.numberOfTrailingZeros(met);
+            final int at = Long.numberOfTrailingZeros(matched);
             page.append(plan.valueOf(values[at]), ids[at], slots[at]);
             if (page.isFull())
             {
@@ -133,18 +142,19 @@ public final class Search
         return count - 1;
     }
 
-    /** The records come by slot, and no other order is asked for: stop when the page is full. */
-    private void walkBySlot()
+    /** Reads records by slot, if no other order is requested, until the page is full. */
+    private void scanBySlot()
     {
         int slot = nextSlot(query.isContinued() ? (int)query.afterKey() + 1 : 0);
-        for (int looks = 1; slot != Slab.NONE; looks++)
+        while (slot != Slab.NONE)
         {
-            if (query.isMetBy(slab, slot, plan.shown()))
+            recordsRead++;
+            if (query.matches(slab, slot, plan.satisfied()))
             {
                 page.append(0, slot, slot);
             }
             final int next = nextSlot(slot + 1);
-            if ((page.isFull() || looks == LOOKS_MAX) && next != Slab.NONE)
+            if ((page.isFull() || recordsRead == READS_MAX) && next != Slab.NONE)
             {
                 page.stopAt(0, slot);
                 return;
@@ -155,13 +165,14 @@ public final class Search
 
     private int nextSlot(final int from)
     {
-        return plan.way() == Plan.Way.TAG ? ((BitsIndex)plan.index()).next(plan.tag(), from) : slab.next(from);
+        return plan.accessPath() == QueryPlan.AccessPath.TAG ? ((BitmapIndex)plan.index()).next(plan.tag(), from) :
+            slab.next(from);
     }
 
-    /** The records come in an order of their own: offer them all. */
+    /** Offers all records of the access path to the page, which sorts them. */
     private void visitAll()
     {
-        switch (plan.way())
+        switch (plan.accessPath())
         {
             case GROUP -> visitGroup((GroupIndex)plan.index());
             case RANGE -> visitRange((SortedIndex)plan.index());
@@ -195,7 +206,8 @@ public final class Search
 
     private void offer(final int slot)
     {
-        if (slot != Slab.NONE && query.isMetBy(slab, slot, plan.shown()))
+        recordsRead++;
+        if (slot != Slab.NONE && query.matches(slab, slot, plan.satisfied()))
         {
             final long value = query.order() == null ? 0 : slab.get(slot, query.order());
             final long key = query.order() == null ? slot : slab.get(slot, table.idField());

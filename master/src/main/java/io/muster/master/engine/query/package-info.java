@@ -1,6 +1,6 @@
 /**
- * Questions to a table: conditions, an order, a limit; answered by the index that leads to the fewest records.
+ * Queries of a table: conditions, an order, a limit. They use the index that leads to the fewest records.
  * <p>
- * Owned by the thread that owns the table. Changes nothing.
+ * The thread that owns the table owns everything here. Nothing is changed.
  */
 package io.muster.master.engine.query;

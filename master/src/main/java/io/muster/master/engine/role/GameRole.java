@@ -6,23 +6,24 @@ import io.muster.master.engine.directory.GameOffer;
 import io.muster.master.engine.directory.InstanceDirectory;
 import io.muster.master.engine.directory.Node;
 import io.muster.master.engine.directory.Registration;
+import io.muster.master.engine.directory.RolePart;
 
 import java.util.List;
 import java.util.function.IntConsumer;
 
-/** Game nodes run instances. Their registration says of which games. */
+/** The role of game nodes, which run instances. Their registration lists the games. */
 public final class GameRole implements NodeRole
 {
     private static final Flow COMMANDS = Flow.of("game>master");
 
     private final InstanceDirectory instances;
-    private final IntConsumer lose;
+    private final IntConsumer closeInstance;
 
-    /** @param lose is given each instance of a lost node. */
-    public GameRole(final InstanceDirectory instances, final IntConsumer lose)
+    /** @param closeInstance receives each instance of a lost node. */
+    public GameRole(final InstanceDirectory instances, final IntConsumer closeInstance)
     {
         this.instances = instances;
-        this.lose = lose;
+        this.closeInstance = closeInstance;
     }
 
     @Override
@@ -31,9 +32,9 @@ public final class GameRole implements NodeRole
         return COMMANDS;
     }
 
-    /** Session nodes, to send outputs to. */
+    /** True for session nodes, which receive the outputs. */
     @Override
-    public boolean isToldOf(final NodeKind kind)
+    public boolean isNotifiedOf(final NodeKind kind)
     {
         return switch (kind)
         {
@@ -43,15 +44,15 @@ public final class GameRole implements NodeRole
     }
 
     @Override
-    public void clean(final Node lost)
+    public void onNodeLost(final Node lost)
     {
-        instances.visitRunOn(lost, lose);
+        instances.visitOnNode(lost, closeInstance);
     }
 
     @Override
-    public boolean isWellFormed(final Registration registration)
+    public boolean isWellFormed(final RolePart part)
     {
-        return areWellFormed(registration.games());
+        return areWellFormed(part.games());
     }
 
     private static boolean areWellFormed(final List<GameOffer> games)
@@ -71,7 +72,7 @@ public final class GameRole implements NodeRole
         return !games.isEmpty() && games.size() <= Registration.GAMES_MAX;
     }
 
-    /** One to sixteen of a-z 0-9 and hyphen, then zeros. */
+    /** True for one to sixteen characters of a-z, 0-9 and hyphen, padded with zeros. */
     private static boolean isGameType(final GameOffer game)
     {
         boolean isPadding = false;

@@ -3,20 +3,20 @@ package io.muster.master.engine.role;
 import io.muster.codecs.NodeKind;
 import io.muster.codecs.frame.Flow;
 import io.muster.master.engine.directory.Node;
-import io.muster.master.engine.directory.Registration;
+import io.muster.master.engine.directory.RolePart;
 
-/** All that is particular to a kind of node. */
+/** The rules that differ between kinds of nodes. */
 public interface NodeRole
 {
-    /** Returns the flow of the messages that such a node may send to the master, as the schema names it. */
+    /** Returns the flow of messages that nodes of this role may send to the master. */
     Flow commands();
 
-    /** True if the fields of a registration that only some roles have are as this role needs them. */
-    boolean isWellFormed(Registration registration);
+    /** True if all fields of the role's part of a registration are valid. */
+    boolean isWellFormed(RolePart part);
 
-    /** True if such a node is told when a node of a kind comes up or goes down. */
-    boolean isToldOf(NodeKind kind);
+    /** True if nodes of this role are notified when a node of a kind comes up or goes down. */
+    boolean isNotifiedOf(NodeKind kind);
 
-    /** Cleans up after such a node is lost: the users or instances that it carried. */
-    void clean(Node lost);
+    /** Cleans up the users or instances of a lost node. */
+    void onNodeLost(Node lost);
 }

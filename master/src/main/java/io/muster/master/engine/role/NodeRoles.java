@@ -4,20 +4,20 @@ import io.muster.codecs.NodeKind;
 import io.muster.master.engine.directory.Node;
 import io.muster.master.engine.directory.Registration;
 
-/** The role of each kind of node. The compiler refuses a kind without one. */
+/** The role of each kind of node. A new kind without a role does not compile. */
 public final class NodeRoles
 {
     private final NodeRole session;
     private final NodeRole game;
 
-    /** A role for each kind. */
+    /** Creates the set of roles. */
     public NodeRoles(final SessionRole session, final GameRole game)
     {
         this.session = session;
         this.game = game;
     }
 
-    /** Returns the role of a kind, or null for a kind that this build does not know. */
+    /** Returns the role of a kind, or null for a kind that is unknown to this build. */
     public NodeRole of(final NodeKind kind)
     {
         return switch (kind)
@@ -28,16 +28,16 @@ public final class NodeRoles
         };
     }
 
-    /** True if every field is in its range, and the role's part is as the role needs it. */
+    /** True if all fields of a registration are valid. */
     public boolean areWellFormed(final Registration registration)
     {
-        final NodeRole role = of(registration.kind());
-        return role != null && registration.isCommonPartWellFormed() && role.isWellFormed(registration);
+        return registration.isCommonPartWellFormed() &&
+            of(registration.role().kind()).isWellFormed(registration.role());
     }
 
-    /** True if a node is told when another one comes up or goes down. */
-    public boolean isToldOf(final Node node, final Node other)
+    /** True if a node is notified when another one comes up or goes down. */
+    public boolean isNotifiedOf(final Node node, final Node other)
     {
-        return node != other && of(node.kind()).isToldOf(other.kind());
+        return node != other && of(node.kind()).isNotifiedOf(other.kind());
     }
 }

@@ -4,11 +4,12 @@ import io.muster.codecs.NodeKind;
 import io.muster.codecs.frame.Flow;
 import io.muster.master.engine.directory.Node;
 import io.muster.master.engine.directory.Registration;
+import io.muster.master.engine.directory.RolePart;
 import io.muster.master.engine.directory.UserDirectory;
 
 import java.util.function.IntConsumer;
 
-/** Session nodes carry players. Their registration says where players connect. */
+/** The role of session nodes, to which players connect. Their registration has the address for players. */
 public final class SessionRole implements NodeRole
 {
     private static final Flow COMMANDS = Flow.of("session>master");
@@ -16,7 +17,7 @@ public final class SessionRole implements NodeRole
     private final UserDirectory users;
     private final IntConsumer detach;
 
-    /** @param detach is given each user of a lost node. */
+    /** @param detach receives each user of a lost node. */
     public SessionRole(final UserDirectory users, final IntConsumer detach)
     {
         this.users = users;
@@ -30,14 +31,17 @@ public final class SessionRole implements NodeRole
     }
 
     @Override
-    public boolean isWellFormed(final Registration registration)
+    public boolean isWellFormed(final RolePart part)
     {
-        return registration.games().isEmpty();
+        return Registration.isPortOrNone(part.tcpPort()) &&
+            Registration.isPortOrNone(part.webSocketPort()) &&
+            Registration.isPrintable(part.playerHost()) &&
+            Registration.isPrintable(part.webSocketUrl());
     }
 
-    /** Game nodes, to send inputs to; session nodes, for the list that players get. */
+    /** True for game nodes, which receive the inputs, and for session nodes, which are listed for players. */
     @Override
-    public boolean isToldOf(final NodeKind kind)
+    public boolean isNotifiedOf(final NodeKind kind)
     {
         return switch (kind)
         {
@@ -47,8 +51,8 @@ public final class SessionRole implements NodeRole
     }
 
     @Override
-    public void clean(final Node lost)
+    public void onNodeLost(final Node lost)
     {
-        users.visitCarriedBy(lost, detach);
+        users.visitAttachedTo(lost, detach);
     }
 }

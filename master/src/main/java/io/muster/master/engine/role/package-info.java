@@ -1,6 +1,6 @@
 /**
- * The roles of nodes: one class for each {@code NodeKind}, which says all that is particular to it.
+ * The roles of nodes: one class for each {@code NodeKind}, with everything that is specific to it.
  * <p>
- * Owned by the engine's thread. Commands ask a role, and never compare kinds.
+ * The engine's thread owns them. Commands use a node's role and never compare kinds.
  */
 package io.muster.master.engine.role;

@@ -10,7 +10,10 @@ import io.muster.master.engine.table.Tables;
 
 import java.util.function.UnaryOperator;
 
-/** The limits and times in force: a record for each that the log has set, and the initial value of every other. */
+/**
+ * The limits and times in force: values from the log, and initial values for those that the log does not have. The id
+ * of the cluster is a value of the log too.
+ */
 public final class ClusterSettings
 {
     private static final TableDefinition SETTINGS =
@@ -21,17 +24,21 @@ public final class ClusterSettings
 
     private final Table table;
     private final EngineSettings initial;
+    private final FeatureLevel level;
     private UnaryOperator<EngineSettings> override = UnaryOperator.identity();
     private EngineSettings inForce;
+    private long clusterId;
 
     /**
-     * Settings that no entry of the log has changed.
+     * Creates settings that no entry of the log has changed yet.
      *
-     * @param tables  to which their table is added.
-     * @param initial in force until then; equal on all replicas.
+     * @param tables    receives the table of settings.
+     * @param initial   values until then; equal on all replicas.
+     * @param supported the highest feature level of this build.
      */
-    public ClusterSettings(final Tables tables, final EngineSettings initial)
+    public ClusterSettings(final Tables tables, final EngineSettings initial, final int supported)
     {
+        level = new FeatureLevel(supported);
         table = tables.add(SETTINGS, ClusterSetting.values().length);
         this.initial = initial;
         inForce = initial;
@@ -43,13 +50,51 @@ public final class ClusterSettings
         return inForce;
     }
 
-    /** Returns how often entries of the log have changed the settings; 0 in a log that does not have its own yet. */
+    /** Returns the random number that the first leader drew, or 0 until it is in the log. */
+    public long clusterId()
+    {
+        return clusterId;
+    }
+
+    /** Returns all values in force by the number of their {@link ClusterSetting}. */
+    public long[] values()
+    {
+        return valuesOf(inForce, clusterId, level.inForce());
+    }
+
+    /** Returns the feature level. */
+    public FeatureLevel level()
+    {
+        return level;
+    }
+
+    /** @throws LaterLevelException if this build does not support a feature level. */
+    public void requireSupported(final long featureLevel)
+    {
+        if (featureLevel > level.supported())
+        {
+            throw new LaterLevelException((int)featureLevel, level.supported());
+        }
+    }
+
+    /** Raises the feature level. The same level again changes nothing. */
+    public void raise(final int featureLevel)
+    {
+        if (featureLevel != level.inForce())
+        {
+            final long[] values = values();
+            values[ClusterSetting.FEATURE_LEVEL.value()] = featureLevel;
+            change(values);
+        }
+    }
+
+    /** Returns how many entries of the log have changed the settings; 0 in a new log. */
     public long changes()
     {
         return table.nextId() - 1;
     }
 
-    /** Replaces values of the log by others, to replay it as it would have been with those. */
+    /** Overrides values of the log during a replay. */
     public void override(final UnaryOperator<EngineSettings> replacement)
     {
         override = replacement;
@@ -57,9 +102,9 @@ public final class ClusterSettings
     }
 
     /**
-     * Takes values from an entry of the log.
+     * Applies values from an entry of the log.
      *
-     * @param values by the number of their {@link ClusterSetting}, as {@link #valuesOf} returns them.
+     * @param values by the number of their {@link ClusterSetting}, see {@link #valuesOf}.
      */
     public void change(final long[] values)
     {
@@ -78,20 +123,30 @@ public final class ClusterSettings
         refresh();
     }
 
-    /** Computes the values in force from the records, after a change or a restored snapshot. */
+    /** Replaces the id of the cluster, which is part of the users' keys. */
+    public void beginHistory(final long historyId)
+    {
+        final long[] values = values();
+        values[ClusterSetting.CLUSTER_ID.value()] = historyId;
+        change(values);
+    }
+
+    /** Computes the values in force after the records have changed or were restored. */
     public void refresh()
     {
-        final long[] values = valuesOf(initial);
+        final long[] values = valuesOf(initial, 0, FeatureLevel.FIRST);
         final Slab slab = table.slab();
         for (int slot = slab.next(0); slot != Slab.NONE; slot = slab.next(slot + 1))
         {
             values[(int)slab.get(slot, ID)] = slab.get(slot, VALUE);
         }
         inForce = override.apply(of(values));
+        clusterId = values[ClusterSetting.CLUSTER_ID.value()];
+        level.set((int)values[ClusterSetting.FEATURE_LEVEL.value()]);
     }
 
-    /** Returns the limits and times by the number of their {@link ClusterSetting}. */
-    public static long[] valuesOf(final EngineSettings settings)
+    /** Returns the values by the number of their {@link ClusterSetting}. */
+    public static long[] valuesOf(final EngineSettings settings, final long clusterId, final int featureLevel)
     {
         return new long[]{
             0,
@@ -102,15 +157,18 @@ public final class ClusterSettings
             settings.leaseMs(),
             settings.graceMs(),
             settings.startTimeoutMs(),
-            settings.silenceMaxMs()
+            settings.silenceMaxMs(),
+            clusterId,
+            settings.createIntervalMs(),
+            featureLevel
         };
     }
 
     /**
-     * Returns the limits and times from what {@link #valuesOf} returned, with other values in it.
+     * Returns the limits and times from an array like that of {@link #valuesOf}.
      *
-     * @throws ArithmeticException      when a limit is no int.
-     * @throws IllegalArgumentException when a value is out of range.
+     * @throws ArithmeticException      if a limit is no int.
+     * @throws IllegalArgumentException if a value is out of range.
      */
     public static EngineSettings of(final long[] values)
     {
@@ -122,6 +180,7 @@ public final class ClusterSettings
             values[ClusterSetting.LEASE_MS.value()],
             values[ClusterSetting.GRACE_MS.value()],
             values[ClusterSetting.START_TIMEOUT_MS.value()],
-            values[ClusterSetting.SILENCE_MAX_MS.value()]);
+            values[ClusterSetting.SILENCE_MAX_MS.value()],
+            values[ClusterSetting.CREATE_INTERVAL_MS.value()]);
     }
 }

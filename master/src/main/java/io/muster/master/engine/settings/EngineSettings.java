@@ -1,19 +1,21 @@
 package io.muster.master.engine.settings;
 
 /**
- * The engine's limits and times. They must be equal on all replicas: they decide what is refused and when.
+ * The engine's limits and times. They must be equal on all replicas, because results depend on them.
  *
- * @param nodesMax       nodes known at once, up or down. Beyond: the node that is down for longest is forgotten, and
- *                       when all are up the registration is refused with NODES_FULL.
- * @param usersMax       users, attached or detached. Beyond: UserRefused USERS_FULL.
- * @param instancesMax   instances, starting or running. Beyond: Refused INSTANCES_FULL.
- * @param outboxBytesMax bytes of the events that one node has not acknowledged. Beyond: the node is declared down.
+ * @param nodesMax       nodes, up or down. Beyond it the node that has been down for longest is removed. If all are up,
+ *                       the registration is refused with NODES_FULL.
+ * @param usersMax       users, attached or detached. Beyond it a login is refused with USERS_FULL.
+ * @param instancesMax   instances, starting or running. Beyond it a request is refused with INSTANCES_FULL.
+ * @param outboxBytesMax size of the events that one node has not acknowledged. Beyond it the node is declared down.
  * @param leaseMs        silence after which a node is declared down.
- * @param graceMs        how long a detached user is kept.
- * @param startTimeoutMs how long a game node may take to start an instance. Beyond: the instance is given up and its
- *                       users are refused with INSTANCE_NOT_STARTED.
- * @param silenceMaxMs   the most that two entries of the log may be apart for the engine's clock. A longer silence is
- *                       the master's own (nobody led), and no node or user is blamed for the rest of it.
+ * @param graceMs        time after which a detached user is removed.
+ * @param startTimeoutMs time for a game node to start an instance. After that the instance is stopped and its users are
+ *                       refused with INSTANCE_NOT_STARTED.
+ * @param silenceMaxMs   longest time between two entries of the log that counts for the engine's clock. A longer one is
+ *                       an outage of the master, and the rest of it expires no lease or grace time.
+ * @param createIntervalMs mean time between two instances that one user creates; 0: no limit. Ten may be created at
+ *                       once. More are refused with RATE_LIMITED.
  */
 public record EngineSettings(
     int nodesMax,
@@ -23,65 +25,76 @@ public record EngineSettings(
     long leaseMs,
     long graceMs,
     long startTimeoutMs,
-    long silenceMaxMs)
+    long silenceMaxMs,
+    long createIntervalMs)
 {
-    /** The greatest nodesMax. */
+    /** Highest valid nodesMax. */
     public static final int NODES_MAX = 4_096;
 
-    /** The least that an outbox may hold. */
+    /** Lowest valid outboxBytesMax. */
     public static final int OUTBOX_BYTES_MIN = 64 * 1024;
 
-    /** More than a NodeUp takes: a node that registers is greeted with that of every other node. */
-    public static final int GREETING_BYTES = 600;
+    /** Highest valid createIntervalMs. */
+    public static final long CREATE_INTERVAL_MS_MAX = 3_600_000;
 
-    /** Of a user, all indexes included; a test holds the directory to it. */
-    public static final long USER_BYTES_MAX = 200;
+    /** Upper bound of the size of a NodeUp event. A new node receives one for every other node at once. */
+    public static final int NODE_UP_BYTES_MAX = 600;
 
-    /** Of an instance, all indexes included; a test holds the directory to it. */
+    /** Memory for a user, indexes included. A test verifies this bound. */
+    public static final long USER_BYTES_MAX = 248;
+
+    /** Memory for an instance, indexes included. A test verifies this bound. */
     public static final long INSTANCE_BYTES_MAX = 700;
 
-    /** Of a record of a mailbox, all indexes included; a test holds the table to it. */
+    /** Memory for a record of a mailbox, indexes included. A test verifies this bound. */
     public static final long MAILBOX_RECORD_BYTES_MAX = 130;
 
-    /** The mailboxes of all users together have room for so many records at least. */
+    /** Minimum number of records in the mailboxes of all users together. */
     private static final int MAILBOX_RECORDS_MIN = 1_024;
 
-    /** What a cluster has unless its operator says otherwise. */
+    /** The default values. */
     public static final EngineSettings DEFAULT =
-        new EngineSettings(256, 1_000_000, 100_000, 1024 * 1024, 5_000, 15_000, 10_000, 1_000);
+        new EngineSettings(256, 1_000_000, 100_000, 1024 * 1024, 5_000, 15_000, 10_000, 1_000, 1_000);
 
-    /** @throws IllegalArgumentException when a limit is out of range. */
+    /** @throws IllegalArgumentException if a value is out of range. */
     public EngineSettings
     {
         check(nodesMax >= 2 && nodesMax <= NODES_MAX, "nodesMax is from 2 to 4096");
         check(usersMax >= 1 && usersMax <= 1 << 26, "usersMax is from 1 to 2^26");
         check(instancesMax >= 1 && instancesMax <= 1 << 26, "instancesMax is from 1 to 2^26");
         check(outboxBytesMax >= OUTBOX_BYTES_MIN && outboxBytesMax <= 1 << 30, "outboxBytesMax is 64k to 1g");
-        check(outboxBytesMax >= nodesMax * GREETING_BYTES, "outboxBytesMax is at least 600 for each of nodesMax");
+        check(outboxBytesMax >= nodesMax * NODE_UP_BYTES_MAX, "outboxBytesMax is at least 600 for each of nodesMax");
         check(leaseMs > 0, "leaseMs is positive");
         check(graceMs > 0, "graceMs is positive");
         check(startTimeoutMs > 0, "startTimeoutMs is positive");
         check(silenceMaxMs > 0, "silenceMaxMs is positive");
+        check(createIntervalMs >= 0 && createIntervalMs <= CREATE_INTERVAL_MS_MAX, "createIntervalMs is 0 to an hour");
     }
 
-    /** Returns the records that fit into the mailboxes of all users together: at least one for each user. */
+    /** Returns the limit of records in the mailboxes of all users together: at least one for each user. */
     public int mailboxRecordsMax()
     {
         return Math.max(usersMax, MAILBOX_RECORDS_MIN);
     }
 
-    /** Bytes outside the heap that full directories and mailboxes take at the most; outboxes are on the heap. */
+    /** Returns the maximum memory of directories and mailboxes outside the heap, in bytes. Outboxes are on the heap. */
     public long directoryBytesMax()
     {
         return USER_BYTES_MAX * usersMax + INSTANCE_BYTES_MAX * instancesMax +
             MAILBOX_RECORD_BYTES_MAX * mailboxRecordsMax();
     }
 
-    private static void check(final boolean holds, final String otherwise)
+    /** Returns the maximum memory of all outboxes, in bytes. They are on the heap and grow with their contents. */
+    public long outboxBytesOfAllMax()
     {
-        if (!holds)
+        return (long)nodesMax * outboxBytesMax;
+    }
+
+    private static void check(final boolean isValid, final String error)
+    {
+        if (!isValid)
         {
-            throw new IllegalArgumentException(otherwise);
+            throw new IllegalArgumentException(error);
         }
     }
 }

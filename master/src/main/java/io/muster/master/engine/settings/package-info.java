@@ -1,7 +1,7 @@
 /**
- * The limits and times that decide results: state of the log, changed by its entries.
+ * The limits and times that affect results. They are state of the log and are changed by its entries.
  * <p>
- * Owned by the thread of the engine, like everything in it. Reads no file: a replica's own
- * settings matter only to the first leader of a new log.
+ * The engine's thread owns them. Nothing here reads a file: a replica's own settings matter only to the first leader of
+ * a new log.
  */
 package io.muster.master.engine.settings;

@@ -1,9 +1,9 @@
 package io.muster.master.engine.slab;
 
 /**
- * A field of a record: where it lies in the block, and how wide it is.
+ * A field of a record: its offset in the block and its width.
  *
- * @param name   as in the schema, for plans and error messages.
+ * @param name   for queries, plans and error messages.
  * @param offset in the block, in bytes; a multiple of the width (of 8 for text).
  * @param bytes  1, 2, 4 or 8 for a number; more for text, padded with zeros.
  */
@@ -12,7 +12,7 @@ public record Field(String name, int offset, int bytes)
     /**
      * Checks the alignment, which keeps each number within one word of the digest.
      *
-     * @throws IllegalArgumentException for a field that lies across words.
+     * @throws IllegalArgumentException for a misaligned field.
      */
     public Field
     {
@@ -24,14 +24,14 @@ public record Field(String name, int offset, int bytes)
         }
     }
 
-    /** True if a number fits: a byte has no sign, wider fields have one. */
+    /** True if a number fits. A field of one byte is unsigned, wider ones are signed. */
     public boolean canHold(final long number)
     {
         final int spare = Long.SIZE - bytes * Byte.SIZE;
         return number == (bytes == Byte.BYTES ? number << spare >>> spare : number << spare >> spare);
     }
 
-    /** Is it padded text, rather than a number? */
+    /** True if the field is padded text, false if it is a number. */
     public boolean isText()
     {
         return bytes > Long.BYTES;

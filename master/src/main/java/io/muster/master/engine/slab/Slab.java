@@ -4,25 +4,25 @@ import org.agrona.DirectBuffer;
 import org.agrona.UnsafeApi;
 
 import java.nio.ByteOrder;
+import java.util.function.IntConsumer;
 
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
 /**
- * Records of one size, each at a slot for as long as it lives, in chunks outside the heap.
+ * Records of equal size outside the heap. Each record keeps its slot until it is removed.
  * <p>
- * A record is an SBE block followed by the links of its groups. Growing adds a chunk and copies nothing (see
- * {@link Chunks}). The lowest free slot is taken first, so a slab that was restored acts like the one that was saved,
- * whatever its past.
+ * A record is an SBE block followed by the links of its groups. Growing copies nothing (see {@link ChunkedMemory}). The
+ * lowest free slot is allocated first, so a restored slab behaves like the original, whatever was removed before.
  * <p>
- * The digest covers each byte of each record, links included. It does not depend on the order of changes, costs one
- * product a change (see {@code PlaceSum}, which says what it can't miss), and can be computed again from the bytes.
+ * The digest covers every byte of every record, links included. It does not depend on the order of changes, costs one
+ * multiplication a change, and can be recomputed from the bytes.
  */
 public final class Slab
 {
-    /** No slot: the slab is full, or nothing was found. */
+    /** The result if the slab is full or nothing was found. */
     public static final int NONE = -1;
 
-    /** Slots are kept in 27 bits by the indexes, which need one value for none. */
+    /** Maximum number of records. Indexes store slots in 27 bits and need one value for "none". */
     public static final int RECORDS_MAX = (1 << 27) - 1;
 
     private static final boolean IS_LITTLE_ENDIAN = ByteOrder.nativeOrder() == LITTLE_ENDIAN;
@@ -31,17 +31,19 @@ public final class Slab
     private final int blockBytes;
     private final int recordBytes;
     private int recordsMax;
-    private final Chunks chunks;
+    private final ChunkedMemory chunks;
     private final SlotSet live = new SlotSet();
-    private final PlaceSum sum = new PlaceSum();
-    private final PlaceSum sumAgain = new PlaceSum();
+    private final IncrementalDigest digest = new IncrementalDigest();
+    private final IncrementalDigest recomputed = new IncrementalDigest();
+    private UnwrittenRecords unwritten;
+    private IntConsumer snapshot;
 
     /**
-     * A slab without records.
+     * Creates an empty slab.
      *
-     * @param blockBytes of the SBE block.
-     * @param links      places for slots, after the block.
-     * @param recordsMax beyond which {@link #allocate} returns {@link #NONE}.
+     * @param blockBytes size of the SBE block.
+     * @param links      number of links after the block, each a slot.
+     * @param recordsMax limit beyond which {@link #allocate} returns {@link #NONE}.
      */
     public Slab(final int blockBytes, final int links, final int recordsMax)
     {
@@ -52,16 +54,16 @@ public final class Slab
         this.blockBytes = alignToWord(blockBytes);
         this.recordBytes = alignToWord(this.blockBytes + links * Integer.BYTES);
         this.recordsMax = recordsMax;
-        chunks = new Chunks(recordBytes);
+        chunks = new ChunkedMemory(recordBytes);
     }
 
-    /** Changes how many records fit; more that are there already stay. */
+    /** Changes the limit. Existing records stay, even beyond it. */
     public void limit(final int newRecordsMax)
     {
         recordsMax = newRecordsMax;
     }
 
-    /** Take the lowest free slot, all zeros; or {@link #NONE} when the slab is full. */
+    /** Allocates the lowest free slot, filled with zeros. @return {@link #NONE} if the slab is full. */
     public int allocate()
     {
         final int slot = live.firstGap();
@@ -69,12 +71,12 @@ public final class Slab
         {
             return NONE;
         }
-        take(slot);
+        allocateAt(slot);
         return slot;
     }
 
-    /** Take a slot that a snapshot names, all zeros. */
-    public void take(final int slot)
+    /** Allocates a given slot, filled with zeros, for a record of a snapshot. */
+    public void allocateAt(final int slot)
     {
         if (slot < 0 || slot >= RECORDS_MAX || live.contains(slot))
         {
@@ -85,108 +87,120 @@ public final class Slab
     }
 
     /**
-     * Take a slot that a snapshot names, with what its record was.
+     * Restores a record of a snapshot at its slot. The snapshot's block and links may be shorter or longer than here:
+     * missing bytes are zero, and excess bytes are ignored.
      *
-     * @param itsBlockBytes a multiple of 8: shorter than a block of this slab, and the rest is zero; or longer, and
-     *                      the rest is left out.
-     * @param itsLinkBytes  that follow, a multiple of 8; likewise.
+     * @param sourceBlockBytes size of the record's block in the snapshot, a multiple of 8.
+     * @param sourceLinkBytes  size of the links that follow it, a multiple of 8.
      */
     public void restore(
-        final int slot, final DirectBuffer source, final int offset, final int itsBlockBytes, final int itsLinkBytes)
+        final int slot,
+        final DirectBuffer source,
+        final int offset,
+        final int sourceBlockBytes,
+        final int sourceLinkBytes)
     {
-        if (((itsBlockBytes | itsLinkBytes) & 7) != 0)
+        if (((sourceBlockBytes | sourceLinkBytes) & 7) != 0)
         {
-            throw new IllegalArgumentException(itsBlockBytes + " and " + itsLinkBytes + " bytes are not words");
+            throw new IllegalArgumentException(
+                sourceBlockBytes + " and " + sourceLinkBytes + " bytes are not multiples of 8");
         }
-        take(slot);
-        for (int at = 0; at < Math.min(blockBytes, itsBlockBytes); at += Long.BYTES)
+        allocateAt(slot);
+        for (int at = 0; at < Math.min(blockBytes, sourceBlockBytes); at += Long.BYTES)
         {
             putLong(slot, at, source.getLong(offset + at, LITTLE_ENDIAN));
         }
-        for (int at = 0; at < Math.min(linkBytes(), itsLinkBytes); at += Long.BYTES)
+        for (int at = 0; at < Math.min(linkBytes(), sourceLinkBytes); at += Long.BYTES)
         {
-            putLong(slot, blockBytes + at, source.getLong(offset + itsBlockBytes + at, LITTLE_ENDIAN));
+            putLong(slot, blockBytes + at, source.getLong(offset + sourceBlockBytes + at, LITTLE_ENDIAN));
         }
     }
 
-    /** Free a slot; its words become zero. */
+    /** Frees a slot and fills it with zeros. */
     public void free(final int slot)
     {
         requireLive(slot);
-        for (int word = 0; word < recordBytes; word += Long.BYTES)
+        writeBeforeChange(slot);
+        final long record = chunks.address(slot);
+        for (int at = 0; at < recordBytes; at += Long.BYTES)
         {
-            putLong(slot, word, 0);
+            final long before = UnsafeApi.getLong(record + at);
+            if (before != 0)
+            {
+                digest.change(digestPosition(slot, at), IS_LITTLE_ENDIAN ? before : Long.reverseBytes(before), 0);
+                UnsafeApi.putLong(record + at, 0);
+            }
         }
         live.remove(slot);
     }
 
-    /** Does a record live at this slot? */
+    /** True if there is a record at a slot. */
     public boolean isLive(final int slot)
     {
         return slot >= 0 && live.contains(slot);
     }
 
-    /** The first slot with a record that is not below this one, or {@link #NONE}. */
+    /** Returns the first slot with a record, from the given one on, or {@link #NONE}. */
     public int next(final int fromSlot)
     {
         return live.next(fromSlot);
     }
 
-    /** Records. */
+    /** Returns the number of records. */
     public int count()
     {
         return live.count();
     }
 
-    /** Records that fit. */
+    /** Returns the limit of records. */
     public int recordsMax()
     {
         return recordsMax;
     }
 
-    /** Is there no free slot? */
+    /** True if the number of records has reached the limit. */
     public boolean isFull()
     {
         return live.count() >= recordsMax;
     }
 
-    /** Bytes of a record, links included. */
+    /** Returns the size of a record in bytes, links included. */
     public int recordBytes()
     {
         return recordBytes;
     }
 
-    /** Bytes of a record's block: as declared, and up to the next word. */
+    /** Returns the size of a record's block in bytes, rounded up to a multiple of 8. */
     public int blockBytes()
     {
         return blockBytes;
     }
 
-    /** Bytes of a record's links, which follow its block. */
+    /** Returns the size of a record's links in bytes. They follow its block. */
     public int linkBytes()
     {
         return recordBytes - blockBytes;
     }
 
-    /** Where the link with this number lies. */
+    /** Returns the offset of a link in a record. */
     public int linkOffset(final int link)
     {
         return blockBytes + link * Integer.BYTES;
     }
 
-    /** Where the bytes of a record are, from {@link #offset}: to be read, not written; valid as the slab grows. */
+    /** Returns the buffer that contains a record, at {@link #offset}, for reading only. It stays valid. */
     public DirectBuffer buffer(final int slot)
     {
         return chunks.buffer(slot);
     }
 
-    /** Where a record begins in its {@link #buffer}. */
+    /** Returns the offset of a record in its {@link #buffer}. */
     public int offset(final int slot)
     {
         return chunks.offset(slot);
     }
 
-    /** Returns the number in a field. A byte has no sign, as in the schema's records; wider fields have one. */
+    /** Returns the number in a field. Fields of one byte are unsigned, wider ones are signed. */
     public long get(final int slot, final Field field)
     {
         final int at = field.offset();
@@ -199,7 +213,7 @@ public final class Slab
         };
     }
 
-    /** Change the number in a field, and the digest with it. */
+    /** Changes the number in a field, and the digest. */
     public void put(final int slot, final Field field, final long value)
     {
         final int at = field.offset();
@@ -216,14 +230,14 @@ public final class Slab
         }
     }
 
-    /** A 32-bit number. */
+    /** Returns the 32-bit number at an offset in a record. */
     public int getInt(final int slot, final int at)
     {
         final int bits = UnsafeApi.getInt(chunks.address(slot) + at);
         return IS_LITTLE_ENDIAN ? bits : Integer.reverseBytes(bits);
     }
 
-    /** Change a 32-bit number at a multiple of 4. */
+    /** Changes the 32-bit number at an offset in a record, a multiple of 4. */
     public void putInt(final int slot, final int at, final int value)
     {
         final int word = at & ~7;
@@ -231,25 +245,26 @@ public final class Slab
         putLong(slot, word, getLong(slot, word) & ~(0xFFFF_FFFFL << shift) | (value & 0xFFFF_FFFFL) << shift);
     }
 
-    /** A 64-bit number. */
+    /** Returns the 64-bit number at an offset in a record. */
     public long getLong(final int slot, final int at)
     {
         final long bits = UnsafeApi.getLong(chunks.address(slot) + at);
         return IS_LITTLE_ENDIAN ? bits : Long.reverseBytes(bits);
     }
 
-    /** Change a word; every change of a record comes through here. */
+    /** Changes the 64-bit number at an offset, a multiple of 8. Every change of a record goes through this method. */
     public void putLong(final int slot, final int at, final long value)
     {
         final long before = getLong(slot, at);
         if (before != value)
         {
-            sum.change(place(slot, at), before, value);
+            writeBeforeChange(slot);
+            digest.change(digestPosition(slot, at), before, value);
             UnsafeApi.putLong(chunks.address(slot) + at, IS_LITTLE_ENDIAN ? value : Long.reverseBytes(value));
         }
     }
 
-    /** Change text: copied, and padded with zeros to the width of the field. */
+    /** Changes a text field. The text is copied and padded with zeros. */
     public void putText(
         final int slot, final Field field, final DirectBuffer source, final int sourceOffset, final int length)
     {
@@ -259,47 +274,84 @@ public final class Slab
         }
     }
 
-    /** Of all records: equal slabs have equal digests, and a slab without records has 0. */
+    /** Returns the present records, all of which a new snapshot has to write. */
+    public UnwrittenRecords unwrittenRecords()
+    {
+        return new UnwrittenRecords(live);
+    }
+
+    /**
+     * Begins a snapshot during which records may change.
+     *
+     * @param records those that it still has to write.
+     * @param writer  writes the record at a slot, at the last moment before it changes or is removed.
+     */
+    public void beginSnapshot(final UnwrittenRecords records, final IntConsumer writer)
+    {
+        if (unwritten != null)
+        {
+            throw new IllegalStateException("another snapshot is being written");
+        }
+        unwritten = records;
+        snapshot = writer;
+    }
+
+    /** Ends the snapshot, after all its records were written. */
+    public void endSnapshot()
+    {
+        unwritten = null;
+        snapshot = null;
+    }
+
+    private void writeBeforeChange(final int slot)
+    {
+        if (unwritten != null && unwritten.contains(slot))
+        {
+            snapshot.accept(slot);
+        }
+    }
+
+    /** Returns the digest of all records. Equal slabs have equal digests, and an empty slab has 0. */
     public long digest()
     {
-        return sum.value();
+        return digest.value();
     }
 
-    /** Of all records, computed from their bytes. */
-    public long digestAgain()
+    /** Computes the digest of all records from their bytes. */
+    public long computeDigest()
     {
-        sumAgain.reset();
+        recomputed.reset();
         for (int slot = next(0); slot != NONE; slot = next(slot + 1))
         {
-            addAgain(slot);
+            addRecord(slot);
         }
-        return sumAgain.value();
+        return recomputed.value();
     }
 
-    /** Of one record at its slot, computed from its bytes. The digest of all is not the sum of these. */
+    /** Computes the digest of one record at its slot. The digest of all records is not the sum of these. */
     public long digestOf(final int slot)
     {
-        sumAgain.reset();
-        addAgain(slot);
-        return sumAgain.value();
+        recomputed.reset();
+        addRecord(slot);
+        return recomputed.value();
     }
 
-    /** Bytes that the records and the set of their slots take. */
+    /** Returns the bytes of the records and of the set of their slots. */
     public long bytes()
     {
         return chunks.bytes() + live.bytes();
     }
 
-    private void addAgain(final int slot)
+    private void addRecord(final int slot)
     {
         for (int at = 0; at < recordBytes; at += Long.BYTES)
         {
-            sumAgain.change(place(slot, at), 0, getLong(slot, at));
+            recomputed.change(digestPosition(slot, at), 0, getLong(slot, at));
         }
     }
 
-    /** A link's place does not depend on the length of the block, so that a longer one keeps the digest. */
-    private long place(final int slot, final int at)
+    /** Returns the position for the digest. That of a link does not depend on the block's length, which may grow. */
+    private long digestPosition(final int slot, final int at)
     {
         return (long)slot << 16 | (at < blockBytes ? at : LINK_PLACE + at - blockBytes);
     }

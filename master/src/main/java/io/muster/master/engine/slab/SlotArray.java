@@ -5,12 +5,12 @@ import org.agrona.UnsafeApi;
 import java.util.Arrays;
 
 /**
- * The slot of each number that counts up, as ids do: an array in pages, where finding is a load and no search.
+ * A map from ascending numbers, such as ids, to slots. It is an array in pages, so a lookup is one load.
  * <p>
- * Numbers are in blocks of 1,024. The newest block is here, and every other one while at least 128 of its numbers are:
- * so a slot takes 32 bytes at most, however many numbers are gone, and 4 if none is. What is left of a block that has
- * become sparse is given to {@link Elsewhere}, and a block never comes back, for its numbers are not given out again.
- * Growing adds a page and copies nothing.
+ * The array has blocks of 1,024 numbers. The newest block is always stored here, every other one while it has at least
+ * 128 entries. An entry thus takes 4 to 32 bytes, however many numbers were removed. The entries of a block that
+ * becomes sparse are moved to {@link Overflow}. Such a block never returns, because numbers are not reused. Growing
+ * adds a page and copies nothing.
  */
 public final class SlotArray
 {
@@ -18,25 +18,25 @@ public final class SlotArray
     private static final int BLOCK_LENGTH = 1 << BLOCK_BITS;
     private static final int BLOCK_MASK = BLOCK_LENGTH - 1;
     private static final int BLOCK_COUNT_MIN = BLOCK_LENGTH / 8;
-    /** Numbers from 2^32 on are elsewhere. */
+    /** The page table covers numbers below 2^32. Higher ones are stored elsewhere. */
     private static final int ROOT_LENGTH = 1 << 12;
     private static final long BLOCKS = (long)ROOT_LENGTH << BLOCK_BITS;
 
-    private final Elsewhere elsewhere;
-    private final Pages pages = new Pages(BLOCK_LENGTH * Integer.BYTES);
-    /** Pages that list 1,024 blocks each, plus 1; 0 for none. They hold blocks' pages alike. */
+    private final Overflow elsewhere;
+    private final PagePool pages = new PagePool(BLOCK_LENGTH * Integer.BYTES);
+    /** Pages of 1,024 block entries each, plus 1; 0 for none. Blocks use pages of the same pool. */
     private final int[] root = new int[ROOT_LENGTH];
-    /** By a block's page: numbers that are here. */
+    /** The number of entries of each block, by its page. */
     private short[] counts = new short[1];
     private long newest = -1;
 
-    /** Nothing is in. */
-    public SlotArray(final Elsewhere elsewhere)
+    /** Creates an empty map. */
+    public SlotArray(final Overflow elsewhere)
     {
         this.elsewhere = elsewhere;
     }
 
-    /** The slot of a number, or {@link Slab#NONE}: it is elsewhere, or nowhere. */
+    /** Returns the slot of a number, or {@link Slab#NONE} if it is not stored here. */
     public int get(final long number)
     {
         final int entry = entry(number >>> BLOCK_BITS);
@@ -44,9 +44,9 @@ public final class SlotArray
     }
 
     /**
-     * Put a number in that is neither here nor elsewhere.
+     * Adds a number that is neither here nor elsewhere.
      *
-     * @return false: not done, it is to be kept elsewhere; so is 0.
+     * @return false if it must be stored elsewhere, as 0 always is.
      */
     public boolean put(final long number, final int slot)
     {
@@ -69,7 +69,7 @@ public final class SlotArray
         return true;
     }
 
-    /** Take a number out. @return false: it is not here. */
+    /** Removes a number. @return false if it is not stored here. */
     public boolean remove(final long number)
     {
         if (get(number) == Slab.NONE)
@@ -87,7 +87,7 @@ public final class SlotArray
         return true;
     }
 
-    /** Nothing is in, and this number is to be put in later; then comes {@link #counted}. */
+    /** Counts a number before a bulk load into an empty map. After the last one call {@link #allocateCounted}. */
     public void count(final long number)
     {
         final long block = number >>> BLOCK_BITS;
@@ -98,8 +98,8 @@ public final class SlotArray
         }
     }
 
-    /** All numbers were counted: those of the blocks that are full enough may be put in. */
-    public void counted()
+    /** Allocates the blocks that have enough numbers. Then the numbers can be added. */
+    public void allocateCounted()
     {
         for (long block = 0; block <= newest; block++)
         {
@@ -115,7 +115,7 @@ public final class SlotArray
         }
     }
 
-    /** Bytes that it takes. */
+    /** Returns the size in bytes. */
     public long bytes()
     {
         return pages.bytes() + ROOT_LENGTH * Integer.BYTES + (long)counts.length * Short.BYTES;
@@ -143,14 +143,14 @@ public final class SlotArray
                 final int slot = UnsafeApi.getInt(addressOf(entry, i)) - 1;
                 if (slot != Slab.NONE)
                 {
-                    elsewhere.take(block << BLOCK_BITS | i, slot);
+                    elsewhere.add(block << BLOCK_BITS | i, slot);
                 }
             }
             pages.free(entry - 1);
         }
     }
 
-    /** The block's page, plus 1; 0 for none; while numbers are counted, how many are in it, below 0. */
+    /** Returns the block's page plus 1, or 0 for none. During a bulk load it is the count of the block, negated. */
     private int entry(final long block)
     {
         if (block >= BLOCKS || block < 0)
@@ -187,11 +187,11 @@ public final class SlotArray
         return page + 1;
     }
 
-    /** Keeps what is not kept here. */
+    /** The map for numbers that are not stored in the array. */
     @FunctionalInterface
-    public interface Elsewhere
+    public interface Overflow
     {
-        /** This number is no longer here. */
-        void take(long number, int slot);
+        /** Adds a number that the array has removed. */
+        void add(long number, int slot);
     }
 }

@@ -1,45 +1,45 @@
 package io.muster.master.engine.slab;
 
 /**
- * A set of slots that finds its lowest member, and its lowest gap, in a few steps at any size: each bit of an upper
- * level sums up 64 bits of the one below.
+ * A set of slots that finds its lowest member and its lowest gap in a few steps at any size. It is a hierarchical
+ * bitmap: each bit of an upper level summarizes 64 bits of the level below.
  * <p>
- * Grows by itself and outside the heap, by one bit a slot and little more, up to its highest member.
+ * The set grows outside the heap, by little more than one bit a slot up to its highest member.
  */
 public final class SlotSet
 {
     private static final int NONE = -1;
     private static final int LEVELS = 5;
 
-    /** A bit that is set: something below it is in the set. */
-    private final Words[] some = new Words[LEVELS];
-    /** A bit that is set: everything below it is in the set. The lowest level is the lowest of "some". */
-    private final Words[] all = new Words[LEVELS];
+    /** A set bit means that at least one slot below it is in the set. */
+    private final WordArray[] some = new WordArray[LEVELS];
+    /** A set bit means that all slots below it are in the set. The lowest level is the same as that of "some". */
+    private final WordArray[] all = new WordArray[LEVELS];
     private int count;
 
-    /** A set without members, and without memory. */
+    /** Creates an empty set, which takes no memory. */
     public SlotSet()
     {
         for (int level = 0; level < LEVELS; level++)
         {
-            some[level] = new Words();
-            all[level] = level == 0 ? some[0] : new Words();
+            some[level] = new WordArray();
+            all[level] = level == 0 ? some[0] : new WordArray();
         }
     }
 
-    /** Members. */
+    /** Returns the number of slots in the set. */
     public int count()
     {
         return count;
     }
 
-    /** Is a slot in the set? */
+    /** True if a slot is in the set. */
     public boolean contains(final int slot)
     {
         return (some[0].get(slot >>> 6) & 1L << slot) != 0;
     }
 
-    /** Put a slot in; no change if it is. */
+    /** Adds a slot, unless it is in the set. */
     public void add(final int slot)
     {
         if (!contains(slot))
@@ -50,7 +50,7 @@ public final class SlotSet
         }
     }
 
-    /** Take a slot out; no change if it is not in. */
+    /** Removes a slot, if it is in the set. */
     public void remove(final int slot)
     {
         if (contains(slot))
@@ -61,7 +61,7 @@ public final class SlotSet
         }
     }
 
-    /** The lowest member that is not below a slot, or -1. */
+    /** Returns the lowest member from the given slot on, or -1. */
     public int next(final int from)
     {
         int index = from;
@@ -78,7 +78,7 @@ public final class SlotSet
         return NONE;
     }
 
-    /** The lowest slot that is not in the set. */
+    /** Returns the lowest slot that is not in the set. */
     public int firstGap()
     {
         int index = 0;
@@ -89,7 +89,18 @@ public final class SlotSet
         return index;
     }
 
-    /** Bytes that the set takes. */
+    /** Returns a copy of the set: a bit for each slot, 64 in a word. */
+    long[] toBitmap()
+    {
+        final long[] words = new long[some[0].capacity()];
+        for (int word = 0; word < words.length; word++)
+        {
+            words[word] = some[0].get(word);
+        }
+        return words;
+    }
+
+    /** Returns the size in bytes. */
     public long bytes()
     {
         long bytes = some[0].bytes();

@@ -4,7 +4,7 @@ import org.agrona.DirectBuffer;
 
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
-/** Text as the words that a record keeps: eight bytes each, the last padded with zeros. */
+/** Converts text to the words in which records store it: eight bytes each, the last padded with zeros. */
 public final class TextKey
 {
     private TextKey()
@@ -12,9 +12,9 @@ public final class TextKey
     }
 
     /**
-     * A word of a text.
+     * Returns a word of a text.
      *
-     * @param remaining bytes of the text from the index on; none or fewer give 0.
+     * @param remaining bytes of the text from the index on; 0 or less returns 0.
      */
     public static long word(final DirectBuffer text, final int index, final int remaining)
     {

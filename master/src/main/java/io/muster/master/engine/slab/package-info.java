@@ -1,6 +1,6 @@
 /**
- * Memory of the directories: records of one size at slots that never move.
+ * Memory of the directories: records of equal size at fixed slots.
  * <p>
- * Owned by the master's log thread. Nothing here knows what a record means.
+ * The engine's thread owns it. Nothing here interprets a record.
  */
 package io.muster.master.engine.slab;

@@ -1,33 +1,45 @@
 package io.muster.master.engine.snapshot;
 
-/** A snapshot is foreign, truncated, altered, or larger than the limits of this replica. Nothing can be made of it. */
+/** A snapshot has an unknown format, is truncated or corrupt, or exceeds the limits of this replica. */
 public class SnapshotException extends RuntimeException
 {
     private static final long serialVersionUID = 1L;
 
-    /** @param sentence that says what is wrong, for the operator. */
+    /** @param sentence that names the error, for the operator. */
     public SnapshotException(final String sentence)
     {
         super(sentence);
     }
 
     /**
-     * @param sentence that says what is wrong, for the operator.
-     * @param cause    that found it.
+     * @param sentence that names the error, for the operator.
+     * @param cause    the exception that revealed it.
      */
     public SnapshotException(final String sentence, final Throwable cause)
     {
         super(sentence, cause);
     }
 
-    /** A snapshot that a later build has written: not damaged, and not to be thrown away. */
+    /** Creates the exception for a snapshot of a later build, which is not corrupt and must be retained. */
     static SnapshotException laterVersion(final int version, final int versionMax)
     {
         return new LaterVersion(
-            "the snapshot is of schema version " + version + ", and this build reads up to " + versionMax);
+            "the snapshot has schema version " + version + ", but this build reads up to " + versionMax);
     }
 
-    /** A later build has written the snapshot, and will be able to read it. */
+    /** The snapshot ends before its last record, because the replica stopped while it was being written. */
+    public static final class Incomplete extends SnapshotException
+    {
+        private static final long serialVersionUID = 1L;
+
+        /** @param sentence that names the end, for the operator. */
+        public Incomplete(final String sentence)
+        {
+            super(sentence);
+        }
+    }
+
+    /** A later build has written the snapshot and can read it. */
     public static final class LaterVersion extends SnapshotException
     {
         private static final long serialVersionUID = 1L;

@@ -12,6 +12,8 @@ import io.muster.master.engine.directory.Directories;
 import io.muster.master.engine.directory.GameOffer;
 import io.muster.master.engine.directory.Node;
 import io.muster.master.engine.directory.Registration;
+import io.muster.master.engine.directory.RolePart;
+import io.muster.master.engine.directory.RolePart.SessionPart;
 import io.muster.master.engine.log.Digest;
 import io.muster.master.engine.log.LogClock;
 import io.muster.master.engine.table.Table;
@@ -23,8 +25,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Makes everything again from the records of one snapshot, in order. The indexes are made last, when the checksum has
- * shown that the records are what was written.
+ * Restores the engine's state from the records of one snapshot, in order. The indexes are built last, after the
+ * checksum of the records was verified.
  */
 public final class SnapshotReader
 {
@@ -46,9 +48,9 @@ public final class SnapshotReader
     private int version;
     private long digest;
     private long records;
-    private boolean isWhole;
+    private boolean isComplete;
 
-    /** A reader into directories and a clock that are new. */
+    /** @param directories and clock that are new. */
     public SnapshotReader(final Directories directories, final LogClock clock)
     {
         this.directories = directories;
@@ -58,25 +60,25 @@ public final class SnapshotReader
     }
 
     /**
-     * Take the next record.
+     * Reads the next record.
      *
-     * @throws SnapshotException when it is not one that can come here.
+     * @throws SnapshotException if it is corrupt or out of order.
      */
     public void read(final DirectBuffer buffer, final int offset, final int length)
     {
         check(length >= MessageHeaderDecoder.ENCODED_LENGTH && length <= SnapshotWriter.RECORD_BYTES_MAX,
-            "is " + length + " bytes long");
+            "has the invalid length " + length);
         view.wrap(buffer, offset, length);
         header.wrap(view, 0);
-        check(header.schemaId() == MessageHeaderDecoder.SCHEMA_ID, "is of the foreign schema " + header.schemaId());
+        check(header.schemaId() == MessageHeaderDecoder.SCHEMA_ID, "has the unknown schema " + header.schemaId());
         checkVersion(header.version());
         checkOrder(header.templateId());
-        tryToRead(header.templateId());
+        readChecked(header.templateId());
         checksum.add(view, 0, length);
         records++;
     }
 
-    private void tryToRead(final int templateId)
+    private void readChecked(final int templateId)
     {
         try
         {
@@ -84,7 +86,7 @@ public final class SnapshotReader
         }
         catch (final IndexOutOfBoundsException | IllegalStateException | IllegalArgumentException ex)
         {
-            throw new SnapshotException("record " + records + " of the snapshot is damaged: " + ex.getMessage());
+            throw new SnapshotException("record " + records + " of the snapshot is corrupt: " + ex.getMessage());
         }
     }
 
@@ -98,24 +100,24 @@ public final class SnapshotReader
             }
             version = recordVersion;
         }
-        check(recordVersion == version, "is of another version than the one before it, " + recordVersion);
+        check(recordVersion == version, "has another schema version than the one before, " + recordVersion);
     }
 
-    /** Begin, slabs, registrations each followed by its events, end. */
+    /** Checks the order: begin, slabs, registrations each followed by its events, end. */
     private void checkOrder(final int templateId)
     {
         final boolean isFirst = templateId == SnapshotBeginDecoder.TEMPLATE_ID;
         final boolean isNodeAfterEvents = templateId == SnapshotRegistrationDecoder.TEMPLATE_ID &&
             lastTemplateId == SnapshotEventDecoder.TEMPLATE_ID;
-        check(!isWhole && isFirst == (records == 0) && (templateId >= lastTemplateId || isNodeAfterEvents),
+        check(!isComplete && isFirst == (records == 0) && (templateId >= lastTemplateId || isNodeAfterEvents),
             "has template id " + templateId + " after " + lastTemplateId);
         final boolean isEvent = templateId == SnapshotEventDecoder.TEMPLATE_ID;
-        check(isEvent ? nodeOfEvents != null : areEventsWhole(),
-            "comes in the middle of a node's events");
+        check(isEvent ? nodeOfEvents != null : areEventsComplete(),
+            "is in the middle of a node's events");
         lastTemplateId = templateId;
     }
 
-    private boolean areEventsWhole()
+    private boolean areEventsComplete()
     {
         return nodeOfEvents == null || nodeOfEvents.outbox().lastSeq() == nodeOfEvents.eventSeq();
     }
@@ -155,7 +157,7 @@ public final class SnapshotReader
         final long live = record.live();
         final int firstSlot = record.firstSlot();
         record.wrapRecords(bytes);
-        check(bytes.capacity() == Long.bitCount(live) * (blockBytes + linkBytes), "is longer or shorter than it says");
+        check(bytes.capacity() == Long.bitCount(live) * (blockBytes + linkBytes), "has a wrong length");
 
         linksOf[tableIndex] = record.links();
         int at = 0;
@@ -178,27 +180,37 @@ public final class SnapshotReader
         if (nodesLeft < 0)
         {
             restoreSettings();
-            directories.nodes().restored();
+            directories.nodes().finishRestore();
             nodesLeft = directories.nodes().table().slab().count();
         }
         nodesLeft--;
         final Node node = directories.nodes().at(record.slot());
-        check(node != null, "is of a node that is not there");
+        check(node != null, "belongs to an unknown node");
         final NodeKind kind = record.kind();
         final int capacity = record.capacity();
         final int tcpPort = record.tcpPort();
         final int webSocketPort = record.webSocketPort();
         final List<GameOffer> games = gamesOf(record.gameTypes());
-        node.restore(new Registration(
-            kind, capacity, tcpPort, webSocketPort, games,
-            record.eventEndpoint(), record.playEndpoint(), record.playerHost()));
+        final String eventEndpoint = record.eventEndpoint();
+        final String playEndpoint = record.playEndpoint();
+        final RolePart role = RolePart.of(
+            kind, new SessionPart(tcpPort, webSocketPort, record.playerHost(), record.webSocketUrl()), games);
+        check(role != null, "has fields that a node of its kind does not have");
+        node.restore(new Registration(capacity, eventEndpoint, playEndpoint, role));
         nodeOfEvents = node;
     }
 
-    /** Outboxes are as large as the limit in force, so this comes between the tables and the events of nodes. */
+    /** Restores the limits between the tables and the nodes' events, because they determine the size of outboxes. */
     private void restoreSettings()
     {
         directories.settings().refresh();
+        final int level = directories.settings().level().inForce();
+        final int supported = directories.settings().level().supported();
+        if (level > supported)
+        {
+            throw SnapshotException.laterVersion(level, supported);
+        }
+        tables.restoreLevel(level);
         directories.applyLimits();
     }
 
@@ -221,32 +233,29 @@ public final class SnapshotReader
         final long position = record.position();
         final long appliedCommandSeq = record.appliedCommandSeq();
         record.wrapMessage(bytes);
-        if (!nodeOfEvents.outbox().append(position, appliedCommandSeq, bytes, 0, bytes.capacity()))
-        {
-            throw new IllegalStateException("the outbox of node " + nodeOfEvents.nodeId() + " is full");
-        }
+        nodeOfEvents.outbox().appendRequired(position, appliedCommandSeq, bytes, 0, bytes.capacity());
     }
 
     private void on(final SnapshotEndDecoder record)
     {
-        check(record.limit() == view.capacity(), "is longer or shorter than it says");
-        check(record.records() == records - 1, "says that there were " + record.records() + " before it");
-        check(record.checksum() == checksum.value(), "has the checksum of something else");
+        check(record.limit() == view.capacity(), "has a wrong length");
+        check(record.records() == records - 1, "has a wrong record count: " + record.records());
+        check(record.checksum() == checksum.value(), "has a wrong checksum");
         check(nodesLeft <= 0, "comes before the registrations of " + nodesLeft + " nodes");
-        isWhole = true;
+        isComplete = true;
     }
 
     /**
-     * All records were given.
+     * Completes the restore, after the last record.
      *
-     * @return the digest that the engine must have come to.
-     * @throws SnapshotException unless the last of them was the end.
+     * @return the digest that the restored engine must have.
+     * @throws SnapshotException.Incomplete if the end of the snapshot is missing.
      */
     public long finish()
     {
-        if (!isWhole)
+        if (!isComplete)
         {
-            throw new SnapshotException("the snapshot is truncated after record " + records);
+            throw new SnapshotException.Incomplete("the snapshot ends after record " + records);
         }
         if (nodesLeft < 0)
         {
@@ -256,20 +265,21 @@ public final class SnapshotReader
         {
             tables.get(i).rebuild(linksOf[i]);
         }
+        directories.instances().finishRestore();
         return digest;
     }
 
-    /** Returns the version of the schema that the snapshot was written with. */
+    /** Returns the schema version of the snapshot. */
     public int version()
     {
         return version;
     }
 
-    private void check(final boolean holds, final String otherwise)
+    private void check(final boolean isValid, final String error)
     {
-        if (!holds)
+        if (!isValid)
         {
-            throw new SnapshotException("record " + records + " of the snapshot " + otherwise);
+            throw new SnapshotException("record " + records + " of the snapshot " + error);
         }
     }
 }

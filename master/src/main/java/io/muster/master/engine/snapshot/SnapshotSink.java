@@ -2,15 +2,15 @@ package io.muster.master.engine.snapshot;
 
 import org.agrona.DirectBuffer;
 
-/** Where a snapshot goes. */
+/** The receiver of a snapshot's records. */
 @FunctionalInterface
 public interface SnapshotSink
 {
     /**
-     * Take one record, at most {@link SnapshotWriter#RECORD_BYTES_MAX} bytes long. The buffer is used again for the
+     * Receives one record of at most {@link SnapshotWriter#RECORD_BYTES_MAX} bytes. The buffer is reused for the
      * next one.
      *
-     * @param buffer that holds the record, message header first.
+     * @param buffer that contains the record, message header first.
      * @param offset of the record in the buffer.
      * @param length of the record in bytes.
      */

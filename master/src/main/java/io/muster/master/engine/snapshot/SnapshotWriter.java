@@ -3,75 +3,114 @@ package io.muster.master.engine.snapshot;
 import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.codecs.SnapshotBeginEncoder;
 import io.muster.codecs.SnapshotEndEncoder;
-import io.muster.codecs.SnapshotEventEncoder;
-import io.muster.codecs.SnapshotRegistrationEncoder;
 import io.muster.codecs.SnapshotSlabEncoder;
+import io.muster.codecs.frame.MessageTrimmer;
 import io.muster.master.engine.directory.Directories;
-import io.muster.master.engine.directory.GameOffer;
-import io.muster.master.engine.directory.Node;
-import io.muster.master.engine.directory.Registration;
 import io.muster.master.engine.log.Digest;
 import io.muster.master.engine.log.LogClock;
-import io.muster.master.engine.outbox.OutboxReader;
+import io.muster.master.engine.settings.FeatureLevel;
 import io.muster.master.engine.slab.Slab;
+import io.muster.master.engine.slab.UnwrittenRecords;
 import io.muster.master.engine.table.Table;
 import io.muster.master.engine.table.Tables;
+import org.agrona.BitUtil;
 import org.agrona.concurrent.UnsafeBuffer;
 
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
+import java.util.stream.IntStream;
+
+import static io.muster.codecs.frame.MusterFrames.FRAMES;
 
 /**
- * Writes everything, a record a step: the slabs as they lie there, then what nodes have that is no block. Made for one
- * snapshot; nothing may change before it is done.
+ * Writes a snapshot, one record a step: the slabs as they are in memory, then the registrations and events of nodes.
+ * Each writer writes one snapshot, of the state at its creation.
+ * <p>
+ * The state must not change until the snapshot is complete, unless {@link #allowChanges} was called. From then on a
+ * change of a table's record first writes that record, if it was not written yet. So the snapshot has the same contents
+ * as one written at once, in another order. Its digest detects a change that was missed.
  */
 public final class SnapshotWriter
 {
     /** Longest record, in bytes. */
     public static final int RECORD_BYTES_MAX = 16 * 1024;
 
-    private static final int HEADER_BYTES = MessageHeaderEncoder.ENCODED_LENGTH;
     private static final int SLAB_BYTES =
-        HEADER_BYTES + SnapshotSlabEncoder.BLOCK_LENGTH + SnapshotSlabEncoder.recordsHeaderLength();
+        MessageHeaderEncoder.ENCODED_LENGTH + SnapshotSlabEncoder.BLOCK_LENGTH +
+            SnapshotSlabEncoder.recordsHeaderLength();
 
     private final UnsafeBuffer record = new UnsafeBuffer(new byte[RECORD_BYTES_MAX]);
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
     private final SnapshotSlabEncoder slabs = new SnapshotSlabEncoder();
-    private final SnapshotRegistrationEncoder registrations = new SnapshotRegistrationEncoder();
-    private final SnapshotEventEncoder events = new SnapshotEventEncoder();
     private final Digest checksum = new Digest();
     private final Directories directories;
     private final Tables tables;
+    private final NodeRecordEncoder nodes;
     private final SnapshotSink sink;
     private final LogClock clock;
     private final long digest;
+    private final UnwrittenRecords[] unwritten;
+    /** The feature level of the state. A later one may be in force before the snapshot is complete. */
+    private final int level;
+    private final MessageTrimmer trimmer;
 
+    private Deque<byte[]> nodeRecords;
     private long records;
     private int tableIndex;
     private int nextSlot;
-    private Node node;
-    private OutboxReader outbox;
     private boolean isDone;
 
     /**
-     * A snapshot of what is there now.
+     * Creates a writer for the current state.
      *
-     * @param digest of the engine, which the reader must come to.
-     * @param sink   that takes the records.
+     * @param digest of the engine, which the restored engine must have too.
+     * @param sink   receives the records.
      */
     public SnapshotWriter(
         final Directories directories, final LogClock clock, final long digest, final SnapshotSink sink)
     {
         this.directories = directories;
         tables = directories.tables();
+        nodes = new NodeRecordEncoder(directories.nodes(), record);
         this.clock = clock;
         this.digest = digest;
         this.sink = sink;
+        level = directories.settings().level().inForce();
+        trimmer = FeatureLevel.trimmerOf(level);
+        unwritten = new UnwrittenRecords[tables.count()];
+        for (int i = 0; i < unwritten.length; i++)
+        {
+            unwritten[i] = tables.get(i).slab().unwrittenRecords();
+        }
     }
 
     /**
-     * Write the next record.
+     * Prepares for changes of the state, before the first step: copies the records of nodes, which are few, and watches
+     * the tables.
+     */
+    public void allowChanges()
+    {
+        for (int i = 0; i < unwritten.length; i++)
+        {
+            final Table table = tables.get(i);
+            final UnwrittenRecords ofTable = unwritten[i];
+            table.slab().beginSnapshot(ofTable, (slot) -> writeSlab(table, ofTable, slot, 1));
+        }
+        nodeRecords = new ArrayDeque<>();
+        for (int length = nodes.encodeNext(); length > 0; length = nodes.encodeNext())
+        {
+            final byte[] copy = new byte[length];
+            record.getBytes(0, copy);
+            nodeRecords.add(copy);
+        }
+        writeNext();
+    }
+
+    /**
+     * Writes the next record.
      *
-     * @return false when that was the last one.
+     * @return false after the last one.
      */
     public boolean writeNext()
     {
@@ -83,16 +122,30 @@ public final class SnapshotWriter
         {
             writeSlabs();
         }
-        else if (outbox != null && outbox.isOnEvent())
-        {
-            writeEvent();
-        }
         else
         {
-            node = node == null ? directories.nodes().first() : directories.nodes().next(node);
-            writeNode();
+            final int length = nodeRecords == null ? nodes.encodeNext() : takeNodeRecord();
+            if (length > 0)
+            {
+                put(length);
+            }
+            else
+            {
+                writeEnd();
+            }
         }
         return !isDone;
+    }
+
+    private int takeNodeRecord()
+    {
+        if (nodeRecords.isEmpty())
+        {
+            return 0;
+        }
+        final byte[] copy = nodeRecords.remove();
+        record.putBytes(0, copy);
+        return copy.length;
     }
 
     private void writeBegin()
@@ -104,108 +157,73 @@ public final class SnapshotWriter
             .nextUserId(directories.users().table().nextId())
             .nextInstanceId(directories.instances().table().nextId())
             .clockMs(clock.nowMs());
-        final SnapshotBeginEncoder.NextIdsEncoder nextIds = begin.nextIdsCount(tables.count());
-        for (int i = 0; i < tables.count(); i++)
-        {
-            nextIds.next().nextId(tables.get(i).nextId()).recordTemplateId(tables.get(i).definition().templateId());
-        }
-        put(begin.encodedLength());
+        final List<Table> known = IntStream.range(0, tables.count()).mapToObj(tables::get)
+            .filter((table) -> trimmer == null || FRAMES.sinceVersion(table.definition().templateId()) <= level)
+            .toList();
+        final SnapshotBeginEncoder.NextIdsEncoder nextIds = begin.nextIdsCount(known.size());
+        known.forEach((table) -> nextIds.next()
+            .nextId(table.nextId()).recordTemplateId(table.definition().templateId()));
+        put(MessageHeaderEncoder.ENCODED_LENGTH + begin.encodedLength());
     }
 
-    /** As many slots as fit into a record, from the next one on that has a record. */
+    /** Writes as many slots as fit into a record, starting at the next one that was not written yet. */
     private void writeSlabs()
     {
         final Table table = tables.get(tableIndex);
-        final Slab slab = table.slab();
-        final int live = slab.next(nextSlot);
-        if (live == Slab.NONE)
+        final int slot = unwritten[tableIndex].next(nextSlot);
+        if (slot == Slab.NONE)
         {
+            if (nodeRecords != null)
+            {
+                table.slab().endSnapshot();
+            }
             tableIndex++;
             nextSlot = 0;
             writeNext();
             return;
         }
 
-        final int window = windowOf(slab.recordBytes());
-        final int firstSlot = live & -window;
-        nextSlot = firstSlot + window;
-        writeSlab(table, firstSlot);
+        final int window = windowOf(blockBytes(table) + table.linkBytes(level));
+        nextSlot = (slot & -window) + window;
+        writeSlab(table, unwritten[tableIndex], slot & -window, window);
     }
 
-    /** Slots in a record: a power of two, so that each begins at a multiple of it. */
+    /** Returns the slots in a record: a power of two, so that each record begins at a multiple of it. */
     static int windowOf(final int recordBytes)
     {
         return Integer.highestOneBit(Math.min(Long.SIZE, (RECORD_BYTES_MAX - SLAB_BYTES) / recordBytes));
     }
 
-    private void writeSlab(final Table table, final int firstSlot)
+    private void writeSlab(final Table table, final UnwrittenRecords ofTable, final int firstSlot, final int slots)
     {
         final Slab slab = table.slab();
-        final int recordBytes = slab.recordBytes();
-        long liveBits = 0;
+        final int blockBytes = blockBytes(table);
+        final int linkBytes = table.linkBytes(level);
+        final long live = ofTable.take(firstSlot, slots);
         int length = 0;
-        for (int slot = slab.next(firstSlot); slot != Slab.NONE && slot < nextSlot; slot = slab.next(slot + 1))
+        for (long left = live; left != 0; left &= left - 1)
         {
-            liveBits |= 1L << slot - firstSlot;
-            record.putBytes(SLAB_BYTES + length, slab.buffer(slot), slab.offset(slot), recordBytes);
-            length += recordBytes;
+            final int slot = firstSlot + Long.numberOfTrailingZeros(left);
+            final int offset = slab.offset(slot);
+            record.putBytes(SLAB_BYTES + length, slab.buffer(slot), offset, blockBytes);
+            record.putBytes(SLAB_BYTES + length + blockBytes, slab.buffer(slot), offset + slab.blockBytes(), linkBytes);
+            length += blockBytes + linkBytes;
         }
         slabs.wrapAndApplyHeader(record, 0, header)
-            .live(liveBits)
+            .live(live)
             .firstSlot(firstSlot)
             .recordTemplateId(table.definition().templateId())
-            .recordBlockLength(slab.linkOffset(0))
-            .links((recordBytes - slab.linkOffset(0)) / Integer.BYTES)
+            .recordBlockLength(blockBytes)
+            .links(linkBytes / Integer.BYTES)
             .putRecords(record, SLAB_BYTES, length);
-        put(slabs.encodedLength());
+        put(MessageHeaderEncoder.ENCODED_LENGTH + slabs.encodedLength());
     }
 
-    private void writeNode()
+    /** Returns the length of a record's fields in the feature level. */
+    private int blockBytes(final Table table)
     {
-        if (node == null)
-        {
-            writeEnd();
-            return;
-        }
-        final Registration source = node.registration();
-        registrations.wrapAndApplyHeader(record, 0, header)
-            .slot(node.slot())
-            .capacity(source.capacity())
-            .tcpPort(source.tcpPort())
-            .webSocketPort(source.webSocketPort())
-            .kind(source.kind());
-        writeGames(source.games());
-        registrations.eventEndpoint(source.eventEndpoint())
-            .playEndpoint(source.playEndpoint())
-            .playerHost(source.playerHost());
-        put(registrations.encodedLength());
-        outbox = new OutboxReader(node.outbox());
-    }
-
-    private void writeGames(final List<GameOffer> games)
-    {
-        final SnapshotRegistrationEncoder.GameTypesEncoder group = registrations.gameTypesCount(games.size());
-        for (int i = 0; i < games.size(); i++)
-        {
-            final GameOffer game = games.get(i);
-            group.next()
-                .putGameType(game.gameType(), 0)
-                .seatsMin((short)game.seatsMin())
-                .seatsMax((short)game.seatsMax())
-                .startTimeoutMs(game.startTimeoutMs());
-        }
-    }
-
-    private void writeEvent()
-    {
-        events.wrapAndApplyHeader(record, 0, header)
-            .eventSeq(outbox.eventSeq())
-            .appliedCommandSeq(outbox.appliedCommandSeq())
-            .position(outbox.position())
-            .nodeSlot(node.slot())
-            .putMessage(outbox.buffer(), outbox.offset(), outbox.length());
-        put(events.encodedLength());
-        outbox.advance();
+        return trimmer == null ? table.slab().blockBytes() :
+            BitUtil.align(FRAMES.blockLength(table.definition().templateId(), level), Long.BYTES);
     }
 
     private void writeEnd()
@@ -214,13 +232,13 @@ public final class SnapshotWriter
         end.wrapAndApplyHeader(record, 0, header)
             .records(records - 1)
             .checksum(checksum.value());
-        put(end.encodedLength());
+        put(MessageHeaderEncoder.ENCODED_LENGTH + end.encodedLength());
         isDone = true;
     }
 
-    private void put(final int encodedLength)
+    private void put(final int newestLength)
     {
-        final int length = HEADER_BYTES + encodedLength;
+        final int length = trimmer == null ? newestLength : trimmer.trim(record, 0, newestLength, record, 0);
         checksum.add(record, 0, length);
         records++;
         sink.record(record, 0, length);

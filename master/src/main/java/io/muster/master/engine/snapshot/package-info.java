@@ -1,5 +1,5 @@
 /**
- * The whole state, record by record in slot order, and back. Hears and says the Snapshot messages.
- * Owned by the engine's thread. Never writes what could be worked out from the rest: indexes are linked anew.
+ * Snapshots of the whole state, written and read record by record in slot order. The engine's thread owns everything
+ * here. Indexes are not written, because they can be rebuilt from the records.
  */
 package io.muster.master.engine.snapshot;

@@ -1,9 +1,9 @@
 package io.muster.master.engine.table;
 
-import io.muster.master.engine.index.BitsIndex;
+import io.muster.master.engine.index.BitmapIndex;
 import io.muster.master.engine.index.GroupIndex;
 import io.muster.master.engine.index.Index;
-import io.muster.master.engine.index.Indexed;
+import io.muster.master.engine.index.IndexDefinition;
 import io.muster.master.engine.index.SortedIndex;
 import io.muster.master.engine.index.UniqueIndex;
 import io.muster.master.engine.index.UniqueTextIndex;
@@ -12,49 +12,97 @@ import io.muster.master.engine.slab.Slab;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /**
- * A slab and its indexes: every index is linked and unlinked here, and nowhere else.
+ * A slab and its indexes. Only this class adds records to indexes and removes them.
  * <p>
- * A record is made in three steps: {@link #allocate}, fill it through {@link #slab}, {@link #link}. After that its
- * indexed fields are changed by {@link #put} alone; the others may be changed in the slab.
+ * A record is created in three steps: {@link #allocate} it, set its fields in the {@link #slab}, {@link #link} it.
+ * After that, {@link #put} changes its indexed fields. The other fields may be changed in the slab.
  */
 public final class Table
 {
     private final TableDefinition definition;
     private final Slab slab;
     private final Field idField;
-    private final List<Indexed> indexed;
+    private final List<IndexDefinition> indexDefinitions;
     private final Index[] indexes;
-    /** By where a field lies in the record: the indexes that a change of it changes. */
-    private final Index[][] over;
+    /** The indexes that the feature level has. */
+    private Index[] active;
+    /** For each byte offset of the record, the active indexes that must be updated when the field there changes. */
+    private final Index[][] indexesByOffset;
+    private int level = Integer.MAX_VALUE;
+    private final List<ResultColumn> computed = new ArrayList<>();
     private long nextId = 1;
 
     /**
-     * A table without records.
+     * Creates an empty table.
      *
      * @param definition of its records.
-     * @param recordsMax beyond which {@link #allocate} returns {@link Slab#NONE}.
+     * @param recordsMax limit beyond which {@link #allocate} returns {@link Slab#NONE}.
      */
     public Table(final TableDefinition definition, final int recordsMax)
     {
         this.definition = definition;
-        indexed = definition.indexes();
-        idField = indexed.get(0).field();
-        final long groups = indexed.stream().filter((it) -> it.kind() == Indexed.Kind.GROUP).count();
+        indexDefinitions = definition.indexes();
+        idField = indexDefinitions.get(0).field();
+        final long groups = indexDefinitions.stream().filter((it) -> it.kind() == IndexDefinition.Kind.GROUP).count();
         slab = new Slab(definition.blockBytes(), 2 * (int)groups, recordsMax);
-        indexes = new Index[indexed.size()];
+        indexes = new Index[indexDefinitions.size()];
         int link = 0;
         for (int i = 0; i < indexes.length; i++)
         {
-            indexes[i] = make(indexed.get(i), link);
-            link += indexed.get(i).kind() == Indexed.Kind.GROUP ? 2 : 0;
+            indexes[i] = make(indexDefinitions.get(i), link);
+            link += indexDefinitions.get(i).kind() == IndexDefinition.Kind.GROUP ? 2 : 0;
         }
-        over = new Index[slab.blockBytes()][];
-        for (int at = 0; at < over.length; at++)
+        indexesByOffset = new Index[slab.blockBytes()][];
+        activate();
+    }
+
+    /** Selects the indexes of a feature level, before records are restored. */
+    void restoreLevel(final int featureLevel)
+    {
+        if (featureLevel != level)
         {
-            over[at] = indexesOver(at);
+            level = featureLevel;
+            activate();
         }
+    }
+
+    /** Adds the indexes of a higher feature level. Their groups get the records in slot order. */
+    void raiseLevel(final int featureLevel)
+    {
+        final int before = level;
+        restoreLevel(featureLevel);
+        for (int i = 0; i < indexes.length; i++)
+        {
+            if (indexDefinitions.get(i).level() > before && isActive(i))
+            {
+                linkAll(indexes[i]);
+            }
+        }
+    }
+
+    private boolean isActive(final int declared)
+    {
+        return indexDefinitions.get(declared).level() <= level;
+    }
+
+    private void activate()
+    {
+        active = IntStream.range(0, indexes.length).filter(this::isActive).mapToObj((i) -> indexes[i])
+            .toArray(Index[]::new);
+        for (int at = 0; at < indexesByOffset.length; at++)
+        {
+            indexesByOffset[at] = indexesOver(at);
+        }
+    }
+
+    /** Returns the size of the links that each record has at a feature level, in bytes. */
+    public int linkBytes(final int featureLevel)
+    {
+        return 2 * Integer.BYTES * (int)indexDefinitions.stream().filter((it) ->
+            it.kind() == IndexDefinition.Kind.GROUP && it.level() <= featureLevel).count();
     }
 
     private Index[] indexesOver(final int at)
@@ -62,7 +110,7 @@ public final class Table
         final List<Index> found = new ArrayList<>();
         for (int i = 0; i < indexes.length; i++)
         {
-            if (indexed.get(i).isOver(at))
+            if (isActive(i) && indexDefinitions.get(i).covers(at))
             {
                 found.add(indexes[i]);
             }
@@ -76,69 +124,81 @@ public final class Table
         return definition;
     }
 
-    /** Returns the id of the next record, if this table numbers its records itself; else 1. */
+    /** Adds a computed column to the results of queries. Must be called before the first query. */
+    public void show(final ResultColumn column)
+    {
+        computed.add(column);
+    }
+
+    /** Returns the computed columns, which results have in addition to the public fields or in place of one. */
+    public List<ResultColumn> computed()
+    {
+        return computed;
+    }
+
+    /** Returns the id of the next record if this table assigns the ids, otherwise 1. */
     public long nextId()
     {
         return nextId;
     }
 
-    /** Returns an id that no record of this table had before. */
+    /** Returns a new id, which no record of this table ever had. */
     public long takeId()
     {
         return nextId++;
     }
 
-    /** Sets the id of the next record, as a snapshot has it. */
+    /** Restores the id of the next record from a snapshot. */
     public void restoreNextId(final long snapshotNextId)
     {
         nextId = snapshotNextId;
     }
 
-    /** The records. */
+    /** Returns the records. */
     public Slab slab()
     {
         return slab;
     }
 
-    /** Unique and never used again. */
+    /** Returns the field with the id, which is unique and never reused. */
     public Field idField()
     {
         return idField;
     }
 
-    /** An empty record that no index knows, or {@link Slab#NONE} when the table is full. */
+    /** Allocates an empty record that is in no index yet. @return {@link Slab#NONE} if the table is full. */
     public int allocate()
     {
         return slab.allocate();
     }
 
-    /** The record has its fields: let it be found. */
+    /** Adds a record to all indexes, after its fields were set. */
     public void link(final int slot)
     {
-        for (final Index index : indexes)
+        for (final Index index : active)
         {
             index.link(slot);
         }
     }
 
-    /** Forget a record in every index, and free its slot. */
+    /** Removes a record from all indexes and frees its slot. */
     public void remove(final int slot)
     {
-        for (final Index index : indexes)
+        for (final Index index : active)
         {
             index.unlink(slot);
         }
         slab.free(slot);
     }
 
-    /** Change a number, and every index over it. */
+    /** Changes a number and updates the indexes over it. */
     public void put(final int slot, final Field field, final long value)
     {
         if (slab.get(slot, field) == value)
         {
             return;
         }
-        final Index[] changed = over[field.offset()];
+        final Index[] changed = indexesByOffset[field.offset()];
         for (final Index index : changed)
         {
             index.unlink(slot);
@@ -150,22 +210,22 @@ public final class Table
         }
     }
 
-    /** The slot of the record with this id, or {@link Slab#NONE}. */
+    /** Returns the slot of the record with an id, or {@link Slab#NONE}. */
     public int find(final long id)
     {
         return ((UniqueIndex)indexes[0]).find(id);
     }
 
     /**
-     * The index of a kind over a field.
+     * Returns the index of a kind over a field.
      *
-     * @return null if there is none.
+     * @return null if the feature level has none.
      */
-    public Index index(final Indexed.Kind kind, final Field field)
+    public Index index(final IndexDefinition.Kind kind, final Field field)
     {
         for (int i = 0; i < indexes.length; i++)
         {
-            if (indexed.get(i).kind() == kind && indexed.get(i).field().equals(field))
+            if (isActive(i) && indexDefinitions.get(i).kind() == kind && indexDefinitions.get(i).field().equals(field))
             {
                 return indexes[i];
             }
@@ -173,33 +233,33 @@ public final class Table
         return null;
     }
 
-    /** Returns the declarations of the indexes, that of the id first. */
-    public List<Indexed> indexed()
+    /** Returns the definitions of the indexes, that of the id first. */
+    public List<IndexDefinition> indexDefinitions()
     {
-        return indexed;
+        return indexDefinitions;
     }
 
-    /** Returns the index that was declared with this number in {@link #indexed}. */
+    /** Returns an index by its place in {@link #indexDefinitions}. */
     public Index index(final int declared)
     {
         return indexes[declared];
     }
 
-    /** All records of a snapshot are in the slab, links included: make the indexes. */
+    /** Builds the indexes after all records of a snapshot were loaded, links included. */
     public void rebuild()
     {
         rebuild(Integer.MAX_VALUE);
     }
 
     /**
-     * All records of a snapshot are in the slab: make the indexes.
+     * Builds the indexes after all records of a snapshot were loaded.
      *
-     * @param links that the records came with; groups beyond them are new, and get their members in slot order.
+     * @param links number of links in the snapshot. Groups beyond them are new, and get their members in slot order.
      */
     public void rebuild(final int links)
     {
         int link = 0;
-        for (final Index index : indexes)
+        for (final Index index : active)
         {
             link += index instanceof GroupIndex ? 2 : 0;
             if (index instanceof GroupIndex && link > links)
@@ -213,7 +273,7 @@ public final class Table
         }
     }
 
-    /** Bytes of records and indexes. */
+    /** Returns the size of records and indexes in bytes. */
     public long bytes()
     {
         long bytes = slab.bytes();
@@ -232,7 +292,7 @@ public final class Table
         }
     }
 
-    private Index make(final Indexed declared, final int link)
+    private Index make(final IndexDefinition declared, final int link)
     {
         final Field field = declared.field();
         return switch (declared.kind())
@@ -241,9 +301,9 @@ public final class Table
             case UNIQUE_TEXT -> new UniqueTextIndex(slab, field);
             case GROUP -> new GroupIndex(slab, field, link);
             case SORTED -> new SortedIndex(slab, field, idField);
-            case SORTED_SOME -> new SortedIndex(slab, field, idField, 0, true);
+            case SORTED_NONZERO -> new SortedIndex(slab, field, idField, 0, true);
             case SORTED_WITHIN -> SortedIndex.ofPairs(slab, field, idField);
-            case BITS -> new BitsIndex(slab, field);
+            case BITMAP -> new BitmapIndex(slab, field);
         };
     }
 }

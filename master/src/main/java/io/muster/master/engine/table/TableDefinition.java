@@ -1,19 +1,19 @@
 package io.muster.master.engine.table;
 
 import io.muster.codecs.Keyword;
-import io.muster.master.engine.index.Indexed;
+import io.muster.master.engine.index.IndexDefinition;
 import io.muster.master.engine.slab.Field;
 
 import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A kind of record: its message in the schema, its fields, and their indexes. Snapshots, the digest, searches and
- * the differences of two engines follow from it.
+ * The definition of a kind of record: its message in the schema, its fields and their indexes. Snapshots, the digest,
+ * queries and comparisons of engines are derived from it.
  * <p>
- * A directory class declares its definition as a constant and each field as another one, a line each. The definition is
- * complete when the class is initialized, and never changes afterwards. The order of the fields with a
- * {@link Indexed.Kind#GROUP} is that of their links in a snapshot: append such fields, never reorder them.
+ * A directory class declares the definition and each field as constants. The definition is complete when the class is
+ * initialized, and never changes. The order of the fields with a {@link IndexDefinition.Kind#GROUP} determines the
+ * order of their links in a snapshot: append such fields, never reorder them.
  */
 public final class TableDefinition
 {
@@ -22,13 +22,13 @@ public final class TableDefinition
     private final int templateId;
     private final int blockBytes;
     private final List<Column> columns = new ArrayList<>();
-    private final List<Indexed> indexes = new ArrayList<>();
+    private final List<IndexDefinition> indexes = new ArrayList<>();
 
     /**
-     * A definition without fields.
+     * Creates a definition without fields.
      *
-     * @param name       by which operators ask for the records: a {@link Keyword}.
-     * @param templateId of the record's message; tables are kept in the order of this number.
+     * @param name       name of the table in queries: a {@link Keyword}.
+     * @param templateId of the record's message. Tables are sorted by this number.
      * @param blockBytes of the record's message.
      */
     public TableDefinition(final String name, final int templateId, final int blockBytes)
@@ -39,24 +39,25 @@ public final class TableDefinition
         this.blockBytes = blockBytes;
     }
 
-    /** Declares the id: a number above 0 that is unique and never used again. It comes first, and is always indexed. */
+    /** Declares the id: a positive number that is unique and never reused. It must be first, and is always indexed. */
     public Field id(final String fieldName, final int offset, final int bytes)
     {
         if (!columns.isEmpty())
         {
-            throw new IllegalStateException("the id of " + name + " comes first");
+            throw new IllegalStateException("the id of " + name + " must be first");
         }
-        return add(new Column(new Field(fieldName, offset, bytes), true, List.of()), Indexed.Kind.UNIQUE);
+        return add(new Column(new Field(fieldName, offset, bytes), Column.ColumnType.VALUE, List.of()),
+            IndexDefinition.Kind.UNIQUE);
     }
 
     /** Declares a number that queries may name. */
-    public Field number(final String fieldName, final int offset, final int bytes, final Indexed.Kind... kinds)
+    public Field number(final String fieldName, final int offset, final int bytes, final IndexDefinition.Kind... kinds)
     {
-        return add(new Column(new Field(fieldName, offset, bytes), true, List.of()), kinds);
+        return add(new Column(new Field(fieldName, offset, bytes), Column.ColumnType.VALUE, List.of()), kinds);
     }
 
-    /** Declares a text that queries may name, padded with zeros. */
-    public Field text(final String fieldName, final int offset, final int bytes, final Indexed.Kind... kinds)
+    /** Declares a text, padded with zeros, that queries may name. */
+    public Field text(final String fieldName, final int offset, final int bytes, final IndexDefinition.Kind... kinds)
     {
         return number(fieldName, offset, bytes, kinds);
     }
@@ -64,50 +65,85 @@ public final class TableDefinition
     /**
      * Declares an enum value of one byte that queries may name.
      *
-     * @param words by their values; an empty one is no word.
+     * @param words names of the values, in order; empty for a value without a name.
      */
-    public Field words(final String fieldName, final int offset, final List<String> words, final Indexed.Kind... kinds)
+    public Field words(final String fieldName, final int offset, final List<String> words,
+        final IndexDefinition.Kind... kinds)
     {
-        return add(new Column(new Field(fieldName, offset, Byte.BYTES), true, words), kinds);
+        return add(new Column(new Field(fieldName, offset, Byte.BYTES), Column.ColumnType.WORDS, words), kinds);
+    }
+
+    /** Declares a byte that is 1 or 0; queries name these yes and no. */
+    public Field flag(final String fieldName, final int offset)
+    {
+        return add(new Column(new Field(fieldName, offset, Byte.BYTES), Column.ColumnType.FLAG, List.of("no", "yes")));
+    }
+
+    /** Declares a {@link Keyword} that queries may name. */
+    public Field keyword(final String fieldName, final int offset)
+    {
+        return add(new Column(new Field(fieldName, offset, Long.BYTES), Column.ColumnType.KEYWORD, List.of()));
+    }
+
+    /** Declares the number of a game type, which queries may name by its text. */
+    public Field gameType(final String fieldName, final int offset, final IndexDefinition.Kind... kinds)
+    {
+        return add(
+            new Column(new Field(fieldName, offset, Integer.BYTES), Column.ColumnType.GAME_TYPE, List.of()), kinds);
     }
 
     /** Declares a number or text that queries may not name. */
-    public Field internal(final String fieldName, final int offset, final int bytes, final Indexed.Kind... kinds)
+    public Field internal(final String fieldName, final int offset, final int bytes,
+        final IndexDefinition.Kind... kinds)
     {
-        return add(new Column(new Field(fieldName, offset, bytes), false, List.of()), kinds);
+        return add(new Column(new Field(fieldName, offset, bytes), Column.ColumnType.INTERNAL, List.of()), kinds);
     }
 
-    private Field add(final Column column, final Indexed.Kind... kinds)
+    private Field add(final Column column, final IndexDefinition.Kind... kinds)
     {
         columns.add(column);
-        for (final Indexed.Kind kind : kinds)
+        for (final IndexDefinition.Kind kind : kinds)
         {
-            indexes.add(new Indexed(kind, column.field()));
+            indexes.add(new IndexDefinition(kind, column.field()));
         }
         return column.field();
     }
 
-    /** Declares an index of the kind SORTED_WITHIN; see there. */
-    public Indexed sortedWithin(final Field field, final Field... within)
+    /** Declares an index of the kind {@link IndexDefinition.Kind#SORTED_WITHIN}. */
+    public IndexDefinition sortedWithin(final Field field, final Field... within)
     {
-        final Indexed index = new Indexed(Indexed.Kind.SORTED_WITHIN, field, List.of(within));
+        final IndexDefinition index =
+            new IndexDefinition(IndexDefinition.Kind.SORTED_WITHIN, field, List.of(within), 0);
         indexes.add(index);
         return index;
     }
 
-    /** Returns the name by which operators ask for the records. */
+    /**
+     * Declares an index of the kind {@link IndexDefinition.Kind#GROUP} over a field of an earlier feature level.
+     * Replicas build it when the cluster reaches the level.
+     *
+     * @param level the first one that has the index. It must follow all groups of earlier levels.
+     */
+    public IndexDefinition group(final Field field, final int level)
+    {
+        final IndexDefinition index = new IndexDefinition(IndexDefinition.Kind.GROUP, field, List.of(), level);
+        indexes.add(index);
+        return index;
+    }
+
+    /** Returns the name of the table. */
     public String name()
     {
         return name;
     }
 
-    /** Returns the name as queries have it. */
+    /** Returns the name of the table as a keyword. */
     public long keyword()
     {
         return keyword;
     }
 
-    /** Returns the number of the record's message. */
+    /** Returns the template id of the record's message. */
     public int templateId()
     {
         return templateId;
@@ -125,12 +161,12 @@ public final class TableDefinition
     }
 
     /** Returns the indexes: the id first, then in the order in which they were declared. */
-    List<Indexed> indexes()
+    List<IndexDefinition> indexes()
     {
         return List.copyOf(indexes);
     }
 
-    /** Returns the field that queries call by a name, or null. Allocates nothing. */
+    /** Returns the field with a name that queries may use, or null. Allocates nothing. */
     public Column find(final long keyword)
     {
         for (int i = 0; i < columns.size(); i++)

@@ -7,14 +7,14 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Names what is different in two tables that should be equal. For people: it takes its time, and makes objects. */
+/** Finds the differences between two tables that should be equal. It is for operators, so it is slow and allocates. */
 final class TableDifference
 {
     private TableDifference()
     {
     }
 
-    /** Adds a sentence for each record that differs, in slot order, until there are so many in all. */
+    /** Adds a sentence for each different record, in slot order, up to a total number of sentences. */
     static void between(final Table here, final Table there, final List<String> found, final int foundMax)
     {
         if (here.slab().digest() == there.slab().digest() || found.size() >= foundMax)
@@ -36,7 +36,7 @@ final class TableDifference
         if (found.size() == foundBefore)
         {
             found.add(here.definition().name() +
-                ": the digests differ, and no record does: a record was changed behind the slab's back");
+                ": the digests differ, but no record does; a record was changed without its digest");
         }
     }
 

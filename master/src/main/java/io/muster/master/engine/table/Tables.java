@@ -3,15 +3,15 @@ package io.muster.master.engine.table;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Every table of an engine, in the order of the template ids of their records, which is the order of a snapshot. */
+/** All tables of an engine, sorted by the template ids of their records. Snapshots have the same order. */
 public final class Tables
 {
     private final List<Table> tables = new ArrayList<>();
 
     /**
-     * Adds an empty table. To be done before the engine applies or restores anything.
+     * Adds an empty table, before the engine applies or restores anything.
      *
-     * @param recordsMax beyond which the table is full.
+     * @param recordsMax limit of its records.
      */
     public Table add(final TableDefinition definition, final int recordsMax)
     {
@@ -28,19 +28,31 @@ public final class Tables
         return tables.get(index);
     }
 
+    /** Selects the indexes of a feature level, before records are restored. */
+    public void restoreLevel(final int featureLevel)
+    {
+        tables.forEach((table) -> table.restoreLevel(featureLevel));
+    }
+
+    /** Adds the indexes of a higher feature level. */
+    public void raiseLevel(final int featureLevel)
+    {
+        tables.forEach((table) -> table.raiseLevel(featureLevel));
+    }
+
     /** Returns the number of tables. */
     public int count()
     {
         return tables.size();
     }
 
-    /** Returns a table by its place in the order, from 0. */
+    /** Returns a table by its index, from 0. */
     public Table get(final int index)
     {
         return tables.get(index);
     }
 
-    /** Returns the place of the table whose records have a template id, or -1. */
+    /** Returns the index of the table whose records have a template id, or -1. */
     public int indexOf(final int templateId)
     {
         for (int i = 0; i < tables.size(); i++)
@@ -54,9 +66,9 @@ public final class Tables
     }
 
     /**
-     * Returns the differences of two engines: for each record that differs its table, slot, fields and values.
+     * Returns the differences from another engine: table, slot, fields and values of each different record.
      *
-     * @param foundMax beyond which further ones are left out.
+     * @param foundMax maximum number of records.
      */
     public List<String> differencesFrom(final Tables other, final int foundMax)
     {

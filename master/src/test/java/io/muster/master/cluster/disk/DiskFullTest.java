@@ -1,10 +1,11 @@
 package io.muster.master.cluster.disk;
 
 import io.muster.codecs.UserEnteredDecoder;
-import io.muster.master.cluster.Commands;
+import io.muster.master.cluster.EncodedCommands;
 import io.muster.master.cluster.MasterCluster;
 import io.muster.master.cluster.ScriptedNode;
 import io.muster.master.cluster.TestDriver;
+import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -20,7 +21,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-/** Replicas on small disks of their own: one that is full ends with its code, and comes back when there is room. */
+/** Replicas on small disks: one whose disk is full stops with an error code, and restarts once there is space. */
 class DiskFullTest
 {
     private static final int DISK_MIB = 96;
@@ -54,17 +55,13 @@ class DiskFullTest
     @AfterEach
     void stop()
     {
-        if (cluster != null)
-        {
-            node.close();
-            cluster.close();
-        }
+        CloseHelper.closeAll(node, cluster);
         disks.forEach(SmallDisk::close);
         driver.close();
     }
 
     @Test
-    void shouldEndALeaderWhoseDiskIsFullAndHaveItBackWhenThereIsRoom()
+    void shouldStopALeaderWithAFullDiskAndRestartItWithFreeSpace()
     {
         final int leader = cluster.awaitLeader();
         disks.get(leader).fill();
@@ -74,17 +71,18 @@ class DiskFullTest
             final long sentNs = System.nanoTime();
             enter(1);
             final long tookMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - sentNs);
-            assertTrue(tookMs < GAP_MAX_MS, () -> "an answer took " + tookMs + " ms; " + cluster.said());
+            assertTrue(tookMs < GAP_MAX_MS, () -> "a command took " + tookMs + " ms; " + cluster.output());
             gapMs = Math.max(gapMs, tookMs);
         }
         System.out.println("the longest wait was " + gapMs + " ms");
-        assertEquals(3, cluster.member(leader).awaitEnd(), cluster::said);
-        assertTrue(cluster.member(leader).said().contains("M0111"), cluster::said);
+        assertEquals(3, cluster.member(leader).awaitEnd(), cluster::output);
+        assertTrue(cluster.member(leader).output().contains("M0111"), cluster::output);
 
-        assertEquals(3, cluster.member(leader).start().awaitEnd(), cluster::said);
+        assertEquals(3, cluster.member(leader).start().awaitEnd(), cluster::output);
         disks.get(leader).clear();
         cluster.member(leader).start();
-        node.await("an equal digest; " + cluster.said(), () -> cluster.areAlike(leader, cluster.awaitLeader()));
+        node.await("an equal digest; " + cluster.output(), () -> cluster.haveEqualDigests(leader,
+            cluster.awaitLeader()));
         node.awaitEvents(UserEnteredDecoder.TEMPLATE_ID, users);
     }
 
@@ -92,7 +90,7 @@ class DiskFullTest
     {
         for (int i = 0; i < more; i++)
         {
-            node.send(Commands.userEnter(users, "user-" + users));
+            node.send(EncodedCommands.userEnter(users, "user-" + users));
             users++;
         }
         node.awaitApplied();

@@ -1,10 +1,11 @@
 package io.muster.master.cluster.disk;
 
 import io.muster.codecs.UserEnteredDecoder;
-import io.muster.master.cluster.Commands;
+import io.muster.master.cluster.EncodedCommands;
 import io.muster.master.cluster.MasterCluster;
 import io.muster.master.cluster.ScriptedNode;
 import io.muster.master.cluster.TestDriver;
+import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -20,11 +21,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-/** A replica whose disk is sick, as a leader, as a follower, and when all are (decision 0008). */
+/** Tests of a leader, a follower or all replicas with a failing disk (decision 0008). */
 class DiskStallTest
 {
     private static final long GAP_MAX_MS = 3_000;
-    /** Longer than what Aeron waits for an archive by itself. */
+    /** Longer than Aeron's own timeout for the archive. */
     private static final long STALL_MS = 12_000;
 
     private final TestDriver driver = new TestDriver();
@@ -49,46 +50,41 @@ class DiskStallTest
     @AfterEach
     void stop()
     {
-        if (cluster != null)
-        {
-            node.close();
-            cluster.close();
-        }
-        driver.close();
+        CloseHelper.closeAll(node, cluster, driver);
     }
 
     @Test
-    void shouldEndALeaderWhoseDiskStallsAndHaveItBackWhenTheDiskIsWell()
+    void shouldStopALeaderWhoseDiskStallsAndRestartItAfterwards()
     {
         final int leader = cluster.awaitLeader();
         assertGapWhile(SlowDisk.of(cluster.member(leader).pid(), STALL_MS), () -> awaitEnd(leader));
-        assertTrue(cluster.member(leader).said().contains("M0135"), cluster::said);
-        comeBack(leader);
+        assertTrue(cluster.member(leader).output().contains("M0135"), cluster::output);
+        recover(leader);
     }
 
     @Test
-    void shouldEndALeaderWhoseDiskRefusesToSync()
+    void shouldStopALeaderWhoseDiskFailsToSync()
     {
         final int leader = cluster.awaitLeader();
         assertGapWhile(SlowDisk.failing(cluster.member(leader).pid()), () -> awaitEnd(leader));
-        assertTrue(cluster.member(leader).said().contains("M0136"), cluster::said);
-        comeBack(leader);
+        assertTrue(cluster.member(leader).output().contains("M0136"), cluster::output);
+        recover(leader);
     }
 
     @Test
-    void shouldGoOnWithoutAFollowerWhoseDiskStallsAndWithItAfterwards()
+    void shouldContinueWhileTheDiskOfAFollowerStalls()
     {
-        final int follower = cluster.awaitStandby();
+        final int follower = cluster.awaitFollower();
         assertGapWhile(
             SlowDisk.of(cluster.member(follower).pid(), STALL_MS), () -> node.batchesWithin(STALL_MS));
         enter(10);
         final int leader = cluster.awaitLeader();
-        node.await("an equal digest; " + cluster.said(), () -> cluster.areAlike(follower, leader));
-        assertTrue(cluster.member(follower).isAlive(), cluster::said);
+        node.await("an equal digest; " + cluster.output(), () -> cluster.haveEqualDigests(follower, leader));
+        assertTrue(cluster.member(follower).isAlive(), cluster::output);
     }
 
     @Test
-    void shouldEndNoneWhenAllDisksStallTogether()
+    void shouldStopNoReplicaWhenAllDisksStallTogether()
     {
         final List<SlowDisk> disks = new ArrayList<>();
         try
@@ -99,7 +95,7 @@ class DiskStallTest
             }
             send(10);
             node.batchesWithin(STALL_MS / 2);
-            assertTrue(node.count(UserEnteredDecoder.TEMPLATE_ID) < users, "the disks go on");
+            assertTrue(node.count(UserEnteredDecoder.TEMPLATE_ID) < users, "the disks do not stall");
             node.batchesWithin(STALL_MS / 2 + 1_000);
         }
         finally
@@ -109,11 +105,11 @@ class DiskStallTest
         node.awaitEvents(UserEnteredDecoder.TEMPLATE_ID, users);
         for (int id = 0; id < MasterCluster.MEMBERS; id++)
         {
-            assertTrue(cluster.member(id).isAlive(), cluster::said);
+            assertTrue(cluster.member(id).isAlive(), cluster::output);
         }
     }
 
-    /** While one disk is sick, whatever is sent is answered soon. */
+    /** Checks that commands are applied quickly while one disk fails. */
     private void assertGapWhile(final SlowDisk disk, final Runnable then)
     {
         try (disk)
@@ -124,7 +120,7 @@ class DiskStallTest
                 final long sentNs = System.nanoTime();
                 enter(1);
                 final long tookMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - sentNs);
-                assertTrue(tookMs < GAP_MAX_MS, () -> "an answer took " + tookMs + " ms; " + cluster.said());
+                assertTrue(tookMs < GAP_MAX_MS, () -> "a command took " + tookMs + " ms; " + cluster.output());
                 gapMs = Math.max(gapMs, tookMs);
             }
             then.run();
@@ -134,14 +130,14 @@ class DiskStallTest
 
     private void awaitEnd(final int member)
     {
-        assertEquals(3, cluster.member(member).awaitEnd(), cluster::said);
+        assertEquals(3, cluster.member(member).awaitEnd(), cluster::output);
     }
 
-    private void comeBack(final int member)
+    private void recover(final int member)
     {
         cluster.member(member).start();
         final int leader = cluster.awaitLeader();
-        node.await("an equal digest; " + cluster.said(), () -> cluster.areAlike(member, leader));
+        node.await("an equal digest; " + cluster.output(), () -> cluster.haveEqualDigests(member, leader));
         node.awaitEvents(UserEnteredDecoder.TEMPLATE_ID, users);
     }
 
@@ -155,7 +151,7 @@ class DiskStallTest
     {
         for (int i = 0; i < more; i++)
         {
-            node.send(Commands.userEnter(users, "user-" + users));
+            node.send(EncodedCommands.userEnter(users, "user-" + users));
             users++;
             node.poll();
         }

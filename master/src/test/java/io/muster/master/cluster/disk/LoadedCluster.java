@@ -1,13 +1,11 @@
 package io.muster.master.cluster.disk;
 
-import io.aeron.cluster.ClusterTool;
-import io.muster.master.cluster.Commands;
+import io.muster.master.cluster.EncodedCommands;
 import io.muster.master.cluster.MasterCluster;
 import io.muster.master.cluster.ScriptedNode;
 import io.muster.master.cluster.TestDriver;
+import org.agrona.CloseHelper;
 
-import java.io.OutputStream;
-import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
@@ -16,7 +14,7 @@ import java.util.stream.IntStream;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** Three replicas with small files, a node that has users enter, and snapshots when they are asked for. */
+/** Three replicas with small files, a node that logs in users, and snapshots on demand. */
 final class LoadedCluster implements AutoCloseable
 {
     private static final int USERS_PER_SEGMENT = 600;
@@ -35,9 +33,17 @@ final class LoadedCluster implements AutoCloseable
             "master.logTerm", "64k", "master.segment", "64k",
             "master.snapshotInterval", "0s", "master.lease", "600s"));
         all.putAll(settings);
-        cluster = new MasterCluster(dir, all).start();
-        node = new ScriptedNode(driver.aeron, cluster.ingressEndpoints(), 1);
-        node.register(1);
+        try
+        {
+            cluster = new MasterCluster(dir, all).start();
+            node = new ScriptedNode(driver.aeron, cluster.ingressEndpoints(), 1);
+            node.register(1);
+        }
+        catch (final RuntimeException | Error ex)
+        {
+            close();
+            throw ex;
+        }
     }
 
     int users()
@@ -49,7 +55,7 @@ final class LoadedCluster implements AutoCloseable
     {
         for (int i = 0; i < more; i++)
         {
-            node.send(Commands.userEnter(users, "user-" + users));
+            node.send(EncodedCommands.userEnter(users, "user-" + users));
             users++;
             node.poll();
         }
@@ -58,39 +64,35 @@ final class LoadedCluster implements AutoCloseable
 
     void await(final String what, final BooleanSupplier condition)
     {
-        node.await(what + "; " + cluster.said(), condition);
+        node.await(what + "; " + cluster.output(), condition);
     }
 
-    void awaitAlike(final int member, final int other)
+    void awaitEqualDigests(final int member, final int other)
     {
         await("an equal digest", () ->
         {
-            assertTrue(cluster.member(member).isAlive(), cluster::said);
-            return cluster.areAlike(member, other);
+            assertTrue(cluster.member(member).isAlive(), cluster::output);
+            return cluster.haveEqualDigests(member, other);
         });
     }
 
-    /** All replicas that live take snapshots, a segment apart. */
+    /** Takes snapshots on all running replicas, one log segment apart. */
     void takeSnapshots(final int more)
     {
         for (int i = 0; i < more; i++)
         {
             enter(USERS_PER_SEGMENT);
-            final long[] before = IntStream.range(0, MasterCluster.MEMBERS)
-                .mapToLong((id) -> cluster.status(id, "snapshots_total")).toArray();
-            await("a leader that takes one", () -> ClusterTool.snapshot(
-                dir.resolve("master-" + cluster.awaitLeader()).resolve("cluster").toFile(),
-                new PrintStream(OutputStream.nullOutputStream())));
-            living().forEach((member) ->
-                await("a snapshot", () -> cluster.status(member, "snapshots_total") > before[member]));
+            cluster.takeSnapshot(node);
         }
     }
 
-    /** Until none that lives has the beginning of the log any more. */
+    /** Takes snapshots until no running replica has the log up to the present position. */
     void purge()
     {
+        final long position = cluster.status(cluster.awaitLeader(), "applied_position");
         takeSnapshots(3);
-        living().forEach((member) -> await("a purged log", () -> cluster.status(member, "log_start_position") > 0));
+        living().forEach((member) ->
+            await("a purged log", () -> cluster.status(member, "log_start_position") > position));
     }
 
     private IntStream living()
@@ -101,8 +103,6 @@ final class LoadedCluster implements AutoCloseable
     @Override
     public void close()
     {
-        node.close();
-        cluster.close();
-        driver.close();
+        CloseHelper.closeAll(node, cluster, driver);
     }
 }

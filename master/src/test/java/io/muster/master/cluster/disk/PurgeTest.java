@@ -2,6 +2,8 @@ package io.muster.master.cluster.disk;
 
 import io.muster.master.cluster.MasterCluster;
 import io.muster.master.cluster.SnapshotFiles;
+import io.muster.master.recording.ValidSnapshots;
+import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -16,7 +18,7 @@ import java.util.stream.Stream;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** Old snapshots and the log before them go, and whatever recovery needs stays. */
+/** Old snapshots and the log before them are deleted, but everything that recovery needs is retained. */
 class PurgeTest
 {
     private LoadedCluster loaded;
@@ -35,72 +37,73 @@ class PurgeTest
     @AfterEach
     void stop()
     {
-        loaded.close();
+        CloseHelper.close(loaded);
     }
 
     @Test
-    void shouldKeepTwoSnapshotsAndComeBackFromThem()
+    void shouldRetainTwoSnapshotsAndRecoverFromThem()
     {
         loaded.takeSnapshots(4);
         for (int id = 0; id < MasterCluster.MEMBERS; id++)
         {
             final int member = id;
             loaded.await("two snapshots purged", () -> cluster.status(member, "snapshots_purged_total") == 2);
-            assertTrue(cluster.status(member, "log_start_position") > 0, cluster::said);
-            assertTrue(cluster.status(member, "log_segments_purged_total") > 0, cluster::said);
+            assertTrue(cluster.status(member, "log_start_position") > 0, cluster::output);
+            assertTrue(cluster.status(member, "log_segments_purged_total") > 0, cluster::output);
         }
-        final int member = cluster.awaitStandby();
-        assertEquals(0, cluster.member(member).stop(), cluster::said);
+        final int member = cluster.awaitFollower();
+        assertEquals(0, cluster.member(member).stop(), cluster::output);
         final long logStart = firstLogFile(member);
         assertTrue(logStart > 0 && logStart <= new SnapshotFiles(dirOf(member)).positions().get(1), "at " + logStart);
-        comeBack(member, 0);
+        recover(member, 0);
     }
 
     @Test
-    void shouldComeBackFromTheOlderSnapshotWhenTheNewestIsDamaged()
+    void shouldRecoverFromTheOlderSnapshotWhenTheNewestIsCorrupt()
     {
         loaded.takeSnapshots(4);
-        final int member = cluster.awaitStandby();
+        final int member = cluster.awaitFollower();
         loaded.await("two snapshots purged", () -> cluster.status(member, "snapshots_purged_total") == 2);
-        assertEquals(0, cluster.member(member).stop(), cluster::said);
+        assertEquals(0, cluster.member(member).stop(), cluster::output);
         new SnapshotFiles(dirOf(member)).flipABit(SnapshotFiles.OF_SERVICE);
-        comeBack(member, 1);
+        recover(member, 1);
     }
 
     @Test
-    void shouldPurgeNothingForTheSakeOfADamagedSnapshot()
+    void shouldNotCountACorruptSnapshotAsRetained()
     {
         loaded.takeSnapshots(2);
-        final int member = cluster.awaitStandby();
-        assertEquals(0, cluster.member(member).stop(), cluster::said);
+        final int member = cluster.awaitFollower();
+        assertEquals(0, cluster.member(member).stop(), cluster::output);
         final long older = new SnapshotFiles(dirOf(member)).positions().get(1);
-        new SnapshotFiles(dirOf(member)).flipABitInOlder();
-        comeBack(member, 0);
-        loaded.await("a snapshot found damaged", () -> cluster.status(member, "snapshots_damaged_total") == 1);
+        new SnapshotFiles(dirOf(member)).older(1).flipABit(SnapshotFiles.OF_SERVICE);
+        recover(member, 0);
+        loaded.await("a corrupt snapshot", () -> cluster.status(member, "snapshots_damaged_total") == 1);
         loaded.await("the log's start", () -> cluster.status(member, "log_start_position") >= 0);
-        assertTrue(cluster.status(member, "log_start_position") <= older, cluster::said);
+        assertTrue(cluster.status(member, "log_start_position") <= older, cluster::output);
         assertEquals(0, cluster.status(member, "snapshots_purged_total"));
 
         loaded.takeSnapshots(1);
-        loaded.await("the damaged one purged", () -> cluster.status(member, "snapshots_purged_total") == 1);
+        loaded.await("the corrupt one to be purged", () -> cluster.status(member, "snapshots_purged_total") == 1);
     }
 
-    private void comeBack(final int member, final int snapshotsRefused)
+    private void recover(final int member, final int snapshotsRefused)
     {
         cluster.member(member).start();
-        loaded.awaitAlike(member, cluster.awaitLeader());
+        loaded.awaitEqualDigests(member, cluster.awaitLeader());
         assertEquals(loaded.users(), cluster.status(member, "users"));
         assertEquals(snapshotsRefused, cluster.status(member, "snapshots_refused_total"));
     }
 
-    /** Where the first file of the log on a disk begins; it is recording 0. */
+    /** Returns the start position of the first file of the log. */
     private long firstLogFile(final int member)
     {
+        final long log = ValidSnapshots.of(dirOf(member).resolve("cluster").toFile()).logRecordingId();
         try (Stream<Path> files = Files.list(dirOf(member).resolve("archive")))
         {
             return files.map((file) -> file.getFileName().toString())
-                .filter((name) -> name.matches("0-\\d+\\.rec"))
-                .mapToLong((name) -> Long.parseLong(name.substring(2, name.length() - 4)))
+                .filter((name) -> name.matches(log + "-\\d+\\.rec"))
+                .mapToLong((name) -> Long.parseLong(name.substring(name.indexOf('-') + 1, name.length() - 4)))
                 .min().orElseThrow();
         }
         catch (final IOException ex)

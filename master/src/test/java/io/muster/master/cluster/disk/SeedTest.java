@@ -1,9 +1,16 @@
 package io.muster.master.cluster.disk;
 
 import io.muster.master.cluster.MasterCluster;
+import org.agrona.CloseHelper;
 import org.agrona.IoUtil;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.nio.file.Files;
@@ -15,83 +22,97 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** A replica that lost its disk, or fell too far behind, comes back by itself (decision 0009). */
+/**
+ * A replica that lost its disk or fell too far behind recovers by itself (decision 0009). All tests use one cluster.
+ * The first one needs a log that begins at 0, which the others purge.
+ */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class SeedTest
 {
-    private static final long BACK_MAX_S = 60;
+    private static final long RECOVERY_MAX_S = 60;
 
     @TempDir
-    Path dir;
+    static Path dir;
 
     private LoadedCluster loaded;
     private MasterCluster cluster;
 
+    @BeforeAll
+    void start()
+    {
+        loaded = new LoadedCluster(dir, Map.of());
+        cluster = loaded.cluster;
+    }
+
     @AfterEach
+    void repair()
+    {
+        cluster.repair();
+    }
+
+    @AfterAll
     void stop()
     {
-        loaded.close();
+        CloseHelper.close(loaded);
     }
 
     @Test
-    void shouldComeBackFromAnEmptyDiskWithTheWholeLog()
+    @Order(1)
+    void shouldRecoverFromAnEmptyDiskByReplayingTheWholeLog()
     {
-        start();
         loaded.enter(200);
-        final int member = cluster.awaitStandby();
-        assertEquals(0, cluster.member(member).stop(), cluster::said);
+        final int member = cluster.awaitFollower();
+        assertEquals(0, cluster.member(member).stop(), cluster::output);
         wipe(member);
-        comeBack(member);
-        assertFalse(cluster.member(member).said().contains("M0137"), cluster::said);
+        final String output = recover(member);
+        assertFalse(output.contains("M0137"), output);
     }
 
     @Test
-    void shouldComeBackFromAnEmptyDiskWhenTheLogOfTheOthersIsPurged()
+    void shouldRecoverFromAnEmptyDiskWhenTheOthersHavePurgedTheirLogs()
     {
-        start();
         loaded.purge();
-        final int member = cluster.awaitStandby();
+        final int member = cluster.awaitFollower();
         cluster.member(member).kill();
         wipe(member);
         loaded.enter(50);
-        comeBack(member);
-        assertTrue(cluster.member(member).said().contains("M0137"), cluster::said);
+        final String output = recover(member);
+        assertTrue(output.contains("M0137"), output);
     }
 
     @Test
-    void shouldVoteAndLeadAgainAfterItCameBackAndLeadersChanged()
+    void shouldVoteAndLeadAgainAfterSeeding()
     {
-        start();
         loaded.purge();
-        final int member = cluster.awaitStandby();
+        final int member = cluster.awaitFollower();
         cluster.member(member).kill();
         wipe(member);
-        comeBack(member);
+        recover(member);
         final int leader = cluster.awaitLeader();
         cluster.member(leader).kill();
         loaded.enter(50);
         cluster.member(leader).start();
-        loaded.awaitAlike(leader, member);
+        loaded.awaitEqualDigests(leader, member);
 
         wipeAfterAnElection();
     }
 
     @Test
-    void shouldComeBackWhenTheOthersHavePurgedWhatItNeedsNext()
+    void shouldRecoverWhenTheOthersHavePurgedTheNextEntries()
     {
-        start();
         loaded.enter(50);
-        final int member = cluster.awaitStandby();
-        assertEquals(0, cluster.member(member).stop(), cluster::said);
+        final int member = cluster.awaitFollower();
+        assertEquals(0, cluster.member(member).stop(), cluster::output);
         loaded.purge();
-        comeBack(member);
-        assertTrue(cluster.member(member).said().contains("M0138"), cluster::said);
+        final String output = recover(member);
+        assertTrue(output.contains("M0138"), output);
         assertTrue(Files.exists(dirOf(member).resolve("set-aside").resolve("archive")));
     }
 
     @Test
-    void shouldNotJoinWithAnEmptyDiskWhileNobodyLeads()
+    void shouldNotJoinWithAnEmptyDiskWithoutALeader()
     {
-        start();
         loaded.enter(50);
         final int leader = cluster.awaitLeader();
         final int empty = (leader + 1) % MasterCluster.MEMBERS;
@@ -99,40 +120,39 @@ class SeedTest
         cluster.member(empty).kill();
         cluster.member(leader).kill();
         wipe(empty);
+        final int outputBefore = cluster.member(empty).output().length();
         cluster.member(empty).start();
-        loaded.await("it to wait", () -> cluster.member(empty).said().contains("M0139"));
+        loaded.await("it to wait", () ->
+            cluster.member(empty).output().substring(outputBefore).contains("M0139"));
         assertEquals(0, cluster.status(other, "is_leader"));
 
         cluster.member(leader).start();
-        loaded.awaitAlike(empty, cluster.awaitLeader());
+        loaded.awaitEqualDigests(empty, cluster.awaitLeader());
         loaded.enter(10);
     }
 
     private void wipeAfterAnElection()
     {
-        final int again = cluster.awaitStandby();
+        final int again = cluster.awaitFollower();
         cluster.member(again).kill();
         wipe(again);
-        comeBack(again);
+        recover(again);
     }
 
-    private void start()
+    /** Returns what the member printed. */
+    private String recover(final int member)
     {
-        loaded = new LoadedCluster(dir, Map.of());
-        cluster = loaded.cluster;
-    }
-
-    private void comeBack(final int member)
-    {
+        final int outputBefore = cluster.member(member).output().length();
         final long startNs = System.nanoTime();
         cluster.member(member).start();
-        loaded.awaitAlike(member, cluster.awaitLeader());
+        loaded.awaitEqualDigests(member, cluster.awaitLeader());
         final long tookMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNs);
         System.out.println("back after " + tookMs + " ms");
-        assertTrue(tookMs < TimeUnit.SECONDS.toMillis(BACK_MAX_S), "it took " + tookMs + " ms");
+        assertTrue(tookMs < TimeUnit.SECONDS.toMillis(RECOVERY_MAX_S), "it took " + tookMs + " ms");
         assertEquals(loaded.users(), cluster.status(member, "users"));
         assertEquals(0, cluster.status(member, "disagreements_total"));
         loaded.enter(10);
+        return cluster.member(member).output().substring(outputBefore);
     }
 
     private void wipe(final int member)

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/** Makes each sync of a process slow, or fail, until it is closed: by the tracer {@code strace}. */
+/** Delays or fails each sync of a process, with {@code strace}, until it is closed. */
 final class SlowDisk implements AutoCloseable
 {
     private static final String SYNCS = "fsync,fdatasync";
@@ -32,19 +32,19 @@ final class SlowDisk implements AutoCloseable
         Await.until(10, () -> "strace to hold every thread of " + pid, () -> isTraced(pid));
     }
 
-    /** Each sync takes so long. */
+    /** Delays each sync by a time. */
     static SlowDisk of(final long pid, final long ms)
     {
         return new SlowDisk(pid, "delay_exit=" + TimeUnit.MILLISECONDS.toMicros(ms));
     }
 
-    /** Each sync fails. */
+    /** Fails each sync. */
     static SlowDisk failing(final long pid)
     {
         return new SlowDisk(pid, "error=EIO");
     }
 
-    /** Whether this machine can do it at all. */
+    /** True if this machine has strace. */
     static boolean isPossible()
     {
         return Stream.of("/usr/bin/strace", "/bin/strace").map(Path::of).anyMatch(Files::isExecutable);
@@ -66,7 +66,7 @@ final class SlowDisk implements AutoCloseable
         }
         catch (final IOException ex)
         {
-            // A thread has come to its end meanwhile.
+            // A thread has ended meanwhile.
             return false;
         }
     }

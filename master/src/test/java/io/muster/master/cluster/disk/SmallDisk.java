@@ -6,14 +6,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 
-/** A disk of its own in memory, which can be filled. Only the superuser can have one. */
+/** A small file system in memory that can be filled. It requires root. */
 final class SmallDisk implements AutoCloseable
 {
     private static final int BLOCK_BYTES = 64 * 1024;
 
     private final Path dir;
 
-    /** @param dir where it is mounted; made when it is not there. */
+    /** @param dir mount point, which is created if it does not exist. */
     SmallDisk(final Path dir, final int mebibytes)
     {
         this.dir = dir;
@@ -28,13 +28,13 @@ final class SmallDisk implements AutoCloseable
         run("mount", "-t", "tmpfs", "-o", "size=" + mebibytes + "m", "tmpfs", dir.toString());
     }
 
-    /** Whether this user may mount. */
+    /** True if this user may mount. */
     static boolean isPossible()
     {
         return "root".equals(System.getProperty("user.name")) && Files.isExecutable(Path.of("/usr/bin/mount"));
     }
 
-    /** Leave no byte free. */
+    /** Fills the disk completely. */
     void fill()
     {
         final byte[] block = new byte[BLOCK_BYTES];
@@ -54,7 +54,7 @@ final class SmallDisk implements AutoCloseable
         }
     }
 
-    /** Undo {@link #fill}. */
+    /** Frees the space that {@link #fill} took. */
     void clear()
     {
         try

@@ -1,2 +1,2 @@
-/** Replicas as processes whose disks are slow, full, purged, damaged or empty. */
+/** Tests of replicas with slow, full, purged, corrupt or empty disks. */
 package io.muster.master.cluster.disk;

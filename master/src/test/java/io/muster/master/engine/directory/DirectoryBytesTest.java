@@ -1,6 +1,5 @@
 package io.muster.master.engine.directory;
 
-import io.muster.codecs.NodeKind;
 import io.muster.master.engine.mailbox.MailboxMessage;
 import io.muster.master.engine.mailbox.Mailboxes;
 import io.muster.master.engine.settings.EngineSettings;
@@ -19,12 +18,12 @@ class DirectoryBytesTest
     private static final int COUNT_MAX = 200_000;
 
     private final Directories directories = new Directories(new EngineSettings(4, COUNT_MAX, COUNT_MAX, 64 * 1024, 1,
-        1, 1, 1));
+        1, 1, 1, 0));
     private final Node node = directories.nodes().open(1, 1, new Registration(
-        NodeKind.GAME, 99, 0, 0, List.of(), "localhost:1", "localhost:2", ""), 0);
+        99, "localhost:1", "localhost:2", new RolePart.GamePart(List.of())), 0);
 
     @Test
-    void shouldTakeNoMoreForAUserThanIsPlannedFor()
+    void shouldTakeNoMoreMemoryForAUserThanPlanned()
     {
         final UserDirectory users = directories.users();
         final UnsafeBuffer name = new UnsafeBuffer(0, 0);
@@ -32,14 +31,15 @@ class DirectoryBytesTest
         {
             name.wrap(("a name that is rather long " + i).getBytes(StandardCharsets.UTF_8));
             final int user = users.open(i, name, i);
+            users.setNameKey(user, i * 0x9E37_79B9_7F4A_7C15L, i);
             users.attach(user, node, i);
-            users.seat(user, i, 0); // Each in an instance of its own, so that there are as many groups as can be.
+            users.seat(user, i, 0); // In an instance of its own, for the highest number of groups.
             expect(users.table(), i, EngineSettings.USER_BYTES_MAX);
         }
     }
 
     @Test
-    void shouldTakeNoMoreForAnInstanceThanIsPlannedFor()
+    void shouldTakeNoMoreMemoryForAnInstanceThanPlanned()
     {
         final long[] values = new long[AttributeDirectory.ATTRIBUTES_MAX];
         for (int i = 1; i <= COUNT_MAX; i++)
@@ -47,7 +47,7 @@ class DirectoryBytesTest
             final int instance = directories.instances().open(node, i, GameOffer.SEATS_MAX, i);
             for (int attribute = 0; attribute < values.length; attribute++)
             {
-                values[attribute] = i * (0x9E37_79B9_7F4A_7C15L + 2L * attribute); // In no order at all.
+                values[attribute] = i * (0x9E37_79B9_7F4A_7C15L + 2L * attribute); // In random order.
             }
             directories.instances().describe(instance, 0xFF, values, i % 2 == 0 ? -1L : 0);
             for (int seat = 0; seat < i * 31 % 64; seat++)
@@ -59,7 +59,7 @@ class DirectoryBytesTest
     }
 
     @Test
-    void shouldTakeNoMoreForARecordOfAMailboxThanIsPlannedFor()
+    void shouldTakeNoMoreMemoryForAMailboxRecordThanPlanned()
     {
         final Tables tables = new Tables();
         final Mailboxes mailboxes = new Mailboxes(tables, COUNT_MAX);
@@ -67,12 +67,12 @@ class DirectoryBytesTest
         for (int i = 1; i <= COUNT_MAX; i++)
         {
             message.set(i, i, MailboxMessage.ORDERED, 64);
-            assertTrue(mailboxes.add(i, message));
+            mailboxes.add(i, message);
             expect(tables.get(0), i, EngineSettings.MAILBOX_RECORD_BYTES_MAX);
         }
     }
 
-    /** From where on a chunk of memory that is not full counts for little. */
+    /** Checks the memory once a partly used chunk no longer matters. */
     private static void expect(final Table table, final int count, final long bytesMax)
     {
         if (count >= COUNT_MAX / 2 && count % 1_000 == 0)

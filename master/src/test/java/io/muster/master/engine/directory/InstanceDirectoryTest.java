@@ -1,6 +1,5 @@
 package io.muster.master.engine.directory;
 
-import io.muster.codecs.NodeKind;
 import io.muster.master.engine.settings.EngineSettings;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -25,7 +24,7 @@ class InstanceDirectoryTest
     private static final int[] SEATS_MAX = { 0, 4, 2 };
 
     private final Directories directories = new Directories(new EngineSettings(NODES_MAX, 4, INSTANCES_MAX, 64 * 1024,
-        1, 1, 1, 1));
+        1, 1, 1, 1, 0));
     private final NodeDirectory nodes = directories.nodes();
     private final InstanceDirectory instances = directories.instances();
 
@@ -35,7 +34,7 @@ class InstanceDirectoryTest
         for (int nodeId = 1; nodeId <= NODES_MAX; nodeId++)
         {
             nodes.open(nodeId, 1, new Registration(
-                NodeKind.GAME, 99, 0, 0, List.of(new GameOffer(1, 0, 1, 4, 0)), "localhost:1", "localhost:2", ""), 0);
+                99, "localhost:1", "localhost:2", new RolePart.GamePart(List.of(new GameOffer(1, 0, 1, 4, 0)))), 0);
         }
     }
 
@@ -44,7 +43,7 @@ class InstanceDirectoryTest
     {
         final int instance = open(1, ARENA, 5);
         assertEquals(instance, instances.byId(1));
-        assertEquals(List.of(1L), runOn(1));
+        assertEquals(List.of(1L), instancesOn(1));
         assertEquals(List.of(1L), startingSince(5));
         assertEquals(List.of(), startingSince(4));
         assertEquals(List.of(), openOf(ARENA));
@@ -55,7 +54,7 @@ class InstanceDirectoryTest
     }
 
     @Test
-    void shouldForgetAClosedInstanceInEveryIndex()
+    void shouldRemoveAClosedInstanceFromEveryIndex()
     {
         instances.close(open(1, ARENA, 5));
         final int running = open(1, ARENA, 5);
@@ -64,12 +63,12 @@ class InstanceDirectoryTest
 
         assertEquals(InstanceDirectory.NONE, instances.byId(1));
         assertEquals(InstanceDirectory.NONE, instances.byId(2));
-        assertEquals(List.of(), runOn(1));
+        assertEquals(List.of(), instancesOn(1));
         assertEquals(List.of(), startingSince(5));
         assertEquals(List.of(), openOf(ARENA));
         assertEquals(0, instances.countOn(nodes.at(0)));
-        assertTrue(instances.wasThere(2));
-        assertFalse(instances.wasThere(3));
+        assertTrue(instances.hasExisted(2));
+        assertFalse(instances.hasExisted(3));
     }
 
     @Test
@@ -87,12 +86,12 @@ class InstanceDirectoryTest
     }
 
     @Test
-    void shouldActLikeItsSnapshotWhateverItsPast()
+    void shouldBehaveLikeItsRestoredSnapshot()
     {
-        liveThrough(new Random(42), 10_000);
+        runRandomly(new Random(42), 10_000);
 
         final InstanceDirectory restored = new Directories(new EngineSettings(NODES_MAX, 4, INSTANCES_MAX, 64 * 1024,
-            1, 1, 1, 1)).instances();
+            1, 1, 1, 1, 0)).instances();
         SlabCopy.restore(instances.table(), restored.table());
         restored.table().restoreNextId(instances.table().nextId());
 
@@ -104,10 +103,10 @@ class InstanceDirectoryTest
     @Test
     void shouldAllocateNothingOnceItHasGrown()
     {
-        liveThrough(new Random(1), 100_000); // Warm up, so that the compiler has had its share.
+        runRandomly(new Random(1), 100_000); // Warms up the compiler.
         final Random random = new Random(2);
 
-        Allocation.expectNone(() -> liveThrough(random, 100_000));
+        AllocationMeter.expectNone(() -> runRandomly(random, 100_000));
     }
 
     @Test
@@ -117,7 +116,7 @@ class InstanceDirectoryTest
         final TreeSet<Long> expected = new TreeSet<>();
         for (int step = 0; step < 10_000; step++)
         {
-            live(random, step);
+            step(random, step);
             expected.clear();
             for (int it = 0; it < INSTANCES_MAX; it++)
             {
@@ -138,13 +137,13 @@ class InstanceDirectoryTest
             open(1 + i % 2, ARENA, 0);
         }
 
-        instances.visitRunOn(nodes.byId(1), instances::close);
+        instances.visitOnNode(nodes.byId(1), instances::close);
         assertEquals(5, instances.count());
-        assertEquals(List.of(2L, 4L, 6L, 8L, 10L), runOn(2));
+        assertEquals(List.of(2L, 4L, 6L, 8L, 10L), instancesOn(2));
     }
 
     @Test
-    void shouldThrowOnWhatItsCallersShouldHaveRefused()
+    void shouldRejectInvalidChanges()
     {
         for (int i = 0; i < INSTANCES_MAX; i++)
         {
@@ -162,7 +161,7 @@ class InstanceDirectoryTest
     }
 
     @Test
-    void shouldGiveTheLowestFreeOfTwoHundredSeats()
+    void shouldTakeTheLowestFreeOfTwoHundredSeats()
     {
         final int instance = instances.open(nodes.byId(1), ARENA, GameOffer.SEATS_MAX, 0);
         instances.run(instance);
@@ -197,15 +196,15 @@ class InstanceDirectoryTest
         return instances.table().slab().isLive(instance);
     }
 
-    private void liveThrough(final Random random, final int steps)
+    private void runRandomly(final Random random, final int steps)
     {
         for (int step = 0; step < steps; step++)
         {
-            live(random, step);
+            step(random, step);
         }
     }
 
-    private void live(final Random random, final long nowMs)
+    private void step(final Random random, final long nowMs)
     {
         final int instance = random.nextInt(INSTANCES_MAX);
         if (!isLive(instance))
@@ -244,8 +243,8 @@ class InstanceDirectoryTest
     {
         final List<List<Long>> ids = new ArrayList<>();
         final List<Long> visited = new ArrayList<>();
-        directory.visitRunOn(nodes.at(0), (it) -> visited.add(directory.id(it)));
-        directory.visitRunOn(nodes.at(1), (it) -> visited.add(directory.id(it)));
+        directory.visitOnNode(nodes.at(0), (it) -> visited.add(directory.id(it)));
+        directory.visitOnNode(nodes.at(1), (it) -> visited.add(directory.id(it)));
         directory.visitStartingSince(Long.MAX_VALUE, (it) -> visited.add(directory.id(it)));
         directory.visitStartingSince(9_900, (it) -> visited.add(directory.id(it)));
         ids.add(visited);
@@ -254,10 +253,10 @@ class InstanceDirectoryTest
         return ids;
     }
 
-    private List<Long> runOn(final int nodeId)
+    private List<Long> instancesOn(final int nodeId)
     {
         final List<Long> ids = new ArrayList<>();
-        instances.visitRunOn(nodes.byId(nodeId), (it) -> ids.add(instances.id(it)));
+        instances.visitOnNode(nodes.byId(nodeId), (it) -> ids.add(instances.id(it)));
         return ids;
     }
 

@@ -1,10 +1,8 @@
 package io.muster.master.engine.directory;
 
-import io.muster.codecs.NodeKind;
 import io.muster.master.engine.table.Tables;
 import org.junit.jupiter.api.Test;
 
-import java.util.List;
 import java.util.Random;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -18,7 +16,7 @@ class NodeDirectoryTest
     private static final int NODES_MAX = 8;
     private static final int OUTBOX_BYTES_MAX = 4096;
     private static final Registration REGISTRATION =
-        new Registration(NodeKind.SESSION, 10, 1, 2, List.of(), "localhost:1", "localhost:2", "localhost");
+        new Registration(10, "localhost:1", "localhost:2", new RolePart.SessionPart(1, 2, "localhost"));
 
     private final NodeDirectory nodes = new NodeDirectory(new Tables(), NODES_MAX, OUTBOX_BYTES_MAX);
 
@@ -37,7 +35,7 @@ class NodeDirectoryTest
     }
 
     @Test
-    void shouldForgetANodeInEveryIndexWhenAnotherTakesItsPlace()
+    void shouldRemoveAReplacedNodeFromEveryIndex()
     {
         for (int nodeId = 1; nodeId <= NODES_MAX; nodeId++)
         {
@@ -54,13 +52,13 @@ class NodeDirectoryTest
     }
 
     @Test
-    void shouldActLikeItsSnapshotWhateverItsPast()
+    void shouldBehaveLikeItsRestoredSnapshot()
     {
-        liveThrough(new Random(42), 10_000);
+        runRandomly(new Random(42), 10_000);
 
         final NodeDirectory restored = new NodeDirectory(new Tables(), NODES_MAX, OUTBOX_BYTES_MAX);
         SlabCopy.restore(nodes.table(), restored.table());
-        restored.restored();
+        restored.finishRestore();
         for (Node node = restored.first(); node != null; node = restored.next(node))
         {
             node.restore(REGISTRATION);
@@ -75,16 +73,16 @@ class NodeDirectoryTest
     }
 
     @Test
-    void shouldAllocateNothingForANodeThatComesAndGoes()
+    void shouldAllocateNothingForAReturningNode()
     {
-        liveThrough(new Random(1), 100_000); // Warm up, so that the compiler has had its share.
+        runRandomly(new Random(1), 100_000); // Warms up the compiler.
         final Random random = new Random(2);
 
-        Allocation.expectNone(() -> liveThrough(random, 100_000));
+        AllocationMeter.expectNone(() -> runRandomly(random, 100_000));
     }
 
     @Test
-    void shouldThrowOnWhatItsCallersShouldHaveRefused()
+    void shouldRejectInvalidChanges()
     {
         final Node node = nodes.open(1, 5, REGISTRATION, 0);
 
@@ -94,10 +92,10 @@ class NodeDirectoryTest
         assertThrows(IllegalStateException.class, () -> nodes.takeDown(node));
         assertThrows(IllegalStateException.class, () -> nodes.reopen(node, 5, REGISTRATION, 0));
         assertThrows(IllegalStateException.class, () -> node.restore(new Registration(
-            NodeKind.SESSION, 11, 1, 2, List.of(), "localhost:1", "localhost:2", "localhost")));
+            11, "localhost:1", "localhost:2", new RolePart.SessionPart(1, 2, "localhost"))));
     }
 
-    private void liveThrough(final Random random, final int steps)
+    private void runRandomly(final Random random, final int steps)
     {
         for (int step = 0; step < steps; step++)
         {
@@ -110,7 +108,7 @@ class NodeDirectoryTest
             else if (node != null && node.isUp())
             {
                 nodes.takeDown(node);
-                node.heardAt(step);
+                node.setLastContact(step);
             }
             else if (node != null)
             {

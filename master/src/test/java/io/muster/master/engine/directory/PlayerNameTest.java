@@ -14,7 +14,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 class PlayerNameTest
 {
     @Test
-    void shouldLetEveryScriptIn()
+    void shouldAcceptEveryScript()
     {
         for (final String name : new String[]{ "a", "Ann Lee", "Łukasz", "Ωmega", "プレイヤー", "🎲🎲", "x".repeat(32) })
         {
@@ -33,7 +33,7 @@ class PlayerNameTest
     }
 
     @Test
-    void shouldRefuseNoBytesAndMoreThanTheLimit()
+    void shouldRefuseEmptyAndTooLongNames()
     {
         assertEquals(RefusalCode.NAME_EMPTY, refusalOf(new byte[0]));
         assertEquals(RefusalCode.NAME_TOO_LONG, refusalOf(new byte[33]));
@@ -41,7 +41,7 @@ class PlayerNameTest
     }
 
     @Test
-    void shouldAgreeWithTheJdkAboutWhatIsWellFormed()
+    void shouldAgreeWithTheJdkOnWellFormedText()
     {
         final Random random = new Random(4);
         for (int i = 0; i < 300_000; i++)

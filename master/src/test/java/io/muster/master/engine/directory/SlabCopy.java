@@ -3,14 +3,14 @@ package io.muster.master.engine.directory;
 import io.muster.master.engine.slab.Slab;
 import io.muster.master.engine.table.Table;
 
-/** What a snapshot does to a table, without the snapshot. */
+/** Copies a table as a snapshot would. */
 final class SlabCopy
 {
     private SlabCopy()
     {
     }
 
-    /** Put every record of a table into an empty one, and make its indexes. */
+    /** Copies all records into an empty table and builds its indexes. */
     static void restore(final Table source, final Table target)
     {
         final Slab slab = source.slab();

@@ -1,6 +1,5 @@
 package io.muster.master.engine.directory;
 
-import io.muster.codecs.NodeKind;
 import io.muster.master.engine.settings.EngineSettings;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -23,7 +22,7 @@ class UserDirectoryTest
     private static final long INSTANCE = 5;
 
     private final Directories directories = new Directories(new EngineSettings(NODES_MAX, USERS_MAX, 4, 64 * 1024, 1,
-        1, 1, 1));
+        1, 1, 1, 0));
     private final NodeDirectory nodes = directories.nodes();
     private final UserDirectory users = directories.users();
     private final DirectBuffer[] names = new DirectBuffer[USERS_MAX + 1];
@@ -34,7 +33,7 @@ class UserDirectoryTest
         for (int nodeId = 1; nodeId <= NODES_MAX; nodeId++)
         {
             nodes.open(nodeId, 1, new Registration(
-                NodeKind.SESSION, 99, 0, 0, List.of(), "localhost:1", "localhost:2", ""), 0);
+                99, "localhost:1", "localhost:2", new RolePart.SessionPart(0, 0, "")), 0);
         }
         for (int i = 0; i < names.length; i++)
         {
@@ -51,45 +50,45 @@ class UserDirectoryTest
 
         assertEquals(user, users.byId(1));
         assertEquals(user, users.byName(names[7]));
-        assertEquals(List.of(1L), carriedBy(users, 1));
+        assertEquals(List.of(1L), attachedTo(users, 1));
         assertEquals(1, nodes.byId(1).load());
         assertEquals(user, users.firstIn(INSTANCE));
         users.detach(user, 9);
-        assertEquals(List.of(), carriedBy(users, 1));
+        assertEquals(List.of(), attachedTo(users, 1));
         assertEquals(List.of(1L), detachedSince(users, 9));
         assertEquals(List.of(), detachedSince(users, 8));
     }
 
     @Test
-    void shouldForgetAUserInEveryIndex()
+    void shouldRemoveAUserFromEveryIndex()
     {
         final int attached = users.open(70, names[7], 5);
         users.attach(attached, nodes.byId(1), 11);
-        users.forget(attached);
-        users.forget(users.open(70, names[7], 5));
+        users.remove(attached);
+        users.remove(users.open(70, names[7], 5));
 
         assertEquals(UserDirectory.NONE, users.byId(1));
         assertEquals(UserDirectory.NONE, users.byName(names[7]));
         assertEquals(0, nodes.byId(1).load());
-        assertEquals(List.of(), carriedBy(users, 1));
+        assertEquals(List.of(), attachedTo(users, 1));
         assertEquals(List.of(), detachedSince(users, Long.MAX_VALUE));
         assertEquals(0, users.count());
         assertEquals(0, users.countDetached());
     }
 
     @Test
-    void shouldActLikeItsSnapshotWhateverItsPast()
+    void shouldBehaveLikeItsRestoredSnapshot()
     {
-        liveThrough(new Random(42), 0, 20_000);
+        runRandomly(new Random(42), 0, 20_000);
 
-        final Directories copy = new Directories(new EngineSettings(NODES_MAX, USERS_MAX, 4, 64 * 1024, 1, 1, 1, 1));
+        final Directories copy = new Directories(new EngineSettings(NODES_MAX, USERS_MAX, 4, 64 * 1024, 1, 1, 1, 1, 0));
         final UserDirectory restored = copy.users();
         SlabCopy.restore(users.table(), restored.table());
         restored.table().restoreNextId(users.table().nextId());
 
         assertEquals(users.table().slab().digest(), restored.table().slab().digest());
-        assertEquals(carriedBy(users, 1), carriedBy(restored, 1));
-        assertEquals(carriedBy(users, 2), carriedBy(restored, 2));
+        assertEquals(attachedTo(users, 1), attachedTo(restored, 1));
+        assertEquals(attachedTo(users, 2), attachedTo(restored, 2));
         assertEquals(users.countDetached(), restored.countDetached());
         for (long nowMs = 0; nowMs < 20_000; nowMs += 100)
         {
@@ -106,14 +105,14 @@ class UserDirectoryTest
         {
             users.open(i, names[i], 0);
         }
-        liveThrough(new Random(1), 0, 100_000); // Warm up, so that the compiler has had its share.
+        runRandomly(new Random(1), 0, 100_000); // Warms up the compiler.
         final Random random = new Random(2);
 
-        Allocation.expectNone(() -> liveThrough(random, 100_000, 200_000));
+        AllocationMeter.expectNone(() -> runRandomly(random, 100_000, 200_000));
     }
 
     @Test
-    void shouldVisitTheUsersOfAnInstanceInTheOrderInWhichTheyCame()
+    void shouldVisitTheUsersOfAnInstanceInOrder()
     {
         for (int i = 0; i < 5; i++)
         {
@@ -134,7 +133,7 @@ class UserDirectoryTest
     }
 
     @Test
-    void shouldForgetTheDetachedLongestFirstWhileVisiting()
+    void shouldRemoveDetachedUsersWhileVisitingThem()
     {
         for (int i = 0; i < 5; i++)
         {
@@ -148,16 +147,17 @@ class UserDirectoryTest
         users.visitDetachedSince(7, (user) ->
         {
             forgotten.add(users.id(user));
-            users.forget(user);
+            users.remove(user);
         });
         assertEquals(List.of(4L, 2L), forgotten);
         assertEquals(3, users.count());
     }
 
     @Test
-    void shouldFindTheSameWhateverItHashesNamesBy()
+    void shouldFindTheSameUsersWithAnySeed()
     {
-        final Directories seeded = new Directories(new EngineSettings(NODES_MAX, USERS_MAX, 4, 64 * 1024, 1, 1, 1, 1));
+        final Directories seeded = new Directories(
+            new EngineSettings(NODES_MAX, USERS_MAX, 4, 64 * 1024, 1, 1, 1, 1, 0));
         seeded.users().seedNames(42);
         for (int i = 0; i < USERS_MAX; i++)
         {
@@ -173,9 +173,9 @@ class UserDirectoryTest
     }
 
     @Test
-    void shouldNameAPlantedDifferenceByDirectorySlotAndField()
+    void shouldNameADifferenceByTableSlotAndField()
     {
-        final Directories copy = new Directories(new EngineSettings(NODES_MAX, USERS_MAX, 4, 64 * 1024, 1, 1, 1, 1));
+        final Directories copy = new Directories(new EngineSettings(NODES_MAX, USERS_MAX, 4, 64 * 1024, 1, 1, 1, 1, 0));
         users.open(70, names[7], 5);
         users.open(71, names[8], 5);
         SlabCopy.restore(nodes.table(), copy.nodes().table());
@@ -187,14 +187,14 @@ class UserDirectoryTest
             List.of("users: slot 1: request-seq: 0 here, 4 there"),
             directories.tables().differencesFrom(copy.tables(), 2));
         copy.users().applyRequest(1, 0);
-        copy.users().forget(1);
-        copy.users().forget(0);
+        copy.users().remove(1);
+        copy.users().remove(0);
         assertEquals(
             List.of("users: slot 0: a record is only here"), directories.tables().differencesFrom(copy.tables(), 1));
     }
 
     @Test
-    void shouldThrowOnWhatItsCallersShouldHaveRefused()
+    void shouldRejectInvalidChanges()
     {
         for (int i = 0; i < USERS_MAX; i++)
         {
@@ -207,11 +207,11 @@ class UserDirectoryTest
         assertThrows(IllegalStateException.class, () -> users.detach(user, 0));
         assertThrows(IllegalStateException.class, () -> users.unseat(user));
         users.seat(user, INSTANCE, 0);
-        assertThrows(IllegalStateException.class, () -> users.forget(user));
+        assertThrows(IllegalStateException.class, () -> users.remove(user));
         assertThrows(IllegalStateException.class, () -> users.seat(user, INSTANCE, 1));
     }
 
-    private void liveThrough(final Random random, final int fromMs, final int toMs)
+    private void runRandomly(final Random random, final int fromMs, final int toMs)
     {
         for (int nowMs = fromMs; nowMs < toMs; nowMs++)
         {
@@ -234,15 +234,15 @@ class UserDirectoryTest
             }
             else
             {
-                users.forget(user);
+                users.remove(user);
             }
         }
     }
 
-    private List<Long> carriedBy(final UserDirectory directory, final int nodeId)
+    private List<Long> attachedTo(final UserDirectory directory, final int nodeId)
     {
         final List<Long> ids = new ArrayList<>();
-        directory.visitCarriedBy(nodes.byId(nodeId), (user) -> ids.add(directory.id(user)));
+        directory.visitAttachedTo(nodes.byId(nodeId), (user) -> ids.add(directory.id(user)));
         return ids;
     }
 

@@ -1,6 +1,6 @@
 package io.muster.master.engine.index;
 
-import io.muster.master.engine.model.Shrinking;
+import io.muster.master.engine.model.Shrinker;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -10,7 +10,7 @@ import java.util.SplittableRandom;
 
 import static org.junit.jupiter.api.Assertions.fail;
 
-/** All indexes at once against maps and lists, through random lives of many records. */
+/** Compares all indexes with maps and lists through random operations. */
 class IndexModelTest
 {
     private static final int PHASES = 6;
@@ -21,31 +21,31 @@ class IndexModelTest
     @ValueSource(longs = { 1, 2, 3, 4 })
     void shouldAgreeWithMapsAndLists(final long seed)
     {
-        final List<IndexLife.Step> steps = draw(new SplittableRandom(seed));
+        final List<RandomIndexRun.Step> steps = draw(new SplittableRandom(seed));
         final int failed = failedAt(steps);
         if (failed >= 0)
         {
-            final List<IndexLife.Step> shortest =
-                Shrinking.shrink(steps.subList(0, failed), (list) -> failureOf(list) != null);
+            final List<RandomIndexRun.Step> shortest =
+                Shrinker.shrink(steps.subList(0, failed), (list) -> failureOf(list) != null);
             fail("seed " + seed + ", steps that fail: " + shortest, failureOf(shortest));
         }
     }
 
-    /** The table grows and shrinks in turns. */
-    private static List<IndexLife.Step> draw(final SplittableRandom random)
+    /** Draws phases in which the table alternately grows and shrinks. */
+    private static List<RandomIndexRun.Step> draw(final SplittableRandom random)
     {
-        final List<IndexLife.Step> steps = new ArrayList<>();
+        final List<RandomIndexRun.Step> steps = new ArrayList<>();
         for (int i = 0; i < PHASES * STEPS_OF_PHASE; i++)
         {
-            steps.add(IndexLife.Step.draw(random, i / STEPS_OF_PHASE % 2 == 0 ? 8 : 2));
+            steps.add(RandomIndexRun.Step.draw(random, i / STEPS_OF_PHASE % 2 == 0 ? 8 : 2));
         }
         return steps;
     }
 
-    /** How many of the steps it takes to fail, or -1. */
-    private static int failedAt(final List<IndexLife.Step> steps)
+    /** Returns the number of steps until a failure, or -1. */
+    private static int failedAt(final List<RandomIndexRun.Step> steps)
     {
-        final IndexLife life = new IndexLife();
+        final RandomIndexRun life = new RandomIndexRun();
         for (int i = 0; i < steps.size(); i++)
         {
             try
@@ -64,15 +64,15 @@ class IndexModelTest
         return failureOf(steps) == null ? -1 : steps.size();
     }
 
-    /** What went wrong in a life of these steps, or null. */
-    private static Throwable failureOf(final List<IndexLife.Step> steps)
+    /** Returns the failure of a run with these steps, or null. */
+    private static Throwable failureOf(final List<RandomIndexRun.Step> steps)
     {
         try
         {
-            final IndexLife life = new IndexLife();
+            final RandomIndexRun life = new RandomIndexRun();
             steps.forEach(life::apply);
             life.check();
-            life.end();
+            life.removeAll();
             return null;
         }
         catch (final AssertionError | RuntimeException ex)

@@ -9,12 +9,12 @@ import java.util.function.IntToLongFunction;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** Hashes that someone made up. */
+/** Tests with hashes that an attacker could choose. */
 class SlotHashTest
 {
     private static final int SLOTS = 5_000;
 
-    /** How bad they are. */
+    /** The quality of the hashes. */
     enum Hashes
     {
         ALL_EQUAL((slot) -> 42),
@@ -32,7 +32,7 @@ class SlotHashTest
 
     @ParameterizedTest
     @EnumSource
-    void shouldFindEverySlotHoweverBadTheHashes(final Hashes hashes)
+    void shouldFindEverySlotWithAnyHashes(final Hashes hashes)
     {
         final Keys keys = new Keys(hashes.ofSlot);
         final SlotHash hash = new SlotHash(keys);
@@ -56,7 +56,7 @@ class SlotHashTest
 
     @ParameterizedTest
     @EnumSource
-    void shouldTakeNoMoreMemoryThanTheSlotsNeed(final Hashes hashes)
+    void shouldTakeLittleMemoryWithAnyHashes(final Hashes hashes)
     {
         final Keys keys = new Keys(hashes.ofSlot);
         final SlotHash hash = new SlotHash(keys);
@@ -68,7 +68,7 @@ class SlotHashTest
         assertTrue(hash.bytes() < 150_000, () -> hash.bytes() + " bytes");
     }
 
-    private static final class Keys implements SlotHash.Keys
+    private static final class Keys implements SlotHash.RecordKeys
     {
         private final IntToLongFunction ofSlot;
         private int sought;
@@ -91,13 +91,13 @@ class SlotHashTest
         }
 
         @Override
-        public boolean isSought(final int slot)
+        public boolean matches(final int slot)
         {
             return slot == sought;
         }
 
         @Override
-        public boolean isKept(final int slot)
+        public boolean isIndexed(final int slot)
         {
             return true;
         }

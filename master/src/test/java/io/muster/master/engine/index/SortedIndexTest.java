@@ -13,7 +13,7 @@ import java.util.function.IntUnaryOperator;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-/** One order of many records, so many that the tree has three levels of branches. */
+/** Tests with so many records that the tree has three levels of branches. */
 class SortedIndexTest
 {
     private static final int RECORDS = 120_000;
@@ -28,7 +28,7 @@ class SortedIndexTest
 
     @ParameterizedTest
     @ValueSource(longs = { 1, 2, 3 })
-    void shouldKeepItsOrderThroughGrowthAndChange(final long seed)
+    void shouldStaySortedThroughGrowthAndChange(final long seed)
     {
         final SplittableRandom random = new SplittableRandom(seed);
         for (int i = 0; slab.count() < RECORDS; i++)
@@ -54,13 +54,13 @@ class SortedIndexTest
     }
 
     @Test
-    void shouldLeaveFullLeavesBehindWhatOnlyGrowsAtItsEnd()
+    void shouldFillLeavesWhenValuesOnlyGrow()
     {
         assertEquals(SortedLeaves.ENTRIES_MAX - 1, recordsALeaf((i) -> i), 1);
     }
 
     @Test
-    void shouldShareRoomBetweenLeavesBeforeItTakesMore()
+    void shouldMoveEntriesToNeighboursBeforeItSplitsALeaf()
     {
         final SplittableRandom random = new SplittableRandom(1);
         assertEquals(SortedLeaves.ENTRIES_MAX * 0.83, recordsALeaf((i) -> random.nextInt()), 3);

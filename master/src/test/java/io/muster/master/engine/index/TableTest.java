@@ -22,29 +22,29 @@ class TableTest
     private static final int RECORDS_MAX = 512;
     private static final TableDefinition USERS = new TableDefinition("users", 1, 24);
     private static final Field ID = USERS.id("id", 0, 8);
-    private static final Field NODE = USERS.number("node", 8, 4, Indexed.Kind.GROUP);
-    private static final Field RATING = USERS.number("rating", 12, 4, Indexed.Kind.SORTED);
-    private static final Field TAGS = USERS.number("tags", 16, 8, Indexed.Kind.BITS);
+    private static final Field NODE = USERS.number("node", 8, 4, IndexDefinition.Kind.GROUP);
+    private static final Field RATING = USERS.number("rating", 12, 4, IndexDefinition.Kind.SORTED);
+    private static final Field TAGS = USERS.number("tags", 16, 8, IndexDefinition.Kind.BITMAP);
 
     private final Table table = newTable();
     private long nextId = 1;
 
     @Test
-    void shouldForgetARemovedRecordInEveryIndex()
+    void shouldRemoveARecordFromEveryIndex()
     {
         table.remove(insert(7, 1500, 2));
 
         assertEquals(Slab.NONE, table.find(1));
         assertEquals(List.of(), groupOf(table, 7));
         assertEquals(0, ratings(table).count());
-        assertEquals(0, ((BitsIndex)table.index(Indexed.Kind.BITS, TAGS)).count(1));
+        assertEquals(0, ((BitmapIndex)table.index(IndexDefinition.Kind.BITMAP, TAGS)).count(1));
         assertEquals(0, table.slab().digest());
     }
 
     @Test
-    void shouldActLikeItsSnapshotWhateverItsPast()
+    void shouldBehaveLikeItsRestoredSnapshot()
     {
-        liveThrough(new SplittableRandom(42), 20_000);
+        runRandomly(new SplittableRandom(42), 20_000);
 
         final Table restored = newTable();
         copy(table.slab(), restored.slab());
@@ -62,14 +62,14 @@ class TableTest
     @Test
     void shouldNotAllocateInSteadyState()
     {
-        liveThrough(new SplittableRandom(1), 200_000);
+        runRandomly(new SplittableRandom(1), 200_000);
         final SplittableRandom random = new SplittableRandom(2);
 
-        assertTrue(bytesAllocatedBy(() -> liveThrough(random, 100_000)) < 1_000);
+        assertTrue(bytesAllocatedBy(() -> runRandomly(random, 100_000)) < 1_000);
     }
 
     @Test
-    void shouldTellFullFromFree()
+    void shouldReuseTheSlotOfARemovedRecordWhenItIsFull()
     {
         for (int i = 0; i < RECORDS_MAX; i++)
         {
@@ -82,7 +82,7 @@ class TableTest
     }
 
     @Test
-    void shouldShowEveryDifferenceInTheDigest()
+    void shouldCoverEveryFieldInTheDigest()
     {
         final int slot = insert(7, 1500, 2);
         final long before = table.slab().digest();
@@ -96,7 +96,7 @@ class TableTest
     }
 
     @Test
-    void shouldMakeTheMembersOfAGroupThatASnapshotDidNotHave()
+    void shouldBuildAGroupThatTheSnapshotDidNotHave()
     {
         for (int i = 0; i < 20; i++)
         {
@@ -118,7 +118,7 @@ class TableTest
     }
 
     @Test
-    void shouldRefuseFieldsThatLieAcrossWords()
+    void shouldRejectMisalignedFields()
     {
         assertThrows(IllegalArgumentException.class, () -> new Field("odd", 6, 4));
         assertThrows(IllegalArgumentException.class, () -> new Field("odd", 4, 32));
@@ -140,8 +140,8 @@ class TableTest
         return slot;
     }
 
-    /** Around two thirds of the records come and go; the rest change. */
-    private void liveThrough(final SplittableRandom random, final int steps)
+    /** Runs random operations. About two thirds of the records are added and removed, and the rest are changed. */
+    private void runRandomly(final SplittableRandom random, final int steps)
     {
         for (int i = 0; i < steps; i++)
         {
@@ -172,12 +172,12 @@ class TableTest
 
     private static SortedIndex ratings(final Table of)
     {
-        return (SortedIndex)of.index(Indexed.Kind.SORTED, RATING);
+        return (SortedIndex)of.index(IndexDefinition.Kind.SORTED, RATING);
     }
 
     private static List<Integer> groupOf(final Table of, final long node)
     {
-        final GroupIndex group = (GroupIndex)of.index(Indexed.Kind.GROUP, NODE);
+        final GroupIndex group = (GroupIndex)of.index(IndexDefinition.Kind.GROUP, NODE);
         final List<Integer> members = new ArrayList<>();
         for (int slot = group.first(node); slot != Slab.NONE; slot = group.next(slot))
         {

@@ -31,7 +31,7 @@ class DigestTest
     }
 
     @Test
-    void shouldNotDependOnWhereTheBytesLie()
+    void shouldNotDependOnTheOffsetOfTheBytes()
     {
         for (int length = 0; length <= 20; length++)
         {
@@ -69,7 +69,7 @@ class DigestTest
     }
 
     @Test
-    void shouldTakeAMessageAlikeFromBuildsOfTwoVersions()
+    void shouldIgnoreTheSchemaVersionOfAMessage()
     {
         for (int length = 8; length < 40; length++)
         {

@@ -24,9 +24,9 @@ class LogClockTest
         assertEquals(1_700_000_060_100L, clock.timestampMs());
     }
 
-    /** Leases must expire although the log holds timestamps of tomorrow. */
+    /** Leases must expire even if the log contains timestamps from the future. */
     @Test
-    void shouldGoOnWhenALeaderThatWasADayAheadIsGone()
+    void shouldAdvanceAfterALeaderWhoseClockWasADayAhead()
     {
         clock.advance(1_700_000_000_000L);
         clock.advance(1_700_000_000_000L + DAY_MS);
@@ -41,7 +41,7 @@ class LogClockTest
     }
 
     @Test
-    void shouldGoOnAfterASnapshotThatWasTakenUnderAWrongClock()
+    void shouldAdvanceAfterASnapshotTakenWithAWrongClock()
     {
         clock.restore(1_700_000_000_000L + DAY_MS, 7_000);
 

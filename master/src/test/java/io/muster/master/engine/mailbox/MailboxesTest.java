@@ -35,7 +35,7 @@ class MailboxesTest
     }
 
     @Test
-    void shouldTakeNoRecordForAUserWhoHasReceivedEverything()
+    void shouldTakeNoRecordForAnEmptyMailbox()
     {
         final long digest = tables.get(0).slab().digest();
         add(1, 1, MailboxMessage.ORDERED, 200);
@@ -62,7 +62,7 @@ class MailboxesTest
     }
 
     @Test
-    void shouldRefuseWhatDoesNotFitAndChangeNothing()
+    void shouldRefuseAMessageThatDoesNotFitWithoutAnyChange()
     {
         for (int i = 0; i < Mailboxes.RECORDS_PER_USER_MAX - 1; i++)
         {
@@ -79,7 +79,7 @@ class MailboxesTest
     }
 
     @Test
-    void shouldKeepHalfOfTheRoomForUsersWithFewMessages()
+    void shouldReserveHalfOfTheRecordsForUsersWithFewMessages()
     {
         for (int user = 1; user <= RECORDS_MAX / 20; user++)
         {
@@ -98,7 +98,7 @@ class MailboxesTest
     }
 
     @Test
-    void shouldFindTheAnswerToARequest()
+    void shouldFindTheReplyToARequest()
     {
         message.set(4, 0, TOPIC, 8);
         mailboxes.add(1, message);
@@ -107,12 +107,12 @@ class MailboxesTest
         message.set(6, 0, TOPIC + 1, 8);
         mailboxes.add(1, message);
 
-        assertEquals(5, mailboxes.eventSeq(mailboxes.answerTo(1, 77)));
-        assertEquals(Mailboxes.NONE, mailboxes.answerTo(1, 78));
+        assertEquals(5, mailboxes.eventSeq(mailboxes.replyTo(1, 77)));
+        assertEquals(Mailboxes.NONE, mailboxes.replyTo(1, 78));
     }
 
     @Test
-    void shouldFindTheAnswerThatHasSoManyAfterIt()
+    void shouldFindTheReplyBeforeTheLatestOnes()
     {
         for (int eventSeq = 1; eventSeq <= 6; eventSeq++)
         {
@@ -120,10 +120,10 @@ class MailboxesTest
             mailboxes.add(1, message);
         }
 
-        assertEquals(5, mailboxes.answerSeqBefore(1, 0));
-        assertEquals(1, mailboxes.answerSeqBefore(1, 2));
-        assertEquals(0, mailboxes.answerSeqBefore(1, 3));
-        assertEquals(0, mailboxes.answerSeqBefore(2, 0));
+        assertEquals(5, mailboxes.replySeqBefore(1, 0));
+        assertEquals(1, mailboxes.replySeqBefore(1, 2));
+        assertEquals(0, mailboxes.replySeqBefore(1, 3));
+        assertEquals(0, mailboxes.replySeqBefore(2, 0));
     }
 
     private boolean add(final long userId, final long eventSeq, final int topic, final int length)
@@ -133,7 +133,13 @@ class MailboxesTest
             message.buffer().putByte(i, (byte)(eventSeq + i));
         }
         message.set(eventSeq, 0, topic, length);
-        return mailboxes.add(userId, message);
+        final int records = Mailboxes.recordsOf(message);
+        final boolean hasRoom = mailboxes.hasRoom(mailboxes.records(userId) + records, mailboxes.records() + records);
+        if (hasRoom)
+        {
+            mailboxes.add(userId, message);
+        }
+        return hasRoom;
     }
 
     private List<String> contentOf(final long userId)

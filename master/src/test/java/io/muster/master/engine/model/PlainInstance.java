@@ -3,7 +3,7 @@ package io.muster.master.engine.model;
 import java.util.ArrayList;
 import java.util.List;
 
-/** An instance as the model has it. */
+/** An instance in the model. */
 final class PlainInstance
 {
     final long id;
@@ -11,7 +11,7 @@ final class PlainInstance
     final PlainNode node;
     final String game;
     final PlainUser[] users;
-    /** Those with a seat, in the order in which they came. */
+    /** The users with a seat, in the order in which they got it. */
     final List<PlainUser> inOrder = new ArrayList<>();
     final long createdMs;
     boolean isRunning;
@@ -27,7 +27,7 @@ final class PlainInstance
         users = new PlainUser[seats];
     }
 
-    /** The lowest, or -1. */
+    /** Returns the lowest free seat, or -1. */
     int freeSeat()
     {
         for (int seat = 0; seat < users.length; seat++)

@@ -33,7 +33,7 @@ final class PlainMailbox
         deliver(requestSeq, false, 1, "SeatGranted " + user.id + " # " + seat);
     }
 
-    /** @param requestSeq that asked for it, or 0: then a later loss of a seat takes the place of this one. */
+    /** @param requestSeq the request, or 0: a later loss of a seat then replaces this message. */
     void closed(final long requestSeq, final long instanceId, final String reason)
     {
         deliver(requestSeq, requestSeq == 0, 1, "SeatClosed " + user.id + " # in " + instanceId + " " + reason);
@@ -50,7 +50,7 @@ final class PlainMailbox
         final Message message = new Message(++user.eventSeq, requestSeq, isTopic, records,
             text.replace("#", "request " + requestSeq + " event " + user.eventSeq));
         messages.removeIf((it) -> isTopic && it.isTopic);
-        user.tell(message.text);
+        user.send(message.text);
         if (!hasRoomFor(records))
         {
             messages.removeIf(Message::isTopic);
@@ -60,7 +60,7 @@ final class PlainMailbox
             }
             resync = new Message(++user.eventSeq, 0, false, 0,
                 "Resync " + user.id + " event " + user.eventSeq + " up to request " + user.requestSeq);
-            user.tell(resync.text);
+            user.send(resync.text);
         }
         messages.add(message);
     }
@@ -76,24 +76,24 @@ final class PlainMailbox
         resync = resync != null && resync.eventSeq <= eventSeq ? null : resync;
     }
 
-    /** An EventAck of the player. */
+    /** Handles an EventAck of the player. */
     void onAck(final long eventSeq)
     {
         acknowledges |= eventSeq > 0;
         acknowledge(eventSeq);
     }
 
-    /** A player that never acknowledges has so many requests without an answer at most. */
+    /** Limits the requests without a reply of a player that never acknowledges. */
     void acknowledgeByRequest(final int unansweredMax)
     {
-        final List<Message> answers = messages.stream().filter((it) -> it.requestSeq != 0).toList();
-        if (!acknowledges && answers.size() >= unansweredMax)
+        final List<Message> replies = messages.stream().filter((it) -> it.requestSeq != 0).toList();
+        if (!acknowledges && replies.size() >= unansweredMax)
         {
-            acknowledge(answers.get(answers.size() - unansweredMax).eventSeq);
+            acknowledge(replies.get(replies.size() - unansweredMax).eventSeq);
         }
     }
 
-    /** What the user has not received, in the order in which it was sent. */
+    /** Returns the messages that the user has not received, in their original order. */
     List<String> missed()
     {
         final List<Message> missed = new ArrayList<>(messages);
@@ -105,8 +105,8 @@ final class PlainMailbox
         return missed.stream().map(Message::text).toList();
     }
 
-    /** The answer to a request that the user has not received, or null. */
-    String answerTo(final long requestSeq)
+    /** Returns the reply to a request, if the user has not received it, or null. */
+    String replyTo(final long requestSeq)
     {
         return messages.stream().filter((it) -> it.requestSeq == requestSeq && requestSeq != 0)
             .map(Message::text).findFirst().orElse(null);

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
-/** What ARCHITECTURE.md says, in as few words as Java has. */
+/** The rules of ARCHITECTURE.md, in as little code as possible. */
 final class PlainModel
 {
     final Map<Integer, PlainNode> nodes = new TreeMap<>();
@@ -38,16 +38,16 @@ final class PlainModel
         final PlainNode node = new PlainNode(id, slot, isSession, capacity);
         nodes.put(slot, node);
         node.isUp = true;
-        node.heardMs = nowMs;
+        node.lastContactMs = nowMs;
         for (final String game : games)
         {
             node.games.put(game, game.endsWith("2") ? 2 : 4);
         }
-        node.say("NodeRegistered");
+        node.send("NodeRegistered");
         others(node).forEach((other) ->
         {
-            node.sayAbout(other, other.up());
-            other.sayAbout(node, node.up());
+            node.sendAbout(other, other.up());
+            other.sendAbout(node, node.up());
         });
     }
 
@@ -61,10 +61,10 @@ final class PlainModel
     private void goDown(final PlainNode node)
     {
         node.isUp = false;
-        node.heardMs = nowMs;
+        node.lastContactMs = nowMs;
         inOrder(where(users, (user) -> user.session == node)).forEach(this::detach);
         byAge(where(instances, (it) -> it.node == node)).forEach((it) -> end(it, "GAME_NODE_LOST", "GAME_NODE_LOST"));
-        others(node).forEach((other) -> other.sayAbout(node, "NodeGone " + node.id));
+        others(node).forEach((other) -> other.sendAbout(node, "NodeGone " + node.id));
     }
 
     private List<PlainNode> others(final PlainNode node)
@@ -75,7 +75,7 @@ final class PlainModel
     void tick(final long milliseconds)
     {
         nowMs += milliseconds <= settings.silenceMaxMs() ? milliseconds : 100;
-        where(nodes, (node) -> nowMs - node.heardMs >= settings.leaseMs()).forEach((node) ->
+        where(nodes, (node) -> nowMs - node.lastContactMs >= settings.leaseMs()).forEach((node) ->
         {
             if (node.isUp)
             {
@@ -87,10 +87,10 @@ final class PlainModel
             }
         });
         inOrder(where(users, (user) -> user.session == null && nowMs - user.detachedMs >= settings.graceMs()))
-            .forEach(this::forget);
+            .forEach(this::removeUser);
         byAge(where(instances, this::isStartingTooLong)).forEach((it) ->
         {
-            it.node.say("StopInstance " + it.id);
+            it.node.send("StopInstance " + it.id);
             end(it, "INSTANCE_ENDED", "INSTANCE_NOT_STARTED");
         });
     }
@@ -100,9 +100,9 @@ final class PlainModel
         return !instance.isRunning && nowMs - instance.createdMs >= settings.startTimeoutMs();
     }
 
-    void heard(final PlainNode node)
+    void onContact(final PlainNode node)
     {
-        node.heardMs = nowMs;
+        node.lastContactMs = nowMs;
     }
 
     void enter(
@@ -112,19 +112,19 @@ final class PlainModel
         final PlainUser known = userId != 0 ? user(userId) : named(name);
         if (userId == 0 && name.isEmpty())
         {
-            from.say("UserRefused " + connection + " NAME_EMPTY");
+            from.send("UserRefused " + connection + " NAME_EMPTY");
         }
         else if (userId != 0 && known == null)
         {
-            from.say("UserRefused " + connection + " USER_UNKNOWN");
+            from.send("UserRefused " + connection + " USER_UNKNOWN");
         }
         else if (userId == 0 && known != null && known.clientId != client)
         {
-            from.say("UserRefused " + connection + " NAME_TAKEN");
+            from.send("UserRefused " + connection + " NAME_TAKEN");
         }
         else if (known == null && users.size() == settings.usersMax())
         {
-            from.say("UserRefused " + connection + " USERS_FULL");
+            from.send("UserRefused " + connection + " USERS_FULL");
         }
         else
         {
@@ -144,15 +144,26 @@ final class PlainModel
     {
         if (user.session != from || user.connectionId != connection)
         {
-            user.tell("UserMoved " + user.connectionId + " user " + user.id);
+            user.send("UserMoved " + user.connectionId + " user " + user.id);
         }
-        user.carriedSince = user.session == from ? user.carriedSince : ++changes;
+        user.attachedSince = user.session == from ? user.attachedSince : ++changes;
         user.session = from;
         user.connectionId = connection;
         user.attachment++;
-        user.tell(user.entered(isResumed));
+        user.send(user.entered(isResumed));
         user.mailbox.acknowledge(seen);
-        user.mailbox.missed().forEach(user::tell);
+        user.mailbox.missed().forEach(user::send);
+    }
+
+    /** Revokes the keys of a user. */
+    void revoke(final PlainUser user)
+    {
+        user.keyGeneration++;
+        if (user.session != null)
+        {
+            user.send("UserRefused " + user.connectionId + " KEY_EXPIRED");
+            detach(user);
+        }
     }
 
     void detach(final PlainNode from, final long userId, final long connection)
@@ -166,23 +177,24 @@ final class PlainModel
 
     private void detach(final PlainUser user)
     {
-        user.carriedSince = ++changes;
+        user.attachedSince = ++changes;
         user.session = null;
         user.connectionId = 0;
         user.detachedMs = nowMs;
     }
 
-    void leave(final PlainNode from, final long userId, final long connection)
+    void leave(final PlainNode from, final long userId, final long connection, final int attachment)
     {
         final PlainUser user = user(userId);
-        if (user != null && user.session == from && user.connectionId == connection)
+        if (user != null && (user.session == from && user.connectionId == connection ||
+            user.session == null && user.attachment == attachment))
         {
-            forget(user);
-            from.say("UserLeft " + connection + " user " + userId);
+            removeUser(user);
+            from.send("UserLeft " + connection + " user " + userId);
         }
     }
 
-    private void forget(final PlainUser user)
+    private void removeUser(final PlainUser user)
     {
         if (user.instance != null)
         {
@@ -193,7 +205,7 @@ final class PlainModel
 
     void vacate(final PlainUser user, final String reason)
     {
-        user.instance.node.say("VacateSeat " + user.instance.id + " user " + user.id + " " + reason);
+        user.instance.node.send("VacateSeat " + user.instance.id + " user " + user.id + " " + reason);
         unseat(user);
     }
 
@@ -205,7 +217,7 @@ final class PlainModel
         user.instance = null;
         if (instance.usersCount() == 0)
         {
-            instance.node.say("StopInstance " + instance.id);
+            instance.node.send("StopInstance " + instance.id);
             instances.remove(instance.slot);
         }
     }
@@ -224,7 +236,7 @@ final class PlainModel
     {
         if (user.isSeated())
         {
-            user.tell("UserUnseated " + user.id + " in " + user.instance.id);
+            user.send("UserUnseated " + user.id + " in " + user.instance.id);
             user.mailbox.closed(0, user.instance.id, reason);
         }
         else
@@ -233,7 +245,7 @@ final class PlainModel
         }
     }
 
-    /** The answer to the request that waits for its game. */
+    /** Replies to the request that waits for its game. */
     static void refuseSeat(final PlainUser user, final String code)
     {
         user.mailbox.refused(user.seatRequestSeq, code);
@@ -275,10 +287,10 @@ final class PlainModel
         return new ArrayList<>(bySlot.values().stream().filter(condition).toList());
     }
 
-    /** Those that a node carries or nothing does, in the order in which that began. */
+    /** Sorts the users of a node, or the detached users, by the time of their attachment or detachment. */
     private static List<PlainUser> inOrder(final List<PlainUser> users)
     {
-        users.sort(Comparator.comparingLong((user) -> user.carriedSince));
+        users.sort(Comparator.comparingLong((user) -> user.attachedSince));
         return users;
     }
 

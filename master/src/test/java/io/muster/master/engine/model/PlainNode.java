@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** A node as the model has it. */
+/** A node in the model. */
 final class PlainNode
 {
     final int id;
@@ -13,15 +13,15 @@ final class PlainNode
     final boolean isSession;
     final int capacity;
 
-    /** Game and most seats; the fewest are always 1. */
+    /** Each game with its maximum number of seats. The minimum is always 1. */
     final Map<String, Integer> games = new TreeMap<>();
 
-    /** Said and not heard. */
+    /** Events that the node has not received. */
     final List<String> events = new ArrayList<>();
     boolean isUp;
     long commandSeq;
-    long heardMs;
-    boolean isWantedTold;
+    long lastContactMs;
+    boolean isGapReported;
 
     PlainNode(final int id, final int slot, final boolean isSession, final int capacity)
     {
@@ -31,7 +31,7 @@ final class PlainNode
         this.capacity = capacity;
     }
 
-    void say(final String event)
+    void send(final String event)
     {
         if (isUp)
         {
@@ -39,20 +39,20 @@ final class PlainNode
         }
     }
 
-    /** Game nodes do not need each other. */
-    void sayAbout(final PlainNode other, final String event)
+    /** Sends an event about another node. Game nodes do not need each other. */
+    void sendAbout(final PlainNode other, final String event)
     {
         if (isSession || other.isSession)
         {
-            say(event);
+            send(event);
         }
     }
 
-    List<String> heard()
+    List<String> receive()
     {
-        final List<String> heard = List.copyOf(events);
+        final List<String> received = List.copyOf(events);
         events.clear();
-        return heard;
+        return received;
     }
 
     String up()

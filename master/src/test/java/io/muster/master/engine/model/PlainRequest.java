@@ -1,6 +1,6 @@
 package io.muster.master.engine.model;
 
-/** A request of a user as its session node forwards it, but for what it asks for. */
+/** The common fields of a user's request, as its session node forwards it. */
 record PlainRequest(long userId, long requestSeq, long ackedEventSeq, int version)
 {
 }

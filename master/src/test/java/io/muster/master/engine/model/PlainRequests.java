@@ -2,7 +2,7 @@ package io.muster.master.engine.model;
 
 import java.util.List;
 
-/** What players ask for and what game nodes say about it, in the model. */
+/** The requests of players and the commands of game nodes, in the model. */
 final class PlainRequests
 {
     private final PlainModel model;
@@ -12,7 +12,7 @@ final class PlainRequests
         this.model = model;
     }
 
-    /** The user whose new request this is, or null. */
+    /** Returns the user whose new request this is, or null. */
     private PlainUser begin(final PlainNode from, final PlainRequest request)
     {
         final PlainUser user = model.user(request.userId());
@@ -24,7 +24,7 @@ final class PlainRequests
         user.mailbox.onAck(request.ackedEventSeq());
         if (request.requestSeq() <= user.requestSeq)
         {
-            answerAgain(from, request, user);
+            resendReply(from, request, user);
             return null;
         }
         user.mailbox.acknowledgeByRequest(request.version() < 2 ? 1 : 8);
@@ -32,12 +32,12 @@ final class PlainRequests
         return user;
     }
 
-    private static void answerAgain(final PlainNode from, final PlainRequest request, final PlainUser user)
+    private static void resendReply(final PlainNode from, final PlainRequest request, final PlainUser user)
     {
-        final String answer = user.mailbox.answerTo(request.requestSeq());
-        if (answer != null)
+        final String reply = user.mailbox.replyTo(request.requestSeq());
+        if (reply != null)
         {
-            user.tell(answer);
+            user.send(reply);
         }
         else if (request.requestSeq() < 1 || request.requestSeq() != user.seatRequestSeq)
         {
@@ -47,7 +47,7 @@ final class PlainRequests
 
     private static void refuseInPassing(final PlainNode from, final PlainRequest request, final String code)
     {
-        from.say("Refused " + request.userId() + " request " + request.requestSeq() + " event 0 " + code);
+        from.send("Refused " + request.userId() + " request " + request.requestSeq() + " event 0 " + code);
     }
 
     private static String refusalOfSeat(final PlainUser user)
@@ -67,7 +67,9 @@ final class PlainRequests
         final List<PlainNode> haveSeats = runIt.stream().filter((node) -> seats <= node.games.get(game)).toList();
         final List<PlainNode> haveRoom =
             haveSeats.stream().filter((node) -> model.load(node) < node.capacity).toList();
-        final String refusal = user.instance != null ? refusalOfSeat(user) : runIt.isEmpty() ? "GAME_TYPE_UNKNOWN" :
+        final String refusal = user.instance != null ? refusalOfSeat(user) :
+            user.createsUntilMs - model.nowMs > 9 * model.settings.createIntervalMs() ? "RATE_LIMITED" :
+            runIt.isEmpty() ? "GAME_TYPE_UNKNOWN" :
             haveSeats.isEmpty() ? "SEATS_OUT_OF_RANGE" : haveRoom.isEmpty() ? "GAME_NODES_FULL" :
                 model.instances.size() == model.settings.instancesMax() ? "INSTANCES_FULL" : null;
         if (refusal != null)
@@ -75,6 +77,7 @@ final class PlainRequests
             user.mailbox.refused(user.requestSeq, refusal);
             return;
         }
+        user.createsUntilMs = Math.max(user.createsUntilMs, model.nowMs) + model.settings.createIntervalMs();
         PlainNode best = haveRoom.get(0);
         for (final PlainNode node : haveRoom)
         {
@@ -85,7 +88,7 @@ final class PlainRequests
         final PlainInstance instance = new PlainInstance(
             model.nextInstanceId++, PlainModel.lowestFree(model.instances), best, game, seatsMax, model.nowMs);
         model.instances.put(instance.slot, instance);
-        best.say("StartInstance " + instance.id + " " + game + " " + instance.users.length);
+        best.send("StartInstance " + instance.id + " " + game + " " + instance.users.length);
         offer(user, instance);
     }
 
@@ -116,7 +119,7 @@ final class PlainRequests
         user.seatRequestSeq = user.requestSeq;
         instance.users[user.seat] = user;
         instance.inOrder.add(user);
-        instance.node.say("OfferSeat " + instance.id + " user " + user.id + " seat " + user.seat + " " + user.name);
+        instance.node.send("OfferSeat " + instance.id + " user " + user.id + " seat " + user.seat + " " + user.name);
     }
 
     void quit(final PlainNode from, final PlainRequest request, final long instanceId)
@@ -129,7 +132,7 @@ final class PlainRequests
         else if (user != null)
         {
             model.vacate(user, "LEFT");
-            user.tell("UserUnseated " + user.id + " in " + instanceId);
+            user.send("UserUnseated " + user.id + " in " + instanceId);
             user.mailbox.closed(user.requestSeq, instanceId, "LEFT");
         }
     }
@@ -153,7 +156,7 @@ final class PlainRequests
     private static void seated(final PlainUser user)
     {
         final PlainInstance in = user.instance;
-        user.tell("UserSeated " + user.id + " in " + in.id + " on " + in.node.id + " seat " + user.seat);
+        user.send("UserSeated " + user.id + " in " + in.id + " on " + in.node.id + " seat " + user.seat);
         user.mailbox.granted(
             user.seatRequestSeq, "in " + in.id + " " + in.game + " seat " + user.seat + "/" + in.users.length);
         user.seatRequestSeq = 0;

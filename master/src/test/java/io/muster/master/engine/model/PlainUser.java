@@ -1,19 +1,22 @@
 package io.muster.master.engine.model;
 
-/** A user as the model has it. */
+/** A user in the model. */
 final class PlainUser
 {
     final long id;
     final int slot;
-    final long clientId;
+    long clientId;
     final String name;
     PlainNode session;
     long connectionId;
     long detachedMs;
-    /** Orders the users of a session node, or the detached. */
-    long carriedSince;
+    /** Sorts the users of a session node, or the detached users. */
+    long attachedSince;
     int attachment;
+    int keyGeneration;
     long requestSeq;
+    /** The time up to which the user has used its rate of Creates. */
+    long createsUntilMs;
     long eventSeq;
     PlainInstance instance;
     int seat;
@@ -50,11 +53,11 @@ final class PlainUser
             " resumed " + (isResumed ? "TRUE" : "FALSE");
     }
 
-    void tell(final String event)
+    void send(final String event)
     {
         if (session != null)
         {
-            session.say(event);
+            session.send(event);
         }
     }
 }

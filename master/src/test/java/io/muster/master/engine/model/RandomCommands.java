@@ -2,12 +2,12 @@ package io.muster.master.engine.model;
 
 import io.muster.codecs.GameTypes;
 import io.muster.codecs.RefusalCode;
-import io.muster.master.engine.Batch;
+import io.muster.master.engine.BatchBuilder;
 
 import java.util.List;
 import java.util.Random;
 
-/** Draws commands, mostly such as make sense, and gives each to a batch and to the model. */
+/** Draws random commands, most of them valid, and adds each to a batch and to the model. */
 final class RandomCommands
 {
     private static final String[] NAMES = { "", "ann", "bob", "cid", "dan", "eve", "fay", "gus", "hal", "ida", "jim" };
@@ -23,7 +23,7 @@ final class RandomCommands
         requests = new PlainRequests(model);
     }
 
-    void ofSession(final Batch batch, final PlainNode from)
+    void ofSession(final BatchBuilder batch, final PlainNode from)
     {
         final PlainUser user = anyUser(from);
         final long userId = user == null ? 99 : user.id;
@@ -31,19 +31,32 @@ final class RandomCommands
         switch (random.nextInt(7))
         {
             case 0 -> enter(batch, from, random.nextInt(30));
-            case 1 ->
-            {
-                final long seen = random.nextInt(5);
-                batch.resume(connection + 1, userId, seen);
-                model.enter(from, connection + 1, 0, userId, seen, "");
-            }
-            case 2 -> goAway(batch, from, userId, connection);
+            case 1 -> resume(batch, from, connection + 1, userId, user);
+            case 2 -> goAway(batch, from, userId, connection, user == null ? 0 : user.attachment);
             case 3 -> acknowledge(batch, from, userId, user);
             default -> request(batch, from, userId, user);
         }
     }
 
-    private void enter(final Batch batch, final PlainNode from, final long connection)
+    /** Resumes with the latest key, or with one that was revoked. */
+    private void resume(
+        final BatchBuilder batch, final PlainNode from, final long connection, final long userId, final PlainUser user)
+    {
+        final long seen = random.nextInt(5);
+        final int generation = user == null ? 0 : user.keyGeneration;
+        final boolean isRevoked = generation > 0 && random.nextInt(3) == 0;
+        batch.withKey(0, isRevoked ? generation - 1 : generation).resume(connection, userId, seen).withKey(0, 0);
+        if (isRevoked)
+        {
+            from.send("UserRefused " + connection + " KEY_FORGED");
+        }
+        else
+        {
+            model.enter(from, connection, 0, userId, seen, "");
+        }
+    }
+
+    private void enter(final BatchBuilder batch, final PlainNode from, final long connection)
     {
         final String name = NAMES[random.nextInt(NAMES.length)];
         final long client = random.nextInt(5) / 4;
@@ -51,12 +64,15 @@ final class RandomCommands
         model.enter(from, connection, client, 0, 0, name);
     }
 
-    private void goAway(final Batch batch, final PlainNode from, final long userId, final long connection)
+    private void goAway(
+        final BatchBuilder batch, final PlainNode from, final long userId, final long connection,
+            final int lastAttachment)
     {
         if (random.nextInt(3) == 0)
         {
-            batch.leave(userId, connection);
-            model.leave(from, userId, connection);
+            final int attachment = lastAttachment - random.nextInt(2);
+            batch.leave(userId, connection, attachment);
+            model.leave(from, userId, connection, attachment);
         }
         else
         {
@@ -65,7 +81,7 @@ final class RandomCommands
         }
     }
 
-    private void request(final Batch batch, final PlainNode from, final long userId, final PlainUser user)
+    private void request(final BatchBuilder batch, final PlainNode from, final long userId, final PlainUser user)
     {
         final int rise = random.nextInt(5) == 0 ? random.nextInt(4) - 2 : 1;
         final long requestSeq = user == null ? 1 : user.requestSeq + rise;
@@ -96,8 +112,8 @@ final class RandomCommands
     }
 
     /**
-     * A third of the players, those of version 1, never acknowledges, and a sixth does not either. A third acknowledges
-     * only its first message, so that its mailbox becomes full.
+     * Returns the event that a player acknowledges. A third of the players, those of version 1, and a sixth of all
+     * never acknowledge. A third only acknowledge the first message, so their mailboxes become full.
      */
     private long ackedEventSeq(final PlainUser user)
     {
@@ -105,7 +121,7 @@ final class RandomCommands
         return !isAck ? 0 : user.id % 3 == 0 ? 1 : random.nextInt((int)user.eventSeq + 2);
     }
 
-    private void acknowledge(final Batch batch, final PlainNode from, final long userId, final PlainUser user)
+    private void acknowledge(final BatchBuilder batch, final PlainNode from, final long userId, final PlainUser user)
     {
         final long eventSeq = ackedEventSeq(user);
         batch.ack(userId, eventSeq);
@@ -115,7 +131,7 @@ final class RandomCommands
         }
     }
 
-    void ofGame(final Batch batch, final PlainNode from)
+    void ofGame(final BatchBuilder batch, final PlainNode from)
     {
         final PlainUser user = anyUser(from);
         final long userId = user == null ? 99 : user.id;
@@ -156,7 +172,7 @@ final class RandomCommands
         }
     }
 
-    /** Mostly one that the node has to do with. */
+    /** Returns a random user, usually one of this node. */
     private PlainUser anyUser(final PlainNode from)
     {
         final List<PlainUser> all = List.copyOf(model.users.values());

@@ -1,5 +1,5 @@
 /**
- * The engine's rules a second time, written plainly, with maps and lists and texts, and random lives that are led in
- * the engine and in the model. Whatever the engine says, the model must have said. Says nothing to anyone else.
+ * A model of the engine's rules, written with maps, lists and texts, and random runs that compare it with the engine.
+ * Both must send the same events.
  */
 package io.muster.master.engine.model;

@@ -2,6 +2,8 @@ package io.muster.master.engine.outbox;
 
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -21,25 +23,25 @@ class OutboxTest
     private final UnsafeBuffer message = new UnsafeBuffer(new byte[2 * Outbox.MESSAGE_BYTES_MAX]);
 
     @Test
-    void shouldGiveBackWhatItWasGiven()
+    void shouldReturnEventsInOrder()
     {
         append(1, 40);
         append(2, 0);
 
-        assertTrue(reader.isOnEvent());
+        assertTrue(reader.hasEvent());
         expect(1, 40);
         reader.advance();
-        assertTrue(reader.isOnEvent());
+        assertTrue(reader.hasEvent());
         expect(2, 0);
         reader.advance();
-        assertFalse(reader.isOnEvent());
+        assertFalse(reader.hasEvent());
         append(3, 7);
-        assertTrue(reader.isOnEvent());
+        assertTrue(reader.hasEvent());
         expect(3, 7);
     }
 
     @Test
-    void shouldKeepEverythingInOrderRoundAndRound()
+    void shouldKeepEventsInOrderWhenTheRingWraps()
     {
         final Random random = new Random(8);
         final Deque<Integer> lengths = new ArrayDeque<>();
@@ -66,7 +68,7 @@ class OutboxTest
             {
                 expectAll(lengths);
             }
-            while (random.nextBoolean() && reader.isOnEvent())
+            while (random.nextBoolean() && reader.hasEvent())
             {
                 expect(reader.eventSeq(), reader.length());
                 reader.advance();
@@ -74,58 +76,85 @@ class OutboxTest
         }
     }
 
+    /** A limit that is no multiple of the alignment once ended every replica: the end of the ring was out of bounds. */
+    @ParameterizedTest
+    @ValueSource(ints = {64 * 1024, 65_537, 65_541, 100_003, 300_007})
+    void shouldFillUpToAnyLimitAndWrap(final int bytesMax)
+    {
+        final Outbox filled = new Outbox(bytesMax);
+        final OutboxReader filledReader = new OutboxReader(filled);
+        for (int round = 0; round < 50; round++)
+        {
+            int bytes = filled.bytes();
+            while (filled.append(round, 0, message, 0, round * 20 + 1))
+            {
+                bytes += Outbox.recordBytes(round * 20 + 1);
+                assertEquals(bytes, filled.bytes());
+            }
+            assertTrue(bytes <= bytesMax && bytes + Outbox.recordBytes(round * 20 + 1) > bytesMax);
+            filledReader.seek(filled.firstSeq());
+            for (long seq = filled.firstSeq(); seq <= filled.lastSeq(); seq++)
+            {
+                assertTrue(filledReader.hasEvent());
+                assertEquals(seq, filledReader.eventSeq());
+                filledReader.advance();
+            }
+            filled.trim(filled.lastSeq() - 1 - round);
+        }
+    }
+
     @Test
-    void shouldSkipForTheReaderWhatIsTrimmedUnderIt()
+    void shouldSkipEventsThatWereTrimmed()
     {
         append(1, 10);
         append(2, 20);
         append(3, 30);
-        assertTrue(reader.isOnEvent());
+        assertTrue(reader.hasEvent());
 
         outbox.trim(2);
-        assertTrue(reader.isOnEvent());
+        assertTrue(reader.hasEvent());
         expect(3, 30);
         outbox.trim(3);
-        assertFalse(reader.isOnEvent());
+        assertFalse(reader.hasEvent());
         append(4, 40);
-        assertTrue(reader.isOnEvent());
+        assertTrue(reader.hasEvent());
         expect(4, 40);
     }
 
     @Test
-    void shouldLetTheReaderGoBackToWhatIsKept()
+    void shouldSeekToStoredEvents()
     {
         append(1, 10);
         append(2, 20);
         append(3, 30);
         outbox.trim(1);
         reader.seek(9);
-        assertFalse(reader.isOnEvent());
+        assertFalse(reader.hasEvent());
 
         reader.seek(3);
-        assertTrue(reader.isOnEvent());
+        assertTrue(reader.hasEvent());
         expect(3, 30);
         reader.seek(1);
-        assertTrue(reader.isOnEvent());
+        assertTrue(reader.hasEvent());
         expect(2, 20);
     }
 
     @Test
-    void shouldStartAnewForTheReaderToo()
+    void shouldResetItsReaders()
     {
         append(1, 10);
         append(2, 20);
         reader.seek(2);
 
         outbox.startAfter(0);
-        assertFalse(reader.isOnEvent());
+        assertFalse(reader.hasEvent());
         append(1, 30);
-        assertTrue(reader.isOnEvent());
+        assertTrue(reader.hasEvent());
         expect(1, 30);
     }
 
     @Test
-    void shouldTrimNothingThatWasNeverSaid()
+    void shouldIgnoreAcknowledgementsOfFutureEvents()
     {
         append(1, 10);
         outbox.trim(2);
@@ -138,7 +167,7 @@ class OutboxTest
     }
 
     @Test
-    void shouldThrowOnAMessageThatIsTooLong()
+    void shouldRejectAMessageThatIsTooLong()
     {
         assertThrows(IllegalArgumentException.class, () -> append(1, Outbox.MESSAGE_BYTES_MAX + 1));
     }
@@ -148,15 +177,15 @@ class OutboxTest
         final OutboxReader another = new OutboxReader(outbox);
         for (final int length : lengths)
         {
-            assertTrue(another.isOnEvent());
+            assertTrue(another.hasEvent());
             assertEquals(length, another.length());
             assertEquals(another.eventSeq(), another.position());
             another.advance();
         }
-        assertFalse(another.isOnEvent());
+        assertFalse(another.hasEvent());
     }
 
-    /** Every byte of a message is its number, and so is its position. */
+    /** Appends an event whose bytes and position are equal to its number. */
     private boolean append(final long eventSeq, final int length)
     {
         message.setMemory(0, length, (byte)eventSeq);

@@ -1,6 +1,6 @@
 package io.muster.master.engine.query;
 
-import io.muster.master.engine.index.Indexed;
+import io.muster.master.engine.index.IndexDefinition;
 import io.muster.master.engine.slab.Field;
 import io.muster.master.engine.slab.Slab;
 import io.muster.master.engine.table.Table;
@@ -21,17 +21,17 @@ import java.util.stream.IntStream;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** Searches against a plain look at every record. */
+/** Compares searches with a scan of all records. */
 class SearchModelTest
 {
     private static final TableDefinition USERS = new TableDefinition("users", 1, 40);
     private static final Field ID = USERS.id("id", 0, 8);
-    private static final Field RATING = USERS.number("rating", 8, 4, Indexed.Kind.SORTED);
-    private static final Field NODE = USERS.number("node", 12, 2, Indexed.Kind.GROUP);
-    private static final Field TAGS = USERS.number("tags", 16, 8, Indexed.Kind.BITS);
+    private static final Field RATING = USERS.number("rating", 8, 4, IndexDefinition.Kind.SORTED);
+    private static final Field NODE = USERS.number("node", 12, 2, IndexDefinition.Kind.GROUP);
+    private static final Field TAGS = USERS.number("tags", 16, 8, IndexDefinition.Kind.BITMAP);
     private static final Field STATE = USERS.number("state", 14, 1);
-    /** Most have none, which is 0. */
-    private static final Field LEVEL = USERS.number("level", 32, 8, Indexed.Kind.SORTED_SOME);
+    /** 0 for most records. */
+    private static final Field LEVEL = USERS.number("level", 32, 8, IndexDefinition.Kind.SORTED_NONZERO);
 
     static
     {
@@ -46,14 +46,14 @@ class SearchModelTest
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3})
-    void shouldFindWhatALookAtEveryRecordFinds(final long seed)
+    void shouldAgreeWithAFullScan(final long seed)
     {
         final SplittableRandom random = new SplittableRandom(seed);
         for (int i = 0; i < 3_000; i++)
         {
             insert(random);
         }
-        final Set<Plan.Way> ways = new HashSet<>();
+        final Set<QueryPlan.AccessPath> ways = new HashSet<>();
         int within = 0;
         int byLevel = 0;
         for (int i = 0; i < 2_000; i++)
@@ -64,53 +64,54 @@ class SearchModelTest
             final List<Integer> all = allThat(expected, order);
             final String message = "seed " + seed + ", query " + i;
             assertEquals(all, pagesOf(query), () -> message + ", " + search.plan().explain(query));
-            ways.add(search.plan().way());
-            byLevel += search.plan().explain(query).contains("in the order of level") ? 1 : 0;
-            within += search.plan().explain(query).contains("in the order of rating within node") ? 1 : 0;
+            ways.add(search.plan().accessPath());
+            byLevel += search.plan().explain(query).contains("sorted by level") ? 1 : 0;
+            within += search.plan().explain(query).contains("sorted by rating within node") ? 1 : 0;
         }
         assertTrue(ways.containsAll(List.of(
-            Plan.Way.UNIQUE, Plan.Way.GROUP, Plan.Way.TAG, Plan.Way.RANGE, Plan.Way.IN_ORDER, Plan.Way.ALL)),
-            () -> "every way was gone: " + ways);
+            QueryPlan.AccessPath.UNIQUE, QueryPlan.AccessPath.GROUP, QueryPlan.AccessPath.TAG,
+                QueryPlan.AccessPath.RANGE, QueryPlan.AccessPath.IN_ORDER, QueryPlan.AccessPath.ALL)),
+            () -> "access paths used: " + ways);
         assertTrue(byLevel > 10, "the order of some was used " + byLevel + " times");
         assertTrue(within > 10, "the order within a node was used " + within + " times");
     }
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5})
-    void shouldShowWhatStaysOnceWhileOthersComeAndGo(final long seed)
+    void shouldReturnEachRemainingRecordOnceWhileOthersChange(final long seed)
     {
         final SplittableRandom random = new SplittableRandom(seed);
         for (int i = 0; i < 1_000; i++)
         {
             insert(random);
         }
-        final Set<Long> stayed = new HashSet<>();
-        IntStream.range(0, 1_000).filter((slot) -> slot % 3 == 0).forEach((slot) -> stayed.add(slab.get(slot, ID)));
+        final Set<Long> remaining = new HashSet<>();
+        IntStream.range(0, 1_000).filter((slot) -> slot % 3 == 0).forEach((slot) -> remaining.add(slab.get(slot, ID)));
 
-        final List<Long> shown = new ArrayList<>();
+        final List<Long> found = new ArrayList<>();
         query.reset().orderBy(RATING).limit(7);
-        Page page = search.run(query);
+        ResultPage page = search.run(query);
         while (true)
         {
             for (int i = 0; i < page.size(); i++)
             {
-                shown.add(slab.get(page.slot(i), ID));
+                found.add(slab.get(page.slot(i), ID));
             }
             if (!page.hasMore())
             {
                 break;
             }
             query.after(page.lastValue(), page.lastKey());
-            churn(random, stayed);
+            churn(random, remaining);
             page = search.run(query);
         }
 
-        assertEquals(shown.size(), new HashSet<>(shown).size(), "shown once, seed " + seed);
-        assertTrue(shown.containsAll(stayed), "what stayed was shown, seed " + seed);
+        assertEquals(found.size(), new HashSet<>(found).size(), "each record once, seed " + seed);
+        assertTrue(found.containsAll(remaining), "all remaining records, seed " + seed);
     }
 
     @Test
-    void shouldFindNothingForANumberThatNoFieldOfItsWidthCanHold()
+    void shouldFindNothingForANumberOutsideTheRangeOfItsField()
     {
         final SplittableRandom random = new SplittableRandom(1);
         final int slot = insert(random);
@@ -130,7 +131,7 @@ class SearchModelTest
     }
 
     @Test
-    void shouldKeepAnOrderWithinWhenAnyOfItsFieldsChanges()
+    void shouldUpdateACompositeIndexWhenAnyOfItsFieldsChanges()
     {
         final SplittableRandom random = new SplittableRandom(7);
         for (int i = 0; i < 500; i++)
@@ -155,7 +156,7 @@ class SearchModelTest
     }
 
     @Test
-    void shouldMakeAnOrderWithinAgainFromTheRecordsAlone()
+    void shouldRebuildACompositeIndexFromTheRecords()
     {
         final SplittableRandom random = new SplittableRandom(11);
         for (int i = 0; i < 2_000; i++)
@@ -172,8 +173,8 @@ class SearchModelTest
         final Search again = new Search(restored);
         for (int node = 0; node < 20; node++)
         {
-            final Page expected = search.run(query.reset().equalTo(NODE, node).equalTo(STATE, 1).orderBy(RATING));
-            final Page page = again.run(query);
+            final ResultPage expected = search.run(query.reset().equalTo(NODE, node).equalTo(STATE, 1).orderBy(RATING));
+            final ResultPage page = again.run(query);
             assertEquals(expected.size(), page.size());
             for (int i = 0; i < page.size(); i++)
             {
@@ -193,7 +194,7 @@ class SearchModelTest
 
         search.run(query.reset().equalTo(ID, 7).equalTo(STATE, 1));
 
-        assertEquals("users: by the unique id, about 1 of 100 records looked at", search.plan().explain(query));
+        assertEquals("users: unique index on id, about 1 of 100 records read", search.plan().explain(query));
     }
 
     private static Table newTable()
@@ -201,12 +202,12 @@ class SearchModelTest
         return new Table(USERS, 100_000);
     }
 
-    private void churn(final SplittableRandom random, final Set<Long> stayed)
+    private void churn(final SplittableRandom random, final Set<Long> remaining)
     {
         for (int i = 0; i < 20; i++)
         {
             final int slot = slab.next(random.nextInt(900));
-            if (slot != Slab.NONE && !stayed.contains(slab.get(slot, ID)))
+            if (slot != Slab.NONE && !remaining.contains(slab.get(slot, ID)))
             {
                 table.remove(slot);
             }
@@ -286,10 +287,10 @@ class SearchModelTest
         return all;
     }
 
-    private List<Integer> pagesOf(final Query asked)
+    private List<Integer> pagesOf(final Query firstQuery)
     {
         final List<Integer> found = new ArrayList<>();
-        Page page = search.run(asked);
+        ResultPage page = search.run(firstQuery);
         while (true)
         {
             for (int i = 0; i < page.size(); i++)
@@ -300,7 +301,7 @@ class SearchModelTest
             {
                 return found;
             }
-            page = search.run(asked.after(page.lastValue(), page.lastKey()));
+            page = search.run(firstQuery.after(page.lastValue(), page.lastKey()));
         }
     }
 }

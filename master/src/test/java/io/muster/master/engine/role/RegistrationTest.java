@@ -4,6 +4,9 @@ import io.muster.codecs.NodeKind;
 import io.muster.master.engine.directory.Directories;
 import io.muster.master.engine.directory.GameOffer;
 import io.muster.master.engine.directory.Registration;
+import io.muster.master.engine.directory.RolePart;
+import io.muster.master.engine.directory.RolePart.GamePart;
+import io.muster.master.engine.directory.RolePart.SessionPart;
 import io.muster.master.engine.settings.EngineSettings;
 import org.junit.jupiter.api.Test;
 
@@ -15,6 +18,7 @@ import java.util.List;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 class RegistrationTest
@@ -26,7 +30,7 @@ class RegistrationTest
         new SessionRole(directories.users(), (user) -> {}), new GameRole(directories.instances(), (instance) -> {}));
 
     @Test
-    void shouldTakeWhatMakesSense()
+    void shouldAcceptValidRegistrations()
     {
         assertTrue(roles.areWellFormed(session("10.0.0.1:1", "[::1]:65535", "play.example.org", 10, 0)));
         final GameOffer longest = game("0123456789abcdef", 200, 200);
@@ -34,7 +38,7 @@ class RegistrationTest
     }
 
     @Test
-    void shouldRefuseWhatIsNoEndpoint()
+    void shouldRefuseInvalidEndpoints()
     {
         for (final String endpoint : new String[]{
             "", "host", "host:", ":1", "host:0", "host:65536", "host:123456", "host:1x", "ho st:1", "h\u00F6st:1",
@@ -55,7 +59,7 @@ class RegistrationTest
     }
 
     @Test
-    void shouldRefuseGamesThatMakeNoSense()
+    void shouldRefuseInvalidGames()
     {
         for (final GameOffer bad : new GameOffer[]{
             game("arena", 0, 4), game("arena", 5, 4), game("arena", 1, 201), game("Arena", 1, 4), game("", 1, 4),
@@ -75,23 +79,34 @@ class RegistrationTest
     }
 
     @Test
-    void shouldRefuseGamesOnASessionNodeAndNodesOfNoKind()
+    void shouldRefuseGamesOnASessionNodeAndNodesWithoutAKind()
     {
-        assertFalse(roles.areWellFormed(new Registration(NodeKind.SESSION, 1, 0, 0, List.of(ARENA), "h:1", "h:1", "")));
-        assertFalse(roles.areWellFormed(new Registration(NodeKind.NULL_VAL, 1, 0, 0, List.of(), "h:1", "h:1", "")));
+        assertNull(RolePart.of(NodeKind.SESSION, new SessionPart(1, 0, ""), List.of(ARENA)));
+        assertNull(RolePart.of(NodeKind.NULL_VAL, new SessionPart(0, 0, ""), List.of()));
+        assertEquals(new SessionPart(1, 2, "h"), RolePart.of(NodeKind.SESSION, new SessionPart(1, 2, "h"), List.of()));
     }
 
     @Test
-    void shouldTellNodesOnlyOfThoseThatTheyNeed()
+    void shouldRefuseAnAddressForPlayersOnAGameNode()
     {
-        assertTrue(roles.of(NodeKind.SESSION).isToldOf(NodeKind.SESSION), "for the list that players get");
-        assertTrue(roles.of(NodeKind.SESSION).isToldOf(NodeKind.GAME));
-        assertTrue(roles.of(NodeKind.GAME).isToldOf(NodeKind.SESSION));
-        assertFalse(roles.of(NodeKind.GAME).isToldOf(NodeKind.GAME));
+        assertNull(RolePart.of(NodeKind.GAME, new SessionPart(1, 0, ""), List.of(ARENA)));
+        assertNull(RolePart.of(NodeKind.GAME, new SessionPart(0, 1, ""), List.of(ARENA)));
+        assertNull(RolePart.of(NodeKind.GAME, new SessionPart(0, 0, "h"), List.of(ARENA)));
+        assertEquals(
+            new GamePart(List.of(ARENA)), RolePart.of(NodeKind.GAME, new SessionPart(0, 0, ""), List.of(ARENA)));
     }
 
     @Test
-    void shouldKnowHowManySeatsAnInstanceGets()
+    void shouldNotifyNodesOnlyOfNodesThatTheyNeed()
+    {
+        assertTrue(roles.of(NodeKind.SESSION).isNotifiedOf(NodeKind.SESSION), "for the list that players get");
+        assertTrue(roles.of(NodeKind.SESSION).isNotifiedOf(NodeKind.GAME));
+        assertTrue(roles.of(NodeKind.GAME).isNotifiedOf(NodeKind.SESSION));
+        assertFalse(roles.of(NodeKind.GAME).isNotifiedOf(NodeKind.GAME));
+    }
+
+    @Test
+    void shouldReturnTheSeatsOfAnInstance()
     {
         final GameOffer game = game("arena", 2, 16);
         assertEquals(16, game.seatsFor(0));
@@ -104,13 +119,12 @@ class RegistrationTest
     private static Registration session(
         final String eventEndpoint, final String playEndpoint, final String host, final int capacity, final int port)
     {
-        return new Registration(
-            NodeKind.SESSION, capacity, port, port, List.of(), eventEndpoint, playEndpoint, host);
+        return new Registration(capacity, eventEndpoint, playEndpoint, new SessionPart(port, port, host));
     }
 
     private static Registration gameNode(final List<GameOffer> games)
     {
-        return new Registration(NodeKind.GAME, 1, 0, 0, games, "host:1", "host:2", "");
+        return new Registration(1, "host:1", "host:2", new GamePart(games));
     }
 
     private static GameOffer game(final String type, final int seatsMin, final int seatsMax)

@@ -5,7 +5,7 @@ import io.muster.codecs.ClusterSetting;
 import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.master.engine.Engine;
 import io.muster.master.engine.TestLog;
-import io.muster.master.engine.command.Outcome;
+import io.muster.master.engine.command.ApplyResult;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 
@@ -20,11 +20,11 @@ class ClusterSettingsTest
     private long position;
 
     @Test
-    void shouldBeInForceFromTheirEntryOn()
+    void shouldApplyFromTheirEntryOn()
     {
         final long digest = engine.digest();
 
-        assertEquals(Outcome.APPLIED, change(0, ClusterSetting.GRACE_MS, 20_000));
+        assertEquals(ApplyResult.APPLIED, change(0, ClusterSetting.GRACE_MS, 20_000));
 
         assertEquals(20_000, engine.settings().inForce().graceMs());
         assertEquals(EngineSettings.DEFAULT.leaseMs(), engine.settings().inForce().leaseMs());
@@ -33,12 +33,22 @@ class ClusterSettingsTest
     }
 
     @Test
-    void shouldRefuseAChangeOfWhatHasChangedMeanwhile()
+    void shouldKeepTheIdOfTheClusterWhenOthersChange()
+    {
+        change(0, ClusterSetting.CLUSTER_ID, -77);
+        change(1, ClusterSetting.GRACE_MS, 20_000);
+
+        assertEquals(-77, engine.settings().clusterId());
+        assertEquals(-77, TestLog.restore(EngineSettings.DEFAULT, TestLog.snapshotOf(engine)).settings().clusterId());
+    }
+
+    @Test
+    void shouldRefuseAStaleChange()
     {
         change(0, ClusterSetting.GRACE_MS, 20_000);
         final long digest = engine.digest();
 
-        assertEquals(Outcome.SETTINGS_STALE, change(0, ClusterSetting.GRACE_MS, 30_000));
+        assertEquals(ApplyResult.SETTINGS_STALE, change(0, ClusterSetting.GRACE_MS, 30_000));
 
         assertEquals(digest, engine.digest());
     }
@@ -48,16 +58,16 @@ class ClusterSettingsTest
     {
         final long digest = engine.digest();
 
-        assertEquals(Outcome.MALFORMED, change(0, ClusterSetting.USERS_MAX, 0));
-        assertEquals(Outcome.MALFORMED, change(0, ClusterSetting.USERS_MAX, 1L << 32));
-        assertEquals(Outcome.MALFORMED, change(0, ClusterSetting.NULL_VAL, 1));
-        assertEquals(Outcome.MALFORMED, change(0, ClusterSetting.OUTBOX_BYTES_MAX, 64 * 1024));
+        assertEquals(ApplyResult.MALFORMED, change(0, ClusterSetting.USERS_MAX, 0));
+        assertEquals(ApplyResult.MALFORMED, change(0, ClusterSetting.USERS_MAX, 1L << 32));
+        assertEquals(ApplyResult.MALFORMED, change(0, ClusterSetting.NULL_VAL, 1));
+        assertEquals(ApplyResult.MALFORMED, change(0, ClusterSetting.OUTBOX_BYTES_MAX, 64 * 1024));
 
         assertEquals(digest, engine.digest());
     }
 
     @Test
-    void shouldComeBackFromASnapshot()
+    void shouldBeRestoredFromASnapshot()
     {
         change(0, ClusterSetting.USERS_MAX, 7);
         change(1, ClusterSetting.OUTBOX_BYTES_MAX, 4 * 1024 * 1024);
@@ -69,14 +79,14 @@ class ClusterSettingsTest
         assertNull(restored.differenceFrom(engine));
     }
 
-    /** A replay asks what would have happened with another limit; the state stays that of the log. */
+    /** A replay can use another limit, but the state stays that of the log. */
     @Test
-    void shouldGiveWayToAReplaysOwn()
+    void shouldBeOverriddenByAReplay()
     {
         final long digest = engine.digest();
         engine.override((inForce) -> new EngineSettings(inForce.nodesMax(), 9, inForce.instancesMax(),
             inForce.outboxBytesMax(), inForce.leaseMs(), inForce.graceMs(), inForce.startTimeoutMs(),
-            inForce.silenceMaxMs()));
+            inForce.silenceMaxMs(), inForce.createIntervalMs()));
 
         assertEquals(digest, engine.digest());
         change(0, ClusterSetting.USERS_MAX, 7);
@@ -84,7 +94,7 @@ class ClusterSettingsTest
         assertEquals(9, engine.settings().inForce().usersMax());
     }
 
-    private Outcome change(final long changesSeen, final ClusterSetting setting, final long value)
+    private ApplyResult change(final long changesSeen, final ClusterSetting setting, final long value)
     {
         final ChangeSettingsEncoder encoder = new ChangeSettingsEncoder();
         encoder.wrapAndApplyHeader(message, 0, new MessageHeaderEncoder())

@@ -1,2 +1,2 @@
-/** Tests of limits and times as state of the log. */
+/** Tests of the limits and times in the log. */
 package io.muster.master.engine.settings;

@@ -19,7 +19,7 @@ class SlabTest
     private final Slab slab = new Slab(24, 2, RECORDS_MAX);
 
     @Test
-    void shouldKeepWhatItHoldsAsItGrows()
+    void shouldKeepItsRecordsAsItGrows()
     {
         final int first = slab.allocate();
         slab.putLong(first, 0, 42);
@@ -37,7 +37,7 @@ class SlabTest
     }
 
     @Test
-    void shouldHandOutAFreedSlotAllZeros()
+    void shouldReuseAFreedSlotFilledWithZeros()
     {
         final int slot = slab.allocate();
         slab.putLong(slot, 0, 42);
@@ -51,7 +51,7 @@ class SlabTest
     }
 
     @Test
-    void shouldTakeABlockOfAnotherLengthWithItsLinks()
+    void shouldRestoreABlockOfAnotherLengthWithItsLinks()
     {
         for (final int blockBytes : new int[]{ 8, 24, 40 })
         {
@@ -67,13 +67,13 @@ class SlabTest
                 assertEquals(at < blockBytes ? 7 : 0, slab.buffer(slot).getByte(slab.offset(slot) + at));
             }
             assertEquals(99, slab.getLong(slot, slab.linkOffset(0)));
-            assertEquals(slab.digestAgain(), slab.digest());
+            assertEquals(slab.computeDigest(), slab.digest());
         }
     }
 
     @ParameterizedTest
     @ValueSource(longs = { 1, 2, 3 })
-    void shouldHaveTheDigestOfItsBytesWhateverItsPast(final long seed)
+    void shouldHaveTheDigestOfItsBytesAfterAnyChanges(final long seed)
     {
         final SplittableRandom random = new SplittableRandom(seed);
         final Slab other = new Slab(24, 2, RECORDS_MAX);
@@ -82,7 +82,7 @@ class SlabTest
             final int slot = random.nextInt(500);
             if (!slab.isLive(slot))
             {
-                slab.take(slot);
+                slab.allocateAt(slot);
             }
             else if (random.nextInt(4) == 0)
             {
@@ -98,15 +98,15 @@ class SlabTest
             other.restore(slot, slab.buffer(slot), slab.offset(slot), slab.blockBytes(), slab.linkBytes());
         }
 
-        assertEquals(slab.digestAgain(), slab.digest(), "seed " + seed);
+        assertEquals(slab.computeDigest(), slab.digest(), "seed " + seed);
         assertEquals(slab.digest(), other.digest(), "seed " + seed);
     }
 
     @Test
-    void shouldShowEachBitAndEachPairOfBitsInTheDigest()
+    void shouldCoverEachBitAndEachPairOfBitsInTheDigest()
     {
-        slab.take(0);
-        slab.take(1);
+        slab.allocateAt(0);
+        slab.allocateAt(1);
         final long before = slab.digest();
         for (int place = 0; place < 8; place++)
         {
@@ -127,10 +127,10 @@ class SlabTest
     }
 
     @Test
-    void shouldShowWordsThatChangedPlacesInTheDigest()
+    void shouldCoverThePositionsOfWordsInTheDigest()
     {
-        slab.take(0);
-        slab.take(1);
+        slab.allocateAt(0);
+        slab.allocateAt(1);
         slab.putLong(0, 0, 1);
         slab.putLong(1, 8, 1);
         final long before = slab.digest();

@@ -15,32 +15,32 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 class SlotArrayTest
 {
-    private final Map<Long, Integer> elsewhere = new HashMap<>();
-    private final Map<Long, Integer> plain = new HashMap<>();
-    private SlotArray array = new SlotArray(elsewhere::put);
+    private final Map<Long, Integer> overflow = new HashMap<>();
+    private final Map<Long, Integer> expected = new HashMap<>();
+    private SlotArray array = new SlotArray(overflow::put);
 
     @ParameterizedTest
     @ValueSource(ints = { 0, 3, 30 })
-    void shouldAgreeWithAPlainMapHoweverManyStay(final int staysOf100)
+    void shouldAgreeWithAHashMap(final int remainingOf100)
     {
-        final SplittableRandom random = new SplittableRandom(staysOf100);
+        final SplittableRandom random = new SplittableRandom(remainingOf100);
         for (long number = 1; number <= 50_000; number++)
         {
             put(number, (int)number % 7_000);
             final long leaving = number - 5_000;
-            if (leaving > 0 && random.nextInt(100) >= staysOf100)
+            if (leaving > 0 && random.nextInt(100) >= remainingOf100)
             {
                 remove(leaving);
             }
         }
 
-        assertAlike(50_000);
-        assertTrue(staysOf100 == 0 || staysOf100 == 30 || !elsewhere.isEmpty(), "nothing has become sparse");
+        assertEqualMaps(50_000);
+        assertTrue(remainingOf100 == 0 || remainingOf100 == 30 || !overflow.isEmpty(), "nothing has become sparse");
         restore(50_000);
     }
 
     @Test
-    void shouldTakeFewBytesForWhatStaysOfMany()
+    void shouldTakeLittleMemoryForSparseNumbers()
     {
         for (long number = 1; number <= 4_000_000; number++)
         {
@@ -51,24 +51,24 @@ class SlotArrayTest
             }
         }
 
-        assertAlike(4_000_000);
+        assertEqualMaps(4_000_000);
         assertTrue(array.bytes() < 32 * 4_000 + (1 << 19), () -> array.bytes() + " bytes");
     }
 
     @Test
-    void shouldTakeFourBytesForEachWhenNoneIsGone()
+    void shouldTakeFourBytesForEachOfDenseNumbers()
     {
         for (long number = 1; number <= 1_000_000; number++)
         {
             put(number, 0);
         }
 
-        assertTrue(elsewhere.isEmpty());
+        assertTrue(overflow.isEmpty());
         assertTrue(array.bytes() < 4 * 1_000_000 + (1 << 19), () -> array.bytes() + " bytes");
     }
 
     @Test
-    void shouldLeaveNumbersThatItHasNoRoomForToTheCaller()
+    void shouldRejectNumbersOutsideItsRange()
     {
         for (final long number : new long[]{ 0, -1, 1L << 32, Long.MAX_VALUE, Long.MIN_VALUE })
         {
@@ -78,48 +78,48 @@ class SlotArrayTest
         }
         put((1L << 32) - 1, 5);
         assertFalse(array.put(7, 1), "older than the newest block, which was never here");
-        assertAlike(10);
+        assertEqualMaps(10);
     }
 
     private void put(final long number, final int slot)
     {
-        plain.put(number, slot);
+        expected.put(number, slot);
         if (!array.put(number, slot))
         {
-            elsewhere.put(number, slot);
+            overflow.put(number, slot);
         }
     }
 
     private void remove(final long number)
     {
-        plain.remove(number);
+        expected.remove(number);
         if (array.remove(number))
         {
-            assertNull(elsewhere.get(number));
+            assertNull(overflow.get(number));
         }
         else
         {
-            elsewhere.remove(number);
+            overflow.remove(number);
         }
     }
 
-    /** Made again from what there is, in an order that is not that of the numbers. */
+    /** Rebuilds the array from its entries, in another order than that of the numbers. */
     private void restore(final long upTo)
     {
-        array = new SlotArray(elsewhere::put);
-        elsewhere.clear();
-        plain.keySet().forEach(array::count);
-        array.counted();
-        Map.copyOf(plain).forEach(this::put);
-        assertAlike(upTo);
+        array = new SlotArray(overflow::put);
+        overflow.clear();
+        expected.keySet().forEach(array::count);
+        array.allocateCounted();
+        Map.copyOf(expected).forEach(this::put);
+        assertEqualMaps(upTo);
     }
 
-    private void assertAlike(final long upTo)
+    private void assertEqualMaps(final long upTo)
     {
         for (long number = -2; number <= upTo + 2_000; number++)
         {
             final int slot = array.get(number);
-            assertEquals(plain.get(number), slot == Slab.NONE ? elsewhere.get(number) : Integer.valueOf(slot));
+            assertEquals(expected.get(number), slot == Slab.NONE ? overflow.get(number) : Integer.valueOf(slot));
         }
     }
 }

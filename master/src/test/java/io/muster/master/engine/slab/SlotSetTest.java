@@ -13,11 +13,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 class SlotSetTest
 {
     private final SlotSet set = new SlotSet();
-    private final TreeSet<Integer> plain = new TreeSet<>();
+    private final TreeSet<Integer> expected = new TreeSet<>();
 
     @ParameterizedTest
     @ValueSource(ints = { 60, 4_096, 5_000, 300_000, Slab.RECORDS_MAX })
-    void shouldAgreeWithAPlainSet(final int slots)
+    void shouldAgreeWithATreeSet(final int slots)
     {
         final SplittableRandom random = new SplittableRandom(slots);
         for (int i = 0; i < 20_000; i++)
@@ -26,16 +26,16 @@ class SlotSetTest
             if (i / 5_000 % 2 == 0 ? random.nextInt(4) != 0 : random.nextInt(4) == 0)
             {
                 set.add(slot);
-                plain.add(slot);
+                expected.add(slot);
             }
             else
             {
                 set.remove(slot);
-                plain.remove(slot);
+                expected.remove(slot);
             }
-            final Integer next = plain.ceiling(slot);
+            final Integer next = expected.ceiling(slot);
             assertEquals(next == null ? Slab.NONE : next, set.next(slot));
-            assertEquals(plain.size(), set.count());
+            assertEquals(expected.size(), set.count());
         }
     }
 
@@ -57,7 +57,7 @@ class SlotSetTest
     }
 
     @Test
-    void shouldTakeLittleMoreThanABitForASlot()
+    void shouldTakeLittleMoreThanOneBitASlot()
     {
         for (int slot = 0; slot < 1_000_000; slot++)
         {

@@ -1,11 +1,12 @@
 package io.muster.master.engine.table;
 
-import io.muster.codecs.Keyword;
+import io.muster.codecs.RefusalCode;
+import io.muster.master.engine.Engine;
 import io.muster.master.engine.directory.Directories;
+import io.muster.master.engine.findrecords.FindRecordsBuilder;
+import io.muster.master.engine.findrecords.FindRecordsHandler;
+import io.muster.master.engine.findrecords.QueryResult;
 import io.muster.master.engine.log.LogClock;
-import io.muster.master.engine.query.Page;
-import io.muster.master.engine.query.Query;
-import io.muster.master.engine.query.Search;
 import io.muster.master.engine.settings.EngineSettings;
 import io.muster.master.engine.snapshot.SnapshotReader;
 import io.muster.master.engine.snapshot.SnapshotWriter;
@@ -17,15 +18,16 @@ import java.util.List;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** A kind of record that only these tests know: everything follows from its definition. */
+/** Tests a table that exists only here. A definition is all that it needs. */
 class AddedTableTest
 {
     private final Directories directories = newDirectories();
     private final PartyDirectory parties = new PartyDirectory(directories.tables());
 
     @Test
-    void shouldAddNothingToTheDigestUntilItIsUsed()
+    void shouldNotChangeTheDigestUntilItIsUsed()
     {
         final long without = newDirectories().digest();
         assertEquals(without, directories.digest());
@@ -37,7 +39,7 @@ class AddedTableTest
     }
 
     @Test
-    void shouldComeBackFromASnapshot()
+    void shouldBeRestoredFromASnapshot()
     {
         parties.close(parties.open(7, 1500));
         parties.open(8, 1400);
@@ -54,21 +56,32 @@ class AddedTableTest
         assertEquals(directories.digest(), restored.digest(), "the next id came back");
     }
 
+    /** Uses the query of {@code muster find} and the replay tools, which do not know the table. */
     @Test
-    void shouldBeSearchedByTheNamesOfItsFields()
+    void shouldBeFoundByConditionsInOrderAndPageByPage()
     {
         parties.open(7, 1500);
-        final int best = parties.open(8, 1700);
+        parties.open(8, 1700);
         parties.open(9, 1600);
-        final TableDefinition definition = parties.table().definition();
-        final Query query = new Query().reset()
-            .between(definition.find(Keyword.of("rating")).field(), 1600, 1800)
-            .equalTo(definition.find(Keyword.of("leader")).field(), 8);
+        parties.open(8, 1650);
 
-        final Page page = new Search(parties.table()).run(query);
+        assertEquals(List.of("2 leader=8 rating=1700", "4 leader=8 rating=1650"),
+            found(new FindRecordsBuilder("parties").equal("leader", 8)).rows);
 
-        assertEquals(1, page.size());
-        assertEquals(best, page.slot(0));
+        final FindRecordsBuilder query = new FindRecordsBuilder("parties").range("rating", 1600,
+            1800).orderBy("rating").limit(2);
+        final QueryResult first = found(query);
+        assertEquals(List.of("3 leader=9 rating=1600", "4 leader=8 rating=1650"), first.rows);
+        assertTrue(first.hasMore);
+        assertEquals(List.of("2 leader=8 rating=1700"), found(first.next(query)).rows);
+    }
+
+    private QueryResult found(final FindRecordsBuilder query)
+    {
+        final UnsafeBuffer result = new UnsafeBuffer(new byte[Engine.RESULT_BYTES_MAX]);
+        final FindRecordsHandler handler = new FindRecordsHandler(directories, new LogClock(1_000));
+        assertEquals(RefusalCode.NONE, handler.run(query.decoded(), 1, result));
+        return new QueryResult(new UnsafeBuffer(result, 0, handler.length()), 1);
     }
 
     @Test
@@ -94,7 +107,7 @@ class AddedTableTest
             });
         while (writer.writeNext())
         {
-            // A step is a record.
+            // Each step writes one record.
         }
         final SnapshotReader reader = new SnapshotReader(restored, new LogClock(1_000));
         records.forEach((record) -> reader.read(new UnsafeBuffer(record), 0, record.length));
@@ -103,6 +116,6 @@ class AddedTableTest
 
     private static Directories newDirectories()
     {
-        return new Directories(new EngineSettings(4, 4, 4, 64 * 1024, 1, 1, 1, 1));
+        return new Directories(new EngineSettings(4, 4, 4, 64 * 1024, 1, 1, 1, 1, 0));
     }
 }

@@ -1,16 +1,16 @@
 package io.muster.master.engine.table;
 
 import io.muster.master.engine.index.GroupIndex;
-import io.muster.master.engine.index.Indexed;
+import io.muster.master.engine.index.IndexDefinition;
 import io.muster.master.engine.slab.Field;
 
-/** Parties, as a new directory would have them: the definition and what commands need, in one class. */
+/** Parties, as an example of a new directory: the definition and the operations for commands in one class. */
 final class PartyDirectory
 {
     private static final TableDefinition PARTIES = new TableDefinition("parties", 9_999, 24);
     private static final Field ID = PARTIES.id("id", 0, Long.BYTES);
-    private static final Field LEADER = PARTIES.number("leader", 8, Long.BYTES, Indexed.Kind.GROUP);
-    private static final Field RATING = PARTIES.number("rating", 16, Integer.BYTES, Indexed.Kind.SORTED);
+    private static final Field LEADER = PARTIES.number("leader", 8, Long.BYTES, IndexDefinition.Kind.GROUP);
+    private static final Field RATING = PARTIES.number("rating", 16, Integer.BYTES, IndexDefinition.Kind.SORTED);
 
     private final Table table;
     private final GroupIndex byLeader;
@@ -18,7 +18,7 @@ final class PartyDirectory
     PartyDirectory(final Tables tables)
     {
         table = tables.add(PARTIES, 100);
-        byLeader = (GroupIndex)table.index(Indexed.Kind.GROUP, LEADER);
+        byLeader = (GroupIndex)table.index(IndexDefinition.Kind.GROUP, LEADER);
     }
 
     int open(final long leader, final int rating)

@@ -1,0 +1,89 @@
+package io.muster.admin;
+
+import io.muster.console.command.MusterCommand;
+import io.muster.node.settings.Settings;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+
+/** Runs the admin API in the foreground, as in production. */
+@Command(
+    name = "admin",
+    header = "Run the admin API, through which operators read and change a cluster.",
+    description = {
+        "./muster up starts one for its own cluster. Elsewhere it runs on any machine that reaches the status pages" +
+            " of the masters. It stores only tokens, so there can be several. It prints a line that begins with" +
+            " `ready`, and stops on SIGTERM or SIGINT."
+    },
+    footer = {
+        "  ./muster admin --config admin.conf",
+        "  ./muster admin --print-settings      every setting with its default, range and purpose"
+    })
+public final class AdminCommand implements MusterCommand
+{
+    @Spec
+    private CommandSpec spec;
+
+    @Option(names = "--config", paramLabel = "FILE", description = "settings, in HOCON")
+    private Path config;
+
+    @Option(
+        names = "--set",
+        paramLabel = "NAME=VALUE",
+        description = "a setting that overrides the file; may be repeated")
+    private Map<String, String> overrides = Map.of();
+
+    @Option(names = "--while-exists", paramLabel = "FILE", hidden = true,
+        description = "end when this file is deleted, as the cluster of ./muster up does")
+    private Path whileExists;
+
+    @Option(names = "--print-settings", description = "print every setting and exit")
+    private boolean isPrint;
+
+    @Override
+    public Optional<List<String>> ownJvm()
+    {
+        return Optional.of(List.of("-Xms16m", "-Xmx128m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
+    }
+
+    @Override
+    public Integer call()
+    {
+        final PrintWriter out = spec.commandLine().getOut();
+        final Settings settings = Settings.of(config, overrides);
+        final AdminSettings admin = AdminSettings.of(settings);
+        if (isPrint)
+        {
+            out.print(settings.toText());
+            return 0;
+        }
+        settings.validate();
+        final CountDownLatch stop = new CountDownLatch(1);
+        try (AdminServer server = AdminServer.start(admin))
+        {
+            Runtime.getRuntime().addShutdownHook(new Thread(stop::countDown, "stop-admin"));
+            out.println("ready admin " + (admin.isEncrypted() ? "https" : "http") + "://" + admin.host() + ":" +
+                server.port());
+            out.flush();
+            while (!stop.await(1, TimeUnit.SECONDS) && (whileExists == null || Files.exists(whileExists)))
+            {
+                // The cluster of this API runs.
+            }
+        }
+        catch (final InterruptedException ex)
+        {
+            Thread.currentThread().interrupt();
+        }
+        return 0;
+    }
+}

@@ -1,0 +1,112 @@
+package io.muster.admin;
+
+import io.muster.admin.access.Authenticator;
+import io.muster.admin.access.TokenFile;
+import io.muster.console.local.LocalCluster;
+import io.muster.node.error.CodedException;
+import io.muster.node.error.ErrorCode;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.VertxOptions;
+import io.vertx.core.http.HttpServer;
+import io.vertx.core.http.HttpServerOptions;
+import io.vertx.core.net.PemKeyCertOptions;
+import io.vertx.ext.web.Router;
+import io.vertx.openapi.contract.OpenAPIContract;
+import io.vertx.openapi.mediatype.ContentAnalyserFactory;
+import io.vertx.openapi.mediatype.MediaTypePredicate;
+import io.vertx.openapi.mediatype.MediaTypeRegistry;
+import io.vertx.openapi.mediatype.impl.DefaultMediaTypeRegistration;
+
+import java.nio.file.Path;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/** The HTTP server of the admin API. Closing it closes all connections. */
+final class AdminServer implements AutoCloseable
+{
+    static final String CONTRACT = "io/muster/admin/openapi.yaml";
+
+    private static final int START_S = 60;
+    private static final int WORKERS = 8;
+    private static final int IDLE_S = 60;
+
+    private final Vertx vertx;
+    private final HttpServer server;
+
+    private AdminServer(final Vertx vertx, final HttpServer server)
+    {
+        this.vertx = vertx;
+        this.server = server;
+    }
+
+    /**
+     * Starts the server, and waits until it accepts requests.
+     *
+     * @throws CodedException PORT_IN_USE, or the reason why the address or the certificate cannot be used.
+     */
+    static AdminServer start(final AdminSettings settings)
+    {
+        final Vertx vertx = Vertx.vertx(new VertxOptions().setEventLoopPoolSize(1).setWorkerPoolSize(WORKERS));
+        final LocalCluster cluster = LocalCluster.ofMasters(settings.masters(), Path.of(settings.statusTokenFile()));
+        try
+        {
+            final OpenAPIContract contract = await(OpenAPIContract.builder(vertx)
+                .setContractPath(CONTRACT).mediaTypeRegistry(mediaTypes()).build());
+            final TokenFile tokens = new TokenFile(Path.of(settings.tokensFile()));
+            final Authenticator authenticator = new Authenticator(settings.tokenFile(), tokens);
+            final Router router = new ApiRouter(vertx, contract, authenticator,
+                new ApiHandlers(cluster, tokens, settings), new EventStreams(vertx, authenticator, cluster)).router();
+            return new AdminServer(vertx, await(vertx.createHttpServer(options(settings)).requestHandler(router)
+                .listen(settings.port(), settings.host())));
+        }
+        catch (final RuntimeException ex)
+        {
+            vertx.close();
+            throw ex;
+        }
+    }
+
+    /** Adds the types of replies in the contract that Vert.x does not know. */
+    private static MediaTypeRegistry mediaTypes()
+    {
+        return MediaTypeRegistry.createDefault()
+            .register(new DefaultMediaTypeRegistration(
+                MediaTypePredicate.ofExactTypes("application/problem+json"), ContentAnalyserFactory.json()))
+            .register(new DefaultMediaTypeRegistration(
+                MediaTypePredicate.ofExactTypes("text/event-stream"), ContentAnalyserFactory.noop()));
+    }
+
+    private static HttpServerOptions options(final AdminSettings settings)
+    {
+        final HttpServerOptions options = new HttpServerOptions().setIdleTimeout(IDLE_S);
+        return !settings.isEncrypted() ? options : options.setSsl(true)
+            .setEnabledSecureTransportProtocols(Set.of("TLSv1.3", "TLSv1.2"))
+            .setKeyCertOptions(new PemKeyCertOptions()
+                .setCertPath(settings.tlsCertFile()).setKeyPath(settings.tlsKeyFile()));
+    }
+
+    private static <T> T await(final Future<T> future)
+    {
+        try
+        {
+            return future.await(START_S, TimeUnit.SECONDS);
+        }
+        catch (final TimeoutException ex)
+        {
+            throw ErrorCode.API_UNREACHABLE.exception("the server did not start within " + START_S + " s", ex);
+        }
+    }
+
+    int port()
+    {
+        return server.actualPort();
+    }
+
+    @Override
+    public void close()
+    {
+        await(vertx.close());
+    }
+}

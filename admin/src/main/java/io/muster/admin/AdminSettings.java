@@ -1,0 +1,73 @@
+package io.muster.admin;
+
+import io.muster.node.MasterMembers;
+import io.muster.node.error.ErrorCode;
+import io.muster.node.settings.Settings;
+import io.muster.node.status.StatusSettings;
+
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+
+/**
+ * The settings of the admin API.
+ *
+ * @param tokenFile       contains a token with the role admin; empty: none.
+ * @param tokensFile      stores the tokens that the API creates.
+ * @param tlsCertFile     empty: no encryption, which is permitted on loopback only.
+ * @param changesPerMinute the limit for each token.
+ * @param statusTokenFile of the masters' status pages.
+ * @param hostsFile       lists the host agents; empty: processes cannot be started or stopped.
+ */
+record AdminSettings(
+    String host, int port, String tokenFile, String tokensFile, String tlsCertFile, String tlsKeyFile,
+    int changesPerMinute, MasterMembers masters, String statusTokenFile, String hostsFile, boolean areDrillsAllowed)
+{
+    private static final int PORT_DEFAULT = 20_090;
+    private static final int PORT_MAX = 65_535;
+    private static final int CHANGES = 120;
+    private static final int CHANGES_MAX = 60_000;
+
+    /** @throws io.muster.node.error.CodedException if a setting is invalid, or API_UNENCRYPTED. */
+    static AdminSettings of(final Settings settings)
+    {
+        final AdminSettings read = new AdminSettings(
+            settings.text("admin.host", "127.0.0.1", "address of this machine on which the admin API listens"),
+            settings.count("admin.port", PORT_DEFAULT, 0, PORT_MAX, "its port; 0: any free port"),
+            settings.text("admin.tokenFile", "",
+                "contains a token with the role admin, which also works without a leader; empty: none"),
+            settings.text("admin.tokensFile", "admin.tokens",
+                "stores the SHA-256 of the tokens that ./muster token creates"),
+            settings.text("admin.tlsCertFile", "", "PEM certificate with its chain; required except on loopback"),
+            settings.text("admin.tlsKeyFile", "", "PEM key of the certificate, in PKCS#8"),
+            settings.count("admin.changesPerMinute", CHANGES, 1, CHANGES_MAX,
+                "changes that each token may request; more are refused with the time to wait"),
+            MasterMembers.parse(settings.text("master.members", MasterMembers.DEFAULT, MasterMembers.SENTENCE)),
+            StatusSettings.tokenFileOf(settings),
+            settings.text("admin.hostsFile", "", "lists the nodes and their host agents; empty: none"),
+            settings.flag("admin.drillsAllowed", false, "admins may kill nodes in drills; for test clusters"));
+        settings.require(read.tlsCertFile.isEmpty() == read.tlsKeyFile.isEmpty(),
+            "admin.tlsCertFile and admin.tlsKeyFile are given together or not at all");
+        if (!read.isEncrypted() && !isLoopback(read.host))
+        {
+            throw ErrorCode.API_UNENCRYPTED.exception("admin.host " + read.host + " is not a loopback address");
+        }
+        return read;
+    }
+
+    boolean isEncrypted()
+    {
+        return !tlsCertFile.isEmpty();
+    }
+
+    private static boolean isLoopback(final String host)
+    {
+        try
+        {
+            return InetAddress.getByName(host).isLoopbackAddress();
+        }
+        catch (final UnknownHostException ex)
+        {
+            throw ErrorCode.HOST_UNKNOWN.exception("admin.host " + host + " is unknown", ex);
+        }
+    }
+}

@@ -1,0 +1,22 @@
+package io.muster.admin;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.muster.admin.access.Caller;
+
+import java.util.Map;
+
+/**
+ * A request that matches the contract.
+ *
+ * @param parameters of the path and the query.
+ * @param key        the header Idempotency-Key, or null.
+ * @param body       a missing node if there is none.
+ */
+record ApiRequest(Caller caller, Map<String, String> parameters, String key, JsonNode body)
+{
+    /** Returns a parameter, or a default value if it is not given. */
+    String parameter(final String name, final String otherwise)
+    {
+        return parameters.getOrDefault(name, otherwise);
+    }
+}

@@ -1,0 +1,180 @@
+package io.muster.admin;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import io.muster.admin.access.Authenticator;
+import io.muster.admin.access.Caller;
+import io.muster.admin.access.Role;
+import io.muster.node.error.ErrorCode;
+import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.core.http.HttpServerResponse;
+import io.vertx.core.json.JsonObject;
+import io.vertx.ext.web.Router;
+import io.vertx.ext.web.RoutingContext;
+import io.vertx.ext.web.handler.AuthenticationHandler;
+import io.vertx.ext.web.handler.BodyHandler;
+import io.vertx.ext.web.openapi.router.OpenAPIRoute;
+import io.vertx.ext.web.openapi.router.RequestExtractor;
+import io.vertx.ext.web.openapi.router.RouterBuilder;
+import io.vertx.openapi.contract.OpenAPIContract;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+
+/**
+ * Routes requests by the contract: reads the body, finds the caller, checks the request, checks the role, then calls
+ * the handler. The event loop runs it, and worker threads run the handlers.
+ */
+final class ApiRouter
+{
+    private static final int BODY_BYTES_MAX = 16 << 10;
+    private static final int INTERNAL_ERROR = 500;
+    /** Failures for which Vert.x has no exception, or one of its own. */
+    private static final List<Integer> FAILURES = List.of(400, 401, 404, 405, 406, 413, 415, 431, INTERNAL_ERROR);
+    private static final String CALLER = "caller";
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    private final Vertx vertx;
+    private final OpenAPIContract contract;
+    private final Authenticator authenticator;
+    private final AuditLog audit = new AuditLog(System.out);
+    private final ApiHandlers handlers;
+    private final EventStreams events;
+
+    ApiRouter(
+        final Vertx vertx,
+        final OpenAPIContract contract,
+        final Authenticator authenticator,
+        final ApiHandlers handlers,
+        final EventStreams events)
+    {
+        this.vertx = vertx;
+        this.contract = contract;
+        this.authenticator = authenticator;
+        this.handlers = handlers;
+        this.events = events;
+    }
+
+    Router router()
+    {
+        final RouterBuilder builder = RouterBuilder.create(vertx, contract, RequestExtractor.withBodyHandler())
+            .rootHandler(BodyHandler.create(false).setBodyLimit(BODY_BYTES_MAX))
+            .rootHandler((AuthenticationHandler)this::authenticate);
+        builder.getRoutes().forEach(this::add);
+        final Router router = builder.createRouter();
+        FAILURES.forEach((status) -> router.errorHandler(status, this::fail));
+        return router;
+    }
+
+    private void add(final OpenAPIRoute route)
+    {
+        final JsonObject model = route.getOperation().getOpenAPIModel();
+        final Role required = Role.of(model.getString("x-role"));
+        route.setDoSecurity(false).addHandler((context) ->
+        {
+            context.<Caller>get(CALLER).require(required);
+            context.next();
+        });
+        if (model.getString("operationId").equals("streamEvents"))
+        {
+            route.addHandler((context) ->
+            {
+                secured(context);
+                events.open(context);
+            });
+            return;
+        }
+        final Function<ApiRequest, ApiReply> handler = route.getOperation().getHttpMethod() == HttpMethod.POST ?
+            handlers.changeHandlerOf(model) : handlers.handlerOf(model);
+        route.addHandler((context) -> serve(context, handler));
+    }
+
+    private void authenticate(final RoutingContext context)
+    {
+        final String address = context.request().remoteAddress().hostAddress();
+        vertx.executeBlocking(() ->
+            authenticator.authenticate(context.request().getHeader("Authorization"), address), false)
+            .onSuccess((caller) ->
+            {
+                context.put(CALLER, caller);
+                context.next();
+            })
+            .onFailure(context::fail);
+    }
+
+    private void serve(final RoutingContext context, final Function<ApiRequest, ApiReply> handler)
+    {
+        vertx.executeBlocking(() -> handler.apply(requestOf(context)), false)
+            .onSuccess((reply) ->
+            {
+                if (context.request().method() == HttpMethod.POST)
+                {
+                    audit.changed(context.get(CALLER), "POST " + context.request().path(), "accepted");
+                }
+                send(context, reply);
+            })
+            .onFailure(context::fail);
+    }
+
+    private static ApiRequest requestOf(final RoutingContext context) throws JsonProcessingException
+    {
+        final Map<String, String> parameters = new LinkedHashMap<>();
+        context.queryParams().forEach(parameters::put);
+        parameters.putAll(context.pathParams());
+        final String body = context.body().asString();
+        final JsonNode json = body == null || body.isBlank() ? MissingNode.getInstance() : JSON.readTree(body);
+        return new ApiRequest(
+            context.get(CALLER), parameters, context.request().getHeader("Idempotency-Key"), json);
+    }
+
+    private void send(final RoutingContext context, final ApiReply reply)
+    {
+        final HttpServerResponse response = secured(context).setStatusCode(reply.status());
+        if (reply.location() != null)
+        {
+            response.putHeader("Location", reply.location());
+        }
+        response.putHeader("Content-Type", reply.type()).end(reply.body());
+    }
+
+    private void fail(final RoutingContext context)
+    {
+        final ApiProblem problem = ApiProblem.of(context.statusCode(), context.failure());
+        if (problem.status() == INTERNAL_ERROR && context.failure() != null)
+        {
+            context.failure().printStackTrace(System.err);
+        }
+        final String action = context.request().method() + " " + context.request().path();
+        audit.refused(context.get(CALLER), context.request().remoteAddress().hostAddress(), action, problem.error());
+        if (context.response().headWritten())
+        {
+            context.response().reset();
+            return;
+        }
+        final HttpServerResponse response = secured(context).setStatusCode(problem.status());
+        if (problem.retryAfterMs() > 0)
+        {
+            response.putHeader("Retry-After", String.valueOf(problem.retryAfterS()));
+        }
+        if (problem.error() == ErrorCode.TOKEN_INVALID)
+        {
+            response.putHeader("WWW-Authenticate", "Bearer");
+        }
+        response.putHeader("Content-Type", "application/problem+json").end(problem.toJson().toPrettyString() + "\n");
+    }
+
+    private static HttpServerResponse secured(final RoutingContext context)
+    {
+        final HttpServerResponse response = context.response()
+            .putHeader("Cache-Control", "no-store")
+            .putHeader("X-Content-Type-Options", "nosniff")
+            .putHeader("Content-Security-Policy", "default-src 'none'; frame-ancestors 'none'");
+        return context.request().isSSL() ?
+            response.putHeader("Strict-Transport-Security", "max-age=31536000") : response;
+    }
+}

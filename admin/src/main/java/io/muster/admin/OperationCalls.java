@@ -1,0 +1,271 @@
+package io.muster.admin;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.muster.codecs.OperationKind;
+import io.muster.codecs.TargetKind;
+import io.muster.console.find.Records;
+import io.muster.console.find.Replicas;
+import io.muster.console.find.TargetFinder;
+import io.muster.console.local.HostsFile;
+import io.muster.console.local.LocalCluster;
+import io.muster.console.local.LocalNode;
+import io.muster.console.local.ProcessKind;
+import io.muster.console.master.ClusterSnapshot;
+import io.muster.console.master.MasterPages;
+import io.muster.console.operate.DrainOptions;
+import io.muster.console.operate.Operation;
+import io.muster.console.operate.OperationClient;
+import io.muster.console.operate.OperationClient.OperationSteps;
+import io.muster.console.operate.OperationRequest;
+import io.muster.console.operate.OperationTarget;
+import io.muster.console.operate.leader.LeaderChangeRequest;
+import io.muster.console.operate.node.HostedNodes;
+import io.muster.console.operate.node.NodeOperation;
+import io.muster.console.settings.SettingChange;
+import io.muster.node.error.CodedException;
+import io.muster.node.error.ErrorCode;
+
+import java.net.HttpURLConnection;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.UnaryOperator;
+
+/** Begins, shows and cancels operations. */
+final class OperationCalls
+{
+    private static final String PATH = "/v1/operations/";
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
+    /** Queries accept numbers of up to 18 digits. */
+    private static final long KEY_MAX = 1_000_000_000_000_000_000L;
+
+    private static final long SNAPSHOT_MS = TimeUnit.MINUTES.toMillis(10);
+    private static final long DEADLINE_MS = TimeUnit.HOURS.toMillis(1);
+    /** A roll has its plan after the parameters of the request, so that a console can resume it. */
+    private static final String ROLL_PLAN = " nodes=.* sinceMs=\\d+$";
+    private static final long GRACE_MS = TimeUnit.SECONDS.toMillis(30);
+    private static final long SPREAD_MS = TimeUnit.SECONDS.toMillis(30);
+
+    private final Set<Long> keysInUse = ConcurrentHashMap.newKeySet();
+    private final LocalCluster cluster;
+    private final OperationClient operations;
+    private final AdminSettings settings;
+    private final TargetFinder targets;
+
+    OperationCalls(final LocalCluster cluster, final OperationClient operations, final AdminSettings settings)
+    {
+        this.cluster = cluster;
+        this.operations = operations;
+        this.settings = settings;
+        targets = new TargetFinder(new Records(new Replicas(cluster, cluster.nodes(ProcessKind.MASTER))));
+    }
+
+    /**
+     * Begins an operation. A repetition with the same key returns the same operation.
+     *
+     * @return 202 with the operation, which continues; 200 if it has ended.
+     * @throws io.muster.node.error.CodedException the reason for which it was refused.
+     */
+    ApiReply begin(final ApiRequest request)
+    {
+        if (request.body().path("kind").asText().equals("drill") && !settings.areDrillsAllowed())
+        {
+            throw ErrorCode.API_NOT_CONFIGURED.exception("admin.drillsAllowed is false");
+        }
+        final long key = keyOf(request);
+        if (!keysInUse.add(key))
+        {
+            throw ErrorCode.OPERATION_RUNNING.exception("a request with the same key is being handled");
+        }
+        try
+        {
+            final String parameters = parametersOf(request);
+            final Operation operation = operations.find("key=" + key, 1).stream().findFirst()
+                .map((known) -> requireSame(known, request, parameters))
+                .orElseGet(() -> begin(request, (plain) ->
+                    plain.withBy(request.caller().name()).withKey(key).withParameters(
+                        plain.kind() == OperationKind.ROLL ? parameters + " " + plain.parameters() : parameters)));
+            return ApiReply.created(operation.isActive() ? HttpURLConnection.HTTP_ACCEPTED : HttpURLConnection.HTTP_OK,
+                operation.row(), PATH + operation.id());
+        }
+        finally
+        {
+            keysInUse.remove(key);
+        }
+    }
+
+    /** Returns the target and the options, for the audit and to recognize repetitions. */
+    private static String parametersOf(final ApiRequest request)
+    {
+        final StringBuilder text = new StringBuilder();
+        final Set<String> names = new TreeSet<>();
+        request.body().fieldNames().forEachRemaining(names::add);
+        names.stream().filter((name) -> !name.equals("kind") && !name.equals("reason")).forEach((name) ->
+            text.append(' ').append(name).append('=').append(request.body().path(name).asText()));
+        // The plan of a roll has the same values, and there is no space for both.
+        final boolean isRoll = request.body().path("kind").asText().equals("roll");
+        return "via=api role=" + request.caller().role().word() +
+            (isRoll ? " request=" + Integer.toHexString(text.toString().hashCode()) : text);
+    }
+
+    private static Operation requireSame(final Operation known, final ApiRequest request, final String parameters)
+    {
+        if (!List.of(request.body().path("kind").asText().split("-")).contains(known.kind()) ||
+            !known.text("parameters").replaceFirst(ROLL_PLAN, "").equals(parameters))
+        {
+            throw ErrorCode.KEY_REUSED.exception("the key belongs to " + known + "; nothing was changed");
+        }
+        return known;
+    }
+
+    /** @param completion adds the operator, the parameters and the key to a request. */
+    private Operation begin(final ApiRequest request, final UnaryOperator<OperationRequest> completion)
+    {
+        final JsonNode body = request.body();
+        final String target = body.path("target").asText();
+        final String reason = body.path("reason").asText();
+        final OperationKind kind =
+            OperationKind.valueOf(body.path("kind").asText().toUpperCase(Locale.ROOT).replace('-', '_'));
+        return switch (kind)
+        {
+            case CHANGE_SETTING ->
+            {
+                final SettingChange change = SettingChange.of(cluster, target, body.path("value").asText());
+                yield operations.run(
+                    completion.apply(change.request(reason)), (operation, progress) -> change.apply(cluster));
+            }
+            case SNAPSHOT -> runInBackground(
+                operations.begin(completion.apply(OperationRequest.of(kind, OperationTarget.CLUSTER, reason)
+                    .withTimeout(Duration.ofMillis(SNAPSHOT_MS)))),
+                (operation, progress) -> ClusterSnapshot.take(
+                    MasterPages.of(settings.masters(), settings.statusTokenFile()), SNAPSHOT_MS).result());
+            case START, STOP, RESTART, ROLL, DRILL ->
+            {
+                final NodeOperation change = nodeOperation(kind, request);
+                yield runInBackground(operations.begin(completion.apply(change.request())), change.steps());
+            }
+            case DRAIN -> operations.begin(completion.apply(
+                drainOptions(body).request(new OperationTarget(TargetKind.NODE, targets.nodeId(target)), reason)));
+            default -> operations.begin(completion.apply(
+                OperationRequest.of(kind, targetOf(kind, target, body), reason).withTimeout(TIMEOUT)));
+        };
+    }
+
+    /** Reads the hosts file each time, so that new machines need no restart. */
+    private NodeOperation nodeOperation(final OperationKind kind, final ApiRequest request)
+    {
+        if (settings.hostsFile().isEmpty())
+        {
+            throw ErrorCode.API_NOT_CONFIGURED.exception("admin.hostsFile is not set, so no host agent is known");
+        }
+        final JsonNode body = request.body();
+        final HostedNodes nodes = new HostedNodes(
+            HostsFile.read(Path.of(settings.hostsFile())), request.caller().name(), body.path("reason").asText());
+        final String target = body.path("target").asText();
+        final String build = body.path("build").textValue();
+        final Duration grace = Duration.ofMillis(body.path("graceMs").asLong(GRACE_MS));
+        return switch (kind)
+        {
+            case START -> NodeOperation.start(nodes, nodes.node(target), build);
+            case ROLL -> NodeOperation.roll(nodes, target, grace, build);
+            case DRILL -> NodeOperation.drill(nodes, nodes.node(target));
+            default -> NodeOperation.stop(kind, nodes, nodes.node(target), DrainOptions.beforeStop(grace), build);
+        };
+    }
+
+    /** Carries out an operation on a thread of its own. The log contains its progress and its result. */
+    private Operation runInBackground(final Operation begun, final OperationSteps steps)
+    {
+        final Thread thread = new Thread(() ->
+        {
+            try
+            {
+                operations.run(begun, steps);
+            }
+            catch (final CodedException ex)
+            {
+                System.err.println(begun + ": " + ex.report());
+            }
+        }, begun.toString());
+        thread.setDaemon(true);
+        thread.start();
+        return begun;
+    }
+
+    private static DrainOptions drainOptions(final JsonNode body)
+    {
+        return new DrainOptions(
+            Duration.ofMillis(body.path("deadlineMs").asLong(DEADLINE_MS)), body.path("atDeadline").asText("keep"),
+            Duration.ofMillis(body.path("spreadMs").asLong(SPREAD_MS)), body.path("joins").asBoolean(),
+            body.path("keep").asBoolean(), body.path("force").asBoolean());
+    }
+
+    private OperationTarget targetOf(final OperationKind kind, final String target, final JsonNode body)
+    {
+        return switch (kind)
+        {
+            case KICK -> new OperationTarget(TargetKind.USER, targets.userId(target));
+            case CLOSE_INSTANCE -> new OperationTarget(TargetKind.INSTANCE, targets.instanceId(target));
+            default -> OperationTarget.of(masterOf(kind, target, body));
+        };
+    }
+
+    /** @throws io.muster.node.error.CodedException the reason for which the leader cannot change now. */
+    private LocalNode masterOf(final OperationKind kind, final String name, final JsonNode body)
+    {
+        final boolean isPromotion = kind == OperationKind.PROMOTE;
+        final Long expectedTerm = body.has("expectTerm") ? body.path("expectTerm").asLong() : null;
+        LeaderChangeRequest.requirePossible(cluster, isPromotion ? name : null, expectedTerm);
+        final LocalNode leader = cluster.leader().orElseThrow(() ->
+            ErrorCode.NOBODY_LEADS.exception("no master leads at the moment"));
+        if (!isPromotion && !name.isEmpty() && !leader.name().equals(name))
+        {
+            throw ErrorCode.STATE_CHANGED.exception(name + " does not lead; " + leader + " does");
+        }
+        return isPromotion ? cluster.nodes(ProcessKind.MASTER).stream()
+            .filter((master) -> master.name().equals(name)).findFirst().orElseThrow() : leader;
+    }
+
+    /** @param hidden columns that the caller may not read. */
+    ApiReply show(final ApiRequest request, final List<String> hidden)
+    {
+        final ObjectNode row = operations.find(idOf(request)).row();
+        hidden.forEach((column) -> row.remove(RecordReads.jsonName(column)));
+        return ApiReply.of(row);
+    }
+
+    ApiReply cancel(final ApiRequest request)
+    {
+        return ApiReply.of(operations.cancel(idOf(request), request.caller().name()).row());
+    }
+
+    private static long idOf(final ApiRequest request)
+    {
+        return Long.parseLong(request.parameter("operationId", "").replaceFirst("^op-", ""));
+    }
+
+    /** Keys of different tokens are independent. */
+    private static long keyOf(final ApiRequest request)
+    {
+        try
+        {
+            final byte[] hash = MessageDigest.getInstance("SHA-256")
+                .digest((request.caller().tokenId() + ":" + request.key()).getBytes(StandardCharsets.UTF_8));
+            return 1 + Long.remainderUnsigned(ByteBuffer.wrap(hash).getLong(), KEY_MAX - 1);
+        }
+        catch (final NoSuchAlgorithmException ex)
+        {
+            throw new IllegalStateException(ex);
+        }
+    }
+}

@@ -1,0 +1,46 @@
+package io.muster.admin;
+
+import io.muster.admin.access.Role;
+import io.muster.node.error.ErrorCode;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+
+import java.util.Set;
+
+/**
+ * The rules of the contract for each kind of operation.
+ *
+ * @param kindRoles   the required role by the kind.
+ * @param kindOptions the options by the kind. Others are refused.
+ * @param optionRoles the required role by the option, if it needs more than the kind.
+ */
+record OperationRules(JsonObject kindRoles, JsonObject kindOptions, JsonObject optionRoles)
+{
+    private static final Set<String> COMMON = Set.of("kind", "target", "reason");
+
+    /** @param model of the endpoint in the contract. */
+    static OperationRules of(final JsonObject model)
+    {
+        return new OperationRules(model.getJsonObject("x-kind-roles"), model.getJsonObject("x-kind-options"),
+            model.getJsonObject("x-option-roles"));
+    }
+
+    /** @throws io.muster.node.error.CodedException ROLE_MISSING or API_REQUEST_INVALID. */
+    void check(final ApiRequest request)
+    {
+        final String kind = request.body().path("kind").asText();
+        request.caller().require(Role.of(kindRoles.getString(kind)));
+        final JsonArray options = kindOptions.getJsonArray(kind, new JsonArray());
+        request.body().fieldNames().forEachRemaining((name) ->
+        {
+            if (!COMMON.contains(name) && !options.contains(name))
+            {
+                throw ErrorCode.API_REQUEST_INVALID.exception(kind + " has no option " + name);
+            }
+            if (optionRoles.containsKey(name) && request.body().path(name).asBoolean())
+            {
+                request.caller().require(Role.of(optionRoles.getString(name)));
+            }
+        });
+    }
+}

@@ -1,0 +1,341 @@
+openapi: 3.1.0
+info:
+  title: Muster admin API
+  version: "1"
+  summary: Reads and changes a running cluster.
+  description: |
+    All requests need a token: `Authorization: Bearer TOKEN`. `x-role` is the role that an endpoint requires; admin
+    includes operator, and operator includes viewer. Viewers do not receive the columns in `x-hidden-from-viewer`.
+    Errors are `application/problem+json` with a code of Muster, such as M0314.
+paths:
+  /v1/openapi.yaml:
+    get:
+      operationId: getContract
+      summary: This document.
+      x-role: viewer
+      responses:
+        "200": {description: The document.}
+        default: {$ref: "#/components/responses/Problem"}
+  /v1/cluster:
+    get:
+      operationId: getCluster
+      summary: The leader, and the numbers of nodes, users and instances.
+      x-role: viewer
+      responses:
+        "200": {$ref: "#/components/responses/Record"}
+        default: {$ref: "#/components/responses/Problem"}
+  /v1/masters:
+    get:
+      operationId: listMasters
+      summary: The state of each master.
+      x-role: viewer
+      responses:
+        "200": {$ref: "#/components/responses/Records"}
+        default: {$ref: "#/components/responses/Problem"}
+  /v1/nodes:
+    get:
+      operationId: listNodes
+      summary: Session and game nodes.
+      x-role: viewer
+      x-table: nodes
+      parameters: &query
+        - {$ref: "#/components/parameters/where"}
+        - {$ref: "#/components/parameters/order"}
+        - {$ref: "#/components/parameters/limit"}
+        - {$ref: "#/components/parameters/after"}
+      responses: &records
+        "200": {$ref: "#/components/responses/Records"}
+        default: {$ref: "#/components/responses/Problem"}
+  /v1/users:
+    get:
+      operationId: listUsers
+      summary: Players, attached or detached.
+      x-role: viewer
+      x-table: users
+      x-hidden-from-viewer: [name]
+      parameters: *query
+      responses: *records
+  /v1/instances:
+    get:
+      operationId: listInstances
+      summary: Starting and running game instances.
+      x-role: viewer
+      x-table: instances
+      parameters: *query
+      responses: *records
+  /v1/operations:
+    get:
+      operationId: listOperations
+      summary: Running and ended operations.
+      x-role: viewer
+      x-table: operations
+      x-hidden-from-viewer: [by, reason, parameters, cancelled-by, key]
+      parameters: *query
+      responses: *records
+    post:
+      operationId: beginOperation
+      summary: Changes the cluster.
+      description: |
+        The reply comes when the log has the request; GET its Location for the result. A repetition with the same
+        Idempotency-Key returns the same operation.
+      x-role: operator
+      x-kind-roles:
+        promote: operator
+        demote: operator
+        drain: operator
+        snapshot: operator
+        kick: operator
+        close-instance: operator
+        start: operator
+        stop: operator
+        restart: operator
+        roll: operator
+        drill: admin
+        change-setting: admin
+      x-kind-options:
+        promote: [expectTerm]
+        demote: [expectTerm]
+        drain: [deadlineMs, atDeadline, spreadMs, joins, keep, force]
+        start: [build]
+        stop: [graceMs]
+        restart: [graceMs, build]
+        roll: [graceMs, build]
+        change-setting: [value]
+      x-option-roles: {force: admin}
+      parameters:
+        - {$ref: "#/components/parameters/key"}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              required: [kind]
+              properties:
+                kind:
+                  type: string
+                  enum: [promote, demote, drain, snapshot, kick, close-instance, start, stop, restart, roll, drill,
+                         change-setting]
+                target:
+                  type: string
+                  maxLength: 64
+                  description: |
+                    Name of a master; id or name of a node; id or name of a user; id of an instance; name of a setting.
+                    Missing for snapshot. For a roll: all, or names and kinds of nodes, separated by commas.
+                reason: {type: string, maxLength: 160, pattern: "^[^\\x00-\\x1f]*$"}
+                expectTerm: {type: integer, minimum: 0, description: Refuse if another term has begun.}
+                value: {type: string, minLength: 1, maxLength: 64, description: "New value of a setting, such as 20s."}
+                deadlineMs:
+                  type: integer
+                  minimum: 1
+                  maximum: 604800000
+                  description: End the drain after this time, by default an hour.
+                atDeadline:
+                  type: string
+                  enum: [keep, stop, cancel]
+                  description: What happens to players or instances that are left then, by default keep.
+                spreadMs:
+                  type: integer
+                  minimum: 0
+                  maximum: 3600000
+                  description: Move the players over this time, by default 30 seconds.
+                joins: {type: boolean, description: Running instances of the node still accept players.}
+                keep: {type: boolean, description: The node takes nobody after a restart either.}
+                force: {type: boolean, description: Drain the node even if no other one can take new players.}
+                graceMs:
+                  type: integer
+                  minimum: 1000
+                  maximum: 3600000
+                  description: Drain a session or game node for at most this time first, by default 30 seconds.
+                build:
+                  type: string
+                  pattern: "^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$"
+                  description: Start another build, by the name of its directory.
+            examples:
+              start: {value: {kind: start, target: game-2}}
+              stop: {value: {kind: stop, target: game-2, graceMs: 600000}}
+              restart: {value: {kind: restart, target: master-1}}
+              roll: {value: {kind: roll, target: all, build: 0.4.0}}
+              drill: {value: {kind: drill, target: master-1}}
+              promote: {value: {kind: promote, target: master-0, expectTerm: 4}}
+              demote: {value: {kind: demote}}
+              drain: {value: {kind: drain, target: session-1, spreadMs: 60000, reason: new kernel}}
+              drain-last-node: {value: {kind: drain, target: session-1, force: true}}
+              snapshot: {value: {kind: snapshot}}
+              kick: {value: {kind: kick, target: ada, reason: insults in the chat}}
+              close-instance: {value: {kind: close-instance, target: "281"}}
+              change-setting: {value: {kind: change-setting, target: master.grace, value: 20s}}
+      responses:
+        "200": {$ref: "#/components/responses/Record"}
+        "202": {$ref: "#/components/responses/Record"}
+        default: {$ref: "#/components/responses/Problem"}
+  /v1/operations/{operationId}:
+    get:
+      operationId: getOperation
+      summary: An operation with its state and progress.
+      x-role: viewer
+      x-hidden-from-viewer: [by, reason, parameters, cancelled-by, key]
+      parameters: &operation
+        - {$ref: "#/components/parameters/operationId"}
+      responses: &record
+        "200": {$ref: "#/components/responses/Record"}
+        default: {$ref: "#/components/responses/Problem"}
+  /v1/operations/{operationId}/cancel:
+    post:
+      operationId: cancelOperation
+      summary: Requests the end of an operation.
+      x-role: operator
+      parameters:
+        - {$ref: "#/components/parameters/operationId"}
+        - {$ref: "#/components/parameters/key"}
+      responses: *record
+  /v1/tokens:
+    get:
+      operationId: listTokens
+      summary: All tokens, without their secrets.
+      x-role: admin
+      responses: *records
+    post:
+      operationId: createToken
+      summary: Creates a token. Only this reply contains it.
+      x-role: admin
+      parameters:
+        - {$ref: "#/components/parameters/key"}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              required: [name, role]
+              properties:
+                name: {type: string, pattern: "^[A-Za-z0-9._@-]{1,32}$"}
+                role: {type: string, enum: [viewer, operator, admin]}
+                expiresDays: {type: integer, minimum: 1, maximum: 3650, default: 90}
+                reason: {type: string, maxLength: 160, pattern: "^[^\\x00-\\x1f]*$"}
+      responses:
+        "201": {$ref: "#/components/responses/Record"}
+        default: {$ref: "#/components/responses/Problem"}
+  /v1/tokens/{tokenId}/revoke:
+    post:
+      operationId: revokeToken
+      summary: Makes a token invalid at once.
+      x-role: admin
+      parameters:
+        - name: tokenId
+          in: path
+          required: true
+          schema: {type: integer, minimum: 1}
+          example: 1
+        - {$ref: "#/components/parameters/key"}
+      responses: *record
+  /v1/events:
+    get:
+      operationId: streamEvents
+      summary: Changes as server-sent events.
+      description: |
+        Each event has the whole state of one topic, at most once a second. Its id grows with the log; send the last one
+        as Last-Event-ID to get only what has changed since then. `reset` means that the cluster has an earlier state.
+      x-role: viewer
+      parameters:
+        - name: topics
+          in: query
+          description: Some of cluster, masters, nodes and operations, separated by commas.
+          schema: {type: string, pattern: "^[a-z]+(,[a-z]+)*$", maxLength: 40}
+      responses:
+        "200":
+          description: A stream that ends with the token.
+          content:
+            text/event-stream:
+              schema: {type: string}
+        default: {$ref: "#/components/responses/Problem"}
+  /v1/audit:
+    get:
+      operationId: listAudit
+      summary: Operations with the operators who requested them, and their reasons.
+      x-role: operator
+      x-table: operations
+      parameters: *query
+      responses: *records
+  /v1/settings:
+    get:
+      operationId: listSettings
+      summary: Settings of the cluster and of its masters, with ranges and purposes.
+      x-role: operator
+      parameters:
+        - name: all
+          in: query
+          description: Also settings of masters that have their default value.
+          schema: {type: boolean, default: false}
+      responses: *records
+components:
+  parameters:
+    key:
+      name: Idempotency-Key
+      in: header
+      required: true
+      description: A random text, the same for all repetitions of one request.
+      schema: {type: string, minLength: 8, maxLength: 100}
+      example: 5b0c2f7e-1
+    operationId:
+      name: operationId
+      in: path
+      required: true
+      schema: {type: string, pattern: "^(op-)?[1-9][0-9]{0,17}$"}
+      example: op-1
+    where:
+      name: where
+      in: query
+      description: Conditions as for `muster find`, separated by spaces. All must match.
+      schema: {type: string, maxLength: 500}
+      example: state=running free>0
+    order:
+      name: order
+      in: query
+      description: A numeric field to sort by, ascending.
+      schema: {type: string, maxLength: 12}
+    limit:
+      name: limit
+      in: query
+      description: Maximum number of records.
+      schema: {type: integer, minimum: 1, maximum: 1000, default: 100}
+    after:
+      name: after
+      in: query
+      description: The value `next` of the previous page. The other parameters must be the same.
+      schema: {type: string, maxLength: 100}
+  responses:
+    Record:
+      description: An object.
+      content:
+        application/json:
+          schema: {type: object}
+    Records:
+      description: A page of records, valid at one position of the log.
+      content:
+        application/json:
+          schema:
+            type: object
+            required: [items]
+            properties:
+              position: {type: integer, description: Log position at which the page is valid.}
+              items: {type: array, items: {type: object}}
+              next: {type: string, description: "Pass it as `after` to get the next page. Missing on the last page."}
+    Problem:
+      description: The request failed.
+      content:
+        application/problem+json:
+          schema: {$ref: "#/components/schemas/Problem"}
+  schemas:
+    Problem:
+      type: object
+      required: [type, title, status, code, detail]
+      properties:
+        type: {type: string}
+        title: {type: string, description: What the code means in general.}
+        status: {type: integer}
+        code: {type: string, description: "A code of Muster, such as M0314; see docs/errors.md."}
+        detail: {type: string, description: What happened in this case.}
+        retryAfterMs: {type: integer, description: When to repeat the request.}

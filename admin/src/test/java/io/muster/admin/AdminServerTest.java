@@ -1,0 +1,258 @@
+package io.muster.admin;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.muster.admin.access.Role;
+import io.muster.admin.access.TokenFile;
+import io.muster.console.remote.AdminClient;
+import io.muster.node.error.CodedException;
+import io.muster.node.error.ErrorCode;
+import io.muster.node.settings.Settings;
+import io.muster.node.status.AccessToken;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+/** The admin API without a cluster: what it refuses, and how it replies while no master does. */
+class AdminServerTest
+{
+    private static final HttpClient CLIENT = HttpClient.newHttpClient();
+
+    private static final int FREE_ATTEMPTS = 5;
+    private static final int CHANGES_MAX = 30;
+
+    @TempDir
+    private static Path folder;
+    private static AdminServer server;
+    private static Path tokenFile;
+    private static String token;
+    private static TokenFile tokens;
+
+    @BeforeAll
+    static void start() throws IOException
+    {
+        token = AccessToken.random().value();
+        tokenFile = folder.resolve("token");
+        Files.createFile(tokenFile, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+        Files.writeString(tokenFile, token);
+        final Path tokensFile = folder.resolve("tokens");
+        tokens = new TokenFile(tokensFile);
+        server = AdminServer.start(AdminSettings.of(Settings.of(null, Map.of(
+            "admin.port", "0", "admin.changesPerMinute", String.valueOf(CHANGES_MAX),
+            "admin.tokenFile", tokenFile.toString(), "admin.tokensFile", tokensFile.toString(),
+            "master.members", "0=127.0.0.1:1024"))));
+    }
+
+    @AfterAll
+    static void stop()
+    {
+        server.close();
+    }
+
+    @Test
+    void shouldRefuseRequestsThatDoNotMatchTheContract() throws Exception
+    {
+        assertProblem(400, "M0370", get("/v1/nodes?limit=many"));
+        assertProblem(400, "M0370", get("/v1/nodes?limit=1001"));
+        assertTrue(get("/v1/nodes?limit=1001").body().contains("limit"));
+        assertProblem(404, "M0371", get("/v1/unicorns"));
+        assertProblem(405, "M0371", CLIENT.send(request("/v1/nodes").DELETE().build(),
+            HttpResponse.BodyHandlers.ofString()));
+    }
+
+    @Test
+    void shouldReplyWithoutACluster() throws Exception
+    {
+        final HttpResponse<String> cluster = get("/v1/cluster");
+        assertEquals(200, cluster.statusCode(), cluster::body);
+        assertTrue(new ObjectMapper().readTree(cluster.body()).path("leader").isNull(), cluster::body);
+
+        final HttpResponse<String> nodes = get("/v1/nodes");
+        assertProblem(503, "M0222", nodes);
+        assertEquals("1", nodes.headers().firstValue("Retry-After").orElse(null));
+        assertTrue(get("/v1/openapi.yaml").body().startsWith("openapi: 3.1"));
+    }
+
+    /** Every endpoint of the contract with every role, and every kind of operation. */
+    @Test
+    void shouldPermitExactlyWhatTheContractPermits() throws Exception
+    {
+        final Map<Role, String> tokenOf = new EnumMap<>(Role.class);
+        for (final Role role : Role.values())
+        {
+            tokenOf.put(role, newToken(role));
+        }
+        final List<ContractCall> calls = ContractCall.all();
+        assertTrue(calls.size() > 22, calls::toString);
+        for (final ContractCall call : calls)
+        {
+            for (final Role role : Role.values())
+            {
+                final HttpResponse<InputStream> response = CLIENT.send(
+                    call.request(server.port(), tokenOf.get(role)), HttpResponse.BodyHandlers.ofInputStream());
+                final int status = response.statusCode();
+                final String cell = role.word() + ": " + call + " " + status;
+                assertEquals(!role.includes(call.role()), status == 403, cell);
+                assertTrue(status != 400 && status != 401, cell);
+                response.body().close();
+            }
+        }
+    }
+
+    @Test
+    void shouldRefuseDrillsByDefault() throws Exception
+    {
+        final HttpResponse<String> drill = post("{\"kind\": \"drill\", \"target\": \"game-1\"}", token);
+        assertProblem(409, "M0372", drill);
+        assertTrue(drill.body().contains("admin.drillsAllowed"), drill::body);
+    }
+
+    @Test
+    void shouldRefuseOptionsOfOtherOperations() throws Exception
+    {
+        final HttpResponse<String> kick = post("{\"kind\": \"kick\", \"target\": \"ada\", \"force\": true}", token);
+        assertProblem(400, "M0370", kick);
+        assertTrue(kick.body().contains("kick has no option force"), kick::body);
+    }
+
+    @Test
+    void shouldLimitTheChangesOfEachToken() throws Exception
+    {
+        final String busy = newToken(Role.OPERATOR);
+        HttpResponse<String> last = post("{\"kind\": \"snapshot\"}", busy);
+        for (int i = 1; i < CHANGES_MAX || last.statusCode() == 503 && i < 2 * CHANGES_MAX; i++)
+        {
+            assertProblem(503, "M0222", last);
+            last = post("{\"kind\": \"snapshot\"}", busy);
+        }
+        assertProblem(429, "M0376", last);
+        assertTrue(last.headers().firstValueAsLong("Retry-After").orElse(0) > 0, last::toString);
+        assertProblem(503, "M0222", post("{\"kind\": \"snapshot\"}", newToken(Role.OPERATOR)));
+    }
+
+    @Test
+    void shouldServeClientsThatTrustAPrivateAuthority() throws Exception
+    {
+        final PemCertificate certificate = PemCertificate.create(folder);
+        try (AdminServer encrypted = AdminServer.start(AdminSettings.of(Settings.of(null, Map.of(
+            "admin.port", "0", "admin.tokenFile", tokenFile.toString(),
+            "admin.tokensFile", folder.resolve("other").toString(), "master.members", "0=127.0.0.1:1024",
+            "admin.tlsCertFile", certificate.cert().toString(),
+            "admin.tlsKeyFile", certificate.key().toString())))))
+        {
+            final String url = "https://127.0.0.1:" + encrypted.port();
+            assertTrue(new AdminClient(url, tokenFile, certificate.cert()).get("/v1/cluster").has("leader"));
+            final AdminClient other = new AdminClient(url, tokenFile, null);
+            assertEquals(ErrorCode.API_UNREACHABLE,
+                assertThrows(CodedException.class, () -> other.get("/v1/cluster")).error());
+            assertEquals(ErrorCode.OPTION_INVALID,
+                assertThrows(CodedException.class, () -> new AdminClient(url, tokenFile, tokenFile)).error());
+        }
+    }
+
+    @Test
+    void shouldAcceptATopicTwice() throws Exception
+    {
+        final HttpResponse<InputStream> events = CLIENT.send(
+            request("/v1/events?topics=masters,masters").build(), HttpResponse.BodyHandlers.ofInputStream());
+        assertEquals(200, events.statusCode());
+        events.body().close();
+    }
+
+    @Test
+    void shouldRefuseARevokedTokenAtOnce() throws Exception
+    {
+        final String stolen = newToken(Role.ADMIN);
+        assertEquals(200, get("/v1/tokens", stolen).statusCode());
+        assertTrue(tokens.revoke(TokenFile.idOf(stolen), System.currentTimeMillis()));
+        assertProblem(401, "M0314", get("/v1/tokens", stolen));
+        assertProblem(401, "M0314", get("/v1/tokens",
+            tokens.create("old", Role.ADMIN, "test", 0, System.currentTimeMillis() - 1)));
+    }
+
+    @Test
+    void shouldDelayClientsThatGuess() throws Exception
+    {
+        final String guess = "mst_77_" + "a".repeat(64);
+        for (int i = 0; i < FREE_ATTEMPTS; i++)
+        {
+            assertProblem(401, "M0314", get("/v1/cluster", guess));
+        }
+        final HttpResponse<String> delayed = get("/v1/cluster", guess);
+        assertProblem(429, "M0315", delayed);
+        assertEquals("1", delayed.headers().firstValue("Retry-After").orElse(null));
+        assertEquals(200, get("/v1/cluster", token).statusCode());
+    }
+
+    /** The names of players and operators are hidden from viewers, also from their conditions. */
+    @Test
+    void shouldNotLetViewersSearchByName() throws Exception
+    {
+        final String viewer = newToken(Role.VIEWER);
+        assertProblem(403, "M0313", get("/v1/users?where=node=11%20name=ada", viewer));
+        assertProblem(400, "M0201", get("/v1/users?where=state='seated'name=ada", viewer));
+        assertProblem(503, "M0222", get("/v1/users?where=node=11", viewer));
+    }
+
+    private static String newToken(final Role role)
+    {
+        return tokens.create(role.word(), role, "test", System.currentTimeMillis(), Long.MAX_VALUE);
+    }
+
+    private static HttpResponse<String> get(final String path, final String other)
+        throws IOException, InterruptedException
+    {
+        return CLIENT.send(HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + server.port() + path))
+            .header("Authorization", "Bearer " + other).build(), HttpResponse.BodyHandlers.ofString());
+    }
+
+    private static HttpResponse<String> post(final String body, final String other)
+        throws IOException, InterruptedException
+    {
+        return CLIENT.send(HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + server.port() + "/v1/operations"))
+            .header("Authorization", "Bearer " + other)
+            .header("Idempotency-Key", UUID.randomUUID().toString())
+            .header("Content-Type", "application/json")
+            .POST(HttpRequest.BodyPublishers.ofString(body)).build(), HttpResponse.BodyHandlers.ofString());
+    }
+
+    private static HttpResponse<String> get(final String path) throws IOException, InterruptedException
+    {
+        return CLIENT.send(request(path).build(), HttpResponse.BodyHandlers.ofString());
+    }
+
+    private static HttpRequest.Builder request(final String path)
+    {
+        return HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + server.port() + path))
+            .header("Authorization", "Bearer " + token);
+    }
+
+    private static void assertProblem(final int status, final String code, final HttpResponse<String> response)
+        throws IOException
+    {
+        assertEquals(status, response.statusCode(), response::body);
+        final JsonNode problem = new ObjectMapper().readTree(response.body());
+        assertEquals(code, problem.path("code").asText(), response::body);
+        assertEquals("application/problem+json", response.headers().firstValue("Content-Type").orElse(""));
+        assertEquals("no-store", response.headers().firstValue("Cache-Control").orElse(""));
+    }
+}

@@ -1,0 +1,86 @@
+package io.muster.admin;
+
+import io.muster.admin.access.Role;
+import io.vertx.core.json.JsonObject;
+import org.yaml.snakeyaml.Yaml;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
+import java.net.http.HttpRequest;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+
+/** A valid request to one endpoint, made from the contract. @param body JSON, or an empty text. */
+record ContractCall(String method, String path, String body, Role role)
+{
+    private static final Map<String, String> BODIES = Map.of(
+        "createToken", "{\"name\": \"new\", \"role\": \"viewer\"}");
+
+    /** Returns a request for each endpoint, and for each kind of operation. */
+    static List<ContractCall> all() throws IOException
+    {
+        final List<ContractCall> calls = new ArrayList<>();
+        try (InputStream document = ContractCall.class.getResourceAsStream("openapi.yaml"))
+        {
+            final Map<String, Object> contract = new Yaml().load(document);
+            map(contract, "paths").forEach((path, methods) ->
+                asMap(methods).forEach((method, operation) -> add(calls, path, method, asMap(operation))));
+        }
+        return calls;
+    }
+
+    private static void add(
+        final List<ContractCall> calls, final String path, final String method, final Map<String, Object> operation)
+    {
+        final String concrete = path.replaceAll("\\{\\w+}", "999");
+        final Role role = Role.of(operation.get("x-role").toString());
+        final String body = BODIES.getOrDefault(operation.get("operationId").toString(), "");
+        if (operation.containsKey("x-kind-roles"))
+        {
+            final Map<String, Object> content =
+                map(map(map(operation, "requestBody"), "content"), "application/json");
+            map(content, "examples").forEach((name, example) ->
+            {
+                final Map<String, Object> request = map(asMap(example), "value");
+                calls.add(new ContractCall(
+                    method, concrete, new JsonObject(request).encode(), roleOf(operation, request)));
+            });
+        }
+        else
+        {
+            calls.add(new ContractCall(method, concrete, body, role));
+        }
+    }
+
+    private static Role roleOf(final Map<String, Object> operation, final Map<String, Object> request)
+    {
+        final Map<String, Object> ofOptions = map(operation, "x-option-roles");
+        return request.keySet().stream().filter(ofOptions::containsKey)
+            .map((option) -> Role.of(ofOptions.get(option).toString()))
+            .reduce(Role.of(map(operation, "x-kind-roles").get(request.get("kind").toString()).toString()),
+                (one, other) -> one.includes(other) ? one : other);
+    }
+
+    private static Map<String, Object> map(final Map<String, Object> parent, final String name)
+    {
+        return asMap(parent.get(name));
+    }
+
+    @SuppressWarnings("unchecked")
+    private static Map<String, Object> asMap(final Object value)
+    {
+        return (Map<String, Object>)value;
+    }
+
+    HttpRequest request(final int port, final String token)
+    {
+        return HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path))
+            .header("Authorization", "Bearer " + token)
+            .header("Idempotency-Key", "key-" + hashCode() + "-" + token.hashCode())
+            .header("Content-Type", "application/json")
+            .method(method.toUpperCase(Locale.ROOT), HttpRequest.BodyPublishers.ofString(body)).build();
+    }
+}

@@ -1,0 +1,2 @@
+/** Tests of the measurement of processor time. */
+package io.muster.benchmarks.idle;

@@ -1,0 +1,397 @@
+package io.muster.client;
+
+import io.muster.client.state.Identity;
+import io.muster.client.wire.Connection;
+import io.muster.client.wire.ConnectionListener;
+import io.muster.client.wire.FrameListener;
+import io.muster.codecs.RefusalCode;
+import org.agrona.DirectBuffer;
+
+import java.net.InetSocketAddress;
+import java.util.Arrays;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Logs a player in and keeps it connected: check-in, login, heartbeats, and resume on the same or another session node,
+ * after a pause that doubles with each failure.
+ */
+final class PlayerSession implements ConnectionListener
+{
+    private static final int SILENT_HEARTBEATS_MAX = 3;
+    private static final int KEY_BYTES_MAX = 1_024;
+    private static final int DOUBLINGS_MAX = 16;
+
+    private final Player player;
+    private final Client client;
+    private final ClientSettings settings;
+    private final Connection connection;
+    private final PlayerListener listener;
+    private final SessionPublisher publisher;
+    private final SessionAdapter adapter;
+    /** The node that the present one has named before it closes the connection, or null. */
+    private SessionNode nextNode;
+    private long nextDelayNs;
+
+    private PlayerState state = PlayerState.IDLE;
+    private long stateNs;
+    private byte[] name;
+    private byte[] key;
+    private RefusalCode resumeRefusalCode = RefusalCode.NONE;
+    private String resumeRefusalSentence = "";
+    private boolean isLeaving;
+    private boolean isLogoutSent;
+    private SessionNode node;
+    private int failures;
+    private long pauseNs;
+    private long heartbeatNs;
+    private long receivedNs;
+    private long roundTripNs;
+
+    PlayerSession(
+        final Player player, final Client client, final ClientSettings settings, final PlayerListener listener)
+    {
+        this.player = player;
+        this.client = client;
+        this.settings = settings;
+        this.listener = listener;
+        connection = new Connection(this, client.receiveBytes(), settings.sendBytesMax);
+        publisher = new SessionPublisher(player, client, connection);
+        adapter = new SessionAdapter(player, this, client);
+    }
+
+    SessionPublisher publisher()
+    {
+        return publisher;
+    }
+
+    PlayerState state()
+    {
+        return state;
+    }
+
+    SessionNode node()
+    {
+        return node;
+    }
+
+    long roundTripNs()
+    {
+        return roundTripNs;
+    }
+
+    RefusalCode resumeRefusalCode()
+    {
+        return resumeRefusalCode;
+    }
+
+    String resumeRefusalSentence()
+    {
+        return resumeRefusalSentence;
+    }
+
+    void frameListener(final FrameListener frameListener)
+    {
+        publisher.frameListener(frameListener);
+        adapter.frameListener(frameListener);
+    }
+
+    /**
+     * Starts a login. Returns true if it resumes the previous user, because the name is the same and there is a key.
+     */
+    boolean login(final byte[] name)
+    {
+        if (state != PlayerState.IDLE && state != PlayerState.CLOSED)
+        {
+            throw new IllegalStateException("the player is logged in, or about to be");
+        }
+        final boolean comesBack = key != null && Arrays.equals(this.name, name);
+        this.name = name;
+        key = comesBack ? key : null;
+        isLeaving = false;
+        failures = 0;
+        node = client.nodes().random(client.random());
+        pause(0);
+        return comesBack;
+    }
+
+    /** Returns the identity of the last login, or null before the first one. */
+    Identity identity()
+    {
+        return name == null ? null : Identity.of(name, player.clientId(), key);
+    }
+
+    /** Continues with an identity of an earlier start. */
+    void restore(final Identity identity)
+    {
+        name = identity.nameBytes();
+        key = identity.keyBytes();
+    }
+
+    void logout()
+    {
+        isLeaving = true;
+        if (key == null && state != PlayerState.IDLE && state != PlayerState.CLOSED)
+        {
+            end(RefusalCode.LOGGED_OUT, "the player logged out before its login was complete");
+        }
+    }
+
+    /** Closes the connection without a logout. The user keeps its seat for the grace time. */
+    void close()
+    {
+        connection.close();
+        if (state != PlayerState.IDLE)
+        {
+            become(PlayerState.CLOSED);
+        }
+    }
+
+    void flush()
+    {
+        connection.flush();
+    }
+
+    void poll(final long nowNs)
+    {
+        switch (state)
+        {
+            case WAITING -> awaitPause(nowNs);
+            case CONNECTING -> awaitUntil(nowNs, settings.connectTimeoutNs, "no connection in time");
+            case ENTERING -> awaitUntil(nowNs, settings.entryTimeoutNs, "no reply to the login or resume in time");
+            case ATTACHED -> keepAlive(nowNs);
+            default ->
+            {
+                // There is no timer before a login and after the end.
+            }
+        }
+    }
+
+    @Override
+    public void onConnected()
+    {
+        if (client.nodes().isStale(client.nowNs()))
+        {
+            publisher.checkIn();
+        }
+        enter();
+    }
+
+    @Override
+    public void onFrame(final DirectBuffer frame)
+    {
+        adapter.onFrame(frame);
+    }
+
+    /**
+     * Reconnects. If the network ended a working connection, the same node is tried first, since it knows the player.
+     * After any other failure another node is tried. A random pause spreads players that were disconnected together.
+     */
+    @Override
+    public void onLost(final RefusalCode code, final String sentence)
+    {
+        final boolean wasAttached = state == PlayerState.ATTACHED;
+        connection.close();
+        final boolean isMove = code == RefusalCode.NODE_STOPPING && nextNode != null;
+        if (isMove)
+        {
+            node = nextNode;
+        }
+        else if (!wasAttached || code != RefusalCode.NONE)
+        {
+            node = client.nodes().other(node, client.random());
+        }
+        nextNode = null;
+        pause(isMove ? nextDelayNs : wasAttached ? pauseAfterLossNs(code) : pauseAfterFailureNs());
+        if (wasAttached)
+        {
+            listener.onDisconnected(player, code, sentence);
+        }
+    }
+
+    /** The session node names the one to which the player shall connect after the Closing that follows. */
+    void onMove(final int nodeId, final int delayMs)
+    {
+        nextNode = client.nodes().byId(nodeId);
+        nextDelayNs = TimeUnit.MILLISECONDS.toNanos(Math.max(0, delayMs));
+    }
+
+    /** Returns true if the message is valid. */
+    boolean onWelcome(final byte[] key, final int heartbeatMs)
+    {
+        if (state != PlayerState.ENTERING || heartbeatMs < 1 || key.length < 1 || key.length > KEY_BYTES_MAX)
+        {
+            onLost(RefusalCode.FRAME_MALFORMED, "the session node sent an unexpected or invalid Welcome with a" +
+                " heartbeat of " + heartbeatMs + " ms and a key of " + key.length + " bytes");
+            return false;
+        }
+        this.key = key;
+        heartbeatNs = TimeUnit.MILLISECONDS.toNanos(heartbeatMs);
+        failures = 0;
+        isLogoutSent = false;
+        become(PlayerState.ATTACHED);
+        return true;
+    }
+
+    void onRefused(final RefusalCode code, final String sentence)
+    {
+        if (state != PlayerState.ENTERING)
+        {
+            listener.onFrameRefused(player, code, sentence);
+        }
+        else if (isAboutKey(code))
+        {
+            if (discardKey(code, sentence))
+            {
+                enter();
+            }
+        }
+        else
+        {
+            onClosing(code, sentence);
+        }
+    }
+
+    void onClosing(final RefusalCode code, final String sentence)
+    {
+        if (isFinal(code))
+        {
+            end(code, sentence);
+        }
+        else if (!isAboutKey(code) || discardKey(code, sentence))
+        {
+            onLost(code, sentence);
+        }
+    }
+
+    void onFrameReceived()
+    {
+        receivedNs = client.nowNs();
+    }
+
+    void onHeartbeat(final long clientNs)
+    {
+        if (clientNs != 0)
+        {
+            roundTripNs = client.nowNs() - clientNs;
+        }
+    }
+
+    private void awaitPause(final long nowNs)
+    {
+        if (nowNs - stateNs >= pauseNs)
+        {
+            become(PlayerState.CONNECTING);
+            connection.open(new InetSocketAddress(node.host(), node.tcpPort()), client.selector());
+        }
+    }
+
+    private void awaitUntil(final long nowNs, final long timeoutNs, final String sentence)
+    {
+        if (nowNs - stateNs >= timeoutNs)
+        {
+            onLost(RefusalCode.HEARTBEAT_MISSED, sentence);
+        }
+    }
+
+    /** Sends twice as many heartbeats as required, so that one late cycle does not end the connection. */
+    private void keepAlive(final long nowNs)
+    {
+        if (nowNs - receivedNs >= SILENT_HEARTBEATS_MAX * heartbeatNs)
+        {
+            onLost(RefusalCode.HEARTBEAT_MISSED, "the session node sent nothing for " +
+                TimeUnit.NANOSECONDS.toMillis(nowNs - receivedNs) + " ms");
+            return;
+        }
+        if (isLeaving && !isLogoutSent)
+        {
+            isLogoutSent = publisher.logout();
+        }
+        if (nowNs - publisher.sentNs() >= heartbeatNs / 2)
+        {
+            publisher.heartbeat();
+        }
+    }
+
+    private void enter()
+    {
+        become(PlayerState.ENTERING);
+        final boolean isSent = key == null ?
+            publisher.login(player.clientId(), name) : publisher.resume(player.eventSeq(), key);
+        if (!isSent)
+        {
+            throw new IllegalStateException("the login does not fit into an empty send buffer");
+        }
+    }
+
+    /** Discards the key, so that the next attempt is a login. Ends instead if the player is logging out. */
+    private boolean discardKey(final RefusalCode code, final String sentence)
+    {
+        if (isLeaving)
+        {
+            end(RefusalCode.LOGGED_OUT, "the user is already deleted: " + sentence);
+            return false;
+        }
+        key = null;
+        resumeRefusalCode = code;
+        resumeRefusalSentence = sentence;
+        return true;
+    }
+
+    private void end(final RefusalCode code, final String sentence)
+    {
+        key = null;
+        close();
+        listener.onClosed(player, code, sentence);
+    }
+
+    private void pause(final long pauseNs)
+    {
+        this.pauseNs = pauseNs;
+        become(PlayerState.WAITING);
+    }
+
+    /** A stopping node disconnects all of its players at once. */
+    private long pauseAfterLossNs(final RefusalCode code)
+    {
+        final long longest = code == RefusalCode.NODE_STOPPING ? settings.stopSpreadNs : settings.retryMinNs;
+        return (long)(client.random().nextDouble() * longest);
+    }
+
+    /** Doubles up to the limit. A random part spreads the attempts of players that were disconnected together. */
+    private long pauseAfterFailureNs()
+    {
+        final long longest = Math.min(
+            settings.retryMaxNs, settings.retryMinNs << Math.min(DOUBLINGS_MAX, failures));
+        failures++;
+        return longest / 2 + (long)(client.random().nextDouble() * (longest / 2.0));
+    }
+
+    private void become(final PlayerState next)
+    {
+        if (!state.mayBecome(next))
+        {
+            throw new IllegalStateException("a player that is " + state + " cannot become " + next);
+        }
+        state = next;
+        stateNs = client.nowNs();
+        receivedNs = stateNs;
+    }
+
+    private static boolean isAboutKey(final RefusalCode code)
+    {
+        return code == RefusalCode.KEY_EXPIRED ||
+            code == RefusalCode.KEY_FORGED ||
+            code == RefusalCode.USER_UNKNOWN;
+    }
+
+    /** True if a retry would have the same result, or would disconnect another client of the same user. */
+    private static boolean isFinal(final RefusalCode code)
+    {
+        return switch (code)
+        {
+            case LOGGED_OUT, USER_MOVED, USERS_FULL, NAME_EMPTY, NAME_TOO_SHORT, NAME_TOO_LONG, NAME_MALFORMED,
+                NAME_SYMBOL, NAME_MARKS, NAME_SCRIPTS, NAME_RESERVED, NAME_TAKEN -> true;
+            default -> false;
+        };
+    }
+}

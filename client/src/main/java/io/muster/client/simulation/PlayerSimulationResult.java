@@ -1,0 +1,46 @@
+package io.muster.client.simulation;
+
+/**
+ * The result of a run from the view of its players. The names are the keys of the JSON report.
+ *
+ * @param players                  simulated players.
+ * @param gamesFinished            instances with a final result.
+ * @param gamesDisputed            instances whose players received different results.
+ * @param commandsAcknowledged     logins, requests and logouts that the servers acknowledged.
+ * @param commandsAcknowledgedLost acknowledged commands whose effect was lost.
+ * @param eventsDuplicated         events that a player received twice, or after a later one.
+ * @param inputsSent               inputs sent, without repetitions.
+ * @param inputsLost               acknowledged inputs that are missing in the state of the game.
+ * @param inputsDuplicated         inputs that the game applied more often than they were sent.
+ * @param controlGapMs             longest wait for a control reply: around the kills, or in the whole run without a
+ *     kill.
+ * @param playGapMs                longest time without an output in a running arena for an attached player.
+ * @param inputP50Us               round trip of an input until its acknowledgement, median.
+ * @param inputP99Us               the same, 99th percentile.
+ * @param verdict                  {@code ok}, or sentences about all errors.
+ */
+public record PlayerSimulationResult(
+    int players,
+    long gamesFinished,
+    long gamesDisputed,
+    long commandsAcknowledged,
+    long commandsAcknowledgedLost,
+    long eventsDuplicated,
+    long inputsSent,
+    long inputsLost,
+    long inputsDuplicated,
+    long controlGapMs,
+    long playGapMs,
+    long inputP50Us,
+    long inputP99Us,
+    String verdict)
+{
+    /** The verdict of a run without errors. */
+    public static final String OK = "ok";
+
+    /** True if the run had no errors. */
+    public boolean passed()
+    {
+        return OK.equals(verdict);
+    }
+}

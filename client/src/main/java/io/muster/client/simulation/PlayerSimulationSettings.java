@@ -1,0 +1,52 @@
+package io.muster.client.simulation;
+
+import io.muster.client.SessionNode;
+
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+/** The settings of a {@link PlayerSimulation}, which reads them once in its constructor. */
+public final class PlayerSimulationSettings
+{
+    /** Initial session nodes, at least one. The full list is requested from them. */
+    public List<SessionNode> sessionNodes = List.of();
+
+    /** Simulated players, 1 to 100,000. */
+    public int players = 200;
+
+    /** Games to play, assigned to the players in turn. Players know {@code connect-four} and {@code arena}. */
+    public List<String> games = List.of("connect-four", "arena");
+
+    /** Texts that players send as inputs in an unknown game; if empty, numbers from 0 to 99. */
+    public List<String> inputs = List.of();
+
+    /** Shortest time before a move in Connect Four. */
+    public long thinkMinNs = TimeUnit.MILLISECONDS.toNanos(100);
+
+    /** Longest time before a move in Connect Four. */
+    public long thinkMaxNs = TimeUnit.MILLISECONDS.toNanos(400);
+
+    /** Shortest time between two moves in the arena; the longest is twice that. */
+    public long moveNs = TimeUnit.MILLISECONDS.toNanos(50);
+
+    /** Additional players that only create instances and leave them, to generate a load of requests. */
+    public int requestLoadPlayers;
+
+    /** Pause of such a player after each reply. */
+    public long requestPauseNs = TimeUnit.MILLISECONDS.toNanos(20);
+
+    /** Logins per second at the start, so that many players do not log in at once. */
+    public int loginsPerSecond = 500;
+
+    /** Grace time of the master. A user that is deleted earlier counts as lost. 0: users may end at any time. */
+    public long graceNs = TimeUnit.SECONDS.toNanos(15);
+
+    /** Time after {@link PlayerSimulation#stopPlaying} in which games may finish; players leave the others then. */
+    public long finishMaxNs = TimeUnit.SECONDS.toNanos(60);
+
+    /** Minimum number of finished games for a valid run. Must be 0 for games without known rules. */
+    public int gamesMin = 1;
+
+    /** Seed of all random choices. */
+    public long seed = 1;
+}

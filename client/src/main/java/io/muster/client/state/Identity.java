@@ -1,0 +1,71 @@
+package io.muster.client.state;
+
+import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
+
+/**
+ * The identity of a player, for the next start of the application. Everybody who has it can play as this player, so
+ * store it like a password.
+ *
+ * @param name     of the last login.
+ * @param clientId a random number that the SDK drew. With the name it identifies a guest.
+ * @param key      of the last Welcome, in hexadecimal, or empty.
+ */
+public record Identity(String name, long clientId, String key)
+{
+    private static final String FORMAT = "muster-1";
+    private static final int PARTS = 4;
+
+    /** @throws IllegalArgumentException if the key is not in hexadecimal. */
+    public Identity
+    {
+        HexFormat.of().parseHex(key);
+    }
+
+    /** Returns a text to store. */
+    public String text()
+    {
+        return String.join(" ", FORMAT, HexFormat.of().toHexDigits(clientId), key, name);
+    }
+
+    /**
+     * Reads a stored text.
+     *
+     * @throws IllegalArgumentException if it is not the result of {@link #text}.
+     */
+    public static Identity parse(final String text)
+    {
+        final String[] parts = text.split(" ", PARTS);
+        if (parts.length != PARTS || !parts[0].equals(FORMAT))
+        {
+            throw new IllegalArgumentException("the text is not a stored identity");
+        }
+        return new Identity(parts[3], HexFormat.fromHexDigitsToLong(parts[1]), parts[2]);
+    }
+
+    /** Returns the name alone, so that logs contain no secrets. */
+    @Override
+    public String toString()
+    {
+        return "Identity[name=" + name + "]";
+    }
+
+    /** Returns an identity. The key may be null. */
+    public static Identity of(final byte[] name, final long clientId, final byte[] key)
+    {
+        return new Identity(new String(name, StandardCharsets.UTF_8), clientId,
+            key == null ? "" : HexFormat.of().formatHex(key));
+    }
+
+    /** Returns the name in UTF-8. */
+    public byte[] nameBytes()
+    {
+        return name.getBytes(StandardCharsets.UTF_8);
+    }
+
+    /** Returns the key, or null. */
+    public byte[] keyBytes()
+    {
+        return key.isEmpty() ? null : HexFormat.of().parseHex(key);
+    }
+}

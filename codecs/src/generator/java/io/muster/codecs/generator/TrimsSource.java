@@ -1,0 +1,103 @@
+package io.muster.codecs.generator;
+
+import io.muster.codecs.generator.SchemaModel.Block;
+import io.muster.codecs.generator.SchemaModel.Data;
+import io.muster.codecs.generator.SchemaModel.Group;
+import io.muster.codecs.generator.SchemaModel.Message;
+
+import java.util.List;
+
+/** Generates the methods that convert messages to an earlier version of the schema. */
+final class TrimsSource
+{
+    private final SourceWriter out;
+
+    TrimsSource(final SourceWriter out)
+    {
+        this.out = out;
+    }
+
+    void write(final List<Message> messages)
+    {
+        numbers(messages);
+        out.line("").line("@Override").braces("protected void trim(final int templateId, final MessageTrimmer trimmer)",
+            (it) -> it.braces("switch (templateId)", (choice) ->
+            {
+                messages.forEach((message) -> choice.line(
+                    "case %d -> trim%s(trimmer);", message.templateId(), message.name()));
+                choice.line("default -> throw new IllegalArgumentException(\"no template \" + templateId);");
+            }));
+        messages.forEach((message) ->
+        {
+            out.line("").braces("private static void trim" + message.name() + "(final MessageTrimmer trimmer)", (it) ->
+            {
+                it.line("trimmer.block(%s);", lengthIn(message.block()));
+                rest(message.block());
+            });
+            message.block().groups().forEach(this::group);
+        });
+    }
+
+    private void numbers(final List<Message> messages)
+    {
+        out.line("").line("@Override").braces("public int sinceVersion(final int templateId)", (it) ->
+            it.choice("return switch (templateId)", (choice) ->
+            {
+                messages.forEach((message) ->
+                    choice.line("case %d -> %d;", message.templateId(), message.sinceVersion()));
+                choice.line("default -> Integer.MAX_VALUE;");
+            }));
+        out.line("").line("@Override").braces("public int blockLength(final int templateId, final int version)",
+            (it) -> it.choice("return switch (templateId)", (choice) ->
+            {
+                messages.forEach((message) -> choice.line("case %d -> %s;", message.templateId(),
+                    ChecksSource.lengthKnown(message.block())));
+                choice.line("default -> 0;");
+            }));
+    }
+
+    private static String lengthIn(final Block block)
+    {
+        return ChecksSource.lengthKnown(block).replaceAll("version >= (\\d+)", "trimmer.has($1)");
+    }
+
+    private void rest(final Block block)
+    {
+        block.groups().forEach((group) -> since(group.sinceVersion(), "trim" + group.id() + "(trimmer);"));
+        block.data().forEach((data) -> since(data.sinceVersion(), trim(data)));
+    }
+
+    private static String trim(final Data data)
+    {
+        return "trimmer." + (data.content() == SchemaModel.Content.MESSAGE ? "nested" : "data") + "(" +
+            data.lengthType().size() + ");";
+    }
+
+    private void since(final int version, final String statement)
+    {
+        if (version > 0)
+        {
+            out.braces("if (trimmer.has(" + version + "))", (it) -> it.line("%s", statement));
+        }
+        else
+        {
+            out.line("%s", statement);
+        }
+    }
+
+    private void group(final Group group)
+    {
+        out.line("").braces("private static void trim" + group.id() + "(final MessageTrimmer trimmer)", (it) ->
+        {
+            it.line("final int known = %s;", lengthIn(group.block()));
+            it.line("final int length = trimmer.entryLength();");
+            it.line("final int count = trimmer.group(known);");
+            it.braces("for (int i = 0; i < count; i++)", (entry) ->
+            {
+                entry.line("trimmer.entry(length, known);");
+                rest(group.block());
+            });
+        });
+        group.block().groups().forEach(this::group);
+    }
+}

@@ -1,0 +1,105 @@
+package io.muster.console.command;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.muster.node.error.CodedException;
+import io.muster.node.error.ErrorCode;
+import picocli.CommandLine.Option;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+
+/** The option {@code --json FILE}. The file is checked before the command runs, and written at its end. */
+public final class JsonFileOption
+{
+    private static final ObjectMapper MAPPER = new ObjectMapper();
+
+    @Option(names = "--json", paramLabel = "FILE", description = "also write the result to this file, as JSON")
+    private Path file;
+
+    /** Returns the file, or null if the option is not given. */
+    public Path file()
+    {
+        return file;
+    }
+
+    /**
+     * Checks that the file can be written, if the option is given.
+     *
+     * @throws CodedException FILE_UNWRITABLE.
+     */
+    public void check()
+    {
+        requireWritable(file);
+    }
+
+    /**
+     * Checks write access by opening the file, since no other check is reliable. Does not change or create it. Accepts
+     * null.
+     *
+     * @throws CodedException FILE_UNWRITABLE.
+     */
+    public static void requireWritable(final Path fileOrNull)
+    {
+        if (fileOrNull == null)
+        {
+            return;
+        }
+        try
+        {
+            final boolean isNew = !Files.exists(fileOrNull);
+            Files.newByteChannel(fileOrNull, StandardOpenOption.CREATE, StandardOpenOption.WRITE).close();
+            if (isNew)
+            {
+                Files.delete(fileOrNull);
+            }
+        }
+        catch (final IOException ex)
+        {
+            throw unwritable(fileOrNull, ex);
+        }
+    }
+
+    /** Writes the result, if the option is given. */
+    public void write(final JsonNode result)
+    {
+        if (file != null)
+        {
+            write(file, result);
+        }
+    }
+
+    /** Writes a result to a file. */
+    public static void write(final Path file, final JsonNode result)
+    {
+        try
+        {
+            Files.writeString(file, pretty(result) + "\n");
+        }
+        catch (final IOException ex)
+        {
+            throw unwritable(file, ex);
+        }
+    }
+
+    /** Returns JSON with line breaks and indentation. */
+    public static String pretty(final JsonNode node)
+    {
+        try
+        {
+            return MAPPER.writerWithDefaultPrettyPrinter().writeValueAsString(node);
+        }
+        catch (final JsonProcessingException ex)
+        {
+            throw new IllegalStateException(ex);
+        }
+    }
+
+    private static CodedException unwritable(final Path file, final IOException ex)
+    {
+        return ErrorCode.FILE_UNWRITABLE.exception("cannot write " + file + " (" + ex.getClass().getSimpleName() + ")");
+    }
+}

@@ -1,0 +1,89 @@
+package io.muster.console.command;
+
+import picocli.CommandLine;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.TypeConversionException;
+
+import java.lang.reflect.Field;
+import java.util.List;
+import java.util.Locale;
+
+/** Applies the {@link OptionRange} of each option: documents it on the help page, and checks the given value. */
+final class OptionRangeValidator
+{
+    private OptionRangeValidator()
+    {
+    }
+
+    /** Appends range, unit and default to the description of each numeric option. */
+    static void describe(final CommandSpec spec)
+    {
+        for (final OptionSpec option : List.copyOf(spec.options()))
+        {
+            final OptionRange range = rangeOf(option);
+            if (range != null)
+            {
+                final String unit = range.unit().isEmpty() ? "" : " " + range.unit();
+                final String standard = option.defaultValue() == null ? "" : ", default: " + option.defaultValue();
+                final String limits = " (" + text(range.min()) + " to " + text(range.max()) + unit + standard + ")";
+                final String[] lines = option.description().clone();
+                lines[lines.length - 1] += limits;
+                spec.remove(option);
+                spec.addOption(option.toBuilder().description(lines).build());
+            }
+        }
+    }
+
+    /** @throws ParameterException that names the option and its range. */
+    static void check(final CommandLine command)
+    {
+        for (final OptionSpec option : command.getCommandSpec().options())
+        {
+            final OptionRange range = rangeOf(option);
+            if (range != null && option.getValue() instanceof Number given &&
+                !(given.doubleValue() >= range.min() && given.doubleValue() <= range.max()))
+            {
+                throw new ParameterException(command, option.longestName() + " is from " + text(range.min()) + " to " +
+                    text(range.max()) + ", not " + given);
+            }
+        }
+    }
+
+    private static OptionRange rangeOf(final OptionSpec option)
+    {
+        return option.userObject() instanceof Field field ? field.getAnnotation(OptionRange.class) : null;
+    }
+
+    private static String text(final double number)
+    {
+        return number == Math.rint(number) ? Long.toString((long)number) : Double.toString(number);
+    }
+
+    /** Accepts digit separators: 1,000,000 and 1_000_000. */
+    static void acceptSeparators(final CommandLine command)
+    {
+        command.registerConverter(int.class, (text) -> (int)number(text, Integer.MIN_VALUE, Integer.MAX_VALUE));
+        command.registerConverter(Integer.class, (text) -> (int)number(text, Integer.MIN_VALUE, Integer.MAX_VALUE));
+        command.registerConverter(long.class, (text) -> number(text, Long.MIN_VALUE, Long.MAX_VALUE));
+        command.registerConverter(Long.class, (text) -> number(text, Long.MIN_VALUE, Long.MAX_VALUE));
+    }
+
+    private static long number(final String text, final long min, final long max)
+    {
+        try
+        {
+            final long number = Long.parseLong(text.replaceAll("(?<=\\d)[,_](?=\\d)", ""));
+            if (number >= min && number <= max)
+            {
+                return number;
+            }
+        }
+        catch (final NumberFormatException ex)
+        {
+            // Reported below, like a number that is too large.
+        }
+        throw new TypeConversionException(String.format(Locale.ROOT, "'%s' is not a whole number", text));
+    }
+}

@@ -1,0 +1,217 @@
+package io.muster.console.demo;
+
+import io.muster.client.SessionNode;
+import io.muster.client.simulation.PlayerSimulation;
+import io.muster.client.simulation.PlayerSimulationResult;
+import io.muster.client.simulation.PlayerSimulationSettings;
+import io.muster.console.PlayerSimulationThread;
+import io.muster.console.command.JsonFileOption;
+import io.muster.console.command.ProgressLine;
+import io.muster.console.local.ClusterPlan;
+import io.muster.console.local.LocalCluster;
+import io.muster.console.local.LocalNode;
+import io.muster.console.local.BackgroundCluster;
+import io.muster.console.report.LeaderTracker;
+import io.muster.console.report.StatusLine;
+import io.muster.console.report.Verdict;
+
+import java.io.PrintWriter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+
+/**
+ * The demo: starts a cluster, kills the leader, restarts it, and reports what simulated players observed. The main
+ * thread runs the schedule and prints; {@link PlayerSimulationThread} runs the players.
+ */
+final class Demo
+{
+    private static final long STEP_NS = TimeUnit.MILLISECONDS.toNanos(100);
+    private static final long SECOND_NS = TimeUnit.SECONDS.toNanos(1);
+    private static final int RESTART_AFTER_S = 5;
+    private static final int SETTLE_S = 20;
+    private static final int FINISH_S = 30;
+
+    private final PrintWriter out;
+    private final int players;
+    private final int seconds;
+    private final int killAt;
+    private final int promoteAt;
+    private final String games;
+
+    private LocalCluster cluster;
+    private LeaderTracker tracker;
+    private PlayerSimulationThread simulation;
+    private LocalNode killed;
+    private boolean isRestarted;
+    private DemoPromotion promotion;
+    private long startNs;
+    private ProgressLine progress;
+
+    Demo(final PrintWriter out, final DemoSettings settings)
+    {
+        this.out = out;
+        players = settings.players();
+        seconds = settings.seconds();
+        killAt = settings.killAt();
+        promoteAt = settings.promoteAt();
+        games = settings.games();
+    }
+
+    /** Runs the demo. Returns true if the verdict is ok. */
+    boolean run(final JsonFileOption json)
+    {
+        final ClusterPlan plan = ClusterPlan.temporary().games(games);
+        try (LocalCluster local = new LocalCluster(plan, true))
+        {
+            BackgroundCluster.requireMemory(plan);
+            print("Starting three masters, two session nodes and two game nodes, each in its own process ...");
+            cluster = local;
+            final long clusterStartNs = System.nanoTime();
+            cluster.start();
+            print("Ready after " + tenths(System.nanoTime() - clusterStartNs) + " s. " + players + " players play for" +
+                " " + seconds + " s" + (killAt == 0 ? "" : "; the leader is killed at second " + killAt) +
+                (promoteAt == 0 ? "." : "; another one is promoted at second " + promoteAt + "."));
+            play();
+            return conclude(json);
+        }
+    }
+
+    private void play()
+    {
+        tracker = new LeaderTracker(cluster, cluster.awaitLeader());
+        simulation = new PlayerSimulationThread(playerSettings());
+        progress = new ProgressLine(out);
+        startNs = System.nanoTime();
+        simulation.start();
+        while (!isOver() && elapsedS() < seconds + FINISH_S + SETTLE_S)
+        {
+            runSchedule(elapsedS());
+            LockSupport.parkNanos(STEP_NS);
+            tracker.poll();
+            show();
+        }
+        progress.clear();
+    }
+
+    /** Performs the actions that are due at this second. */
+    private void runSchedule(final int elapsedS)
+    {
+        if (killAt > 0 && killed == null && elapsedS >= killAt)
+        {
+            killLeader();
+        }
+        if (killed != null && !isRestarted && elapsedS >= killAt + RESTART_AFTER_S)
+        {
+            isRestarted = true;
+            cluster.restart(killed);
+            tracker.onRestarted(killed);
+        }
+        if (promoteAt > 0 && promotion == null && elapsedS >= promoteAt && isWhole())
+        {
+            promotion = DemoPromotion.begin(cluster, simulation);
+            tracker.onPromoted(promotion.target());
+        }
+        if (elapsedS >= seconds)
+        {
+            simulation.stopPlaying();
+        }
+    }
+
+    private boolean isOver()
+    {
+        return simulation.isDone() && isWhole();
+    }
+
+    /** True if there is a leader, and no killed master is missing. */
+    private boolean isWhole()
+    {
+        return tracker.isSettled() && (killed == null || isRestarted);
+    }
+
+    private void killLeader()
+    {
+        killed = cluster.awaitLeader();
+        cluster.kill(killed);
+        simulation.recordKill();
+        tracker.onKilled(killed);
+    }
+
+    /** Prints the status line. One with an update is not overwritten. */
+    private void show()
+    {
+        final String updates = tracker.takeUpdates();
+        if (!updates.isEmpty())
+        {
+            progress.printLine(status() + "   <- " + updates);
+        }
+        progress.update(this::status);
+    }
+
+    private String status()
+    {
+        return StatusLine.of(simulation.live()) + "  leader " + tracker.leaderText();
+    }
+
+    private PlayerSimulationSettings playerSettings()
+    {
+        final PlayerSimulationSettings settings = new PlayerSimulationSettings();
+        settings.sessionNodes = cluster.playerEndpoints().stream().map(SessionNode::of).toList();
+        settings.players = players;
+        // Three in ten players play Connect Four.
+        settings.games = new ArrayList<>(List.of("connect-four", "arena", "arena", "connect-four", "arena",
+            "arena", "connect-four", "arena", "arena", "arena"));
+        cluster.gameTypes().stream().filter((name) -> !PlayerSimulation.KNOWN_GAMES.contains(
+            name)).forEach(settings.games::add);
+        settings.finishMaxNs = TimeUnit.SECONDS.toNanos(FINISH_S);
+        settings.seed = System.nanoTime();
+        return settings;
+    }
+
+    /** Prints the verdict: the players' own, and failures that they cannot observe. */
+    private boolean conclude(final JsonFileOption json)
+    {
+        final List<String> failures = new ArrayList<>();
+        tracker.exitedNodes().forEach((node) -> failures.add(node + " ended unexpectedly"));
+        if (!tracker.isSettled())
+        {
+            failures.add("the killed master did not rejoin as a follower");
+        }
+        if (!simulation.isDone())
+        {
+            failures.add("the players did not finish in time");
+        }
+        simulation.close();
+        if (promotion != null)
+        {
+            promotion.failure().ifPresent(failures::add);
+        }
+        final PlayerSimulationResult result = simulation.result();
+        final Verdict verdict = new Verdict(result, failures);
+        json.write(verdict.json());
+        print(verdict.summary(killed, promotion == null ? "" : promotion.summary()));
+        if (!verdict.isOk())
+        {
+            print("The logs of the nodes are in " + cluster.keepFiles() + ".");
+        }
+        return verdict.isOk();
+    }
+
+    private int elapsedS()
+    {
+        return (int)((System.nanoTime() - startNs) / SECOND_NS);
+    }
+
+    private static String tenths(final long ns)
+    {
+        final long tenths = TimeUnit.NANOSECONDS.toMillis(ns) / 100;
+        return tenths / 10 + "." + tenths % 10;
+    }
+
+    private void print(final String line)
+    {
+        out.println(line);
+        out.flush();
+    }
+}

@@ -1,0 +1,99 @@
+package io.muster.console.demo;
+
+import io.muster.console.command.GameJarsOption;
+import io.muster.console.command.JsonFileOption;
+import io.muster.console.command.MusterCommand;
+import io.muster.console.command.OptionRange;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** Runs a temporary cluster with simulated players and kills its leader. */
+@Command(
+    name = "demo",
+    header = "See a whole cluster, 200 players, the failover of a killed leader and a promotion.",
+    description = {
+        "Starts three masters, two session nodes and two game nodes on this machine, each in its own process." +
+            " Simulated players play Connect Four and a 20 Hz arena. The leading master is killed and restarted five" +
+            " seconds later. Then another master is promoted, as an operator does before" +
+            " maintenance. At the end the command prints what the players observed, and removes all files."
+    },
+    exitCodeList = {
+        "0:the verdict is ok",
+        "1:the verdict is not ok; the directory of the logs is printed",
+        "2:an option was rejected, nothing was started",
+        "3:the cluster failed to start"
+    },
+    footer = {
+        "  ./muster demo",
+        "  ./muster demo --players 500 --seconds 60 --kill-leader-at 20",
+        "  ./muster demo --kill-leader-at 0 --json demo.json        without a failover"
+    })
+public final class DemoCommand implements MusterCommand
+{
+    private static final int PLAYERS_MIN = 2;
+    private static final int PLAYERS_MAX = 10_000;
+    private static final int SECONDS_MIN = 5;
+    private static final int SECONDS_MAX = 3_600;
+    private static final int PROMOTE_AT = 20;
+
+    @Spec
+    private CommandSpec spec;
+
+    @Option(
+        names = "--players",
+        paramLabel = "N",
+        defaultValue = "200",
+        description = "number of simulated players")
+    @OptionRange(min = PLAYERS_MIN, max = PLAYERS_MAX)
+    private int players;
+
+    @Option(
+        names = "--seconds",
+        paramLabel = "S",
+        defaultValue = "30",
+        description = "time during which they start new games")
+    @OptionRange(min = SECONDS_MIN, max = SECONDS_MAX, unit = "s")
+    private int seconds;
+
+    @Option(
+        names = "--kill-leader-at",
+        paramLabel = "S",
+        description = "second at which the leader is killed; 0: never (default: 10, or half of a shorter run)")
+    private Integer killAt;
+
+    @Option(
+        names = "--promote-at",
+        paramLabel = "S",
+        description = "second at which another master is promoted; 0: never (default: 20 if the run is longer)")
+    private Integer promoteAt;
+
+    @Mixin
+    private GameJarsOption games;
+
+    @Mixin
+    private JsonFileOption json;
+
+    @Override
+    public Integer call()
+    {
+        final int kill = killAt == null ? Math.min(10, seconds / 2) : killAt;
+        final int promote = promoteAt == null ? seconds > PROMOTE_AT ? PROMOTE_AT : 0 : promoteAt;
+        requireSecond("--kill-leader-at", kill);
+        requireSecond("--promote-at", promote);
+        final DemoSettings settings = new DemoSettings(players, seconds, kill, promote, games.setting());
+        return new Demo(spec.commandLine().getOut(), settings).run(json) ? 0 : 1;
+    }
+
+    private void requireSecond(final String option, final int second)
+    {
+        if (second < 0 || second >= seconds)
+        {
+            throw new ParameterException(spec.commandLine(), option + " is 0 (never) or a second of the run, 1 to " +
+                (seconds - 1) + ", not " + second);
+        }
+    }
+}

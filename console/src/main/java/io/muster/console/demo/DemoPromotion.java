@@ -1,0 +1,66 @@
+package io.muster.console.demo;
+
+import io.muster.console.PlayerSimulationThread;
+import io.muster.console.local.LocalCluster;
+import io.muster.console.local.LocalNode;
+import io.muster.console.local.ProcessKind;
+import io.muster.console.operate.leader.LeaderChangeRequest;
+import io.muster.node.error.CodedException;
+
+import java.util.Locale;
+import java.util.Optional;
+
+/** The promotion of a master during a demo, and what the players noticed of it. */
+final class DemoPromotion
+{
+    private final LeaderChangeRequest request;
+    private final LocalNode target;
+    private final PlayerSimulationThread players;
+
+    private DemoPromotion(
+        final LeaderChangeRequest request, final LocalNode target, final PlayerSimulationThread players)
+    {
+        this.request = request;
+        this.target = target;
+        this.players = players;
+    }
+
+    /** Requests that a follower becomes the leader. Does not wait for it. */
+    static DemoPromotion begin(final LocalCluster cluster, final PlayerSimulationThread players)
+    {
+        final LocalNode leader = cluster.awaitLeader();
+        final LocalNode target = cluster.nodes(ProcessKind.MASTER).stream()
+            .filter((master) -> !master.equals(leader)).findFirst().orElseThrow();
+        final LeaderChangeRequest request = LeaderChangeRequest.promote(cluster, target, "demo");
+        players.recordKill();
+        request.begin();
+        return new DemoPromotion(request, target, players);
+    }
+
+    LocalNode target()
+    {
+        return target;
+    }
+
+    /** Returns a sentence if the target did not become the leader. */
+    Optional<String> failure()
+    {
+        try
+        {
+            request.awaitLeader();
+            return Optional.empty();
+        }
+        catch (final CodedException ex)
+        {
+            return Optional.of(target + " was promoted and does not lead: " + ex.getMessage());
+        }
+    }
+
+    /** Returns a line for the summary. Call it when the players are done. */
+    String summary()
+    {
+        final long[] gapsMs = players.controlGapsMs();
+        return String.format(Locale.ROOT, "Longest wait for a reply of the master after %s was promoted: %,d ms.%n",
+            target, gapsMs[gapsMs.length - 1]);
+    }
+}

@@ -1,0 +1,74 @@
+package io.muster.console.find;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.muster.console.local.NodeSpec;
+import io.muster.console.local.ProcessKind;
+import io.muster.node.error.ErrorCode;
+import io.muster.node.settings.SpellingSuggestion;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Finds the ids of users and instances that an operator names. */
+public final class TargetFinder
+{
+    private static final int SUGGESTIONS_FROM = 1_000;
+
+    private static final Pattern NODE = Pattern.compile("(?:(session|game)-)?(\\d{1,6})");
+
+    private final Records records;
+
+    public TargetFinder(final Records records)
+    {
+        this.records = records;
+    }
+
+    /**
+     * Returns the id of a user.
+     *
+     * @throws io.muster.node.error.CodedException TARGET_UNKNOWN, with a similar name if there is one.
+     */
+    public long userId(final String idOrName)
+    {
+        return records.user(idOrName).map(TargetFinder::idOf).orElseThrow(() ->
+        {
+            final List<String> names = records.find("users", "", null, SUGGESTIONS_FROM).stream()
+                .map((user) -> user.path("name").asText()).toList();
+            final String similar = SpellingSuggestion.find(idOrName, names);
+            return ErrorCode.TARGET_UNKNOWN.exception("there is no user " + idOrName +
+                (similar == null ? "" : "; did you mean " + similar + "?"));
+        });
+    }
+
+    /** Returns the id of an instance. @throws io.muster.node.error.CodedException TARGET_UNKNOWN. */
+    public long instanceId(final String id)
+    {
+        return (id.matches("\\d{1,18}") ? records.byId("instances", Long.parseLong(id)).map(TargetFinder::idOf) :
+            Optional.<Long>empty()).orElseThrow(() ->
+                ErrorCode.TARGET_UNKNOWN.exception("there is no instance " + id));
+    }
+
+    /**
+     * Returns the id of a session node or a game node.
+     *
+     * @param idOrName such as {@code 11}, or {@code session-1} in a cluster that {@code up} has started.
+     * @throws io.muster.node.error.CodedException TARGET_UNKNOWN.
+     */
+    public long nodeId(final String idOrName)
+    {
+        final Matcher name = NODE.matcher(idOrName);
+        final Optional<ObjectNode> node = !name.matches() ? Optional.empty() : records.byId("nodes",
+            name.group(1) == null ? Long.parseLong(name.group(2)) : NodeSpec.idOf(
+                ProcessKind.valueOf(name.group(1).toUpperCase(Locale.ROOT)), Integer.parseInt(name.group(2))));
+        return node.map(TargetFinder::idOf).orElseThrow(() ->
+            ErrorCode.TARGET_UNKNOWN.exception("there is no session or game node " + idOrName));
+    }
+
+    private static long idOf(final ObjectNode row)
+    {
+        return row.path("id").asLong();
+    }
+}

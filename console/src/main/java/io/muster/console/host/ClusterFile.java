@@ -1,0 +1,170 @@
+package io.muster.console.host;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.ObjectWriter;
+import io.muster.node.error.CodedException;
+import io.muster.node.error.ErrorCode;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The content of {@code cluster.json} in the directory of a host agent: the processes that run on this machine. {@code
+ * up} writes it, and the {@link HostAgent} updates it when it has started or stopped a process.
+ *
+ * @param logs       directory of the logs.
+ * @param firstPort  of the cluster that {@code up} started, otherwise 0.
+ * @param supervisor the host agent; null if the cluster was started without one.
+ */
+public record ClusterFile(String logs, int firstPort, ProcessEntry supervisor, List<ProcessEntry> nodes)
+{
+    private static final String NAME = "cluster.json";
+    private static final ObjectMapper MAPPER = new ObjectMapper();
+    private static final ObjectWriter WRITER = MAPPER.writerWithDefaultPrettyPrinter();
+
+    /**
+     * A process of the cluster. Its start time distinguishes it from a later process with the same id.
+     *
+     * @param restarts    number of times that it was restarted after it had stopped by itself.
+     * @param restartedMs time of the last restart, or 0.
+     * @param lastError   of the run before the last restart, or null.
+     * @param build       name of its build, or null for the default one.
+     * @param isStopped   true if an operator has stopped it.
+     */
+    public record ProcessEntry(
+        String name,
+        long pid,
+        long beganMs,
+        int restarts,
+        long restartedMs,
+        String lastError,
+        String build,
+        boolean isStopped)
+    {
+        private static final Duration CLOCK_SLACK = Duration.ofSeconds(2);
+
+        /** Returns the entry of a new process. */
+        public static ProcessEntry of(final String name, final ProcessHandle process)
+        {
+            return new ProcessEntry(name, process.pid(), startTime(process).toEpochMilli(), 0, 0, null, null, false);
+        }
+
+        /** Returns the entry of a process that was never started. */
+        static ProcessEntry unstarted(final String name)
+        {
+            return new ProcessEntry(name, 0, 0, 0, 0, null, null, false);
+        }
+
+        /** Returns the entry after a restart of a process that had stopped by itself. */
+        ProcessEntry restarted(final ProcessHandle process, final String error)
+        {
+            return new ProcessEntry(name, process.pid(), startTime(process).toEpochMilli(), restarts + 1,
+                System.currentTimeMillis(), error, build, false);
+        }
+
+        /** Returns the entry before a start that an operator has requested. */
+        ProcessEntry requested(final String ofBuild)
+        {
+            return new ProcessEntry(name, pid, beganMs, restarts, restartedMs, lastError, ofBuild, false);
+        }
+
+        /** Returns the entry after a start that an operator has requested. */
+        ProcessEntry started(final ProcessHandle process, final String ofBuild)
+        {
+            return new ProcessEntry(name, process.pid(), startTime(process).toEpochMilli(), restarts, restartedMs,
+                lastError, ofBuild, false);
+        }
+
+        /** Returns the entry after a stop that an operator has requested. */
+        ProcessEntry stopped()
+        {
+            return new ProcessEntry(name, pid, beganMs, restarts, restartedMs, lastError, build, true);
+        }
+
+        /** Returns the process if it runs. */
+        public Optional<ProcessHandle> process()
+        {
+            return ProcessHandle.of(pid).filter(ProcessFiles::isRunning).filter((process) ->
+                Duration.between(Instant.ofEpochMilli(beganMs), startTime(process)).abs().compareTo(CLOCK_SLACK) <= 0);
+        }
+
+        private static Instant startTime(final ProcessHandle process)
+        {
+            return process.info().startInstant().orElse(Instant.EPOCH);
+        }
+    }
+
+    public static boolean exists(final Path data)
+    {
+        return Files.exists(data.resolve(NAME));
+    }
+
+    /** Returns the file, or empty if no cluster was started in this directory. */
+    public static Optional<ClusterFile> read(final Path data)
+    {
+        try
+        {
+            return exists(data) ?
+                Optional.of(MAPPER.readValue(data.resolve(NAME).toFile(), ClusterFile.class)) : Optional.empty();
+        }
+        catch (final IOException ex)
+        {
+            throw new UncheckedIOException(ex);
+        }
+    }
+
+    /** Replaces the file as a whole, since other processes may read it at the same time. */
+    public void write(final Path data)
+    {
+        final Path incomplete = data.resolve(NAME + ".new");
+        try
+        {
+            WRITER.writeValue(incomplete.toFile(), this);
+            Files.move(incomplete, data.resolve(NAME), StandardCopyOption.ATOMIC_MOVE);
+        }
+        catch (final IOException ex)
+        {
+            throw new CodedException(ErrorCode.FILE_UNWRITABLE, "cannot write " + ex.getMessage());
+        }
+    }
+
+    public static void delete(final Path data)
+    {
+        try
+        {
+            Files.deleteIfExists(data.resolve(NAME));
+        }
+        catch (final IOException ex)
+        {
+            throw new UncheckedIOException(ex);
+        }
+    }
+
+    /** Returns a node's entry. */
+    public ProcessEntry node(final String name)
+    {
+        return nodes.stream().filter((node) -> node.name().equals(name)).findFirst().orElseThrow();
+    }
+
+    public ClusterFile withSupervisor(final ProcessEntry process)
+    {
+        return new ClusterFile(logs, firstPort, process, nodes);
+    }
+
+    ClusterFile withNode(final ProcessEntry changed)
+    {
+        final List<ProcessEntry> others =
+            nodes.stream().filter((node) -> !node.name().equals(changed.name())).toList();
+        return new ClusterFile(logs, firstPort, supervisor, Stream.concat(others.stream(), Stream.of(changed))
+            .sorted(Comparator.comparing(ProcessEntry::name)).toList());
+    }
+}

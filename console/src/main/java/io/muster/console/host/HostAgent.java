@@ -1,0 +1,208 @@
+package io.muster.console.host;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import io.muster.console.host.ClusterFile.ProcessEntry;
+import io.muster.node.Await;
+import io.muster.node.error.CodedException;
+import io.muster.node.error.ErrorCode;
+import io.muster.node.status.AccessToken;
+import io.muster.node.status.HttpPageServer;
+import io.muster.node.status.HttpPageServer.PageReply;
+import io.muster.node.status.HttpPageServer.PageRequest;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Starts, stops and restarts the processes that its settings file lists. Processes that run already are adopted, and
+ * they continue when the agent ends. It ends by itself when {@code cluster.json} is deleted.
+ */
+public final class HostAgent
+{
+    private static final int POLL_MS = 200;
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    private final HostSettings settings;
+    private final Path directory;
+    private final HostAudit audit;
+    private final Map<String, HostedProcess> processes = new TreeMap<>();
+    private boolean isStopping;
+
+    /** @throws CodedException FILE_UNWRITABLE. */
+    HostAgent(final HostSettings settings)
+    {
+        this.settings = settings;
+        directory = Path.of(settings.directory());
+        audit = new HostAudit(directory);
+        try
+        {
+            Files.createDirectories(directory);
+        }
+        catch (final IOException ex)
+        {
+            throw new CodedException(ErrorCode.FILE_UNWRITABLE, "cannot create " + ex.getMessage());
+        }
+        if (!ClusterFile.exists(directory))
+        {
+            new ClusterFile(settings.logs(), 0, null, List.of()).write(directory);
+        }
+        final ClusterFile file = ClusterFile.read(directory).orElseThrow();
+        settings.processes().keySet().forEach((name) -> processes.put(name, process(file, name)));
+    }
+
+    private HostedProcess process(final ClusterFile file, final String name)
+    {
+        final Optional<ProcessEntry> entry =
+            file.nodes().stream().filter((node) -> node.name().equals(name)).findFirst();
+        final HostedProcess process =
+            new HostedProcess(settings, entry.orElseGet(() -> ProcessEntry.unstarted(name)), nowMs());
+        if (entry.isEmpty())
+        {
+            process.start(null, nowMs());
+        }
+        return process;
+    }
+
+    /** @param args the settings file. */
+    public static void main(final String[] args)
+    {
+        try
+        {
+            new HostAgent(HostSettings.read(Path.of(args[0]))).run();
+        }
+        catch (final CodedException ex)
+        {
+            System.err.println(ex.report());
+            System.exit(ex.error().exitStatus());
+        }
+    }
+
+    /** Runs until the process receives a signal, or {@code cluster.json} is deleted. */
+    void run()
+    {
+        Runtime.getRuntime().addShutdownHook(new Thread(this::stop, "stop-agent"));
+        try (HttpPageServer server = new HttpPageServer(settings.host(), settings.port(),
+            AccessToken.read("tokenFile", Path.of(settings.tokenFile()))))
+        {
+            server.get("/processes", (request) -> PageReply.of(200, "application/json", list()));
+            server.get("/build", (request) -> settings.buildProblem(request.parameters().getOrDefault("name", ""))
+                .map((problem) -> PageReply.of(404, problem + "\n")).orElseGet(() -> PageReply.of(200, "found\n")));
+            List.of("start", "stop", "restart", "kill").forEach((action) ->
+                server.command("/" + action, (request) -> accept(action, request)));
+            server.start(() ->
+            {
+            });
+            System.out.println("ready host " + settings.host() + ":" + server.port() + " processes=" +
+                String.join(",", processes.keySet()));
+            while (poll())
+            {
+                Await.delay(POLL_MS);
+            }
+        }
+    }
+
+    private static long nowMs()
+    {
+        return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
+    }
+
+    private synchronized boolean poll()
+    {
+        if (isStopping || !ClusterFile.exists(directory))
+        {
+            return false;
+        }
+        processes.values().forEach(this::poll);
+        return true;
+    }
+
+    private void poll(final HostedProcess process)
+    {
+        final String name = process.entry().name();
+        try
+        {
+            final String done = process.poll(nowMs());
+            if (done != null)
+            {
+                save(process.entry());
+                audit.done(name, done);
+                System.out.println(Instant.now() + " " + name + " " + done);
+            }
+        }
+        catch (final IOException | UncheckedIOException | CodedException ex)
+        {
+            System.out.println(Instant.now() + " could not start " + name + " and will retry: " + ex.getMessage());
+        }
+    }
+
+    private void save(final ProcessEntry entry)
+    {
+        ClusterFile.read(directory).ifPresent((file) -> file.withNode(entry).write(directory));
+    }
+
+    /** Waits for a start that has begun: its process must be in the file, so that {@code down} finds it. */
+    private synchronized void stop()
+    {
+        isStopping = true;
+    }
+
+    synchronized PageReply accept(final String action, final PageRequest parameters) throws IOException
+    {
+        final HostRequest request = HostRequest.of(action, parameters.parameters());
+        final HostedProcess process = processes.get(request.process());
+        final Optional<String> refusal = process == null ?
+            Optional.of("this host has no process '" + request.process() + "'; it has " +
+                String.join(", ", processes.keySet())) :
+            isOtherBuild(request) ? settings.buildProblem(request.build()) : Optional.empty();
+        audit.request(request, refusal.map((reason) -> "refused: " + reason).orElse("accepted"));
+        if (refusal.isPresent())
+        {
+            return PageReply.of(403, refusal.get() + "\n");
+        }
+        final String build = request.build() == null ? process.entry().build() :
+            isOtherBuild(request) ? request.build() : null;
+        if (action.equals("stop"))
+        {
+            process.stop(nowMs());
+            save(process.entry());
+        }
+        else if (action.equals("kill"))
+        {
+            process.kill();
+        }
+        else if (action.equals("restart") || process.phase() != HostedProcess.Phase.RUNNING)
+        {
+            process.start(build, nowMs());
+        }
+        return PageReply.of(200, "accepted\n");
+    }
+
+    private static boolean isOtherBuild(final HostRequest request)
+    {
+        return request.build() != null && !request.build().equals(HostRequest.DEFAULT_BUILD);
+    }
+
+    private synchronized String list()
+    {
+        final ArrayNode all = JSON.createArrayNode();
+        processes.values().forEach((process) -> all.addObject()
+            .put("name", process.entry().name())
+            .put("state", process.phase().name().toLowerCase(Locale.ROOT))
+            .put("pid", process.entry().pid())
+            .put("ageMs", System.currentTimeMillis() - process.entry().beganMs())
+            .put("build", process.entry().build() == null ? HostRequest.DEFAULT_BUILD : process.entry().build())
+            .put("restarts", process.entry().restarts())
+            .put("lastError", ProcessFiles.lastError(settings.log(process.entry().name()))));
+        return all + "\n";
+    }
+}

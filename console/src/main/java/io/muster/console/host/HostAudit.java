@@ -1,0 +1,55 @@
+package io.muster.console.host;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Instant;
+
+/** The file in which a host agent records what was requested, refused and done: one JSON object a line. */
+final class HostAudit
+{
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    private final Path file;
+
+    HostAudit(final Path directory)
+    {
+        file = directory.resolve("host-audit.jsonl");
+    }
+
+    /**
+     * Records a request. Without the record nothing is done.
+     *
+     * @param outcome accepted, or the reason of a refusal.
+     * @throws IOException if the file cannot be written.
+     */
+    void request(final HostRequest request, final String outcome) throws IOException
+    {
+        write(line(request.action(), request.process())
+            .put("build", request.build())
+            .put("by", request.by())
+            .put("reason", request.reason())
+            .put("outcome", outcome));
+    }
+
+    /** Records what the agent has done. */
+    void done(final String process, final String what) throws IOException
+    {
+        write(line("done", process).put("outcome", what));
+    }
+
+    private static ObjectNode line(final String action, final String process)
+    {
+        return JSON.createObjectNode().put("time", Instant.now().toString()).put("action", action)
+            .put("process", process);
+    }
+
+    private void write(final ObjectNode line) throws IOException
+    {
+        Files.writeString(file, line + "\n", StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+    }
+}

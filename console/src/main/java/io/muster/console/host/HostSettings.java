@@ -1,0 +1,117 @@
+package io.muster.console.host;
+
+import com.fasterxml.jackson.core.json.JsonReadFeature;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.muster.node.error.ErrorCode;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/**
+ * The settings file of a host agent, in JSON. Only this file names processes and their commands, so no request can run
+ * another command.
+ *
+ * @param host      address on which the agent accepts requests.
+ * @param port      its TCP port.
+ * @param tokenFile contains the token that requests need.
+ * @param directory contains the agent's files: cluster.json and host-audit.jsonl.
+ * @param logs      directory with a log file for each process.
+ * @param builds    directory with a subdirectory for each build, or null.
+ * @param processes commands by the names of processes, each as a list of arguments. {@code {build}} stands for the
+ *                  directory of the requested build.
+ * @param ofBuilds  commands that are used instead when a build was requested; may be null.
+ */
+public record HostSettings(
+    String host,
+    int port,
+    String tokenFile,
+    String directory,
+    String logs,
+    String builds,
+    Map<String, List<String>> processes,
+    Map<String, List<String>> ofBuilds)
+{
+    private static final ObjectMapper MAPPER =
+        JsonMapper.builder().enable(JsonReadFeature.ALLOW_JAVA_COMMENTS).build();
+    private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,63}");
+    private static final String BUILD = "{build}";
+
+    /** Reads a file. @throws io.muster.node.error.CodedException CONFIG_MISSING, CONFIG_MALFORMED, SETTING_MISSING. */
+    static HostSettings read(final Path file)
+    {
+        if (!Files.isReadable(file) || Files.isDirectory(file))
+        {
+            throw ErrorCode.CONFIG_MISSING.exception("there is no readable settings file " + file.toAbsolutePath());
+        }
+        try
+        {
+            final HostSettings settings = MAPPER.readValue(file.toFile(), HostSettings.class);
+            settings.check(file);
+            return settings;
+        }
+        catch (final IOException ex)
+        {
+            throw ErrorCode.CONFIG_MALFORMED.exception(file + ": " + ex.getMessage().lines().findFirst().orElse(""));
+        }
+    }
+
+    private void check(final Path file)
+    {
+        if (host == null || port == 0 || tokenFile == null || directory == null || logs == null || processes == null)
+        {
+            throw ErrorCode.SETTING_MISSING.exception(
+                file + " needs host, port, tokenFile, directory, logs and processes");
+        }
+        processes.forEach((name, command) ->
+        {
+            if (!NAME.matcher(name).matches() || command.isEmpty())
+            {
+                throw ErrorCode.SETTING_MALFORMED.exception(file + ": the process '" + name +
+                    "' needs a name of letters, digits, dots and dashes, and a command");
+            }
+        });
+    }
+
+    /** Writes a file. Only its owner can read and change it, because it contains commands. */
+    public void write(final Path file) throws IOException
+    {
+        Files.deleteIfExists(file);
+        Files.createFile(file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+        MAPPER.writerWithDefaultPrettyPrinter().writeValue(file.toFile(), this);
+    }
+
+    /** Returns the reason why a build cannot be started, or empty. */
+    Optional<String> buildProblem(final String build)
+    {
+        if (builds == null)
+        {
+            return Optional.of("this host has no directory of builds");
+        }
+        return NAME.matcher(build).matches() && Files.isDirectory(Path.of(builds, build)) ? Optional.empty() :
+            Optional.of("there is no build '" + build + "' in " + builds);
+    }
+
+    /** Returns the command of a process. @param build null for the default one. */
+    List<String> command(final String process, final String build)
+    {
+        if (build == null)
+        {
+            return processes.get(process);
+        }
+        final List<String> command = ofBuilds == null ? processes.get(process) :
+            ofBuilds.getOrDefault(process, processes.get(process));
+        return command.stream().map((part) -> part.replace(BUILD, Path.of(builds, build).toString())).toList();
+    }
+
+    Path log(final String process)
+    {
+        return Path.of(logs, process + ".log");
+    }
+}

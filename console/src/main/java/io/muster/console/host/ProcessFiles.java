@@ -1,0 +1,75 @@
+package io.muster.console.host;
+
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/** Reads the state of a process from files: those of the operating system, and its log. */
+public final class ProcessFiles
+{
+    private static final int LOG_TAIL_BYTES = 16 << 10;
+    private static final String ERROR_PREFIX = "muster: ";
+
+    private ProcessFiles()
+    {
+    }
+
+    /** True if the process runs. A zombie process does not count. */
+    public static boolean isRunning(final ProcessHandle process)
+    {
+        return process.isAlive() && !isZombie(process);
+    }
+
+    /** A node that outlived the console is reaped by the init process, which may take seconds. */
+    private static boolean isZombie(final ProcessHandle process)
+    {
+        try
+        {
+            final String stat = Files.readString(Path.of("/proc", String.valueOf(process.pid()), "stat"));
+            return stat.startsWith("Z", stat.lastIndexOf(')') + 2);
+        }
+        catch (final IOException ex)
+        {
+            // The process has been reaped, or the system has no /proc.
+            return false;
+        }
+    }
+
+    /**
+     * Returns the last error that a node has reported since it was ready, without {@code muster:}, or null. It reads
+     * only the end of the log, which may be long.
+     */
+    static String lastError(final Path file)
+    {
+        try (RandomAccessFile log = new RandomAccessFile(file.toFile(), "r"))
+        {
+            log.seek(Math.max(0, log.length() - LOG_TAIL_BYTES));
+            final byte[] tail = new byte[(int)Math.min(log.length(), LOG_TAIL_BYTES)];
+            log.readFully(tail);
+            return lastError(new String(tail, StandardCharsets.UTF_8));
+        }
+        catch (final IOException ex)
+        {
+            return null;
+        }
+    }
+
+    static String lastError(final String log)
+    {
+        String error = null;
+        for (final String line : log.lines().toList())
+        {
+            if (line.startsWith("ready "))
+            {
+                error = null;
+            }
+            else if (line.startsWith(ERROR_PREFIX + "M"))
+            {
+                error = line.substring(ERROR_PREFIX.length());
+            }
+        }
+        return error;
+    }
+}

@@ -1,0 +1,213 @@
+package io.muster.console.local;
+
+import io.muster.console.host.ClusterFile;
+import io.muster.console.host.ClusterFile.ProcessEntry;
+import io.muster.console.host.HostAgent;
+import io.muster.console.host.HostSettings;
+import io.muster.console.host.ProcessFiles;
+import io.muster.node.Await;
+import io.muster.node.Preflight;
+import io.muster.node.error.CodedException;
+import io.muster.node.error.ErrorCode;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+
+/**
+ * The cluster that {@code up} starts in the background. Later runs of the console find it by its {@link ClusterFile}.
+ */
+public final class BackgroundCluster
+{
+    private static final long NODE_OFF_HEAP_BYTES = 160L << 20;
+    private static final long SUPERVISOR_STOP_MS = 5_000;
+    private static final List<String> HOST_JVM_FLAGS =
+        List.of("-Xms8m", "-Xmx48m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1");
+
+    private BackgroundCluster()
+    {
+    }
+
+    /**
+     * Starts a cluster that keeps running when this process exits.
+     *
+     * @param games jars in the format of the setting {@code game.jars}; may be empty.
+     * @throws CodedException ALREADY_UP, FILE_UNWRITABLE, NODE_FAILED, NODE_START_TIMEOUT or LEADER_MISSING.
+     * @throws CodedException PORT_IN_USE or MEMORY_SHORT.
+     */
+    public static LocalCluster start(
+        final Path data, final Path logs, final int firstPort, final String games)
+    {
+        refuseSecond(data);
+        final ClusterPlan plan = new ClusterPlan(data, logs, PortBlock.at(firstPort)).capturing().games(games);
+        IntStream.concat(plan.nodes().stream().flatMapToInt(NodeSpec::ports), IntStream.of(plan.hostPort()))
+            .filter((port) -> !PortBlock.isFree(port)).findFirst()
+            .ifPresent((port) ->
+            {
+                throw new CodedException(ErrorCode.PORT_IN_USE,
+                    "port " + port + " is in use; free it, or choose other ports with --first-port");
+            });
+        requireMemory(plan);
+        final LocalCluster cluster = new LocalCluster(plan, false);
+        cluster.start(() -> fileOf(cluster, logs, firstPort).write(data));
+        return cluster;
+    }
+
+    /**
+     * Starts the host agent, which does not end with this process. It restarts nodes that stop.
+     *
+     * @param others commands of further processes that it starts, by name.
+     * @throws CodedException NOT_UP or FILE_UNWRITABLE.
+     */
+    public static void supervise(final Path data, final Map<String, List<String>> others)
+    {
+        final ClusterFile file = file(data);
+        final ClusterPlan plan = new ClusterPlan(data, Path.of(file.logs()), PortBlock.at(file.firstPort()));
+        file.withSupervisor(ProcessEntry.of("supervisor", startHost(find(data), plan, others))).write(data);
+    }
+
+    private static ProcessHandle startHost(
+        final LocalCluster cluster, final ClusterPlan plan, final Map<String, List<String>> others)
+    {
+        final Map<String, List<String>> commands = new TreeMap<>(others);
+        final Map<String, List<String>> ofBuilds = new TreeMap<>();
+        for (final LocalNode node : cluster.nodes())
+        {
+            commands.put(node.name(), node.command());
+            final ProcessKind kind = node.spec().kind();
+            final List<String> ofBuild = new ArrayList<>(List.of(
+                "{build}/muster", "node", kind.word(), "--config", node.spec().config().toString()));
+            kind.jvmFlags().forEach((flag) -> ofBuild.addAll(List.of("--jvm", flag)));
+            ofBuilds.put(node.name(), ofBuild);
+        }
+        try
+        {
+            Files.createDirectories(plan.data().resolve("builds"));
+            new HostSettings("127.0.0.1", plan.hostPort(), plan.hostTokenFile().toString(), plan.data().toString(),
+                plan.logs().toString(), plan.data().resolve("builds").toString(), commands, ofBuilds)
+                .write(plan.hostFile());
+            HostsFile.write(plan);
+            final List<String> command = JvmCommandLine.command(HostAgent.class, HOST_JVM_FLAGS);
+            command.add(plan.hostFile().toString());
+            return new ProcessBuilder(command)
+                .redirectInput(new File("/dev/null"))
+                .redirectErrorStream(true)
+                .redirectOutput(ProcessBuilder.Redirect.appendTo(plan.logs().resolve("supervisor.log").toFile()))
+                .start().toHandle();
+        }
+        catch (final IOException ex)
+        {
+            throw new CodedException(ErrorCode.FILE_UNWRITABLE, "cannot write " + ex.getMessage());
+        }
+    }
+
+    /** Refuses to start without enough memory; otherwise the kernel would kill the processes one by one, much later. */
+    public static void requireMemory(final ClusterPlan plan)
+    {
+        Preflight.checkMemory(plan.nodes().stream()
+            .mapToLong((spec) -> ((long)spec.kind().heapMb() << 20) + NODE_OFF_HEAP_BYTES)
+            .sum());
+    }
+
+    private static void refuseSecond(final Path data)
+    {
+        ClusterFile.read(data).flatMap(BackgroundCluster::supervisor).ifPresent((process) ->
+        {
+            throw new CodedException(ErrorCode.ALREADY_UP, "a cluster is up in " + data +
+                " already (its supervisor is process " + process.pid() + ")");
+        });
+        read(data).stream().flatMap((cluster) -> cluster.nodes().stream()).filter(LocalNode::isAlive).findFirst()
+            .ifPresent((node) ->
+            {
+                throw new CodedException(ErrorCode.ALREADY_UP, "a cluster is up in " + data + " already (" + node +
+                    " is process " + node.process().orElseThrow().pid() + ")");
+            });
+    }
+
+    /**
+     * Finds the cluster.
+     *
+     * @throws CodedException NOT_UP when {@code up} was not called in this directory, or all of its processes have
+     *                        ended.
+     */
+    public static LocalCluster find(final Path data)
+    {
+        final boolean isSupervised = ClusterFile.read(data).flatMap(BackgroundCluster::supervisor).isPresent();
+        return read(data)
+            .filter((cluster) -> isSupervised || cluster.nodes().stream().anyMatch(LocalNode::isAlive))
+            .orElseThrow(() -> notUp(data));
+    }
+
+    /** Returns the process that restarts the nodes, or empty if there is none. */
+    public static Optional<ProcessHandle> supervisor(final ClusterFile file)
+    {
+        return Optional.ofNullable(file.supervisor()).flatMap(ProcessEntry::process);
+    }
+
+    /** Returns the file of a cluster returned by {@link #find}. */
+    public static ClusterFile file(final Path data)
+    {
+        return ClusterFile.read(data).orElseThrow(() -> notUp(data));
+    }
+
+    private static CodedException notUp(final Path data)
+    {
+        return new CodedException(ErrorCode.NOT_UP, "no cluster is up in " + data);
+    }
+
+    /**
+     * Stops the cluster, and before it the supervisor.
+     *
+     * @return the number of nodes that were running.
+     * @throws CodedException NOT_UP.
+     */
+    public static long stop(final Path data)
+    {
+        find(data);
+        ClusterFile.read(data).flatMap(BackgroundCluster::supervisor).ifPresent(BackgroundCluster::stop);
+        // The supervisor may have restarted nodes until now, so the file is read after its end.
+        final LocalCluster cluster = read(data).orElseThrow(() -> notUp(data));
+        final long alive = cluster.nodes().stream().filter(LocalNode::isAlive).count();
+        cluster.stopAll();
+        ClusterFile.delete(data);
+        return alive;
+    }
+
+    private static void stop(final ProcessHandle supervisor)
+    {
+        supervisor.destroy();
+        if (!Await.within(SUPERVISOR_STOP_MS, () -> !ProcessFiles.isRunning(supervisor)))
+        {
+            supervisor.destroyForcibly();
+        }
+    }
+
+    private static ClusterFile fileOf(final LocalCluster cluster, final Path logs, final int firstPort)
+    {
+        return new ClusterFile(logs.toAbsolutePath().toString(), firstPort, null, cluster.nodes().stream()
+            .map((node) -> ProcessEntry.of(node.name(), node.process().orElseThrow())).toList());
+    }
+
+    private static ProcessHandle process(final Path data, final String node)
+    {
+        return ClusterFile.read(data).flatMap((file) -> file.node(node).process()).orElse(null);
+    }
+
+    private static Optional<LocalCluster> read(final Path data)
+    {
+        return ClusterFile.read(data).map((file) ->
+        {
+            final ClusterPlan plan = new ClusterPlan(data, Path.of(file.logs()), PortBlock.at(file.firstPort()));
+            return new LocalCluster(plan, false, plan.nodes().stream()
+                .map((spec) -> new LocalNode(spec, () -> process(data, spec.name())))
+                .toList());
+        });
+    }
+}

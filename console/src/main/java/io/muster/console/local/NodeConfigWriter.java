@@ -1,0 +1,154 @@
+package io.muster.console.local;
+
+import io.muster.node.NodeSettings;
+import io.muster.node.error.CodedException;
+import io.muster.node.error.ErrorCode;
+import io.muster.node.thread.ThreadMode;
+import io.muster.node.machine.Endpoint;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.security.SecureRandom;
+import java.util.HexFormat;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/**
+ * Writes the configuration files of the nodes, the secrets of the cluster and of players' keys, and the token of status
+ * pages.
+ */
+final class NodeConfigWriter
+{
+    /** Limit of players of a session node. All of them may be simulated, and so connect from one address. */
+    private static final String PLAYERS_MAX = "50000";
+
+    private static final int SECRET_BYTES = 32;
+
+    private final ClusterPlan plan;
+
+    NodeConfigWriter(final ClusterPlan plan)
+    {
+        this.plan = plan;
+    }
+
+    /**
+     * Writes all files. An existing secret or token is retained, so that it remains valid after a restart.
+     *
+     * @throws CodedException FILE_UNWRITABLE.
+     */
+    void write()
+    {
+        try
+        {
+            Files.createDirectories(plan.logs());
+            Files.createDirectories(plan.keyFile().getParent());
+            writeSecret(plan.keyFile());
+            writeSecret(plan.clusterKeyFile());
+            writeSecret(plan.statusTokenFile());
+            writeSecret(plan.hostTokenFile());
+            for (final NodeSpec spec : plan.nodes())
+            {
+                Files.writeString(spec.config(), text(spec));
+            }
+        }
+        catch (final IOException ex)
+        {
+            throw new CodedException(ErrorCode.FILE_UNWRITABLE, "cannot write " + ex.getMessage());
+        }
+    }
+
+    private static void writeSecret(final Path file) throws IOException
+    {
+        if (!Files.exists(file))
+        {
+            final byte[] secret = new byte[SECRET_BYTES];
+            new SecureRandom().nextBytes(secret);
+            Files.createFile(file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+            Files.writeString(file, HexFormat.of().formatHex(secret) + "\n", StandardOpenOption.TRUNCATE_EXISTING);
+        }
+    }
+
+    private String text(final NodeSpec spec)
+    {
+        final Map<String, String> lines = new LinkedHashMap<>();
+        lines.put("node.host", quoted(spec.host()));
+        lines.put("node.statusHost", quoted(spec.host()));
+        lines.put("node.statusTokenFile", quoted(plan.statusTokenFile().toString()));
+        lines.put(NodeSettings.CLUSTER_KEY_FILE, quoted(plan.clusterKeyFile().toString()));
+        lines.put("node.statusPort", String.valueOf(spec.statusPort()));
+        lines.put("node.aeronDir", quoted(spec.aeron().toString()));
+        // Loopback accepts 64 KiB at once. Packets of 8 KiB save system calls and still fit small term buffers.
+        lines.put("node.mtu", "8k");
+        lines.put("node.threads", threads());
+        lines.put("master.members", quoted(members()));
+        lines.putAll(switch (spec.kind())
+        {
+            case MASTER -> masterLines(spec);
+            case SESSION -> sessionLines(spec);
+            case GAME -> nodeLines(spec);
+        });
+        lines.putAll(plan.settings(spec.kind()));
+        return "# " + spec.name() + ". To describe the settings: ./muster node " + spec.kind().word() +
+            " --config " + spec.config().getFileName() + " --print-settings\n" +
+            lines.entrySet().stream()
+                .map((line) -> line.getKey() + " = " + line.getValue() + "\n")
+                .collect(Collectors.joining());
+    }
+
+    /** Each process sees all processors of the machine, but has to share them with the others. */
+    private String threads()
+    {
+        return ThreadMode.forProcessors(Runtime.getRuntime().availableProcessors() / plan.nodes().size()).word();
+    }
+
+    private Map<String, String> masterLines(final NodeSpec spec)
+    {
+        return Map.of(
+            "master.memberId", String.valueOf(spec.number()),
+            "master.dir", quoted(plan.data().resolve(spec.name()).toString()));
+    }
+
+    private Map<String, String> sessionLines(final NodeSpec spec)
+    {
+        final Map<String, String> lines = nodeLines(spec);
+        lines.put("session.tcpPort", String.valueOf(spec.tcpPort()));
+        lines.put("session.webSocketPort", String.valueOf(spec.webSocketPort()));
+        lines.put("session.playerHost", quoted(spec.host()));
+        lines.put("session.keyFile", quoted(plan.keyFile().toString()));
+        // No load balancer has to notice a drain.
+        lines.put("session.drainSettle", "500ms");
+        lines.put("session.connectionsMax", PLAYERS_MAX);
+        lines.put("session.addressConnectionsMax", PLAYERS_MAX);
+        return lines;
+    }
+
+    private Map<String, String> nodeLines(final NodeSpec spec)
+    {
+        final Map<String, String> lines = new LinkedHashMap<>();
+        lines.put("node.id", String.valueOf(spec.nodeId()));
+        lines.put("node.eventPort", String.valueOf(spec.eventPort()));
+        lines.put("node.playPort", String.valueOf(spec.playPort()));
+        if (plan.isCapturing())
+        {
+            lines.put("capture.dir", quoted(plan.data().resolve(spec.name()).toString()));
+        }
+        return lines;
+    }
+
+    private String members()
+    {
+        return plan.nodes(ProcessKind.MASTER).stream()
+            .map((spec) -> spec.number() + "=" + Endpoint.of(spec.host(), spec.firstPort()))
+            .collect(Collectors.joining(","));
+    }
+
+    /** Returns a quoted HOCON string. */
+    static String quoted(final String text)
+    {
+        return '"' + text.replace("\\", "\\\\").replace("\"", "\\\"") + '"';
+    }
+}

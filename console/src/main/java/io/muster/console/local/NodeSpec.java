@@ -1,0 +1,88 @@
+package io.muster.console.local;
+
+import java.nio.file.Path;
+import java.util.stream.IntStream;
+
+/**
+ * The identity of a node in a local cluster: its number within its kind, its address, its ten ports and its files.
+ *
+ * @param number    from 0 for masters, where it is the member id; from 1 for others.
+ * @param nodeId    the member id for masters.
+ * @param host      the address on which the node listens.
+ * @param firstPort of ten. For masters see {@code master.members}; others use them for events, play, status, TCP and
+ *                  WebSocket.
+ */
+public record NodeSpec(
+    ProcessKind kind, int number, int nodeId, String host, int firstPort, Path config, Path log, Path aeron)
+{
+    private static final int MASTER_STATUS = 7;
+    private static final int EVENTS = 0;
+    private static final int PLAY = 1;
+    private static final int STATUS = 2;
+    private static final int TCP = 3;
+    private static final int WEB_SOCKET = 4;
+    private static final int SESSION_IDS = 10;
+    private static final int GAME_IDS = 20;
+
+    /** Returns a node whose files are on another machine. Of a session or game node only the status port is known. */
+    static NodeSpec elsewhere(
+        final ProcessKind kind, final int number, final int nodeId, final String host, final int statusPort)
+    {
+        return new NodeSpec(kind, number, nodeId, host, statusPort - statusOffset(kind), null, null, null);
+    }
+
+    private static int statusOffset(final ProcessKind kind)
+    {
+        return kind == ProcessKind.MASTER ? MASTER_STATUS : STATUS;
+    }
+
+    /** Returns the name, such as {@code master-0}. */
+    public String name()
+    {
+        return kind.word() + "-" + number;
+    }
+
+    /** Returns the id that {@code up} gives a node: from 11 for session nodes, from 21 for game nodes. */
+    public static int idOf(final ProcessKind kind, final int number)
+    {
+        return switch (kind)
+        {
+            case MASTER -> number;
+            case SESSION -> SESSION_IDS + number;
+            case GAME -> GAME_IDS + number;
+        };
+    }
+
+    /** Returns every port that the node binds. */
+    IntStream ports()
+    {
+        return IntStream.rangeClosed(firstPort, firstPort + (kind == ProcessKind.MASTER ? MASTER_STATUS : WEB_SOCKET));
+    }
+
+    public int statusPort()
+    {
+        return firstPort + statusOffset(kind);
+    }
+
+    public int eventPort()
+    {
+        return firstPort + EVENTS;
+    }
+
+    public int playPort()
+    {
+        return firstPort + PLAY;
+    }
+
+    /** Returns the port for players' TCP connections to a session node. */
+    public int tcpPort()
+    {
+        return firstPort + TCP;
+    }
+
+    /** Returns the port for players' WebSocket connections to a session node. */
+    public int webSocketPort()
+    {
+        return firstPort + WEB_SOCKET;
+    }
+}

@@ -1,0 +1,74 @@
+package io.muster.console.operate;
+
+import io.muster.node.error.CodedException;
+import io.muster.node.error.ErrorCode;
+
+import java.util.Optional;
+
+/** Drains a session node or a game node before its process stops. */
+public final class DrainStep
+{
+    private final OperationClient client;
+    private final OperationProgress progress;
+
+    /** @param progress receives how many players or instances are left. */
+    public DrainStep(final OperationClient client, final OperationProgress progress)
+    {
+        this.client = client;
+        this.progress = progress;
+    }
+
+    /**
+     * Drains a node until it is empty, at most until the deadline. A node that is down has nothing to drain.
+     *
+     * @param partOf the operation of which this is a step, or 0.
+     * @return the number of players or instances that are left.
+     * @throws CodedException OPERATION_RUNNING or NO_ROOM; ENDED_OTHERWISE if an operator has cancelled the drain.
+     */
+    public long run(final OperationTarget node, final DrainOptions options, final String reason, final long partOf)
+    {
+        final Optional<Operation> drain = begin(node, options, reason, partOf);
+        if (drain.isEmpty())
+        {
+            return 0;
+        }
+        final Operation ended = client.awaitEnd(drain.get(), this::show);
+        if (ended.state().equals("cancelled"))
+        {
+            throw new CodedException(
+                ErrorCode.ENDED_OTHERWISE, ended + " was cancelled by " + ended.text("cancelledBy"));
+        }
+        return ended.number("total") - ended.number("done");
+    }
+
+    /** Returns the drain. An earlier executor of the same operation may have begun it. */
+    private Optional<Operation> begin(
+        final OperationTarget node, final DrainOptions options, final String reason, final long partOf)
+    {
+        final Optional<Operation> begun = client.find("kind=drain target=" + node.id(), 1).stream()
+            .filter((drain) -> drain.isActive() && partOf != 0 && drain.number("partOf") == partOf)
+            .findFirst();
+        try
+        {
+            return begun.isPresent() ? begun :
+                Optional.of(client.begin(options.request(node, reason).asPartOf(partOf)));
+        }
+        catch (final CodedException ex)
+        {
+            if (ex.error() != ErrorCode.DRAIN_STATE)
+            {
+                throw ex;
+            }
+            return Optional.empty();
+        }
+    }
+
+    private void show(final Operation drain)
+    {
+        progress.phase("drain " + drain.text("target") + ", " + OperationText.parts(drain) + " left it");
+        if (progress.isCancelled() && !drain.row().path("cancelled").asBoolean())
+        {
+            client.cancel(drain.id(), drain.text("by"));
+        }
+    }
+}

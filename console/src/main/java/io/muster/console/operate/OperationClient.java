@@ -1,0 +1,228 @@
+package io.muster.console.operate;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.muster.console.find.RecordFinder;
+import io.muster.console.find.RecordQuery;
+import io.muster.console.find.Replicas;
+import io.muster.console.local.LocalCluster;
+import io.muster.console.local.LocalNode;
+import io.muster.console.local.ProcessKind;
+import io.muster.node.Await;
+import io.muster.node.error.CodedException;
+import io.muster.node.error.ErrorCode;
+
+import java.security.SecureRandom;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Begins, finds and cancels the operations of a cluster. They are entries of the log, so they survive this process.
+ * <pre>
+ *     final Operation backup = client.run(OperationRequest.of(OperationKind.BACKUP, OperationTarget.CLUSTER, reason),
+ *         (operation, progress) -> copyAll(progress));
+ * </pre>
+ */
+public final class OperationClient implements Operations
+{
+    /** The longest silence of an executor before another process may continue its operation. */
+    static final int LEASE_MS = 15_000;
+    static final long APPLIED_MS = 5_000;
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    private final long executor = new SecureRandom().nextLong(1, Long.MAX_VALUE / 10);
+    private final LocalCluster cluster;
+
+    public OperationClient(final LocalCluster cluster)
+    {
+        this.cluster = cluster;
+    }
+
+    /** The work of an operation. It throws a CodedException if it fails. */
+    @FunctionalInterface
+    public interface OperationSteps
+    {
+        /** Carries out the operation. Returns its result, a short text for the audit. */
+        String run(Operation operation, OperationProgress progress);
+    }
+
+    /**
+     * Begins an operation, carries it out and records its end.
+     *
+     * @return the ended operation: done, or cancelled.
+     * @throws CodedException as {@link #begin}; OPERATION_TAKEN; or the failure of the steps.
+     */
+    public Operation run(final OperationRequest request, final OperationSteps steps)
+    {
+        return run(begin(request), steps);
+    }
+
+    /** Carries out an operation that {@link #begin} has returned, and records its end. */
+    public Operation run(final Operation begun, final OperationSteps steps)
+    {
+        return new OperationExecutor(this, begun).run(steps);
+    }
+
+    /**
+     * Continues a paused operation, whose executor was lost or left the rest to another process.
+     *
+     * @throws CodedException as {@link #run}.
+     */
+    public Operation resume(final long id, final OperationSteps steps)
+    {
+        final Operation operation = find(id);
+        requireAccepted(update(id, "&state=running&done=" + operation.number("done") + "&total=" +
+            operation.number("total") + "&phase=" + OperationRequest.encode(operation.text("phase"))), id);
+        return new OperationExecutor(this, operation).run(steps);
+    }
+
+    /**
+     * Begins an operation without carrying it out. A change of the leader is carried out by the masters; for all others
+     * use {@link #run}.
+     *
+     * @throws CodedException OPERATION_RUNNING, OPERATIONS_FULL, KEY_REUSED, NOBODY_LEADS or RESULT_UNKNOWN.
+     */
+    public Operation begin(final OperationRequest request)
+    {
+        final JsonNode reply = send("/operations?" + request.query() + switch (request.kind())
+        {
+            case PROMOTE, DEMOTE, DRAIN, KICK, CLOSE_INSTANCE -> "";
+            default -> "&leaseMs=" + LEASE_MS + "&executor=" + executor;
+        });
+        if (reply.path("code").asText().equals("OPERATION_KEY_REUSED"))
+        {
+            throw new CodedException(ErrorCode.KEY_REUSED,
+                "the key " + request.key() + " belongs to another operation; nothing was changed");
+        }
+        final long id = reply.path("id").asLong();
+        // A replica that replies may not have applied the request yet.
+        Await.within(APPLIED_MS, () -> !find("id=" + id, 1).isEmpty());
+        final Operation operation = find(id);
+        if (operation.state().equals("refused"))
+        {
+            throw refusalOf(operation);
+        }
+        return operation;
+    }
+
+    private CodedException refusalOf(final Operation refused)
+    {
+        final CodedException drain = DrainRefusal.of(refused);
+        if (drain != null)
+        {
+            return drain;
+        }
+        if (refused.text("code").endsWith("_UNKNOWN"))
+        {
+            return new CodedException(ErrorCode.TARGET_UNKNOWN,
+                "there is no such " + (refused.kind().equals("kick") ? "user" : "instance") + "; nothing was changed");
+        }
+        final long blockedBy = refused.number("blockedBy");
+        return blockedBy == 0 ?
+            new CodedException(ErrorCode.OPERATIONS_FULL, "too many operations are active; nothing was changed") :
+            new CodedException(ErrorCode.OPERATION_RUNNING, OperationText.describe(find(blockedBy)) +
+                " must end first; nothing was changed");
+    }
+
+    @Override
+    public Operation cancel(final long id, final String by)
+    {
+        requireAccepted(send("/operations/cancel?id=" + id + "&by=" + OperationRequest.encode(by)), id);
+        return find(id);
+    }
+
+    @Override
+    public Operation find(final long id)
+    {
+        return find("id=" + id, 1).stream().findFirst().orElseThrow(() -> unknown(id));
+    }
+
+    @Override
+    public List<Operation> find(final String where, final int rowsMax)
+    {
+        return new RecordFinder(new Replicas(cluster, masters()))
+            .find(new RecordQuery("operations", where, "newest", false), rowsMax).rows().stream()
+            .map(this::named).toList();
+    }
+
+    /** The log knows nodes by their ids, and operators by their names. */
+    private Operation named(final ObjectNode row)
+    {
+        cluster.nodes().stream().filter((node) -> node.spec().kind() != ProcessKind.MASTER)
+            .filter((node) -> row.path("target").asText().equals("node-" + node.spec().nodeId()))
+            .findFirst().ifPresent((node) -> row.put("target", node.name()));
+        return new Operation(row);
+    }
+
+    /** Sends a report of the executor. Returns the reply, or empty if no master replied. */
+    Optional<JsonNode> report(final long id, final String fields)
+    {
+        return trySend("/operations/update?id=" + id + "&executor=" + executor + fields);
+    }
+
+    private JsonNode update(final long id, final String fields)
+    {
+        return report(id, fields).orElseThrow(this::unconfirmed);
+    }
+
+    /** @throws CodedException the reason for which the leader refused a message about an operation. */
+    static void requireAccepted(final JsonNode reply, final long id)
+    {
+        switch (reply.path("code").asText())
+        {
+            case "NONE" ->
+            {
+                // The leader has applied it.
+            }
+            case "OPERATION_UNKNOWN" -> throw unknown(id);
+            case "OTHER_EXECUTOR" ->
+                throw new CodedException(ErrorCode.OPERATION_TAKEN, "another process carries out op-" + id);
+            default -> throw new CodedException(ErrorCode.OPERATION_ENDED,
+                "op-" + id + " has already ended: " + reply.path("state").asText());
+        }
+    }
+
+    private static CodedException unknown(final long id)
+    {
+        return new CodedException(ErrorCode.OPERATION_UNKNOWN, "there is no operation op-" + id);
+    }
+
+    private JsonNode send(final String path)
+    {
+        return trySend(path).orElseThrow(this::unconfirmed);
+    }
+
+    /** The leader may have written the request into the log, even if its reply was lost. */
+    private CodedException unconfirmed()
+    {
+        return cluster.leader().isEmpty() ?
+            new CodedException(ErrorCode.NOBODY_LEADS, "no master accepted the request") :
+            new CodedException(ErrorCode.RESULT_UNKNOWN, "no master has confirmed the request");
+    }
+
+    /** Every message can be repeated, so each master is tried. */
+    private Optional<JsonNode> trySend(final String path)
+    {
+        return masters().stream().flatMap((master) -> cluster.command(master, path).stream()).findFirst()
+            .map(OperationClient::parse);
+    }
+
+    private List<LocalNode> masters()
+    {
+        return cluster.nodes(ProcessKind.MASTER);
+    }
+
+    private static JsonNode parse(final String reply)
+    {
+        try
+        {
+            return JSON.readTree(reply);
+        }
+        catch (final JsonProcessingException ex)
+        {
+            throw new IllegalStateException("a master replied " + reply, ex);
+        }
+    }
+}

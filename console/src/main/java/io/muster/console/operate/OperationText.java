@@ -1,0 +1,67 @@
+package io.muster.console.operate;
+
+import io.muster.codecs.RefusalCode;
+import io.muster.codecs.frame.RefusalSentences;
+
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.util.Locale;
+
+/** Sentences about operations. */
+public final class OperationText
+{
+    private static final DateTimeFormatter TIME =
+        DateTimeFormatter.ofPattern("HH:mm", Locale.ROOT).withZone(ZoneId.systemDefault());
+
+    private OperationText()
+    {
+    }
+
+    /** Cuts a text to the limit of a field of the log, between two characters. */
+    static String shorten(final String text, final int bytesMax)
+    {
+        String shortened = text;
+        while (shortened.getBytes(StandardCharsets.UTF_8).length > bytesMax)
+        {
+            shortened = shortened.substring(0, shortened.offsetByCodePoints(shortened.length(), -1));
+        }
+        return shortened;
+    }
+
+    /** Returns for example {@code roll op-418 (anna, since 14:02, 4 of 7)}. */
+    public static String describe(final Operation operation)
+    {
+        final String by = operation.text("by");
+        return operation + " (" + (by.isEmpty() ? "" : by + ", ") + "since " + time(operation.number("beganMs")) +
+            (operation.number("total") == 0 ? "" : ", " + parts(operation)) + ")";
+    }
+
+    /** Returns the progress in one line. */
+    public static String progress(final Operation operation)
+    {
+        return operation + "  " + operation.state() + (operation.number("total") == 0 ? "" : "  " + parts(operation)) +
+            "  " + operation.text("phase");
+    }
+
+    /** Returns the state, and the reason if it was not done. */
+    public static String result(final Operation operation)
+    {
+        final String code = operation.text("code");
+        final String phase = operation.text("phase");
+        return operation.state() + (code.isEmpty() ? "" : ", " + RefusalSentences.of(RefusalCode.valueOf(code))) +
+            (phase.isEmpty() ? "" : ", " + phase);
+    }
+
+    /** Returns for example {@code 4 of 7}. */
+    public static String parts(final Operation operation)
+    {
+        return operation.number("done") + " of " + operation.number("total");
+    }
+
+    public static String time(final long epochMs)
+    {
+        return epochMs == 0 ? "" : TIME.format(Instant.ofEpochMilli(epochMs));
+    }
+}

@@ -1,0 +1,202 @@
+package io.muster.console.operate.leader;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.muster.codecs.OperationKind;
+import io.muster.console.command.JsonFileOption;
+import io.muster.console.local.BackgroundCluster;
+import io.muster.console.local.LocalCluster;
+import io.muster.console.local.LocalNode;
+import io.muster.console.local.NodeSpec;
+import io.muster.console.local.ProcessKind;
+import io.muster.console.operate.Confirmation;
+import io.muster.console.operate.Operation;
+import io.muster.console.operate.OperationClient;
+import io.muster.console.operate.OperationText;
+import io.muster.console.remote.ApiOption;
+import io.muster.console.remote.RemoteOperations;
+import io.muster.node.machine.Endpoint;
+import io.muster.node.probe.ControlProbe;
+import io.muster.node.probe.ProbeCommands;
+
+import java.io.PrintWriter;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Changes the leader at an operator's request: checks, asks, requests, measures and reports. */
+final class LeaderChange
+{
+    private static final double NS_PER_S = 1e9;
+    /** Kinds of operations that exclude a change of the leader. So does each operation on a master. */
+    private static final Set<String> LOCKING = Set.of("roll", "finalize", "restore", "drill");
+
+    private final LeaderChangeOptions options;
+    private final PrintWriter out;
+    private final LocalCluster cluster;
+    private final LeaderChangeChecks checks;
+
+    private LeaderChange(final LeaderChangeOptions options, final PrintWriter out)
+    {
+        this.options = options;
+        this.out = out;
+        cluster = BackgroundCluster.find(options.dataOption.data);
+        checks = new LeaderChangeChecks(options, () -> MasterStates.read(cluster), this::runningOperation);
+    }
+
+    /** Makes a master the leader, or any other than the current one. @param target its name, or null. */
+    static void run(final LeaderChangeOptions options, final ApiOption api, final PrintWriter out, final String target)
+    {
+        if (api.isRemote())
+        {
+            api.refuse("--wait", "--force", "--dry-run", "--expect-leader");
+            out.println(runRemote(options, api.operations(), target));
+        }
+        else
+        {
+            new LeaderChange(options, out).run(target);
+        }
+    }
+
+    /** The admin API checks the preconditions. The gap is not measured, since the masters are out of reach. */
+    private static String runRemote(
+        final LeaderChangeOptions options, final RemoteOperations operations, final String target)
+    {
+        if (!options.isConfirmed && !ask(target == null ? "another master" : target))
+        {
+            return "Nothing was changed.";
+        }
+        final ObjectNode request = target == null ?
+            RemoteOperations.request(OperationKind.DEMOTE, "", options.reason) :
+            RemoteOperations.request(OperationKind.PROMOTE, target, options.reason);
+        if (options.expectedTerm != null)
+        {
+            request.put("expectTerm", options.expectedTerm);
+        }
+        if (options.isDetached)
+        {
+            return begun(options, operations.begin(request).id());
+        }
+        final Operation change = operations.run(request);
+        return options.isJson ? JsonFileOption.pretty(change.row()) : change.text("leader") + " leads.";
+    }
+
+    private static String begun(final LeaderChangeOptions options, final long id)
+    {
+        return options.isJson ? "{\"operation\": " + id + "}" :
+            "Operation op-" + id + " has begun; ./muster operation op-" + id + " --watch shows its result.";
+    }
+
+    private void run(final String target)
+    {
+        final MasterStates states = checks.await(target);
+        final String leader = states.leader().name();
+        if (options.isDryRun)
+        {
+            reportCheck(states);
+            return;
+        }
+        if (!isConfirmed(states, target))
+        {
+            out.println("Nothing was changed.");
+            return;
+        }
+        // The state may have changed while the operator read the question.
+        options.expectedLeader = leader;
+        options.expectedTerm = states.term();
+        final LeaderChangeRequest request = request(target);
+        if (options.isDetached)
+        {
+            checks.await(target);
+            out.println(begun(options, request.begin()));
+            return;
+        }
+        try (ControlProbe probe = probe())
+        {
+            checks.await(target);
+            final long beginNs = System.nanoTime();
+            final long id = request.begin();
+            final String newLeader = request.awaitLeader();
+            final ProbeCommands commands = probe.end();
+            report(new LeaderChangeResult(id, leader, newLeader, states.term(),
+                MasterStates.read(cluster).term(), commands.longestMs(), commands.resent(), commands.unanswered()),
+                System.nanoTime() - beginNs);
+        }
+    }
+
+    private void reportCheck(final MasterStates states)
+    {
+        if (options.isJson)
+        {
+            out.println("{\"isPossible\": true}");
+            return;
+        }
+        states.print(out);
+        out.println("The change is possible. Nothing was changed.");
+    }
+
+    private ControlProbe probe()
+    {
+        final List<LocalNode> masters = cluster.nodes(ProcessKind.MASTER);
+        final NodeSpec first = masters.get(0).spec();
+        return new ControlProbe(
+            cluster.clusterKeyFile(),
+            first.aeron().resolveSibling("console-" + ProcessHandle.current().pid()),
+            first.host(),
+            masters.stream().map(LocalNode::spec)
+                .map((master) -> master.number() + "=" + Endpoint.of(master.host(), master.firstPort()))
+                .collect(Collectors.joining(",")));
+    }
+
+    private LeaderChangeRequest request(final String target)
+    {
+        final String named = target == null ? options.expectedLeader : target;
+        final LocalNode node = cluster.nodes(ProcessKind.MASTER).stream()
+            .filter((master) -> master.name().equals(named)).findFirst().orElseThrow();
+        return target == null ? LeaderChangeRequest.demote(cluster, node, options.reason) :
+            LeaderChangeRequest.promote(cluster, node, options.reason);
+    }
+
+    /** Returns a description of an operation that prevents the change, if there is one. */
+    private Optional<String> runningOperation()
+    {
+        return new OperationClient(cluster).findActive().stream().filter((operation) ->
+            LOCKING.contains(operation.kind()) || operation.text("target").startsWith("master-"))
+            .findFirst().map(OperationText::describe);
+    }
+
+    private boolean isConfirmed(final MasterStates states, final String target)
+    {
+        if (options.isForced)
+        {
+            Confirmation.requireName(target == null ? states.leader().name() : target, options.confirmed,
+                "logins and joins may wait as long as after a crash");
+        }
+        if (options.isForced || options.isConfirmed)
+        {
+            return true;
+        }
+        states.print(out);
+        out.flush();
+        return ask(target == null ? "another master than " + states.leader().name() : target);
+    }
+
+    private static boolean ask(final String next)
+    {
+        return Confirmation.ask("Make " + next + " the leader? Games continue; logins and joins wait for about 0.3 s.");
+    }
+
+    private void report(final LeaderChangeResult result, final long durationNs)
+    {
+        if (options.isJson)
+        {
+            out.println(JsonFileOption.pretty(result.json()));
+            return;
+        }
+        out.printf(Locale.ROOT, "%s leads (term %d), %.1f s after the request.%n",
+            result.to(), result.termAfter(), durationNs / NS_PER_S);
+        out.printf(Locale.ROOT, "Commands waited for %d ms at most; %d were sent again, %d were lost.%n",
+            result.gapMs(), result.commandsResent(), result.commandsLost());
+    }
+}

@@ -1,0 +1,30 @@
+package io.muster.console.operate.leader;
+
+import io.muster.console.local.NodeStatus;
+
+/**
+ * The state of one master at the moment of a check.
+ *
+ * @param name         such as {@code master-2}.
+ * @param statusOrNull null if it does not reply.
+ * @param isInService  true if it leads or follows a leader.
+ */
+record MasterState(String name, NodeStatus statusOrNull, boolean isInService)
+{
+    boolean isLeader()
+    {
+        return statusOrNull != null && statusOrNull.isLeader();
+    }
+
+    /** Returns a value of the status page; 0 without a reply. */
+    long number(final String name)
+    {
+        return statusOrNull == null ? 0 : statusOrNull.number(name);
+    }
+
+    /** Returns the position up to which this master has both stored and applied the log. */
+    long position()
+    {
+        return Math.min(number(NodeStatus.POSITION), number("recorded_position"));
+    }
+}

@@ -1,0 +1,95 @@
+package io.muster.console.operate.leave;
+
+import io.muster.console.command.DurationConverter;
+import io.muster.console.command.MusterCommand;
+import io.muster.console.local.LocalCluster;
+import io.muster.console.master.MasterPages;
+import io.muster.console.operate.OperationRequest;
+import io.muster.node.error.CodedException;
+import io.muster.node.error.ErrorCode;
+import io.muster.node.settings.Settings;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+
+/** Prepares the stop of this machine's node, as a hook of its supervisor. */
+@Command(
+    name = "leave",
+    header = "Prepare a node for the stop of its process, as a hook of systemd or Kubernetes.",
+    description = {
+        "A session node moves its players to the others. A game node waits until its instances end. A master that" +
+            " leads makes another one the leader, and waits until the others can do without it.",
+        "",
+        "The command does not stop the process. It ends after the time of --grace in any case, so that the supervisor" +
+            " can continue."
+    },
+    exitCodeList = {
+        "0:the process can stop without harm",
+        "2:the settings file names no node",
+        "3:no master replies",
+        "4:refused, or the others cannot do without the master",
+        "6:players or instances are left after the time of --grace"
+    },
+    footer = {
+        "  ./muster leave --self --config /etc/muster/session-1.conf --grace 2m"
+    })
+public final class LeaveCommand implements MusterCommand
+{
+    @Spec
+    private CommandSpec spec;
+
+    @Option(names = "--self", required = true, description = "the node of the settings file, on this machine")
+    private boolean isSelf;
+
+    @Option(names = "--config", required = true, paramLabel = "FILE", description = "settings file of the node")
+    private Path config;
+
+    @Option(names = "--grace", paramLabel = "TIME", defaultValue = "1m", converter = DurationConverter.class,
+        description = "time limit (default: ${DEFAULT-VALUE})")
+    private long graceNs;
+
+    @Option(names = "--reason", paramLabel = "TEXT", defaultValue = "its process stops",
+        description = "recorded with the operation, at most 160 bytes")
+    private String reason;
+
+    @Override
+    public Integer call()
+    {
+        if (graceNs < TimeUnit.SECONDS.toNanos(1) || graceNs > OperationRequest.TIMEOUT_MAX.toNanos())
+        {
+            throw new ParameterException(spec.commandLine(), "--grace is from 1s to 168h");
+        }
+        final Settings settings = Settings.of(config, Map.of());
+        final String memberId = settings.text("master.memberId", "", "the member id of a master");
+        final int nodeId = settings.count("node.id", 0, 0, Integer.MAX_VALUE, "the id of a session or game node");
+        if (memberId.isEmpty() && nodeId == 0)
+        {
+            throw new CodedException(
+                ErrorCode.SETTING_MISSING, config + " has neither master.memberId nor node.id, so it names no node");
+        }
+        final PrintWriter out = spec.commandLine().getOut();
+        final LocalCluster cluster = MasterPages.of(config).cluster();
+        final LeavingNode node = new LeavingNode(cluster, Duration.ofNanos(graceNs), reason, (line) ->
+        {
+            out.println(line);
+            out.flush();
+        });
+        if (memberId.isEmpty())
+        {
+            node.drain(nodeId);
+        }
+        else
+        {
+            node.handOver(Integer.parseInt(memberId));
+        }
+        return 0;
+    }
+}

@@ -1,0 +1,26 @@
+package io.muster.console.operate.node;
+
+import io.muster.console.command.DurationConverter;
+import io.muster.console.operate.DrainOptions;
+import picocli.CommandLine.Option;
+
+import java.time.Duration;
+
+/** The option {@code --grace} of the commands that stop nodes. */
+final class GraceOption
+{
+    @Option(names = "--grace", paramLabel = "TIME", defaultValue = "30s", converter = DurationConverter.class,
+        description = "session and game nodes are drained first, for at most this time; then the rest of their" +
+            " players is disconnected, and their instances end (default: ${DEFAULT-VALUE})")
+    private long graceNs;
+
+    Duration grace()
+    {
+        return Duration.ofNanos(graceNs);
+    }
+
+    DrainOptions drain()
+    {
+        return DrainOptions.beforeStop(grace());
+    }
+}

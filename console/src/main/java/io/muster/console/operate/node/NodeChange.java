@@ -1,0 +1,127 @@
+package io.muster.console.operate.node;
+
+import io.muster.codecs.OperationKind;
+import io.muster.console.local.LocalCluster;
+import io.muster.console.local.LocalNode;
+import io.muster.console.local.NodeStatus;
+import io.muster.console.operate.DrainOptions;
+import io.muster.console.operate.Operation;
+import io.muster.console.operate.OperationClient;
+import io.muster.console.operate.OperationProgress;
+import io.muster.node.error.CodedException;
+import io.muster.node.error.ErrorCode;
+
+import java.io.PrintWriter;
+import java.time.Duration;
+import java.util.function.Consumer;
+
+/** Starts, stops or restarts one node at an operator's request. */
+public final class NodeChange
+{
+
+    /** The data are copied at the speed of the network. */
+    private static final Duration COPY_TIMEOUT = Duration.ofHours(1);
+
+    private final HostedNodes control;
+    private final NodeOptions options;
+    private final PrintWriter out;
+    private final LocalNode node;
+
+    /** @throws CodedException NODE_UNKNOWN, NOT_UP or HOST_REFUSED. */
+    public NodeChange(final NodeOptions options, final String name)
+    {
+        this.options = options;
+        out = options.text();
+        control = options.control();
+        node = control.node(name);
+    }
+
+    /** Starts the node. This works without a leader, because the host agent records it too. */
+    void start(final String build)
+    {
+        final NodeOperation start = NodeOperation.start(control, node, build);
+        if (control.startedMs(node) != 0)
+        {
+            out.println(node + " runs already.");
+            return;
+        }
+        if (control.cluster().leader().isEmpty())
+        {
+            new NodeSteps(control, OperationProgress.NONE, NodeOperation.TIMEOUT).restart(node, build);
+        }
+        else
+        {
+            run(start);
+        }
+        out.println(node + " is ready.");
+    }
+
+    /** Stops the node after a drain, even if it is the last one of its kind. */
+    public void stop(final DrainOptions drain)
+    {
+        stop(OperationKind.STOP, drain, null);
+    }
+
+    /**
+     * Stops the node, and starts it again if the kind is RESTART.
+     *
+     * @param drain of a session or game node; null to stop it at once, even if no other one is ready.
+     */
+    void stop(final OperationKind kind, final DrainOptions drain, final String build)
+    {
+        final boolean isRestart = kind == OperationKind.RESTART;
+        final NodeOperation stop = NodeOperation.stop(kind, control, node, drain, build);
+        if (!options.confirm((isRestart ? "Restart " : "Stop ") + node + "? " + consequence()))
+        {
+            out.println("Nothing was changed.");
+            return;
+        }
+        run(stop);
+        out.println(isRestart ? node + " is ready." : node + " has stopped. Next: ./muster start " + node);
+    }
+
+    LocalNode node()
+    {
+        return node;
+    }
+
+    /** Starts a master with an empty directory. @param setAside renames its directory while it is stopped. */
+    void replaceMaster(final Consumer<LocalNode> setAside)
+    {
+        NodeOperation.requireSafe(control, node);
+        run(NodeOperation.of(OperationKind.REPLACE, control, node, (operation, progress) ->
+        {
+            NodeOperation.requireSafe(control, node);
+            final NodeSteps steps = new NodeSteps(control, progress, COPY_TIMEOUT);
+            steps.release(node, operation, null);
+            control.stop(node);
+            setAside.accept(node);
+            steps.restart(node, null);
+            return node + " has a copy of the data";
+        }));
+        out.println(node + " has copied the data of the others and is ready.");
+    }
+
+    private String consequence()
+    {
+        final LocalCluster cluster = control.cluster();
+        final long users = cluster.status(node).map((status) -> status.number(NodeStatus.USERS)).orElse(0L);
+        final long instances = cluster.status(node).map((status) -> status.number(NodeStatus.INSTANCES)).orElse(0L);
+        return switch (node.spec().kind())
+        {
+            case MASTER -> "Until it is back, the loss of another master stops logins and joins.";
+            case SESSION -> "Its " + users + " players connect to other session nodes and keep their seats.";
+            case GAME -> "Its " + instances + " instances end, at the latest after the time of --grace.";
+        };
+    }
+
+    private void run(final NodeOperation change)
+    {
+        final Operation ended = new OperationClient(control.cluster()).run(change.request(), change.steps());
+        options.onEnded(ended);
+        if (!ended.isDone())
+        {
+            throw new CodedException(ErrorCode.ENDED_OTHERWISE, ended + " was cancelled");
+        }
+    }
+}

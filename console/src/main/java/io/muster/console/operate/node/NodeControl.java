@@ -1,0 +1,40 @@
+package io.muster.console.operate.node;
+
+import io.muster.console.local.LocalCluster;
+import io.muster.console.local.LocalNode;
+
+import java.time.Instant;
+
+/** Starts and stops the processes of a cluster. */
+public interface NodeControl
+{
+    /** Returns the cluster with its present processes. */
+    LocalCluster cluster();
+
+    /** Stops a node, and waits until its process has ended. */
+    void stop(LocalNode node);
+
+    /**
+     * Starts a node, after it has stopped if it runs, and waits for the new process. The node starts even if this
+     * process ends meanwhile.
+     *
+     * @param build the name of a build, or null for the same as before.
+     */
+    void restart(LocalNode node, String build);
+
+    /** Checks that a build can be started. @throws io.muster.node.error.CodedException HOST_REFUSED. */
+    void requireBuild(LocalNode node, String build);
+
+    /** Returns the epoch time at which the process of a node has started, or 0 if it does not run. */
+    default long startedMs(final LocalNode node)
+    {
+        return node.process().filter((process) -> node.isAlive()).flatMap((process) -> process.info().startInstant())
+            .map(Instant::toEpochMilli).orElse(0L);
+    }
+
+    /** Returns the name of the build of a node's process. */
+    String build(LocalNode node);
+
+    /** Returns the error for which a node has ended by itself after its last start, or null. */
+    String failure(LocalNode node);
+}

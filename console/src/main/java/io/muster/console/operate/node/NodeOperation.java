@@ -1,0 +1,146 @@
+package io.muster.console.operate.node;
+
+import io.muster.codecs.OperationKind;
+import io.muster.console.local.LocalNode;
+import io.muster.console.local.ProcessKind;
+import io.muster.console.operate.DrainOptions;
+import io.muster.console.operate.Operation;
+import io.muster.console.operate.OperationClient;
+import io.muster.console.operate.OperationClient.OperationSteps;
+import io.muster.console.operate.OperationProgress;
+import io.muster.console.operate.OperationRequest;
+import io.muster.console.operate.OperationTarget;
+import io.muster.node.error.CodedException;
+import io.muster.node.error.ErrorCode;
+
+import java.time.Duration;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+
+/**
+ * An operation on the processes of nodes, for the command line and the admin API. The methods that return one check its
+ * preconditions, and throw a {@link CodedException} with the reason of a refusal.
+ */
+public record NodeOperation(OperationRequest request, OperationSteps steps)
+{
+    /** The time that a node has to become ready. */
+    static final Duration TIMEOUT = Duration.ofMinutes(2);
+    /** The time for which a node must be ready before a roll continues. */
+    static final Duration SETTLE = Duration.ofSeconds(5);
+
+    private static final Duration RESERVE = Duration.ofHours(2);
+
+    /** Returns the start of a node. A running one is not changed. @param build null for the same as before. */
+    public static NodeOperation start(final HostedNodes control, final LocalNode node, final String build)
+    {
+        requireBuild(control, node, build);
+        if (control.startedMs(node) != 0 && build != null && !build.equals(control.build(node)))
+        {
+            throw new CodedException(ErrorCode.OPTION_INVALID, node + " runs already, with the build " +
+                control.build(node) + "; ./muster restart " + node + " --build " + build + " changes it");
+        }
+        return of(OperationKind.START, control, node, (operation, progress) ->
+        {
+            if (control.startedMs(node) != 0)
+            {
+                return node + " runs already";
+            }
+            new NodeSteps(control, progress, TIMEOUT).restart(node, build);
+            return node + " is ready";
+        });
+    }
+
+    /**
+     * Returns the stop of a node, which is started again if the kind is RESTART.
+     *
+     * @param drain of a session or game node; null to stop it at once, even if no other one is ready.
+     */
+    public static NodeOperation stop(final OperationKind kind, final HostedNodes control, final LocalNode node,
+        final DrainOptions drain, final String build)
+    {
+        final boolean isChecked = drain != null || node.spec().kind() == ProcessKind.MASTER;
+        requireBuild(control, node, build);
+        if (isChecked)
+        {
+            requireSafe(control, node);
+        }
+        return of(kind, control, node, (operation, progress) ->
+        {
+            if (isChecked)
+            {
+                requireSafe(control, node, operation);
+            }
+            final NodeSteps steps = new NodeSteps(control, progress, TIMEOUT);
+            if (drain != null)
+            {
+                steps.release(node, operation, drain);
+            }
+            if (kind == OperationKind.RESTART)
+            {
+                steps.restart(node, build);
+                return node + " is ready";
+            }
+            progress.phase("stop " + node);
+            control.stop(node);
+            return node + " has stopped";
+        });
+    }
+
+    /** Returns a drill that kills a node while simulated players play. Its result is their verdict. */
+    public static NodeOperation drill(final HostedNodes control, final LocalNode node)
+    {
+        requireSafe(control, node);
+        return of(OperationKind.DRILL, control, node, new KillDrill(control, node));
+    }
+
+    /** Returns a roll. @param nodes {@code all}, or names and kinds of nodes, separated by commas. */
+    public static NodeOperation roll(
+        final HostedNodes control, final String nodes, final Duration grace, final String build)
+    {
+        return roll(control, RollPlan.of(control, nodes, build, SETTLE, grace), TIMEOUT, (line) -> {});
+    }
+
+    static NodeOperation roll(final HostedNodes control, final RollPlan plan, final Duration timeout,
+        final Consumer<String> out)
+    {
+        final Duration needed = plan.settle().plus(timeout).plus(plan.grace())
+            .multipliedBy(plan.nodes(control.cluster()).size()).plus(RESERVE);
+        final OperationRequest request = control.request(OperationKind.ROLL, OperationTarget.CLUSTER)
+            .withParameters(plan.text())
+            .withTimeout(needed.compareTo(OperationRequest.TIMEOUT_MAX) < 0 ? needed : OperationRequest.TIMEOUT_MAX);
+        return new NodeOperation(request, new Roll(control, plan, timeout, out));
+    }
+
+    static NodeOperation of(
+        final OperationKind kind, final HostedNodes control, final LocalNode node, final OperationSteps steps)
+    {
+        return new NodeOperation(control.request(kind, OperationTarget.of(node)).withTimeout(RESERVE), steps);
+    }
+
+    /** @throws CodedException QUORUM_NEEDED or NODES_NEEDED. */
+    static void requireSafe(final NodeControl control, final LocalNode node)
+    {
+        new NodeSteps(control, OperationProgress.NONE, Duration.ZERO).awaitSafe(node, Set.of());
+    }
+
+    /**
+     * Checks again when the operation has begun. Nodes of earlier operations do not count, although they may still be
+     * ready: otherwise two simultaneous requests could stop the last two nodes.
+     */
+    static void requireSafe(final NodeControl control, final LocalNode node, final Operation operation)
+    {
+        final Set<String> changing = new OperationClient(control.cluster()).findActive().stream()
+            .filter((other) -> other.id() < operation.id()).map((other) -> other.text("target"))
+            .collect(Collectors.toSet());
+        new NodeSteps(control, OperationProgress.NONE, Duration.ZERO).awaitSafe(node, changing);
+    }
+
+    private static void requireBuild(final NodeControl control, final LocalNode node, final String build)
+    {
+        if (build != null)
+        {
+            control.requireBuild(node, build);
+        }
+    }
+}

@@ -1,0 +1,209 @@
+package io.muster.console.operate.node;
+
+import io.muster.codecs.OperationKind;
+import io.muster.console.local.LocalCluster;
+import io.muster.console.local.LocalNode;
+import io.muster.console.local.NodeStatus;
+import io.muster.console.local.ProcessKind;
+import io.muster.console.operate.DrainOptions;
+import io.muster.console.operate.DrainStep;
+import io.muster.console.operate.Operation;
+import io.muster.console.operate.OperationClient;
+import io.muster.console.operate.OperationProgress;
+import io.muster.console.operate.OperationRequest;
+import io.muster.console.operate.OperationTarget;
+import io.muster.node.Await;
+import io.muster.node.error.CodedException;
+import io.muster.node.error.ErrorCode;
+
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Supplier;
+
+/** The steps with which a node stops or restarts without harm to the cluster. Each one reads its conditions again. */
+final class NodeSteps
+{
+    private static final long LEADER_CHANGE_MS = 15_000;
+    private static final long POLL_MS = 100;
+    /** Status pages are updated ten times a second, and not at the same moment. */
+    private static final long CATCH_UP_MS = 300;
+
+    private final NodeControl control;
+    private final OperationProgress progress;
+    private final Duration timeout;
+
+    /** @param timeout of each condition. */
+    NodeSteps(final NodeControl control, final OperationProgress progress, final Duration timeout)
+    {
+        this.control = control;
+        this.progress = progress;
+        this.timeout = timeout;
+    }
+
+    /**
+     * Waits until the others can do without a node.
+     *
+     * @param changing names of nodes that are about to stop.
+     * @throws CodedException QUORUM_NEEDED or NODES_NEEDED.
+     */
+    void awaitSafe(final LocalNode node, final Set<String> changing)
+    {
+        final boolean isMaster = node.spec().kind() == ProcessKind.MASTER;
+        await("wait until " + node + " can stop", isMaster ? ErrorCode.QUORUM_NEEDED : ErrorCode.NODES_NEEDED, () ->
+        {
+            final LocalCluster cluster = control.cluster();
+            final List<LocalNode> others = cluster.nodes(node.spec().kind()).stream()
+                .filter((other) -> !other.name().equals(node.name())).toList();
+            final List<String> problems = others.stream().map((other) -> changing.contains(other.name()) ?
+                "another operation changes " + other : problemOf(cluster, other)).filter(Objects::nonNull).toList();
+            final int needed = isMaster ? cluster.nodes(ProcessKind.MASTER).size() / 2 + 1 : Math.min(1, others.size());
+            return others.size() - problems.size() >= needed ? null :
+                (problems.isEmpty() ? "there are too few other masters" : problems.get(0)) +
+                ", so " + node + " must run";
+        });
+    }
+
+    /**
+     * Returns the reason for which a node cannot take over, or null. A follower with a slow disk or network reports
+     * that it is ready, because it has applied all that it has stored. So it is compared with the leader.
+     */
+    private static String problemOf(final LocalCluster cluster, final LocalNode node)
+    {
+        if (!cluster.probe(node, "/readyz"))
+        {
+            return node + " is not ready";
+        }
+        if (node.spec().kind() != ProcessKind.MASTER)
+        {
+            return null;
+        }
+        final long end = cluster.leader().map((leader) -> positionOf(cluster, leader)).orElse(0L);
+        return Await.within(CATCH_UP_MS, () -> end - positionOf(cluster, node) <= NodeStatus.BEHIND_BYTES_MAX) ? null :
+            String.format(Locale.ROOT, "%s is %,d KiB behind the leader", node, end - positionOf(cluster, node) >> 10);
+    }
+
+    private static long positionOf(final LocalCluster cluster, final LocalNode master)
+    {
+        return cluster.status(master).map((status) -> status.number(NodeStatus.POSITION)).orElse(0L);
+    }
+
+    /**
+     * Prepares the stop of a node: a leader hands over, and another node is drained.
+     *
+     * @param operation of which this is a step.
+     */
+    void release(final LocalNode node, final Operation operation, final DrainOptions drain)
+    {
+        if (node.spec().kind() != ProcessKind.MASTER)
+        {
+            if (!drain.deadline().isZero())
+            {
+                new DrainStep(new OperationClient(control.cluster()), progress)
+                    .run(OperationTarget.of(node), drain, operation.toString(), operation.id());
+            }
+            return;
+        }
+        final LocalCluster cluster = control.cluster();
+        if (cluster.status(node).filter(NodeStatus::isLeader).isPresent())
+        {
+            // The standbys that a roll has restarted already come first.
+            handOver(cluster.nodes(ProcessKind.MASTER).stream().filter((master) -> !master.name().equals(node.name()))
+                .max(Comparator.comparing((LocalNode master) -> problemOf(cluster, master) == null)
+                    .thenComparingLong(this::startedMs)).orElseThrow(), operation);
+        }
+    }
+
+    /** A master whose host agent does not reply can lead too. */
+    private long startedMs(final LocalNode master)
+    {
+        try
+        {
+            return control.startedMs(master);
+        }
+        catch (final CodedException ex)
+        {
+            return 0;
+        }
+    }
+
+    private void handOver(final LocalNode next, final Operation operation)
+    {
+        progress.phase("hand over to " + next);
+        final OperationClient client = new OperationClient(control.cluster());
+        final Operation change = client.begin(OperationRequest
+            .of(OperationKind.PROMOTE, OperationTarget.of(next), operation.toString())
+            .withTimeout(Duration.ofMillis(LEADER_CHANGE_MS)).asPartOf(operation.id()));
+        if (!Await.within(2 * LEADER_CHANGE_MS, () -> hasEnded(client, change.id())) ||
+            !client.find(change.id()).isDone())
+        {
+            throw new CodedException(ErrorCode.ENDED_OTHERWISE, next + " did not become the leader");
+        }
+    }
+
+    /** While the leader changes, no master may reply. */
+    private static boolean hasEnded(final OperationClient client, final long id)
+    {
+        try
+        {
+            return !client.find(id).isActive();
+        }
+        catch (final CodedException ex)
+        {
+            return false;
+        }
+    }
+
+    /** Restarts a node, and waits until it is ready. @throws CodedException NODE_FAILED or NODE_START_TIMEOUT. */
+    void restart(final LocalNode node, final String build)
+    {
+        progress.phase("restart " + node);
+        control.restart(node, build);
+        awaitReady(node);
+    }
+
+    /** Waits until a node is ready. @throws CodedException NODE_FAILED or NODE_START_TIMEOUT. */
+    void awaitReady(final LocalNode node)
+    {
+        await("wait until " + node + " is ready", ErrorCode.NODE_START_TIMEOUT, () ->
+        {
+            final String failure = control.failure(node);
+            if (failure != null)
+            {
+                throw new CodedException(ErrorCode.NODE_FAILED, node + " has stopped again: " + failure);
+            }
+            final LocalCluster cluster = control.cluster();
+            final LocalNode restarted = cluster.node(node.spec().kind(), node.spec().number());
+            return cluster.probe(restarted, "/readyz") && cluster.isHealthy(restarted) ? null : node + " is not ready";
+        });
+    }
+
+    /** Waits until there is no problem. @throws CodedException the given error, or ENDED_OTHERWISE if cancelled. */
+    private void await(final String phase, final ErrorCode error, final Supplier<String> problem)
+    {
+        progress.phase(phase);
+        final String[] last = new String[1];
+        final boolean holds = Await.within(timeout.toMillis(), () ->
+        {
+            last[0] = problem.get();
+            if (last[0] != null && progress.isCancelled())
+            {
+                throw new CodedException(ErrorCode.ENDED_OTHERWISE, "cancelled; " + last[0]);
+            }
+            if (last[0] != null && !timeout.isZero())
+            {
+                progress.phase(phase + ": " + last[0]);
+                Await.delay(POLL_MS);
+            }
+            return last[0] == null;
+        });
+        if (!holds)
+        {
+            throw new CodedException(error,
+                last[0] + (timeout.isZero() ? "" : ", after " + timeout.toSeconds() + " s"));
+        }
+    }
+}

@@ -1,0 +1,51 @@
+package io.muster.console.operate.node;
+
+import io.muster.codecs.OperationKind;
+import io.muster.console.command.MusterCommand;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Stops a node. */
+@Command(
+    name = "stop",
+    header = "Stop a node until `start`.",
+    description = {
+        "A session or game node is drained first, and a leader makes another master the leader. A master is not" +
+            " stopped if the others are no healthy quorum."
+    },
+    exitCodeList = {
+        "0:the node has stopped",
+        "2:there is no such node, or no terminal to ask for a confirmation",
+        "4:refused, nothing was changed",
+        "6:the stop was cancelled"
+    },
+    footer = {
+        "  ./muster stop session-1",
+        "  ./muster stop game-1 --now --yes --reason \"new memory\""
+    })
+public final class StopCommand implements MusterCommand
+{
+    @Mixin
+    private NodeOptions options;
+
+    @Mixin
+    private GraceOption grace;
+
+    @Parameters(paramLabel = "NODE", description = "such as game-1")
+    private String name;
+
+    @Option(names = "--now",
+        description = "without a drain, and also if no other node of its kind is ready; a master does not hand" +
+            " over first")
+    private boolean isNow;
+
+    @Override
+    public Integer call()
+    {
+        new NodeChange(options, name).stop(
+            OperationKind.STOP, isNow ? null : grace.drain(), null);
+        return options.finish();
+    }
+}

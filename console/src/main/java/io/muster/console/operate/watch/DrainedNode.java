@@ -1,0 +1,46 @@
+package io.muster.console.operate.watch;
+
+import io.muster.console.local.LocalCluster;
+import io.muster.console.local.LocalNode;
+import io.muster.console.local.ProcessKind;
+import io.muster.console.remote.AdminClient;
+import io.muster.node.error.ErrorCode;
+
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** The target of a drain. @param name such as {@code session-1} or {@code node-11}. */
+record DrainedNode(String name, long id, boolean isSession)
+{
+    private static final int NODES_MAX = 10_000;
+
+    /** Finds a node that {@code up} has started. @throws io.muster.node.error.CodedException NODE_UNKNOWN. */
+    static DrainedNode find(final LocalCluster cluster, final String name)
+    {
+        return find(name, cluster.nodes().stream().map(LocalNode::spec)
+            .filter((spec) -> spec.kind() != ProcessKind.MASTER)
+            .map((spec) -> new DrainedNode(spec.name(), spec.nodeId(), spec.kind() == ProcessKind.SESSION)).toList());
+    }
+
+    /** Finds a node of a cluster elsewhere by its id. @throws io.muster.node.error.CodedException NODE_UNKNOWN. */
+    static DrainedNode find(final AdminClient api, final String name)
+    {
+        return find(name, api.read("nodes", "", null, NODES_MAX).rows().stream()
+            .map((row) -> new DrainedNode(
+                "node-" + row.path("id"), row.path("id").asLong(), row.path("kind").asText().equals("session")))
+            .toList());
+    }
+
+    private static DrainedNode find(final String name, final List<DrainedNode> nodes)
+    {
+        return nodes.stream().filter((node) -> name.equals(node.name) || name.equals(String.valueOf(node.id)))
+            .findFirst().orElseThrow(() -> ErrorCode.NODE_UNKNOWN.exception("there is no session or game node " +
+                name + "; there are " + nodes.stream().map(DrainedNode::name).collect(Collectors.joining(", "))));
+    }
+
+    @Override
+    public String toString()
+    {
+        return name;
+    }
+}

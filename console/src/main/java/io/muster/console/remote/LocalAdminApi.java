@@ -1,0 +1,122 @@
+package io.muster.console.remote;
+
+import io.muster.console.Muster;
+import io.muster.console.command.MusterCommand;
+import io.muster.console.local.BackgroundCluster;
+import io.muster.console.local.HostsFile;
+import io.muster.console.local.LocalNode;
+import io.muster.console.local.ProcessKind;
+import io.muster.node.error.ErrorCode;
+import io.muster.node.machine.Endpoint;
+import io.muster.node.status.AccessToken;
+import picocli.CommandLine;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/** The admin API of the cluster that {@code up} starts. It listens on loopback, and ends with the cluster. */
+public final class LocalAdminApi
+{
+    /** The nodes use the lower ports of the block. */
+    private static final int PORT_OFFSET = 90;
+    private static final String COMMAND = "admin";
+
+    private LocalAdminApi()
+    {
+    }
+
+    /** Returns the URL of the API. */
+    public static String url(final Path data)
+    {
+        return "http://127.0.0.1:" + port(data);
+    }
+
+    private static int port(final Path data)
+    {
+        return BackgroundCluster.file(data).firstPort() + PORT_OFFSET;
+    }
+
+    /** Returns the file with the token of the user who started the cluster. */
+    public static Path tokenFile(final Path data)
+    {
+        return conf(data).resolve("admin.token");
+    }
+
+    private static Path conf(final Path data)
+    {
+        return data.toAbsolutePath().resolve("conf");
+    }
+
+    static AdminClient client(final Path data)
+    {
+        return new AdminClient(url(data), tokenFile(data), null);
+    }
+
+    /** Writes the settings. Returns the command by the name of its process; empty if this build has no admin API. */
+    public static Map<String, List<String>> command(final Path data)
+    {
+        final CommandLine command = Muster.commandLine(true).getSubcommands().get(COMMAND);
+        if (command == null)
+        {
+            return Map.of();
+        }
+        final List<String> line = Muster.inOwnJvm(((MusterCommand)command.getCommand()).ownJvm().orElse(List.of()));
+        line.addAll(List.of(COMMAND, "--config", conf(data).resolve("admin.conf").toString(),
+            "--while-exists", data.toAbsolutePath().resolve("cluster.json").toString()));
+        try
+        {
+            writeFiles(data);
+        }
+        catch (final IOException ex)
+        {
+            throw ErrorCode.FILE_UNWRITABLE.exception("cannot write " + ex.getMessage(), ex);
+        }
+        return Map.of(COMMAND, line);
+    }
+
+    /** Starts the process without a supervisor, and does not wait until it is ready. */
+    public static void start(final Path data, final List<String> command)
+    {
+        final Path logs = Path.of(BackgroundCluster.file(data).logs());
+        try
+        {
+            new ProcessBuilder(command)
+                .redirectInput(new File("/dev/null"))
+                .redirectErrorStream(true)
+                .redirectOutput(ProcessBuilder.Redirect.appendTo(logs.resolve("admin.log").toFile()))
+                .start();
+        }
+        catch (final IOException ex)
+        {
+            throw ErrorCode.FILE_UNWRITABLE.exception("cannot start the admin API: " + ex.getMessage(), ex);
+        }
+    }
+
+    private static void writeFiles(final Path data) throws IOException
+    {
+        final Path token = tokenFile(data);
+        if (!Files.exists(token))
+        {
+            Files.createFile(token, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+            Files.writeString(token, AccessToken.random().value() + "\n");
+        }
+        final String members = BackgroundCluster.find(data).nodes(ProcessKind.MASTER).stream().map(LocalNode::spec)
+            .map((master) -> master.number() + "=" + Endpoint.of(master.host(), master.firstPort()))
+            .collect(Collectors.joining(","));
+        Files.writeString(conf(data).resolve("admin.conf"),
+            "# admin API. To describe the settings: ./muster admin --config admin.conf --print-settings\n" +
+            "admin.port = " + port(data) + "\n" +
+            "admin.tokenFile = \"" + token + "\"\n" +
+            "admin.tokensFile = \"" + conf(data).resolve("admin.tokens") + "\"\n" +
+            "admin.hostsFile = \"" + HostsFile.in(data) + "\"\n" +
+            "admin.drillsAllowed = true\n" +
+            "master.members = \"" + members + "\"\n" +
+            "node.statusTokenFile = \"" + conf(data).resolve("status.token") + "\"\n");
+    }
+}

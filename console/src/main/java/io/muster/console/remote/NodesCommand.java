@@ -1,0 +1,31 @@
+package io.muster.console.remote;
+
+import io.muster.console.command.MusterCommand;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Spec;
+
+/** Lists the session and game nodes. */
+@Command(
+    name = "nodes",
+    header = "List the session and game nodes.",
+    footer = {
+        "  ./muster nodes",
+        "  ./muster nodes --where 'kind=game up=yes' --order load"
+    })
+public final class NodesCommand implements MusterCommand
+{
+    @Spec
+    private CommandSpec spec;
+
+    @Mixin
+    private ListingOptions listing;
+
+    @Override
+    public Integer call()
+    {
+        listing.print(spec.commandLine().getOut(), "nodes", "nodes", null);
+        return 0;
+    }
+}

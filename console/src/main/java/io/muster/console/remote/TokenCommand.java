@@ -1,0 +1,128 @@
+package io.muster.console.remote;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.muster.console.command.JsonFileOption;
+import io.muster.console.command.MusterCommand;
+import io.muster.console.command.OptionRange;
+import io.muster.console.find.TextTable;
+import io.muster.node.error.ErrorCode;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+import java.io.PrintWriter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+
+/** Manages the tokens of the admin API. */
+@Command(
+    name = "token",
+    header = "List, create and revoke tokens of the admin API.",
+    description = {
+        "A viewer reads the state of the cluster, an operator also changes it, and an admin also manages tokens. The" +
+            " token is printed once, when it is created. A revoked one is refused at once."
+    },
+    footer = {
+        "  ./muster token list",
+        "  ./muster token create ci --role operator > ci.token && chmod 600 ci.token",
+        "  ./muster token revoke 3"
+    })
+public final class TokenCommand implements MusterCommand
+{
+    /** The actions, as written on the command line. */
+    enum Action
+    {
+        list, create, revoke
+    }
+
+    /** The roles, as written on the command line. */
+    enum RoleArgument
+    {
+        viewer, operator, admin
+    }
+
+    @Spec
+    private CommandSpec spec;
+
+    @Mixin
+    private ServerOption server;
+
+    @Parameters(index = "0", paramLabel = "ACTION", description = "${COMPLETION-CANDIDATES}")
+    private Action action;
+
+    @Parameters(index = "1", arity = "0..1", paramLabel = "NAME|ID",
+        description = "name of the new token, or id of the one to revoke")
+    private String subject;
+
+    @Option(names = "--role", paramLabel = "ROLE", defaultValue = "viewer",
+        description = "${COMPLETION-CANDIDATES} (default: ${DEFAULT-VALUE})")
+    private RoleArgument role;
+
+    @Option(names = "--days", paramLabel = "DAYS", defaultValue = "90",
+        description = "days until the token expires")
+    @OptionRange(min = 1, max = 3_650)
+    private int days;
+
+    @Option(names = "--json", description = "print JSON")
+    private boolean isJson;
+
+    @Override
+    public Integer call()
+    {
+        if (subject == null && action != Action.list)
+        {
+            throw new ParameterException(spec.commandLine(), action == Action.create ?
+                "give the new token a name, such as ci" : "give the id of the token; ./muster token list shows it");
+        }
+        final AdminClient client = server.client();
+        final JsonNode reply = switch (action)
+        {
+            case list -> client.get("/v1/tokens");
+            case create -> client.post("/v1/tokens", JsonNodeFactory.instance.objectNode()
+                .put("name", subject).put("role", role.name()).put("expiresDays", days), newKey());
+            case revoke -> client.post("/v1/tokens/" + id() + "/revoke", JsonNodeFactory.instance.objectNode(),
+                newKey());
+        };
+        print(spec.commandLine().getOut(), reply);
+        return 0;
+    }
+
+    private static String newKey()
+    {
+        return UUID.randomUUID().toString();
+    }
+
+    private String id()
+    {
+        if (!subject.matches("[1-9][0-9]{0,8}"))
+        {
+            throw ErrorCode.OPTION_INVALID.exception("'" + subject + "' is not the id of a token");
+        }
+        return subject;
+    }
+
+    private void print(final PrintWriter out, final JsonNode reply)
+    {
+        if (isJson)
+        {
+            out.println(JsonFileOption.pretty(reply));
+        }
+        else if (action == Action.list)
+        {
+            final List<ObjectNode> rows = new ArrayList<>();
+            reply.path("items").forEach((item) -> rows.add((ObjectNode)item));
+            new TextTable(rows).print(out);
+        }
+        else
+        {
+            out.println(action == Action.create ? reply.path("token").asText() : "Token " + subject + " is revoked.");
+        }
+    }
+}

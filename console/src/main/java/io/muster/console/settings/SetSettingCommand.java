@@ -1,0 +1,82 @@
+package io.muster.console.settings;
+
+import io.muster.codecs.OperationKind;
+import io.muster.console.command.JsonFileOption;
+import io.muster.console.command.MusterCommand;
+import io.muster.console.local.LocalCluster;
+import io.muster.console.master.ClusterOption;
+import io.muster.console.operate.Operation;
+import io.muster.console.operate.OperationClient;
+import io.muster.console.remote.ApiOption;
+import io.muster.console.remote.RemoteOperations;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** Changes a setting of the cluster. */
+@Command(
+    name = "set",
+    header = "Change a setting of the cluster.",
+    description = {
+        "All masters use the new value from the same entry of the log on, and no process restarts. The change is" +
+            " recorded: see `muster find operations`. For a setting of one process, the command names the file to edit."
+    },
+    exitCodeList = {
+        "0:the new value is in force",
+        "2:there is no such setting of the cluster, or the value is invalid",
+        "4:refused, nothing was changed",
+        "5:the result is not known yet"
+    },
+    footer = {
+        "  ./muster settings set master.grace 20s",
+        "  ./muster settings set master.usersMax 200000 --reason \"release day\""
+    })
+public final class SetSettingCommand implements MusterCommand
+{
+    @Spec
+    private CommandSpec spec;
+
+    @Mixin
+    private ClusterOption clusterOption;
+
+    @Mixin
+    private ApiOption api;
+
+    @Parameters(index = "0", paramLabel = "NAME", description = "such as master.grace")
+    private String name;
+
+    @Parameters(index = "1", paramLabel = "VALUE", description = "as in a settings file, such as 20s")
+    private String value;
+
+    @Option(names = "--reason", paramLabel = "TEXT", defaultValue = "",
+        description = "recorded with the operation, at most 160 bytes")
+    private String reason;
+
+    @Option(names = "--json", description = "print the operation as JSON")
+    private boolean isJson;
+
+    @Override
+    public Integer call()
+    {
+        if (api.isRemote())
+        {
+            print(api.operations().run(
+                RemoteOperations.request(OperationKind.CHANGE_SETTING, name, reason).put("value", value)), ".");
+            return 0;
+        }
+        final LocalCluster cluster = clusterOption.cluster();
+        final SettingChange change = SettingChange.of(cluster, name, value);
+        print(new OperationClient(cluster).run(change.request(reason), (operation, progress) -> change.apply(cluster)),
+            "; it was " + change.before() + ".");
+        return 0;
+    }
+
+    private void print(final Operation change, final String end)
+    {
+        spec.commandLine().getOut()
+            .println(isJson ? JsonFileOption.pretty(change.row()) : name + " is now " + value + end);
+    }
+}

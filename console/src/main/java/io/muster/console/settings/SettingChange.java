@@ -1,0 +1,61 @@
+package io.muster.console.settings;
+
+import io.muster.codecs.OperationKind;
+import io.muster.codecs.RefusalCode;
+import io.muster.console.local.LocalCluster;
+import io.muster.console.local.ProcessKind;
+import io.muster.console.operate.OperationRequest;
+import io.muster.console.operate.OperationTarget;
+import io.muster.node.error.CodedException;
+import io.muster.node.error.ErrorCode;
+
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+
+/** A change of a setting of the cluster. @param before the present value. */
+public record SettingChange(String name, String before, String value)
+{
+    /** Returns a change of an existing setting. @throws CodedException SETTING_OF_PROCESS or SETTING_UNKNOWN. */
+    public static SettingChange of(final LocalCluster cluster, final String name, final String value)
+    {
+        return new SettingChange(name, KnownSettings.read(cluster).requireOfCluster(name).text("value"), value);
+    }
+
+    /** Returns the request for the operation. */
+    public OperationRequest request(final String reason)
+    {
+        return OperationRequest.of(OperationKind.CHANGE_SETTING, OperationTarget.CLUSTER, reason)
+            .withParameters(name + "=" + value);
+    }
+
+    /**
+     * Carries out the operation.
+     *
+     * @return its result, a short text.
+     * @throws CodedException RESULT_UNKNOWN, VALUE_REFUSED, CHANGE_REFUSED.
+     */
+    public String apply(final LocalCluster cluster)
+    {
+        final String path = "/settings/change?" + encode(name) + "=" + encode(value);
+        final String reply = cluster.nodes(ProcessKind.MASTER).stream()
+            .flatMap((master) -> cluster.command(master, path).stream()).findFirst().orElseThrow(() ->
+                new CodedException(ErrorCode.RESULT_UNKNOWN,
+                    "no master has confirmed the change; repeat it, which is harmless"));
+        if (reply.startsWith("M0"))
+        {
+            throw new CodedException(ErrorCode.VALUE_REFUSED, reply.substring(reply.indexOf(' ') + 1));
+        }
+        if (!reply.equals(RefusalCode.NONE.name()))
+        {
+            throw new CodedException(ErrorCode.CHANGE_REFUSED, reply.equals(RefusalCode.SETTINGS_STALE.name()) ?
+                "another change was applied at the same time; repeat yours" :
+                name + " = " + value + " contradicts another setting");
+        }
+        return before + " -> " + value;
+    }
+
+    private static String encode(final String text)
+    {
+        return URLEncoder.encode(text, StandardCharsets.UTF_8);
+    }
+}

@@ -1,0 +1,129 @@
+package io.muster.console.upgrade;
+
+import io.muster.codecs.OperationKind;
+import io.muster.codecs.RefusalCode;
+import io.muster.console.local.LocalCluster;
+import io.muster.console.local.ProcessKind;
+import io.muster.console.operate.OperationClient;
+import io.muster.console.operate.OperationRequest;
+import io.muster.console.operate.OperationTarget;
+import io.muster.console.upgrade.ProcessVersions.ProcessVersion;
+import io.muster.node.error.CodedException;
+import io.muster.node.error.ErrorCode;
+
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+
+/** Raises the feature level of a cluster to that of a version, after it has checked that all processes run it. */
+public final class UpgradeFinalizer
+{
+    private static final long BACKUP_AGE_MS_MAX = TimeUnit.DAYS.toMillis(1);
+
+    private final LocalCluster cluster;
+    private final String version;
+    private final ProcessVersions versions;
+
+    /**
+     * Reads the versions of all processes.
+     *
+     * @param version that all processes run; {@code 0.2} stands for {@code 0.2.0}.
+     */
+    public UpgradeFinalizer(final LocalCluster cluster, final String version)
+    {
+        this.cluster = cluster;
+        this.version = version;
+        versions = ProcessVersions.read(cluster);
+    }
+
+    /**
+     * True if the cluster has a lower feature level than the version.
+     *
+     * @throws CodedException MASTER_DOWN, BUILDS_DIFFER or NOT_UPGRADED with the names of the processes.
+     */
+    public boolean isNeeded()
+    {
+        for (final ProcessVersion master : versions.masters())
+        {
+            if (master.isUnknown())
+            {
+                throw new CodedException(ErrorCode.MASTER_DOWN,
+                    master.name() + " does not reply, so its version is not known");
+            }
+            if (!isOfVersion(master))
+            {
+                throw new CodedException(ErrorCode.BUILDS_DIFFER, master.name() + " runs " + master.version() +
+                    ", not " + version);
+            }
+        }
+        final List<ProcessVersion> old = versions.below(versions.levelMax());
+        if (!old.isEmpty())
+        {
+            throw notUpgraded(old.stream().map((it) -> it.name() + " runs " + it.version())
+                .collect(Collectors.joining(", ")));
+        }
+        return versions.levelMax() > versions.levelInForce();
+    }
+
+    /** Checks that there is a way back. @throws CodedException BACKUP_NEEDED. */
+    public void requireBackup()
+    {
+        final long earliestMs = Math.max(last("kind=roll", "endedMs"), System.currentTimeMillis() - BACKUP_AGE_MS_MAX);
+        if (last("kind=backup state=done", "beganMs") < earliestMs)
+        {
+            throw new CodedException(
+                ErrorCode.BACKUP_NEEDED, "the newest backup must be from the last 24 hours, and after the last roll");
+        }
+    }
+
+    private long last(final String where, final String column)
+    {
+        return new OperationClient(cluster).find(where, 1).stream().mapToLong((it) -> it.number(column)).sum();
+    }
+
+    /** Returns the feature level that the cluster had when this object was created. */
+    public int levelInForce()
+    {
+        return versions.levelInForce();
+    }
+
+    private boolean isOfVersion(final ProcessVersion master)
+    {
+        return master.version().equals(version) || master.version().startsWith(version + ".") ||
+            master.version().startsWith(version + "-");
+    }
+
+    private CodedException notUpgraded(final String processes)
+    {
+        return new CodedException(ErrorCode.NOT_UPGRADED, processes + "; upgrade to " + version + " first");
+    }
+
+    /**
+     * Raises the feature level, which cannot be undone.
+     *
+     * @param reason of the operator, recorded with the operation.
+     * @return the new feature level.
+     * @throws CodedException OPERATION_RUNNING, NOBODY_LEADS, NOT_UPGRADED or RESULT_UNKNOWN.
+     */
+    public int run(final String reason)
+    {
+        new OperationClient(cluster).run(
+            OperationRequest.of(OperationKind.FINALIZE, OperationTarget.CLUSTER, reason).withParameters(version),
+            (operation, progress) -> raise());
+        return versions.levelMax();
+    }
+
+    private String raise()
+    {
+        final String code = cluster.nodes(ProcessKind.MASTER).stream()
+            .flatMap((master) ->
+                cluster.command(master, "/settings/feature-level?level=" + versions.levelMax()).stream())
+            .findFirst().orElseThrow(() -> new CodedException(ErrorCode.RESULT_UNKNOWN,
+                "no master has confirmed the change; repeat it, which is harmless"));
+        if (!code.equals(RefusalCode.NONE.name()))
+        {
+            throw notUpgraded("a node of an earlier version has just registered");
+        }
+        return "feature level " + versions.levelMax();
+    }
+}

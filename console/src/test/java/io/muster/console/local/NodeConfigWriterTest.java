@@ -1,0 +1,88 @@
+package io.muster.console.local;
+
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.HashSet;
+import java.util.Set;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+class NodeConfigWriterTest
+{
+    @TempDir
+    private Path folder;
+    private ClusterPlan plan;
+
+    @BeforeEach
+    void plan()
+    {
+        plan = new ClusterPlan(folder.resolve("a \"b\""), folder.resolve("logs"), PortBlock.at(20_000));
+    }
+
+    @Test
+    void shouldAssignUniqueIdsAndPortsToNodes()
+    {
+        final Set<Integer> ports = new HashSet<>();
+        final Set<Integer> ids = new HashSet<>();
+        for (final NodeSpec spec : plan.nodes())
+        {
+            assertTrue(ports.add(spec.firstPort()), spec.name());
+            assertTrue(spec.kind() == ProcessKind.MASTER || ids.add(spec.nodeId()), spec.name());
+        }
+        assertEquals(7, ports.size());
+    }
+
+    @Test
+    void shouldRetainTheSecretAndMakeItReadableForItsOwnerOnly() throws Exception
+    {
+        new NodeConfigWriter(plan).write();
+        final String secret = Files.readString(plan.keyFile());
+        new NodeConfigWriter(plan).write();
+
+        assertEquals("rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(plan.keyFile())));
+        assertEquals(secret, Files.readString(plan.keyFile()));
+        assertEquals(65, secret.length());
+    }
+
+    @Test
+    void shouldGiveAllNodesTheKeyOfTheCluster() throws Exception
+    {
+        new NodeConfigWriter(plan).write();
+
+        assertEquals("rw-------",
+            PosixFilePermissions.toString(Files.getPosixFilePermissions(plan.clusterKeyFile())));
+        for (final NodeSpec spec : plan.nodes())
+        {
+            assertTrue(Files.readString(spec.config()).contains("node.clusterKeyFile = "), spec.name());
+        }
+    }
+
+    @Test
+    void shouldGenerateADifferentSecretForEachCluster() throws Exception
+    {
+        final ClusterPlan other = new ClusterPlan(folder.resolve("c"), folder.resolve("logs"), PortBlock.at(20_100));
+        new NodeConfigWriter(plan).write();
+        new NodeConfigWriter(other).write();
+
+        assertNotEquals(Files.readString(plan.keyFile()), Files.readString(other.keyFile()));
+    }
+
+    @Test
+    void shouldWriteSettingsOnlyForTheirKindOfNode() throws Exception
+    {
+        new NodeConfigWriter(plan.with(ProcessKind.GAME, "game.workers", "2")).write();
+
+        for (final NodeSpec spec : plan.nodes())
+        {
+            assertEquals(spec.kind() == ProcessKind.GAME, Files.readString(
+                spec.config()).contains("game.workers = 2\n"));
+        }
+    }
+}

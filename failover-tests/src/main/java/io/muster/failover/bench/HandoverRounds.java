@@ -1,0 +1,109 @@
+package io.muster.failover.bench;
+
+import io.muster.console.command.ProgressLine;
+import io.muster.failover.bench.cluster.BenchmarkCluster;
+import io.muster.failover.bench.cluster.RoundTimes;
+import io.muster.node.Await;
+import io.muster.node.error.ErrorCode;
+
+import java.util.Locale;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+
+/** Measures rounds: makes another member the leader, and waits until it replies. */
+final class HandoverRounds
+{
+    private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(60);
+    private static final long POLL_INTERVAL_MS = 5;
+    /** A gap that begins after the new leader's first reply counts for up to this time. */
+    private static final long SETTLE_MS = 500;
+    private static final int MEMBERS = 3;
+
+    final RoundTimes control = new RoundTimes();
+    final RoundTimes play = new RoundTimes();
+    private final BenchmarkCluster cluster;
+    private final ProgressLine progress;
+    private int onTarget;
+    private int round;
+    private int roundsMax;
+
+    HandoverRounds(final BenchmarkCluster cluster, final ProgressLine progress)
+    {
+        this.cluster = cluster;
+        this.progress = progress;
+    }
+
+    void run(final int rounds)
+    {
+        roundsMax = rounds;
+        for (round = 1; round <= rounds; round++)
+        {
+            await("the cluster and its load were not ready", () -> cluster.load().isReady() && isWhole());
+            settle();
+            changeLeader();
+        }
+    }
+
+    /** Returns the number of rounds after which the requested member led. */
+    int onTarget()
+    {
+        return onTarget;
+    }
+
+    private void changeLeader()
+    {
+        final int old = cluster.leaderId();
+        final int target = (old + 1 + round % (MEMBERS - 1)) % MEMBERS;
+        final long term = cluster.term();
+        final long beginNs = System.nanoTime();
+        cluster.handOver(target);
+        await("no member led in a new term", () -> cluster.term() > term);
+        final int leader = cluster.leaderId();
+        final long replies = cluster.load().replies();
+        await("the new leader did not reply", () -> cluster.load().replies() > replies);
+        settle();
+        final long endNs = System.nanoTime();
+        onTarget += leader == target ? 1 : 0;
+        control.add(cluster.load().replyGaps().longestNs(beginNs, endNs));
+        if (cluster.playGaps() != null)
+        {
+            play.add(cluster.playGaps().longestNs(beginNs, endNs));
+        }
+    }
+
+    private boolean isWhole()
+    {
+        boolean isWhole = cluster.leaderId() >= 0;
+        for (int id = 0; isWhole && id < MEMBERS; id++)
+        {
+            isWhole = cluster.isHealthy(id);
+        }
+        return isWhole;
+    }
+
+    private void settle()
+    {
+        Await.delay(SETTLE_MS);
+    }
+
+    private String line()
+    {
+        return String.format(Locale.ROOT, "%-6s round %3d of %d   control gap p50 %5.0f ms, max %5.0f ms",
+            cluster.name(), round, roundsMax, control.p50(), control.max());
+    }
+
+    private void await(final String sentence, final BooleanSupplier condition)
+    {
+        final long deadlineNs = System.nanoTime() + PATIENCE_NS;
+        while (!condition.getAsBoolean())
+        {
+            cluster.load().throwIfFailed();
+            progress.update(this::line);
+            if (System.nanoTime() - deadlineNs >= 0)
+            {
+                throw ErrorCode.CLUSTER_INCOMPLETE.exception(cluster.name() + ": " + sentence + " within a minute");
+            }
+            Await.delay(POLL_INTERVAL_MS);
+        }
+    }
+}

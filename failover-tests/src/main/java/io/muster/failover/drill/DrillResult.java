@@ -1,0 +1,55 @@
+package io.muster.failover.drill;
+
+import io.muster.client.simulation.PlayerSimulationResult;
+
+/**
+ * The result of one fault. The names are the keys of the JSON report.
+ *
+ * @param fault           its name.
+ * @param injected        number of injections that had an effect.
+ * @param controlGapP50Ms median, over the injections, of the longest wait for a control reply around each.
+ * @param controlGapMaxMs the longest of these waits.
+ * @param playGapMaxMs    longest time that an attached player of a running arena received no output.
+ * @param acknowledged    commands that were acknowledged to players.
+ * @param lost            acknowledged commands without effect, and acknowledged inputs that the game does not have.
+ * @param duplicated      events received twice, and inputs that the game has more often than they were sent.
+ * @param slowdown        round trips before and during a fault that players must not notice.
+ * @param verdict         {@code ok}, or sentences that describe what is wrong.
+ */
+record DrillResult(
+    String fault,
+    int injected,
+    long controlGapP50Ms,
+    long controlGapMaxMs,
+    long playGapMaxMs,
+    long acknowledged,
+    long lost,
+    long duplicated,
+    Slowdown slowdown,
+    String verdict)
+{
+    private static final String IMPOSSIBLE = "impossible: ";
+
+    /** The result of a fault that this machine cannot inject. */
+    static DrillResult impossible(final String fault, final String why)
+    {
+        return new DrillResult(fault, 0, 0, 0, 0, 0, 0, 0, Slowdown.NOT_MEASURED, IMPOSSIBLE + why);
+    }
+
+    /** The result of a fault that could not be injected, since the cluster did not start. */
+    static DrillResult voided(final String fault, final String why)
+    {
+        return new DrillResult(fault, 0, 0, 0, 0, 0, 0, 0, Slowdown.NOT_MEASURED,
+            "void: " + why.lines().findFirst().orElse(""));
+    }
+
+    boolean isOk()
+    {
+        return PlayerSimulationResult.OK.equals(verdict);
+    }
+
+    boolean isImpossible()
+    {
+        return verdict.startsWith(IMPOSSIBLE);
+    }
+}

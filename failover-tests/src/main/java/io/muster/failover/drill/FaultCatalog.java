@@ -1,0 +1,115 @@
+package io.muster.failover.drill;
+
+import io.muster.console.local.ProcessKind;
+import io.muster.failover.fault.Fault;
+import io.muster.failover.fault.disk.ClockJump;
+import io.muster.failover.fault.disk.Corruption;
+import io.muster.failover.fault.disk.Corruption.CorruptionKind;
+import io.muster.failover.fault.disk.EmptyDisk;
+import io.muster.failover.fault.disk.FailingDisk;
+import io.muster.failover.fault.disk.FullDisk;
+import io.muster.failover.fault.disk.PowerCut;
+import io.muster.failover.fault.edge.ChangedAddress;
+import io.muster.failover.fault.edge.Ipv6Network;
+import io.muster.failover.fault.edge.ProxyRestart;
+import io.muster.failover.fault.edge.SmallPackets;
+import io.muster.failover.fault.edge.SmallSharedMemory;
+import io.muster.failover.fault.edge.SuspendedMachine;
+import io.muster.failover.fault.hostile.Churn;
+import io.muster.failover.fault.hostile.FrameFloods;
+import io.muster.failover.fault.hostile.Ghosts;
+import io.muster.failover.fault.hostile.SlowReaders;
+import io.muster.failover.fault.network.DegradedNetwork;
+import io.muster.failover.fault.network.NetworkPartition;
+import io.muster.failover.fault.network.StaggeredIsolation;
+import io.muster.failover.fault.network.StaleTerm;
+import io.muster.failover.fault.peer.HostilePeers;
+import io.muster.failover.fault.process.BackupUnderLoad;
+import io.muster.failover.fault.process.ChangeLeader;
+import io.muster.failover.fault.process.DrainNode;
+import io.muster.failover.fault.process.KillDuringSnapshot;
+import io.muster.failover.fault.process.KillMasters;
+import io.muster.failover.fault.process.KillNode;
+import io.muster.failover.fault.process.KillPromotedMaster;
+import io.muster.failover.fault.process.PauseLeader;
+import io.muster.failover.fault.process.PauseNode;
+import io.muster.failover.fault.process.RestoreMasters;
+import io.muster.failover.fault.process.RollNodes;
+import io.muster.failover.fault.process.RollingRestart;
+
+import java.util.List;
+import java.util.Optional;
+
+/** Lists all faults, in the order in which a drill injects them. */
+final class FaultCatalog
+{
+    static final List<Fault> ALL = List.of(
+        KillMasters.leader(),
+        KillMasters.follower(),
+        KillMasters.majority(),
+        KillMasters.all(),
+        new KillDuringSnapshot(),
+        new PauseLeader(),
+        new KillNode(ProcessKind.SESSION),
+        new KillNode(ProcessKind.GAME),
+        new PauseNode(ProcessKind.SESSION),
+        new PauseNode(ProcessKind.GAME),
+        new RollingRestart(),
+        new BackupUnderLoad(),
+        new RestoreMasters(),
+        ChangeLeader.promotion(),
+        ChangeLeader.demotion(),
+        new KillPromotedMaster(),
+        new DrainNode(ProcessKind.SESSION),
+        new DrainNode(ProcessKind.GAME),
+        RollNodes.uninterrupted(),
+        RollNodes.withLostConsole(),
+        NetworkPartition.leader(),
+        NetworkPartition.leaderWithoutOutgoing(),
+        NetworkPartition.leaderWithoutIncoming(),
+        NetworkPartition.follower(),
+        NetworkPartition.masters(),
+        NetworkPartition.sessions(),
+        new StaggeredIsolation(),
+        new DegradedNetwork(),
+        new StaleTerm(),
+        PowerCut.leader(),
+        PowerCut.all(),
+        FullDisk.leader(),
+        FullDisk.follower(),
+        new FailingDisk(true, true),
+        new FailingDisk(false, true),
+        new FailingDisk(true, false),
+        new FailingDisk(false, false),
+        new ClockJump(),
+        new EmptyDisk(false),
+        new EmptyDisk(true),
+        new Corruption(CorruptionKind.LOG_FLIP),
+        new Corruption(CorruptionKind.LOG_TRUNCATED),
+        new Corruption(CorruptionKind.SNAPSHOT_FLIP),
+        new Corruption(CorruptionKind.CATALOG_FLIP),
+        new Corruption(CorruptionKind.CATALOG_TRUNCATED),
+        new Corruption(CorruptionKind.RECORDING_LOG_FLIP),
+        new Corruption(CorruptionKind.RECORDING_LOG_TRUNCATED),
+        new Corruption(CorruptionKind.VOTES_FLIP),
+        new ProxyRestart(),
+        new SmallSharedMemory(),
+        new SmallPackets(),
+        new Ipv6Network(),
+        new ChangedAddress(),
+        new SuspendedMachine(),
+        new SlowReaders(),
+        new Ghosts(),
+        new FrameFloods(),
+        new Churn(),
+        new HostilePeers());
+
+    private FaultCatalog()
+    {
+    }
+
+    static Optional<Fault> named(final String name)
+    {
+        return ALL.stream().filter((fault) -> fault.name().equals(name)).findFirst();
+    }
+}

@@ -1,0 +1,83 @@
+package io.muster.failover.fault.environment;
+
+import io.muster.console.local.LocalNode;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/**
+ * Finds lines in the logs of the nodes that the injected fault does not explain. Each fault declares the lines that it
+ * causes; those about the loss of a leader are expected in every run.
+ */
+public final class ErrorLogCheck
+{
+    private static final int EXAMPLES_MAX = 2;
+    private static final int SHOWN_MAX = 240;
+    private static final List<String> ALWAYS_EXPECTED = List.of(
+        "ready .*",
+        // Belongs to the line with an error code before it, which is checked.
+        "hint: .*",
+        "WARNING: existing errors saved to: .*",
+        ".*io.netty.util.internal.MacAddressUtil .*",
+        "WARNING: Failed to find a usable hardware address .*",
+        // A replica repairs this by itself after any crash.
+        "muster: M0144 .*",
+        // An election interrupted a replica that was copying the log from this one.
+        "muster: (survived|\\d+ x) io\\.aeron\\.archive\\.client\\.ArchiveException: ERROR - " +
+            "no connection established for replayChannel=.*",
+        "muster: (survived|\\d+ x) io\\.aeron\\.archive\\.client\\.ArchiveEvent: ERROR - " +
+            "response publication is closed: .*",
+        // Aeron recovers from these by itself: elections, and operations that an election interrupts.
+        "muster: (survived|\\d+ x) io\\.aeron\\.\\S+: WARN - .*");
+
+    private final List<Pattern> expected = new ArrayList<>();
+
+    /** @param patterns of whole lines that the fault is expected to cause. */
+    public ErrorLogCheck(final List<String> patterns)
+    {
+        ALWAYS_EXPECTED.forEach((pattern) -> expected.add(Pattern.compile(pattern)));
+        patterns.forEach((pattern) -> expected.add(Pattern.compile(pattern)));
+    }
+
+    /** Returns the unexpected lines in the logs of some nodes, or empty. */
+    public Optional<String> violation(final List<LocalNode> nodes)
+    {
+        final List<String> unexpected = new ArrayList<>();
+        for (final LocalNode node : nodes)
+        {
+            read(node).lines().filter(this::isUnexpected).map((line) -> node + " logged: " + line)
+                .forEach(unexpected::add);
+        }
+        return unexpected.isEmpty() ? Optional.empty() : Optional.of(unexpected.size() + " unexpected log lines: " +
+            String.join("; ", unexpected.stream().limit(EXAMPLES_MAX).map(ErrorLogCheck::shorten).toList()));
+    }
+
+    private boolean isUnexpected(final String line)
+    {
+        return !line.isBlank() && expected.stream().noneMatch((pattern) -> pattern.matcher(line).matches());
+    }
+
+    private static String shorten(final String line)
+    {
+        return line.length() > SHOWN_MAX ? line.substring(0, SHOWN_MAX) + " ..." : line;
+    }
+
+    /** Returns everything that the processes of a node have logged. */
+    static String read(final LocalNode node)
+    {
+        try
+        {
+            return new String(Files.readAllBytes(node.spec().log()), StandardCharsets.UTF_8);
+        }
+        catch (final IOException ex)
+        {
+            throw new UncheckedIOException(ex);
+        }
+    }
+}

@@ -1,0 +1,55 @@
+package io.muster.failover.fault.process;
+
+import io.muster.console.local.ClusterPlan;
+import io.muster.console.local.LocalNode;
+import io.muster.console.local.ProcessKind;
+import io.muster.failover.fault.Fault;
+import io.muster.failover.fault.IneffectiveFaultException;
+import io.muster.failover.fault.environment.FaultyCluster;
+import io.muster.node.Await;
+
+import java.util.List;
+
+/** Kills the leader while it writes a snapshot, and restarts it. It then uses the snapshot before. */
+public final class KillDuringSnapshot implements Fault
+{
+    private static final String UNFINISHED = "snapshot_unfinished";
+    private static final long SNAPSHOT_MS = 30_000;
+
+    @Override
+    public String name()
+    {
+        return "snapshot-kill";
+    }
+
+    @Override
+    public String description()
+    {
+        return "SIGKILL of the leader while it writes a snapshot";
+    }
+
+    @Override
+    public void prepare(final ClusterPlan plan)
+    {
+        plan.with(ProcessKind.MASTER, "master.snapshotInterval", "2s");
+    }
+
+    /** The process may be killed in the middle of a write to the snapshot. */
+    @Override
+    public List<String> expectedLogLines()
+    {
+        return List.of("muster: M0134 .*");
+    }
+
+    @Override
+    public String inject(final FaultyCluster cluster)
+    {
+        final LocalNode leader = cluster.awaitLeader();
+        IneffectiveFaultException.unless(
+            Await.within(SNAPSHOT_MS, () -> cluster.counter(leader, UNFINISHED) == 1), leader + " takes no snapshot");
+        cluster.kill(leader);
+        cluster.awaitLeaderOtherThan(leader);
+        cluster.restart(leader);
+        return leader + " killed while it wrote a snapshot";
+    }
+}

@@ -1,0 +1,54 @@
+package io.muster.failover.simulation.fault;
+
+import io.muster.codecs.MessageHeaderEncoder;
+import io.muster.codecs.RaiseFeatureLevelEncoder;
+import io.muster.failover.simulation.log.SimulatedCluster;
+import io.muster.failover.simulation.node.SimulatedNode;
+import io.muster.failover.simulation.runtime.SimulationScheduler;
+import io.muster.master.engine.settings.FeatureLevel;
+import org.agrona.concurrent.UnsafeBuffer;
+
+import java.util.List;
+
+/**
+ * Upgrades the nodes one after the other, while an operator tries again and again to finalize the upgrade. At the end
+ * one node returns to its earlier build.
+ */
+public record UpgradeScenario(SimulationScheduler schedule, SimulatedCluster cluster, List<SimulatedNode> nodes)
+{
+    private static final int SEEDS_ONE_IN = 8;
+    private static final int ATTEMPTS = 40;
+
+    /** True if the simulation of a seed has an upgrade. Snapshots of an older build have no feature level. */
+    public boolean isFor(final long seed)
+    {
+        return Math.floorMod(seed, SEEDS_ONE_IN) == SEEDS_ONE_IN - 1 && !cluster.settings().isOlderBuild();
+    }
+
+    /** Schedules all steps within a time. */
+    public void start(final long durationNs)
+    {
+        for (int i = 0; i < nodes.size(); i++)
+        {
+            final SimulatedNode node = nodes.get(i);
+            schedule.schedule(durationNs / 2 * (i + 1) / nodes.size(), () -> node.install(SimulatedCluster.NEXT_LEVEL));
+        }
+        for (int i = 1; i < ATTEMPTS; i++)
+        {
+            schedule.schedule(durationNs * i / ATTEMPTS, this::raiseLevel);
+        }
+        schedule.schedule(durationNs / 4 * 3, () -> nodes.get(0).install(FeatureLevel.NEWEST));
+    }
+
+    private void raiseLevel()
+    {
+        if (cluster.leader() != null)
+        {
+            final UnsafeBuffer command = new UnsafeBuffer(
+                new byte[MessageHeaderEncoder.ENCODED_LENGTH + RaiseFeatureLevelEncoder.BLOCK_LENGTH]);
+            new RaiseFeatureLevelEncoder().wrapAndApplyHeader(command, 0, new MessageHeaderEncoder())
+                .featureLevel(SimulatedCluster.NEXT_LEVEL);
+            cluster.leader().onIngress(command);
+        }
+    }
+}

@@ -1,0 +1,47 @@
+package io.muster.failover.simulation.invariant;
+
+import io.muster.failover.simulation.log.LogEntry;
+import io.muster.failover.simulation.log.SimulatedReplica;
+import io.muster.failover.simulation.scan.EngineScan;
+import io.muster.failover.simulation.scan.EngineScan.InstanceRow;
+import io.muster.failover.simulation.scan.EngineScan.UserRow;
+
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+
+/** No two users have the same seat, and an instance has as many taken seats as users. */
+final class OneUserPerSeat implements Invariant
+{
+    private static final int SEATS_MAX = 200;
+
+    @Override
+    public void onFullCheck(final SimulatedReplica replica, final LogEntry entry)
+    {
+        final EngineScan scan = new EngineScan(replica.engine());
+        final Set<Long> taken = new HashSet<>();
+        final Map<Long, Integer> usersIn = new HashMap<>();
+        for (final UserRow user : scan.users())
+        {
+            if (user.instanceId() != 0)
+            {
+                usersIn.merge(user.instanceId(), 1, Integer::sum);
+                if (!taken.add(user.instanceId() * SEATS_MAX + user.seat()))
+                {
+                    throw violation("after %s user %d and another one have seat %d of instance %d",
+                        entry, user.id(), user.seat(), user.instanceId());
+                }
+            }
+        }
+        for (final InstanceRow instance : scan.instances())
+        {
+            final int users = usersIn.getOrDefault(instance.id(), 0);
+            if (users != instance.seatsTaken() || users > instance.seatsMax() || users == 0)
+            {
+                throw violation("after %s instance %d has %d of %d seats taken, and %d users",
+                    entry, instance.id(), instance.seatsTaken(), instance.seatsMax(), users);
+            }
+        }
+    }
+}

@@ -1,0 +1,244 @@
+package io.muster.failover.simulation.model;
+
+import io.muster.codecs.MessageHeaderDecoder;
+import io.muster.codecs.RaiseFeatureLevelDecoder;
+import io.muster.codecs.RefusalCode;
+import io.muster.codecs.RevokeKeysDecoder;
+import io.muster.codecs.frame.FrameSchema;
+import io.muster.failover.simulation.log.LogEntry;
+import io.muster.master.engine.command.ApplyResult;
+import io.muster.master.engine.settings.EngineSettings;
+import io.muster.master.engine.settings.FeatureLevel;
+import org.agrona.DirectBuffer;
+
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
+/** The state that the master should have, and the events that it should have sent, at a position of the log. */
+public final class MasterModel
+{
+    final EngineSettings settings;
+    /** In the order of their first registration, which is that of their slots. */
+    final Map<Integer, ModelNode> nodes = new LinkedHashMap<>();
+    final Map<Long, ModelUser> users = new TreeMap<>();
+    final Map<String, ModelUser> usersByName = new TreeMap<>();
+    final Set<ModelUser> detached = new LinkedHashSet<>();
+    final Map<Long, ModelInstance> instances = new TreeMap<>();
+    final Set<ModelUser> touched = new LinkedHashSet<>();
+    final Map<Long, Map<Long, ModelUser.UserFacts>> facts = new TreeMap<>();
+    final ModelEventSender events;
+    final ModelOperations operations;
+    long nextUserId = 1;
+    long nextInstanceId = 1;
+    int featureLevel = FeatureLevel.FIRST;
+    long nowMs;
+    /** The wall clock of the leader. */
+    long timestampMs;
+    long commands;
+    int overflows;
+    private final ModelBatches batches;
+    private final ModelDeadlines deadlines;
+    private long position;
+
+    public MasterModel(final EngineSettings settings)
+    {
+        this.settings = settings;
+        events = new ModelEventSender(settings.outboxBytesMax());
+        final ModelUsers modelUsers = new ModelUsers(this);
+        operations = new ModelOperations(this, modelUsers);
+        final ModelNodes modelNodes = new ModelNodes(this, modelUsers, operations.drains());
+        batches = new ModelBatches(this, modelNodes, modelUsers);
+        deadlines = new ModelDeadlines(this, modelNodes, modelUsers);
+    }
+
+    /** Applies an entry. @return the expected outcome of a batch, or null. */
+    public ApplyResult apply(final LogEntry entry)
+    {
+        ApplyResult outcome = null;
+        commands = 0;
+        overflows = 0;
+        switch (entry.kind())
+        {
+            case BATCH -> outcome = applyBatch(entry);
+            case TICK ->
+            {
+                enter(entry);
+                deadlines.enforce();
+            }
+            default ->
+            {
+            }
+        }
+        recordFacts(entry.position());
+        return outcome;
+    }
+
+    private ApplyResult applyBatch(final LogEntry entry)
+    {
+        final DirectBuffer payload = entry.payload();
+        if (FrameSchema.templateId(payload, 0) == RevokeKeysDecoder.TEMPLATE_ID)
+        {
+            return revokeKeys(entry, payload.getLong(MessageHeaderDecoder.ENCODED_LENGTH));
+        }
+        if (FrameSchema.templateId(payload, 0) == RaiseFeatureLevelDecoder.TEMPLATE_ID)
+        {
+            return raise(entry, payload.getShort(MessageHeaderDecoder.ENCODED_LENGTH));
+        }
+        if (ModelOperations.isOne(payload))
+        {
+            enter(entry);
+            operations.apply(payload, timestampMs);
+            batches.finishEntry();
+            return ApplyResult.APPLIED;
+        }
+        final RefusalCode refusal = batches.refusalOf(payload);
+        if (refusal != RefusalCode.NONE)
+        {
+            return ApplyResult.valueOf(refusal.name());
+        }
+        enter(entry);
+        return batches.apply(payload);
+    }
+
+    private ApplyResult raise(final LogEntry entry, final int level)
+    {
+        if (level > lowestNodeLevel())
+        {
+            return ApplyResult.BUILD_TOO_OLD;
+        }
+        enter(entry);
+        featureLevel = level;
+        return ApplyResult.APPLIED;
+    }
+
+    /** Returns the lowest feature level among the nodes that are up. */
+    public int lowestNodeLevel()
+    {
+        return nodes.values().stream().filter(ModelNode::isUp).mapToInt((node) -> node.featureLevel).min()
+            .orElse(Integer.MAX_VALUE);
+    }
+
+    /** @param userId 0 for all users. */
+    private ApplyResult revokeKeys(final LogEntry entry, final long userId)
+    {
+        if (userId != 0 && !users.containsKey(userId))
+        {
+            return ApplyResult.USER_UNKNOWN;
+        }
+        enter(entry);
+        if (userId == 0)
+        {
+            users.values().forEach((user) -> user.keyGeneration++);
+        }
+        else
+        {
+            batches.revokeKeys(users.get(userId));
+        }
+        return ApplyResult.APPLIED;
+    }
+
+    private void enter(final LogEntry entry)
+    {
+        final long differenceMs = entry.timestampMs() - timestampMs;
+        nowMs += differenceMs >= 0 && differenceMs <= settings.silenceMaxMs() ? differenceMs : 100;
+        timestampMs = entry.timestampMs();
+        position = entry.position();
+        events.at(position);
+    }
+
+    private void recordFacts(final long atPosition)
+    {
+        for (final ModelUser user : touched)
+        {
+            final boolean isKnown = users.get(user.id) == user;
+            facts.computeIfAbsent(user.id, (id) -> new TreeMap<>()).put(atPosition, isKnown ?
+                new ModelUser.UserFacts(user.requestSeq, user.eventSeq,
+                    user.isSeated() ? user.instance.id : 0, user.isSeated() ? user.seat : 0) : null);
+        }
+        touched.clear();
+    }
+
+    /** Returns the expected result of a query about a user at a position, or null if there is no such user. */
+    public ModelUser.UserFacts userFactsAt(final long userId, final long atPosition)
+    {
+        final TreeMap<Long, ModelUser.UserFacts> ofUser = (TreeMap<Long, ModelUser.UserFacts>)facts.get(userId);
+        final Map.Entry<Long, ModelUser.UserFacts> last = ofUser == null ? null : ofUser.floorEntry(atPosition);
+        return last == null ? null : last.getValue();
+    }
+
+    /** The settings of all replicas. */
+    public EngineSettings settings()
+    {
+        return settings;
+    }
+
+    /** Maximum size of an outbox. */
+    public int outboxBytesMax()
+    {
+        return settings.outboxBytesMax();
+    }
+
+    /** Number of commands of the last entry that were applied, not skipped. */
+    public long commands()
+    {
+        return commands;
+    }
+
+    /** Number of nodes that the last entry declared down because their outboxes were full. */
+    public int overflows()
+    {
+        return overflows;
+    }
+
+    /** The operations that operators have requested. */
+    public ModelOperations operations()
+    {
+        return operations;
+    }
+
+    /** All nodes, up or down, in the order of their slots. */
+    public Collection<ModelNode> nodes()
+    {
+        return nodes.values();
+    }
+
+    /** Returns a node, or null. */
+    public ModelNode node(final int nodeId)
+    {
+        return nodes.get(nodeId);
+    }
+
+    /** Number of records in the mailboxes of all users. */
+    public int mailboxRecords()
+    {
+        return users.values().stream().mapToInt((user) -> user.mailbox.records()).sum();
+    }
+
+    /** All users, ordered by id. */
+    public Collection<ModelUser> users()
+    {
+        return users.values();
+    }
+
+    /** Returns a user, or null. */
+    public ModelUser user(final long userId)
+    {
+        return users.get(userId);
+    }
+
+    /** All instances, ordered by id. */
+    public Collection<ModelInstance> instances()
+    {
+        return instances.values();
+    }
+
+    /** Returns an instance, or null. */
+    public ModelInstance instance(final long instanceId)
+    {
+        return instances.get(instanceId);
+    }
+}

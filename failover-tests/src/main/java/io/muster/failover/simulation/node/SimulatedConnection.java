@@ -1,0 +1,114 @@
+package io.muster.failover.simulation.node;
+
+import io.muster.codecs.RefusalCode;
+import io.muster.failover.simulation.runtime.SimulationScheduler;
+import org.agrona.DirectBuffer;
+import org.agrona.MutableDirectBuffer;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+
+/**
+ * A connection between a player and a session node. The player reads frames with a delay; those that it has not read
+ * when the connection ends are lost.
+ */
+public final class SimulatedConnection
+{
+    private final long id;
+    private final SimulatedConnections port;
+    private final ConnectionListener player;
+    private final SimulationScheduler schedule;
+    private final long latencyNs;
+    private final Deque<DirectBuffer> unread = new ArrayDeque<>();
+    private RefusalCode closing = RefusalCode.NONE;
+    private boolean isOpen = true;
+    private boolean isEnding;
+    private boolean isReadDue;
+
+    SimulatedConnection(
+        final long id,
+        final SimulatedConnections port,
+        final ConnectionListener player,
+        final SimulationScheduler schedule,
+        final long latencyNs)
+    {
+        this.id = id;
+        this.port = port;
+        this.player = player;
+        this.schedule = schedule;
+        this.latencyNs = latencyNs;
+    }
+
+    long id()
+    {
+        return id;
+    }
+
+    /** Sends a frame, which begins at {@code InboundRing.FRAME_OFFSET}. @return false if the node's ring is full. */
+    public boolean send(final MutableDirectBuffer buffer, final int length)
+    {
+        return isOpen && !isEnding && port.send(id, buffer, length);
+    }
+
+    /** Closes the connection; the session node notices at once. */
+    public void close()
+    {
+        isOpen = false;
+        port.closed(this);
+    }
+
+    /** Loses the connection; the session node notices after its timeout. */
+    public void lose()
+    {
+        isOpen = false;
+        port.closedLater(this);
+    }
+
+    /** Receives a frame of the session node. */
+    void onFrame(final DirectBuffer frame)
+    {
+        if (isOpen && !isEnding)
+        {
+            unread.add(frame);
+            readLater();
+        }
+    }
+
+    /** Ends the connection on behalf of the session node. */
+    void onClosing(final RefusalCode code)
+    {
+        isEnding = true;
+        closing = code;
+        readLater();
+    }
+
+    /** Ends the connection because the session node has crashed; unread frames are lost. */
+    void onReset()
+    {
+        unread.clear();
+        onClosing(RefusalCode.NONE);
+    }
+
+    private void readLater()
+    {
+        if (!isReadDue)
+        {
+            isReadDue = true;
+            schedule.schedule(latencyNs, this::read);
+        }
+    }
+
+    private void read()
+    {
+        isReadDue = false;
+        while (isOpen && !unread.isEmpty())
+        {
+            player.onFrame(unread.poll());
+        }
+        if (isOpen && isEnding)
+        {
+            isOpen = false;
+            player.onLost(closing);
+        }
+    }
+}

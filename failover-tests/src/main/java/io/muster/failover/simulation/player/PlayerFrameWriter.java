@@ -1,0 +1,119 @@
+package io.muster.failover.simulation.player;
+
+import io.muster.client.state.Seat;
+import io.muster.codecs.CreateEncoder;
+import io.muster.codecs.DescribeUserEncoder;
+import io.muster.codecs.EventAckEncoder;
+import io.muster.codecs.InputEncoder;
+import io.muster.codecs.JoinEncoder;
+import io.muster.codecs.LeaveEncoder;
+import io.muster.codecs.LoginEncoder;
+import io.muster.codecs.LogoutEncoder;
+import io.muster.codecs.MessageHeaderEncoder;
+import io.muster.codecs.OutputAckEncoder;
+import io.muster.codecs.ResumeEncoder;
+import io.muster.failover.simulation.node.SimulatedConnection;
+import io.muster.session.ring.InboundRing;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/** Encodes and sends the frames of players. Each method returns false if the session node has no room for the frame. */
+final class PlayerFrameWriter
+{
+    private static final int AT = InboundRing.FRAME_OFFSET;
+
+    private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[2048]);
+    private final MessageHeaderEncoder header = new MessageHeaderEncoder();
+    private final LoginEncoder login = new LoginEncoder();
+    private final ResumeEncoder resume = new ResumeEncoder();
+    private final LogoutEncoder logout = new LogoutEncoder();
+    private final CreateEncoder create = new CreateEncoder();
+    private final JoinEncoder join = new JoinEncoder();
+    private final LeaveEncoder leave = new LeaveEncoder();
+    private final DescribeUserEncoder describeUser = new DescribeUserEncoder();
+    private final InputEncoder input = new InputEncoder();
+    private final OutputAckEncoder outputAck = new OutputAckEncoder();
+    private final EventAckEncoder eventAck = new EventAckEncoder();
+
+    boolean login(final SimulatedConnection to, final long clientId, final byte[] name)
+    {
+        login.wrapAndApplyHeader(buffer, AT, header).clientId(clientId).putName(name, 0, name.length);
+        return send(to, login.encodedLength());
+    }
+
+    boolean resume(final SimulatedConnection to, final long eventSeq, final byte[] key)
+    {
+        resume.wrapAndApplyHeader(buffer, AT, header).eventSeq(eventSeq).putKey(key, 0, key.length);
+        return send(to, resume.encodedLength());
+    }
+
+    boolean logout(final SimulatedConnection to)
+    {
+        return send(to, logout.wrapAndApplyHeader(buffer, AT, header).clientNs(0).encodedLength());
+    }
+
+    boolean eventAck(final SimulatedConnection to, final long eventSeq)
+    {
+        return send(to, eventAck.wrapAndApplyHeader(buffer, AT, header).eventSeq(eventSeq).encodedLength());
+    }
+
+    boolean describeUser(final SimulatedConnection to, final long queryId)
+    {
+        return send(to, describeUser.wrapAndApplyHeader(buffer, AT, header).queryId(queryId).encodedLength());
+    }
+
+    boolean request(final SimulatedConnection to, final PlayerRequest request)
+    {
+        return send(to, switch (request.kind())
+        {
+            case CREATE -> create(request);
+            case JOIN ->
+            {
+                join.wrapAndApplyHeader(buffer, AT, header)
+                    .requestSeq(request.requestSeq()).instanceId(request.instanceId()).putJoinData(buffer, 0, 0);
+                yield join.encodedLength();
+            }
+            case LEAVE -> leave.wrapAndApplyHeader(buffer, AT, header)
+                .requestSeq(request.requestSeq()).instanceId(request.instanceId()).encodedLength();
+        });
+    }
+
+    private int create(final PlayerRequest request)
+    {
+        create.wrapAndApplyHeader(buffer, AT, header)
+            .requestSeq(request.requestSeq())
+            .putGameType(request.gameType(), 0)
+            .seatsMax((short)request.seatsMax())
+            .attributesCount(0);
+        create.putParameters(buffer, 0, 0).putJoinData(buffer, 0, 0);
+        return create.encodedLength();
+    }
+
+    /** Sends the next input of a seat. */
+    boolean input(final SimulatedConnection to, final Seat seat, final long eventSeq)
+    {
+        final long inputSeq = seat.inputToSend();
+        input.wrapAndApplyHeader(buffer, AT, header)
+            .instanceId(seat.instanceId())
+            .inputSeq(inputSeq)
+            .ackedOutputSeq(seat.outputSeq())
+            .ackedStateSeq(seat.stateSeq())
+            .eventSeq(eventSeq)
+            .putPayload(seat.inputs().buffer(), seat.inputs().offset(inputSeq), seat.inputs().length(inputSeq));
+        return send(to, input.encodedLength());
+    }
+
+    boolean outputAck(final SimulatedConnection to, final Seat seat, final long eventSeq)
+    {
+        return send(to, outputAck.wrapAndApplyHeader(buffer, AT, header)
+            .instanceId(seat.instanceId())
+            .outputSeq(seat.outputSeq())
+            .ackedStateSeq(seat.stateSeq())
+            .eventSeq(eventSeq)
+            .encodedLength());
+    }
+
+    private boolean send(final SimulatedConnection to, final int encodedLength)
+    {
+        return to.send(buffer, MessageHeaderEncoder.ENCODED_LENGTH + encodedLength);
+    }
+}

@@ -1,0 +1,400 @@
+package io.muster.failover.simulation.player;
+
+import io.muster.codecs.AttachedDecoder;
+import io.muster.codecs.OutputDecoder;
+import io.muster.codecs.RefusalCode;
+import io.muster.codecs.SeatClosedDecoder;
+import io.muster.codecs.SeatGrantedDecoder;
+import io.muster.failover.simulation.game.GameAction;
+import io.muster.failover.simulation.node.ConnectionListener;
+import io.muster.failover.simulation.node.SimulatedConnection;
+import io.muster.failover.simulation.node.SimulatedSessionNode;
+import org.agrona.DirectBuffer;
+
+import java.nio.charset.StandardCharsets;
+
+/**
+ * A simulated player: a state machine that logs in, sends requests to the master and plays, over one connection after
+ * another. {@link SimulatedPlayers} decides its next step; by itself it only repeats requests that have no answer.
+ */
+public final class SimulatedPlayer implements ConnectionListener
+{
+    private static final long MS = 1_000_000L;
+    private static final long GIVE_UP_NS = 2_500 * MS;
+
+    private final int index;
+    private final byte[] name;
+    private final PlayerFrames frames;
+    private final RequestLedger ledger = new RequestLedger(this);
+    private final PlayLedger play;
+    private final SentRequests requests;
+    private final EventAcks acks;
+    private PlayerState state = PlayerState.AWAY;
+    private SimulatedConnection connection;
+    private int nodeId;
+    private byte[] key;
+    private long userId;
+    private long sinceNs;
+    private boolean isRejected;
+    private boolean hasQuit;
+    private boolean isOutOfSync;
+
+    SimulatedPlayer(final int index, final String name, final PlayerFrames frames)
+    {
+        this.index = index;
+        this.name = name.getBytes(StandardCharsets.UTF_8);
+        this.frames = frames;
+        play = new PlayLedger(index, frames.writer());
+        requests = new SentRequests(frames.writer(), ledger);
+        acks = new EventAcks(frames.writer(), index);
+    }
+
+    /** Connects to a session node, and logs in by its key, or by its name if it has none. */
+    void connect(final SimulatedSessionNode node)
+    {
+        isRejected = false;
+        sinceNs = frames.nowNs();
+        nodeId = node.nodeId();
+        connection = node.connect(this);
+        if (connection != null)
+        {
+            enter();
+        }
+    }
+
+    private void enter()
+    {
+        state = PlayerState.ENTERING;
+        final boolean isSent = key == null ?
+            frames.writer().login(connection, index + 1, name) :
+            frames.writer().resume(connection, ledger.eventSeq(), key);
+        if (!isSent)
+        {
+            disconnect();
+        }
+    }
+
+    /** Closes its connection; the session node notices at once. */
+    void disconnect()
+    {
+        connection.close();
+        onDisconnected();
+    }
+
+    /** Loses its connection; the session node notices later, or never if the player reconnects to it before. */
+    void loseConnection()
+    {
+        connection.lose();
+        onDisconnected();
+    }
+
+    /** Makes this the last connection of the player. */
+    void quit()
+    {
+        hasQuit = true;
+    }
+
+    private void onDisconnected()
+    {
+        state = PlayerState.AWAY;
+        connection = null;
+        sinceNs = frames.nowNs();
+    }
+
+    /** Logs out, which removes its user. */
+    void logOut()
+    {
+        frames.writer().logout(connection);
+    }
+
+    /** The master has dropped messages for this player. It logs out, and continues as a new user. */
+    void onResync()
+    {
+        isOutOfSync = true;
+        logOut();
+    }
+
+    /** Queries its user. */
+    void queryUser()
+    {
+        frames.writer().describeUser(connection, ledger.onDescribeUser());
+    }
+
+    /** Sends a new request. */
+    void send(final PlayerRequest request)
+    {
+        sinceNs = requests.isEmpty() ? frames.nowNs() : sinceNs;
+        requests.send(connection, request, frames.nowNs());
+    }
+
+    /** Repeats every request that has no answer. */
+    void resend()
+    {
+        requests.resend(connection, 0, frames.nowNs());
+    }
+
+    /** Repeats its latest request, answered or not. */
+    void resendLatest()
+    {
+        requests.repeatLatest(connection);
+    }
+
+    /** Sends an input, if it has a seat. */
+    void play(final GameAction action)
+    {
+        play.play(action, frames.nowNs());
+        sendDue();
+    }
+
+    /** Sends its last input. */
+    void playLast()
+    {
+        play.playLast(frames.nowNs());
+        sendDue();
+    }
+
+    private void sendDue()
+    {
+        if (state == PlayerState.IN)
+        {
+            play.sendDue(connection, ledger.eventSeq(), frames.nowNs());
+        }
+    }
+
+    /** Sends what is due, and gives up a connection that has been silent for too long. */
+    void poll()
+    {
+        final long nowNs = frames.nowNs();
+        if (state == PlayerState.AWAY)
+        {
+            return;
+        }
+        if ((state == PlayerState.ENTERING || isWaiting()) && nowNs - sinceNs > GIVE_UP_NS)
+        {
+            loseConnection();
+        }
+        else if (state == PlayerState.IN)
+        {
+            requests.poll(connection, nowNs);
+            acks.send(connection, ledger.eventSeq(), nowNs);
+            if (isOutOfSync)
+            {
+                logOut();
+            }
+        }
+        sendDue();
+    }
+
+    @Override
+    public void onFrame(final DirectBuffer frame)
+    {
+        frames.read(this, frame);
+    }
+
+    @Override
+    public void onLost(final RefusalCode code)
+    {
+        onDisconnected();
+        switch (code)
+        {
+            case LOGGED_OUT, USER_UNKNOWN -> forget();
+            case NAME_TAKEN, USERS_FULL -> isRejected = true;
+            default ->
+            {
+                // It reconnects.
+            }
+        }
+    }
+
+    void onWelcome(final long newUserId, final long appliedSeq, final long newEventSeq, final byte[] newKey)
+    {
+        if (key == null && userId != newUserId)
+        {
+            forget();
+        }
+        ledger.onWelcome(newUserId, appliedSeq, newEventSeq);
+        state = PlayerState.IN;
+        userId = newUserId;
+        key = newKey;
+        sinceNs = frames.nowNs();
+        requests.onWelcome(appliedSeq);
+        play.resume(frames.nowNs());
+        requests.resend(connection, appliedSeq, frames.nowNs());
+    }
+
+    void on(final SeatGrantedDecoder message)
+    {
+        if (ledger.onEvent(message.eventSeq(), message.requestSeq()))
+        {
+            play.take(message.instanceId(), message.seat(), message.seatsMax(), frames.nowNs());
+            onAnswered(message.requestSeq());
+        }
+    }
+
+    void on(final SeatClosedDecoder message)
+    {
+        if (ledger.onEvent(message.eventSeq(), message.requestSeq()))
+        {
+            if (play.instanceId() == message.instanceId())
+            {
+                play.release();
+            }
+            onAnswered(message.requestSeq());
+        }
+    }
+
+    void on(final AttachedDecoder message)
+    {
+        play.onAttached(message.instanceId(), message.ackedInputSeq(), frames.nowNs());
+        sendDue();
+    }
+
+    void on(final OutputDecoder message)
+    {
+        play.onOutput(message, frames.nowNs());
+        sendDue();
+    }
+
+    void onRequestRefused(final long newEventSeq, final long answeredSeq, final RefusalCode code)
+    {
+        if (newEventSeq != 0)
+        {
+            if (ledger.onEvent(newEventSeq, answeredSeq))
+            {
+                onAnswered(answeredSeq);
+            }
+        }
+        else if (code == RefusalCode.USER_UNKNOWN)
+        {
+            disconnect();
+            forget();
+        }
+        else if (code == RefusalCode.USER_MOVED)
+        {
+            disconnect();
+        }
+        else
+        {
+            requests.onRefused(answeredSeq, code, isOutOfSync);
+        }
+    }
+
+    private void onAnswered(final long answeredSeq)
+    {
+        requests.onAnswered(answeredSeq);
+        sinceNs = frames.nowNs();
+        acks.onEvent(sinceNs);
+        acks.send(connection, ledger.eventSeq(), sinceNs);
+    }
+
+    /** A frame was refused that was neither a request nor a query. */
+    void onRefused(final RefusalCode code)
+    {
+        if (state != PlayerState.ENTERING)
+        {
+            return;
+        }
+        switch (code)
+        {
+            case USER_UNKNOWN ->
+            {
+                forget();
+                enter();
+            }
+            case KEY_EXPIRED, KEY_FORGED ->
+            {
+                key = null; // The user still exists, unless the grace time ends before the login.
+                enter();
+            }
+            case NAME_TAKEN, USERS_FULL ->
+            {
+                isRejected = true;
+                disconnect();
+            }
+            default -> disconnect();
+        }
+    }
+
+    void onUserDescribed(final long queryId, final long newUserId, final long newEventSeq)
+    {
+        ledger.onUserDescribed(queryId, newUserId, newEventSeq);
+    }
+
+    /** The master has removed the user. */
+    void forget()
+    {
+        isOutOfSync = false;
+        ledger.clear();
+        requests.clear();
+        key = null;
+        userId = 0;
+        play.release();
+    }
+
+    PlayerState state()
+    {
+        return state;
+    }
+
+    /** Returns the time since which it has been disconnected or waiting. */
+    long sinceNs()
+    {
+        return sinceNs;
+    }
+
+    /** True if a request is unanswered. */
+    boolean isWaiting()
+    {
+        return !requests.isEmpty();
+    }
+
+    /** Returns its requests that have no answer. */
+    SentRequests requests()
+    {
+        return requests;
+    }
+
+    /** True if it was refused for a reason that may last. */
+    boolean isRejected()
+    {
+        return isRejected;
+    }
+
+    /** Returns the instance in which it has a seat, or 0. */
+    long instanceId()
+    {
+        return play.instanceId();
+    }
+
+    /** Returns the id of its user, or 0. */
+    public long userId()
+    {
+        return userId;
+    }
+
+    /** Returns the session node that it was connected to last. */
+    public int nodeId()
+    {
+        return nodeId;
+    }
+
+    /** True if it will not reconnect. */
+    public boolean hasQuit()
+    {
+        return hasQuit;
+    }
+
+    /** True if it is connected and waits for nothing, or was refused for a reason that may last, or has quit. */
+    public boolean isIdle()
+    {
+        return hasQuit || state == PlayerState.IN && !isWaiting() && play.isAnswered() ||
+            state == PlayerState.AWAY && isRejected && userId == 0;
+    }
+
+    @Override
+    public String toString()
+    {
+        return "player " + index + " (user " + userId + ", " + state + " at node " + nodeId + ", requests " +
+            requests + " after " + ledger.answeredSeq() + ", event " + ledger.eventSeq() + ", " + play + ')';
+    }
+}

@@ -1,0 +1,21 @@
+package io.muster.failover.simulation.runtime;
+
+/** Thrown if an invariant does not hold. */
+public final class InvariantViolation extends RuntimeException
+{
+    private static final long serialVersionUID = 1;
+
+    private final String invariant;
+
+    public InvariantViolation(final String invariant, final String sentence)
+    {
+        super(invariant + ": " + sentence);
+        this.invariant = invariant;
+    }
+
+    /** Name of the invariant. */
+    public String invariant()
+    {
+        return invariant;
+    }
+}

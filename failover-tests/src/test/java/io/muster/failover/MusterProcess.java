@@ -1,0 +1,134 @@
+package io.muster.failover;
+
+import io.muster.console.Muster;
+import io.muster.console.local.JvmCommandLine;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+import static org.junit.jupiter.api.Assertions.fail;
+
+/** A process of the {@code muster} command, and its output. */
+public final class MusterProcess
+{
+    private final Process process;
+    private final Path out;
+    private final Path err;
+
+    private MusterProcess(final Process process, final Path out, final Path err)
+    {
+        this.process = process;
+        this.out = out;
+        this.err = err;
+    }
+
+    /** Starts {@code muster} with some arguments. Its output is written to files in a folder. */
+    public static MusterProcess start(final Path folder, final String... arguments)
+    {
+        return start(folder, command(arguments));
+    }
+
+    private static List<String> command(final String... arguments)
+    {
+        final List<String> command = JvmCommandLine.command(Muster.class, List.of("-XX:TieredStopAtLevel=1",
+            "-XX:+UseSerialGC"));
+        command.addAll(List.of(arguments));
+        return command;
+    }
+
+    /** Returns a command that runs {@code muster} after another command of the shell, such as {@code ulimit}. */
+    public static List<String> inShell(final String before, final String... arguments)
+    {
+        final List<String> command = new ArrayList<>(List.of("/bin/sh", "-c", before + " && exec \"$@\"", "muster"));
+        command.addAll(command(arguments));
+        return command;
+    }
+
+    /** Starts a command. Its output is written to files in a folder. */
+    public static MusterProcess start(final Path folder, final List<String> command)
+    {
+        try
+        {
+            final Path out = Files.createTempFile(folder, "run", ".out");
+            final Path err = Files.createTempFile(folder, "run", ".err");
+            final Process process = new ProcessBuilder(new ArrayList<>(command))
+                .directory(folder.toFile())
+                .redirectOutput(out.toFile())
+                .redirectError(err.toFile())
+                .start();
+            return new MusterProcess(process, out, err);
+        }
+        catch (final IOException ex)
+        {
+            return fail(ex);
+        }
+    }
+
+    /** Starts {@code muster}, and waits for its end. */
+    public static MusterProcess run(final Path folder, final int secondsMax, final String... arguments)
+    {
+        return start(folder, arguments).awaitEnd(secondsMax);
+    }
+
+    /** Waits for the end of the process. If it takes too long, kills it and fails the test. */
+    public MusterProcess awaitEnd(final int secondsMax)
+    {
+        try
+        {
+            if (!process.waitFor(secondsMax, TimeUnit.SECONDS))
+            {
+                process.destroyForcibly();
+                fail("did not end within " + secondsMax + " s; its output:\n" + text());
+            }
+            return this;
+        }
+        catch (final InterruptedException ex)
+        {
+            process.destroyForcibly();
+            Thread.currentThread().interrupt();
+            return fail(ex);
+        }
+    }
+
+    public int exitStatus()
+    {
+        return process.exitValue();
+    }
+
+    public Process process()
+    {
+        return process;
+    }
+
+    public String out()
+    {
+        return read(out);
+    }
+
+    public String err()
+    {
+        return read(err);
+    }
+
+    /** Standard output and errors, for the messages of failed assertions. */
+    public String text()
+    {
+        return out() + err();
+    }
+
+    private static String read(final Path file)
+    {
+        try
+        {
+            return Files.readString(file);
+        }
+        catch (final IOException ex)
+        {
+            return fail(ex);
+        }
+    }
+}

@@ -1,0 +1,102 @@
+package io.muster.failover.node;
+
+import io.muster.client.Client;
+import io.muster.client.ClientSettings;
+import io.muster.client.PlayerState;
+import io.muster.client.SessionNode;
+import io.muster.console.local.ClusterPlan;
+import io.muster.console.local.LocalCluster;
+import io.muster.console.local.LocalNode;
+import io.muster.console.local.ProcessKind;
+import io.muster.node.Await;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+
+/** A cluster of real processes, and a client that is polled while a test waits. */
+public final class TestCluster implements AutoCloseable
+{
+    public final LocalCluster processes;
+
+    private final List<TestPlayer> players = new ArrayList<>();
+    private Client client;
+
+    TestCluster(final ClusterPlan plan)
+    {
+        processes = new LocalCluster(plan, true);
+    }
+
+    void start()
+    {
+        processes.start();
+        client = newClient();
+    }
+
+    /** Returns a client that the test must poll itself. */
+    Client newClient()
+    {
+        final ClientSettings settings = new ClientSettings();
+        settings.sessionNodes = processes.playerEndpoints().stream().map(SessionNode::of).toList();
+        return new Client(settings);
+    }
+
+    /** Returns a player that is logged in. */
+    public TestPlayer login(final String name)
+    {
+        final TestPlayer player = login(client, name);
+        players.add(player);
+        return player;
+    }
+
+    /** Returns a player of another client that is logged in. */
+    TestPlayer login(final Client owner, final String name)
+    {
+        final TestPlayer player = new TestPlayer(owner, name);
+        await(() ->
+        {
+            owner.poll(System.nanoTime());
+            return player.isWelcome();
+        }, player);
+        return player;
+    }
+
+    /** Returns the session node that a player is connected to. */
+    LocalNode sessionNodeOf(final TestPlayer player)
+    {
+        return processes.nodes(ProcessKind.SESSION).stream()
+            .filter((node) -> node.spec().tcpPort() == player.player().sessionNode().tcpPort())
+            .findFirst().orElseThrow();
+    }
+
+    public void await(final BooleanSupplier condition, final TestPlayer... waiting)
+    {
+        Await.until(20, () -> Arrays.toString(waiting), () ->
+        {
+            client.poll(System.nanoTime());
+            return condition.getAsBoolean();
+        });
+    }
+
+    /** Logs the players of a test out, which ends their instances, and starts the nodes that it has stopped. */
+    void repair()
+    {
+        processes.nodes().stream().filter((node) -> !node.isAlive()).forEach(processes::restart);
+        processes.nodes().forEach(processes::awaitHealthy);
+        players.forEach((player) -> await(() -> player.player().state() == PlayerState.ATTACHED, player));
+        players.forEach((player) -> player.player().logout());
+        players.forEach((player) -> await(() -> player.player().state() == PlayerState.CLOSED, player));
+        players.clear();
+    }
+
+    @Override
+    public void close()
+    {
+        if (client != null)
+        {
+            client.close();
+        }
+        processes.close();
+    }
+}

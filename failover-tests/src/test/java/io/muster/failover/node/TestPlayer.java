@@ -1,0 +1,162 @@
+package io.muster.failover.node;
+
+import io.muster.client.Client;
+import io.muster.client.FoundInstance;
+import io.muster.client.Output;
+import io.muster.client.Player;
+import io.muster.client.PlayerListener;
+import io.muster.client.InstanceFilter;
+import io.muster.client.state.Identity;
+import io.muster.codecs.RefusalCode;
+import io.muster.codecs.SeatReason;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** A player of the Java client that records what it receives. */
+public final class TestPlayer implements PlayerListener
+{
+    private final String name;
+    private final Player player;
+    private final Map<Integer, String> states = new HashMap<>();
+    private boolean isWelcome;
+    private int disconnections;
+    private int outputs;
+    private String shown = "";
+    private SeatReason closed;
+    private List<FoundInstance> found;
+    private RefusalCode refused;
+
+    public TestPlayer(final Client client, final String name)
+    {
+        this.name = name;
+        player = client.player(this);
+        player.login(name);
+    }
+
+    /** Creates a player with an identity of an earlier start. */
+    public TestPlayer(final Client client, final Identity identity)
+    {
+        name = identity.name();
+        player = client.player(identity, this);
+        player.login(name);
+    }
+
+    public Player player()
+    {
+        return player;
+    }
+
+    public boolean isWelcome()
+    {
+        return isWelcome;
+    }
+
+    public boolean isSeated()
+    {
+        return player.instanceId() != 0;
+    }
+
+    /** Returns how often the connection was lost. */
+    public int disconnections()
+    {
+        return disconnections;
+    }
+
+    /** Returns the number of outputs received. */
+    public int outputs()
+    {
+        return outputs;
+    }
+
+    /** Returns the last output as text. */
+    public String shown()
+    {
+        return shown;
+    }
+
+    /** Returns the latest state of a key as text, or an empty text. */
+    String state(final int key)
+    {
+        return states.getOrDefault(key, "");
+    }
+
+    /** Returns the reason for which the last seat was closed, or null. */
+    public SeatReason closed()
+    {
+        return closed;
+    }
+
+    /** Returns the result of the last search, or null if there is none yet or it was refused. */
+    public List<FoundInstance> found()
+    {
+        return found;
+    }
+
+    /** Returns the code with which the last search was refused, or null. */
+    public RefusalCode refused()
+    {
+        return refused;
+    }
+
+    /** Starts a search, which must not overlap with another. */
+    public void find(final String gameType, final InstanceFilter filter)
+    {
+        found = null;
+        refused = null;
+        player.find(gameType, Player.FOUND_MAX, filter);
+    }
+
+    @Override
+    public void onFound(final Player ignored, final long queryId, final List<FoundInstance> instances)
+    {
+        found = List.copyOf(instances);
+    }
+
+    @Override
+    public void onQueryRefused(
+        final Player ignored, final long queryId, final RefusalCode code, final String sentence)
+    {
+        refused = code;
+    }
+
+    @Override
+    public void onWelcome(final Player ignored, final boolean resumed)
+    {
+        isWelcome = true;
+    }
+
+    @Override
+    public void onDisconnected(
+        final Player ignored, final RefusalCode code, final String sentence)
+    {
+        disconnections++;
+    }
+
+    @Override
+    public void onSeatClosed(
+        final Player ignored, final long requestSeq, final long instanceId, final SeatReason reason)
+    {
+        closed = reason;
+    }
+
+    @Override
+    public void onOutput(final Player ignored, final Output output)
+    {
+        outputs++;
+        shown = output.payload().getStringWithoutLengthUtf8(0, output.payload().capacity());
+    }
+
+    @Override
+    public void onState(final Player ignored, final int key, final Output state)
+    {
+        states.put(key, state.payload().getStringWithoutLengthUtf8(0, state.payload().capacity()));
+    }
+
+    @Override
+    public String toString()
+    {
+        return name + " in " + player.instanceId() + ", closed " + closed + ", " + outputs + " outputs, " + states;
+    }
+}

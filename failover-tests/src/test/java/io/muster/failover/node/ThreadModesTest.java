@@ -1,0 +1,126 @@
+package io.muster.failover.node;
+
+import io.muster.client.SessionNode;
+import io.muster.client.simulation.PlayerSimulation;
+import io.muster.client.simulation.PlayerSimulationResult;
+import io.muster.client.simulation.PlayerSimulationSettings;
+import io.muster.console.local.PortBlock;
+import io.muster.game.host.GameNode;
+import io.muster.master.MasterNode;
+import io.muster.node.Node;
+import io.muster.node.settings.Settings;
+import io.muster.node.thread.ThreadMode;
+import org.agrona.CloseHelper;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+/** A master without followers, a session node and a game node in this process, with few threads and with many. */
+class ThreadModesTest
+{
+    private static final int PLAYERS = 4;
+    private static final long PLAY_NS = TimeUnit.SECONDS.toNanos(2);
+    private static final long FINISH_NS = TimeUnit.SECONDS.toNanos(20);
+    private static final long CLOSE_MAX_NS = TimeUnit.SECONDS.toNanos(9);
+    private static final Pattern TCP_PORT = Pattern.compile("tcpPort=(\\d+)");
+
+    private final List<Throwable> failures = new CopyOnWriteArrayList<>();
+    private final List<Node> nodes = new ArrayList<>();
+
+    @TempDir
+    private Path dir;
+
+    private String start(final Function<Settings, Node> nodeOf, final Map<String, String> settings)
+    {
+        final Node node = nodeOf.apply(Settings.of(null, settings));
+        nodes.add(0, node);
+        return node.start(failures::add);
+    }
+
+    @ParameterizedTest
+    @EnumSource(ThreadMode.class)
+    void shouldPlayAndStop(final ThreadMode mode) throws Exception
+    {
+        try (PortBlock ports = PortBlock.claim())
+        {
+            final Path keys = Files.writeString(dir.resolve("keys"), "00".repeat(32) + "\n");
+            Files.setPosixFilePermissions(keys, PosixFilePermissions.fromString("rw-------"));
+            final Map<String, String> common = Map.of(
+                "node.threads", mode.word(),
+                "master.members", "0=127.0.0.1:" + ports.port(0));
+            final PlayerSimulationResult result;
+            try
+            {
+                start(MasterNode::new, with(common, "master.dir", dir.toString(), "master.witness", "false",
+                    "master.usersMax", "1000"));
+                start(GameNode::new, with(common, "node.id", "2"));
+                final Matcher tcpPort = TCP_PORT.matcher(start(io.muster.session.SessionNode::new, with(common,
+                    "node.id", "1", "session.keyFile", keys.toString(), "session.tcpPort", "0",
+                    "session.webSocketPort", "0")));
+                assertTrue(tcpPort.find());
+                result = play("127.0.0.1:" + tcpPort.group(1));
+            }
+            finally
+            {
+                final long closeNs = System.nanoTime();
+                CloseHelper.closeAll(nodes);
+                assertTrue(System.nanoTime() - closeNs < CLOSE_MAX_NS, "the nodes did not close in time");
+            }
+            assertTrue(result.passed(), result::toString);
+            assertEquals(List.of(), failures);
+        }
+    }
+
+    private static Map<String, String> with(final Map<String, String> common, final String... namesAndValues)
+    {
+        final Map<String, String> all = new HashMap<>(common);
+        for (int i = 0; i < namesAndValues.length; i += 2)
+        {
+            all.put(namesAndValues[i], namesAndValues[i + 1]);
+        }
+        return all;
+    }
+
+    private static PlayerSimulationResult play(final String endpoint)
+    {
+        final PlayerSimulationSettings settings = new PlayerSimulationSettings();
+        settings.sessionNodes = List.of(SessionNode.of(endpoint));
+        settings.players = PLAYERS;
+        settings.gamesMin = 0;
+        settings.finishMaxNs = PLAY_NS;
+        try (PlayerSimulation players = new PlayerSimulation(settings))
+        {
+            final long startNs = System.nanoTime();
+            while (!players.isDone() && System.nanoTime() - startNs < FINISH_NS)
+            {
+                if (System.nanoTime() - startNs >= PLAY_NS)
+                {
+                    players.stopPlaying();
+                }
+                if (players.poll(System.nanoTime()) == 0)
+                {
+                    players.await();
+                }
+            }
+            final PlayerSimulationResult result = players.result();
+            assertTrue(result.inputsSent() > 0, result::toString);
+            return result;
+        }
+    }
+}

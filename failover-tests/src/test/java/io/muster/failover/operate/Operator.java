@@ -1,0 +1,91 @@
+package io.muster.failover.operate;
+
+import io.muster.client.SessionNode;
+import io.muster.client.simulation.PlayerSimulationSettings;
+import io.muster.console.PlayerSimulationThread;
+import io.muster.console.local.BackgroundCluster;
+import io.muster.console.local.LocalCluster;
+import io.muster.console.remote.LocalAdminApi;
+import io.muster.failover.MusterProcess;
+import io.muster.node.Await;
+
+import java.nio.file.Path;
+import java.util.concurrent.TimeUnit;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+/** Runs commands on a cluster of {@code up}, each in a process of its own. @param folder in which it was started. */
+record Operator(Path folder)
+{
+    static final int COMMAND_S = 240;
+
+    private static final int PLAYERS = 20;
+
+    Path data()
+    {
+        return folder.resolve("data");
+    }
+
+    LocalCluster cluster()
+    {
+        return BackgroundCluster.find(data());
+    }
+
+    /** Runs a command that must succeed, and returns its output. @param command words, separated by spaces. */
+    String run(final String command)
+    {
+        return expect(0, command).out();
+    }
+
+    /** Runs a command that must fail with an error that begins with a text. Returns the error. */
+    String expectError(final int exitStatus, final String beginning, final String command)
+    {
+        final MusterProcess run = expect(exitStatus, command);
+        assertTrue(run.err().startsWith("muster: " + beginning), run::text);
+        return run.err();
+    }
+
+    /** Runs a command as on another machine. */
+    String runRemote(final String command)
+    {
+        return run(remote(command));
+    }
+
+    /** Adds the options of the admin API to a command. */
+    String remote(final String command)
+    {
+        return command + " --server " + LocalAdminApi.url(data()) +
+            " --token-file " + folder.relativize(LocalAdminApi.tokenFile(data()));
+    }
+
+    MusterProcess start(final String command)
+    {
+        return MusterProcess.start(folder, command.split(" "));
+    }
+
+    private MusterProcess expect(final int exitStatus, final String command)
+    {
+        final MusterProcess run = start(command).awaitEnd(COMMAND_S);
+        assertEquals(exitStatus, run.exitStatus(), () -> command + ": " + run.text());
+        return run;
+    }
+
+    /** Carries out steps while simulated players play. They must lose nothing, and receive nothing twice. */
+    void whilePlayersPlay(final Runnable steps)
+    {
+        final PlayerSimulationSettings settings = new PlayerSimulationSettings();
+        settings.sessionNodes = cluster().playerEndpoints().stream().map(SessionNode::of).toList();
+        settings.players = PLAYERS;
+        settings.seed = System.nanoTime();
+        settings.finishMaxNs = TimeUnit.SECONDS.toNanos(2);
+        try (PlayerSimulationThread players = new PlayerSimulationThread(settings))
+        {
+            players.start();
+            steps.run();
+            players.stopPlaying();
+            Await.until(COMMAND_S, () -> "the players' end: " + players.live(), players::isDone);
+            assertTrue(players.result().passed(), () -> players.result().verdict());
+        }
+    }
+}

@@ -1,0 +1,24 @@
+package io.muster.game.runner;
+
+/** Separates failures of a game, which end its instance, from fatal errors of the JVM. */
+final class GameErrors
+{
+    private GameErrors()
+    {
+    }
+
+    /**
+     * Returns a throwable that ends only the instance. That includes a StackOverflowError: it is caused by an infinite
+     * recursion of the game, and the stack has been unwound where it is caught.
+     *
+     * @throws VirtualMachineError the given one, when the process is no longer reliable.
+     */
+    static Throwable rethrowIfFatal(final Throwable thrown)
+    {
+        if (thrown instanceof final VirtualMachineError fatal && !(thrown instanceof StackOverflowError))
+        {
+            throw fatal;
+        }
+        return thrown;
+    }
+}

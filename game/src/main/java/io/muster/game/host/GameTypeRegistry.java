@@ -1,0 +1,139 @@
+package io.muster.game.host;
+
+import io.muster.game.GameType;
+import io.muster.game.jar.GameJar;
+import io.muster.game.jar.JarWatcher;
+import io.muster.game.runner.GameTypeValidator;
+import io.muster.node.error.CodedException;
+import io.muster.node.error.ErrorCode;
+import io.muster.node.link.NodeRegistration;
+import io.muster.node.link.NodeRegistration.GameTypeOffer;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.ServiceLoader;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The game types that this node runs: found on the class path and in jars, validated, selected by name. */
+public final class GameTypeRegistry
+{
+    private final List<GameType> types;
+    private final List<GameJar> jars;
+
+    private GameTypeRegistry(final List<GameType> types, final List<GameJar> jars)
+    {
+        this.types = List.copyOf(types);
+        this.jars = jars;
+    }
+
+    /**
+     * Finds the types on the class path.
+     *
+     * @param names comma-separated; empty: all.
+     * @throws CodedException when a type violates the contract of {@link GameType}, or a name is not found.
+     */
+    public static GameTypeRegistry onClassPath(final String names)
+    {
+        return withJars(names, "");
+    }
+
+    /**
+     * Finds the types on the class path and in jars.
+     *
+     * @param names comma-separated; empty: all.
+     * @param files comma-separated; empty: none.
+     * @throws CodedException when a type violates the contract of {@link GameType}, a name is not found, or a jar is
+     *                        unusable.
+     */
+    public static GameTypeRegistry withJars(final String names, final String files)
+    {
+        final List<GameType> found = new ArrayList<>();
+        ServiceLoader.load(GameType.class).forEach(found::add);
+        final List<GameJar> jars = Stream.of(files.split(",")).map(String::trim).filter((file) -> !file.isEmpty())
+            .map((file) -> new GameJar(Path.of(file))).toList();
+        jars.forEach((jar) -> found.addAll(jar.types()));
+        return of(found, names, jars);
+    }
+
+    static GameTypeRegistry of(final List<GameType> found, final String names)
+    {
+        return of(found, names, List.of());
+    }
+
+    private static GameTypeRegistry of(final List<GameType> found, final String names, final List<GameJar> jars)
+    {
+        final List<GameType> sorted = new ArrayList<>(found);
+        sorted.sort(Comparator.comparing(GameType::name));
+        for (int i = 0; i < sorted.size(); i++)
+        {
+            validate(sorted.get(i));
+            require(i == 0 || !sorted.get(i - 1).name().equals(sorted.get(i).name()),
+                "two game types are named " + sorted.get(i).name());
+        }
+
+        final List<GameType> chosen = names.isBlank() ? sorted : new ArrayList<>();
+        for (final String name : names.isBlank() ? new String[0] : names.trim().split("\\s*,\\s*"))
+        {
+            chosen.add(sorted.stream().filter((type) -> type.name().equals(name)).findFirst().orElseThrow(() ->
+                invalid("there is no game type " + name + " on the class path; there are " +
+                    sorted.stream().map(GameType::name).collect(Collectors.joining(", ")))));
+        }
+        require(!chosen.isEmpty(), "there is no game type on the class path");
+        require(chosen.size() <= NodeRegistration.GAME_TYPES_MAX, "too many game types for one node");
+        return new GameTypeRegistry(chosen, jars);
+    }
+
+    public List<GameType> types()
+    {
+        return types;
+    }
+
+    /** Starts to reload jars that are rebuilt. @param onReport receives messages for the operator. */
+    public JarWatcher watch(final Consumer<String> onReport)
+    {
+        return new JarWatcher(jars, onReport);
+    }
+
+    /** Returns the types as the node's registration lists them. */
+    public List<GameTypeOffer> offers()
+    {
+        return types.stream()
+            .map((type) -> new GameTypeOffer(type.name(), type.seatsMin(), type.seatsMax(), type.startTimeoutMs()))
+            .toList();
+    }
+
+    /** Returns the comma-separated names, for the ready line and the status page. */
+    public String names()
+    {
+        return types.stream().map(GameType::name).collect(Collectors.joining(","));
+    }
+
+    private static void validate(final GameType type)
+    {
+        try
+        {
+            GameTypeValidator.check(type);
+        }
+        catch (final IllegalArgumentException ex)
+        {
+            throw invalid(ex.getMessage());
+        }
+    }
+
+    private static void require(final boolean condition, final String message)
+    {
+        if (!condition)
+        {
+            throw invalid(message);
+        }
+    }
+
+    private static CodedException invalid(final String message)
+    {
+        return new CodedException(ErrorCode.SETTING_MALFORMED, "game.types: " + message);
+    }
+}

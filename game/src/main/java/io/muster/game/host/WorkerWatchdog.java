@@ -1,0 +1,116 @@
+package io.muster.game.host;
+
+import io.muster.game.dispatch.WorkerHandle;
+import io.muster.game.dispatch.WorkerPool;
+import io.muster.game.output.BufferBudget;
+import io.muster.game.report.HostListener;
+
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Detects workers that are blocked in a game. While one is stuck, the node accepts no new instances, and those already
+ * on their way go to other workers. After {@code game.stuckMax} the instances of the stuck worker are abandoned.
+ * <p>
+ * The node also accepts no new instances while half of the memory for unacknowledged outputs is used.
+ */
+final class WorkerWatchdog
+{
+    /** A worker without progress for this time is stuck. */
+    static final long STUCK_NS = TimeUnit.SECONDS.toNanos(2);
+
+    private static final long CHECK_NS = TimeUnit.MILLISECONDS.toNanos(100);
+
+    private final WorkerPool workers;
+    private final AgentCommands commands;
+    private final HostCounters counters;
+    private final HostListener reports;
+    private final long stuckMaxNs;
+    private final long[] cycles;
+    private final long[] idleNs;
+    private final BufferBudget memory;
+    private long checkedNs;
+    private boolean isHalfUsed;
+
+    WorkerWatchdog(
+        final WorkerPool workers,
+        final AgentCommands commands,
+        final HostCounters counters,
+        final HostListener reports,
+        final GameSettings settings)
+    {
+        this.workers = workers;
+        this.commands = commands;
+        this.counters = counters;
+        this.reports = reports;
+        stuckMaxNs = settings.stuckMaxNs;
+        memory = new BufferBudget(counters.bufferBytes, settings.limits.outputs().nodeBytesMax());
+        cycles = new long[workers.count()];
+        idleNs = new long[workers.count()];
+    }
+
+    void check(final long nowNs)
+    {
+        final long elapsedNs = nowNs - checkedNs;
+        if (elapsedNs >= CHECK_NS)
+        {
+            checkedNs = nowNs;
+            // After a suspension of the whole process the interval says nothing about its workers, so it is capped.
+            final long countedNs = Math.min(elapsedNs, 2 * CHECK_NS);
+            for (int i = 0; i < workers.count(); i++)
+            {
+                check(workers.at(i), countedNs);
+            }
+            isHalfUsed = isHalfUsed ? !memory.isAmple() : !memory.hasRoomForInstances();
+            commands.acceptInstances(counters.workersStuck.get() == 0 && !isHalfUsed);
+        }
+    }
+
+    /** Ends all instances of a worker. When its game returns, the worker starts a new incarnation without instances. */
+    void abandon(final WorkerHandle worker)
+    {
+        reports.onInstancesAbandoned(worker.index, worker.instanceCount());
+        counters.instancesAbandoned.getAndAdd(worker.instanceCount());
+        worker.forEachInstance(commands::endInstance);
+        workers.restart(worker);
+    }
+
+    private void check(final WorkerHandle worker, final long elapsedNs)
+    {
+        final long now = worker.channel.progress().cycles();
+        if (now != cycles[worker.index])
+        {
+            cycles[worker.index] = now;
+            idleNs[worker.index] = 0;
+            if (worker.isStuck)
+            {
+                setStuck(worker, false);
+            }
+            return;
+        }
+
+        final long beforeNs = idleNs[worker.index];
+        idleNs[worker.index] += elapsedNs;
+        if (!worker.isStuck && idleNs[worker.index] >= STUCK_NS)
+        {
+            setStuck(worker, true);
+        }
+        if (beforeNs < stuckMaxNs && idleNs[worker.index] >= stuckMaxNs)
+        {
+            abandon(worker);
+        }
+    }
+
+    private void setStuck(final WorkerHandle worker, final boolean isStuck)
+    {
+        worker.isStuck = isStuck;
+        counters.workersStuck.getAndAdd(isStuck ? 1 : -1);
+        if (isStuck)
+        {
+            reports.onWorkerStuck(worker.index, worker.channel.progress().instanceId());
+        }
+        else
+        {
+            reports.onWorkerReturned(worker.index);
+        }
+    }
+}

@@ -1,0 +1,146 @@
+package io.muster.game.instance;
+
+import io.muster.game.progress.WorkerProgress;
+import org.agrona.collections.Long2ObjectHashMap;
+import org.agrona.collections.LongHashSet;
+
+import java.util.List;
+
+/**
+ * All instances of one worker by id, with the wheels that schedule their ticks. It remembers the last ids that have
+ * ended, so that late packets of players are rejected with the right code.
+ */
+public final class InstanceRegistry
+{
+    /** Number of ended ids that are remembered. Packets for older ones are rejected with INSTANCE_UNKNOWN. */
+    static final int ENDED_MAX = 4096;
+
+    private final TickWheel[] wheels;
+    private final int instancesMax;
+    private final InstanceCounters counters;
+    private final WorkerProgress progress;
+    private final MasterPublisher master;
+    private final Long2ObjectHashMap<Instance> byId;
+    private final LongHashSet ended = new LongHashSet(ENDED_MAX * 2);
+    private final long[] endedInOrder = new long[ENDED_MAX];
+    private int endedNext;
+
+    /**
+     * @param wheels   one for each game type.
+     * @param progress records which instance is being called.
+     */
+    public InstanceRegistry(final TickWheel[] wheels, final InstanceHost host, final WorkerProgress progress)
+    {
+        this.wheels = wheels;
+        instancesMax = host.limits().instancesMax();
+        counters = host.counters();
+        master = host.master();
+        this.progress = progress;
+        byId = new Long2ObjectHashMap<>(instancesMax * 2, 0.55f);
+    }
+
+    /** Returns the wheel of a game type, or null if this node does not run it. */
+    public TickWheel wheelOf(final long nameHead, final long nameTail)
+    {
+        for (final TickWheel wheel : wheels)
+        {
+            if (wheel.isOf(nameHead, nameTail))
+            {
+                return wheel;
+            }
+        }
+        return null;
+    }
+
+    public boolean isEmpty()
+    {
+        return byId.isEmpty();
+    }
+
+    /** @param loading number of instances that are loading and will be added. */
+    public boolean isFull(final int loading)
+    {
+        return byId.size() + loading >= instancesMax;
+    }
+
+    /** Returns an instance or null. The caller is about to call its game. */
+    public Instance byId(final long instanceId)
+    {
+        progress.startCall(instanceId);
+        return byId.get(instanceId);
+    }
+
+    /** True if the instance ended here recently. */
+    public boolean hasEnded(final long instanceId)
+    {
+        return ended.contains(instanceId);
+    }
+
+    /** Adds a started instance, also to the wheel of its game type. */
+    public void add(final Instance instance, final TickWheel wheel)
+    {
+        byId.put(instance.id(), instance);
+        wheel.add(instance);
+        counters.instances.increment();
+    }
+
+    /** Removes an instance that has ended. */
+    public void remove(final Instance instance)
+    {
+        byId.remove(instance.id());
+        instance.wheel.remove(instance);
+        counters.instances.getAndAdd(-1);
+        rememberEnded(instance.id());
+        master.instanceRemoved(instance.id());
+    }
+
+    /** Marks the players of a lost session node as disconnected, until their next packet arrives. */
+    public void onNodeGone(final int nodeId, final long nowNs)
+    {
+        for (final Instance instance : List.copyOf(byId.values()))
+        {
+            progress.startCall(instance.id());
+            instance.onNodeGone(nodeId, nowNs);
+            if (instance.isClosed())
+            {
+                remove(instance);
+            }
+        }
+    }
+
+    /** Notifies all games that this node shall stop. Their actions take effect at the next tick. */
+    public void nodeStopping()
+    {
+        byId.forEachLong((id, instance) -> nodeStopping(id));
+    }
+
+    /** Notifies the game of one instance that this node shall stop. */
+    public void nodeStopping(final long instanceId)
+    {
+        byId(instanceId).runner.nodeStopping();
+    }
+
+    /** Stops and removes all instances. */
+    public void stopAll()
+    {
+        for (final Instance instance : List.copyOf(byId.values()))
+        {
+            progress.startCall(instance.id());
+            instance.stop();
+            remove(instance);
+        }
+    }
+
+    private void rememberEnded(final long instanceId)
+    {
+        if (ended.size() == ENDED_MAX)
+        {
+            ended.remove(endedInOrder[endedNext]);
+        }
+        if (ended.add(instanceId))
+        {
+            endedInOrder[endedNext] = instanceId;
+            endedNext = (endedNext + 1) % ENDED_MAX;
+        }
+    }
+}

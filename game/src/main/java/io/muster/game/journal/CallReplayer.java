@@ -1,0 +1,259 @@
+package io.muster.game.journal;
+
+import io.muster.codecs.GameAskedDecoder;
+import io.muster.codecs.GameAwayDecoder;
+import io.muster.codecs.GameBackDecoder;
+import io.muster.codecs.GameBegunDecoder;
+import io.muster.codecs.GameDrainingDecoder;
+import io.muster.codecs.GameInputDecoder;
+import io.muster.codecs.GameJoinedDecoder;
+import io.muster.codecs.GameLeftDecoder;
+import io.muster.codecs.GameTerminatedDecoder;
+import io.muster.codecs.GameTickedDecoder;
+import io.muster.codecs.GameTimerDecoder;
+import io.muster.codecs.MessageHeaderDecoder;
+import io.muster.game.GameType;
+import io.muster.game.GameParameters;
+import io.muster.game.Player;
+import io.muster.game.AttributeSchema;
+import io.muster.game.runner.GameRunner;
+import io.muster.game.runner.GameSetup;
+import io.muster.game.runner.PreparedGame;
+import io.muster.game.runner.Timers;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+
+import java.util.Collection;
+
+import static io.muster.game.journal.JournalException.Reason.FOREIGN;
+import static io.muster.game.journal.JournalException.Reason.GAME_UNKNOWN;
+
+/**
+ * Repeats the calls of a journal in order. Each method returns a description of the difference from the live run, or
+ * null.
+ */
+final class CallReplayer
+{
+    private final MessageHeaderDecoder header = new MessageHeaderDecoder();
+    private final GameBegunDecoder begun = new GameBegunDecoder();
+    private final GameAskedDecoder joinAttempt = new GameAskedDecoder();
+    private final GameJoinedDecoder joined = new GameJoinedDecoder();
+    private final GameLeftDecoder left = new GameLeftDecoder();
+    private final GameAwayDecoder away = new GameAwayDecoder();
+    private final GameBackDecoder back = new GameBackDecoder();
+    private final GameInputDecoder input = new GameInputDecoder();
+    private final GameTimerDecoder timer = new GameTimerDecoder();
+    private final UnsafeBuffer bytes = new UnsafeBuffer(0, 0);
+    private final Collection<GameType> types;
+    private final OutputVerifier outputs;
+    private GameType type;
+    private GameRunner runner;
+    private Boolean isGranted;
+    private String lastCall = "none";
+    private long count;
+
+    CallReplayer(final Collection<GameType> types, final OutputVerifier outputs)
+    {
+        this.types = types;
+        this.outputs = outputs;
+    }
+
+    /** Repeats the call that a message describes, in a tick. */
+    String replay(final DirectBuffer buffer, final int offset, final long tick)
+    {
+        final int templateId = header.wrap(buffer, offset).templateId();
+        if (runner != null)
+        {
+            runner.advance(tick);
+        }
+        count++;
+        return switch (templateId)
+        {
+            case GameBegunDecoder.TEMPLATE_ID -> on(begun.wrapAndApplyHeader(buffer, offset, header));
+            case GameAskedDecoder.TEMPLATE_ID -> on(joinAttempt.wrapAndApplyHeader(buffer, offset, header));
+            case GameJoinedDecoder.TEMPLATE_ID -> on(joined.wrapAndApplyHeader(buffer, offset, header));
+            case GameLeftDecoder.TEMPLATE_ID -> on(left.wrapAndApplyHeader(buffer, offset, header));
+            case GameAwayDecoder.TEMPLATE_ID -> on(away.wrapAndApplyHeader(buffer, offset, header));
+            case GameBackDecoder.TEMPLATE_ID -> on(back.wrapAndApplyHeader(buffer, offset, header));
+            case GameInputDecoder.TEMPLATE_ID -> on(input.wrapAndApplyHeader(buffer, offset, header));
+            case GameTimerDecoder.TEMPLATE_ID -> on(timer.wrapAndApplyHeader(buffer, offset, header));
+            case GameTickedDecoder.TEMPLATE_ID -> tick();
+            case GameDrainingDecoder.TEMPLATE_ID -> call("nodeStopping", runner::nodeStopping);
+            case GameTerminatedDecoder.TEMPLATE_ID -> call("terminate", runner::terminate);
+            default -> throw new JournalException(FOREIGN, "message " + templateId + " does not belong to a journal");
+        };
+    }
+
+    /**
+     * Completes the previous call, of which all recorded actions have been compared.
+     *
+     * @param wasGranted true if a player was accepted next in the live run.
+     */
+    String finishCall(final boolean wasGranted)
+    {
+        String difference = outputs.unexpectedOutput();
+        if (difference == null && outputs.thrown() != null)
+        {
+            difference = "live: no exception, replay: threw " + outputs.thrown();
+        }
+        if (difference == null && isGranted != null && isGranted != wasGranted)
+        {
+            difference = wasGranted ? "live: the player was accepted, replay: declined" :
+                "live: the player was declined, replay: accepted";
+        }
+        isGranted = null;
+        outputs.clear();
+        if (runner != null)
+        {
+            runner.vacateSeats();
+        }
+        return difference;
+    }
+
+    /** Restores the game from a captured state. */
+    String restore(final String gameType, final CapturedState state)
+    {
+        lastCall = "restore";
+        type = typeOf(gameType);
+        runner = state.restored(type, state.snapshot, outputs);
+        outputs.clear();
+        return runner == null ? "live: no exception, replay: the restore threw" : null;
+    }
+
+    private String on(final GameBegunDecoder message)
+    {
+        lastCall = "init";
+        type = typeOf(message.gameType());
+        final boolean hasParameters = message.actingVersion() >= GameBegunDecoder.parametersSinceVersion();
+        final long loadedChecksum = hasParameters ? message.loadedChecksum() : 0;
+        GameParameters parameters = GameParameters.NONE;
+        for (final GameBegunDecoder.ParameterAttributesDecoder it : message.parameterAttributes())
+        {
+            parameters = MessageConverter.with(parameters, it.name(), it.value(), it.kindRaw());
+        }
+        message.wrapParameters(bytes);
+        final GameSetup setup = new GameSetup(type, new AttributeSchema(type), message.seatsMax(), message.seed(),
+            parameters.withBytes(bytes, 0, bytes.capacity()));
+
+        final PreparedGame prepared = new PreparedGame(setup);
+        prepared.load();
+        if (prepared.failure() != null)
+        {
+            return "live: created and loaded, replay: threw " + prepared.failure();
+        }
+        runner = new GameRunner(setup, prepared.game(), outputs);
+        runner.init();
+        return prepared.checksum() == loadedChecksum ? null :
+            "live: loaded data with checksum " + loadedChecksum + ", replay: " + prepared.checksum();
+    }
+
+    private String on(final GameAskedDecoder message)
+    {
+        final int seat = message.seat();
+        final String name = message.name();
+        message.wrapJoinData(bytes);
+        final boolean hasUser = message.actingVersion() >= GameAskedDecoder.userIdSinceVersion();
+        final Player player = MessageConverter.player(
+            hasUser ? message.userId() : 0, name, message.partyId(), message.team(), bytes);
+        return call("joinAttempt of " + name + " for seat " + seat,
+            () -> isGranted = runner.joinAttempt(seat, player));
+    }
+
+    private String on(final GameJoinedDecoder message)
+    {
+        final int seat = message.seat();
+        final String name = message.name();
+        message.wrapJoinData(bytes);
+        final Player player = MessageConverter.player(
+            message.userId(), name, message.partyId(), message.team(), bytes);
+        return call("join of " + name + " in seat " + seat, () -> runner.join(seat, player));
+    }
+
+    private String on(final GameLeftDecoder message)
+    {
+        final int reason = message.reasonRaw();
+        return call("leave of seat " + message.seat() + ", " + MessageConverter.reason(reason),
+            () -> runner.leave(message.seat(), MessageConverter.reason(reason)));
+    }
+
+    private String on(final GameAwayDecoder message)
+    {
+        return call("disconnect of seat " + message.seat(), () -> runner.disconnect(message.seat()));
+    }
+
+    private String on(final GameBackDecoder message)
+    {
+        return call("reconnect of seat " + message.seat(), () -> runner.reconnect(message.seat()));
+    }
+
+    private String on(final GameInputDecoder message)
+    {
+        final int length = message.payloadLength();
+        final int offset = message.limit() + GameInputDecoder.payloadHeaderLength();
+        return call("input of seat " + message.seat() + ", " + length + " bytes",
+            () -> runner.input(message.seat(), message.buffer(), offset, length));
+    }
+
+    private String on(final GameTimerDecoder message)
+    {
+        final int due = runner.dueTimer();
+        if (due != message.timer())
+        {
+            lastCall = "timer " + message.timer();
+            return "live: timer " + message.timer() + " was due, replay: " +
+                (due == Timers.NONE ? "none" : "timer " + due);
+        }
+        return call("timer " + due, () -> runner.callTimer(due));
+    }
+
+    private String tick()
+    {
+        final int due = runner.dueTimer();
+        call("tick", runner::runTick);
+        return due == Timers.NONE ? null : "live: no timer was due, replay: timer " + due;
+    }
+
+    private String call(final String newCall, final Runnable method)
+    {
+        lastCall = newCall;
+        method.run();
+        return null;
+    }
+
+    private GameType typeOf(final String name)
+    {
+        return types.stream().filter((it) -> it.name().equals(name)).findFirst().orElseThrow(() ->
+            new JournalException(
+                GAME_UNKNOWN, "the instance runs the game " + name + ", which is not on the class path"));
+    }
+
+    /** Returns the type of the game, or null before its first call. */
+    GameType type()
+    {
+        return type;
+    }
+
+    /** Returns the runner of the game, or null before its first call. */
+    GameRunner runner()
+    {
+        return runner;
+    }
+
+    /** Returns the number of calls made. */
+    long count()
+    {
+        return count;
+    }
+
+    /** Sets the description of a call that the caller makes itself. */
+    void setLastCall(final String call)
+    {
+        lastCall = call;
+    }
+
+    /** Returns a description of the last call. */
+    String lastCall()
+    {
+        return lastCall;
+    }
+}

@@ -1,0 +1,210 @@
+package io.muster.game.journal;
+
+import io.muster.codecs.GameAskedEncoder;
+import io.muster.codecs.GameAwayEncoder;
+import io.muster.codecs.GameBackEncoder;
+import io.muster.codecs.GameBegunEncoder;
+import io.muster.codecs.GameDrainingEncoder;
+import io.muster.codecs.GameInputEncoder;
+import io.muster.codecs.GameJoinedEncoder;
+import io.muster.codecs.GameLeftEncoder;
+import io.muster.codecs.GameTerminatedEncoder;
+import io.muster.codecs.GameTickedEncoder;
+import io.muster.codecs.GameTimerEncoder;
+import io.muster.codecs.MessageHeaderEncoder;
+import io.muster.game.Player;
+import io.muster.game.LeaveReason;
+import io.muster.game.Stage;
+import io.muster.node.capture.CaptureRing;
+import org.agrona.DirectBuffer;
+
+import java.nio.charset.StandardCharsets;
+
+/** Writes the calls of all games of one worker to the journal. */
+final class JournalCallWriter
+{
+    private final MessageHeaderEncoder header = new MessageHeaderEncoder();
+    private final GameBegunEncoder begun = new GameBegunEncoder();
+    private final GameAskedEncoder joinAttempt = new GameAskedEncoder();
+    private final GameJoinedEncoder joined = new GameJoinedEncoder();
+    private final GameLeftEncoder left = new GameLeftEncoder();
+    private final GameAwayEncoder away = new GameAwayEncoder();
+    private final GameBackEncoder back = new GameBackEncoder();
+    private final GameInputEncoder input = new GameInputEncoder();
+    private final GameTimerEncoder timer = new GameTimerEncoder();
+    private final GameTickedEncoder ticked = new GameTickedEncoder();
+    private final GameDrainingEncoder draining = new GameDrainingEncoder();
+    private final GameTerminatedEncoder terminated = new GameTerminatedEncoder();
+    private final CaptureRing capture;
+
+    JournalCallWriter(final CaptureRing capture)
+    {
+        this.capture = capture;
+    }
+
+    void init(final JournalCursor cursor, final Stage stage)
+    {
+        capture.beginBatch();
+        final DirectBuffer parameters = stage.parameters().bytes();
+        final int index = cursor.claim(capture, GameBegunEncoder.BLOCK_LENGTH +
+            GameBegunEncoder.ParameterAttributesEncoder.sbeHeaderSize() +
+            cursor.parameterNames.length * GameBegunEncoder.ParameterAttributesEncoder.sbeBlockLength() +
+            GameBegunEncoder.parametersHeaderLength() + parameters.capacity());
+        if (index > 0)
+        {
+            final GameBegunEncoder.ParameterAttributesEncoder attributes =
+                begun.wrapAndApplyHeader(capture.buffer(), index, header)
+                    .instanceId(cursor.instanceId).step(cursor.step).tick(cursor.tick)
+                    .seed(stage.random().state())
+                    .putGameType(cursor.gameType, 0)
+                    .seatsMax((short)cursor.seatsMax)
+                    .loadedChecksum(cursor.loadedChecksum)
+                    .parameterAttributesCount(cursor.parameterNames.length);
+            for (int i = 0; i < cursor.parameterNames.length; i++)
+            {
+                attributes.next().name(cursor.parameterNames[i]).value(
+                    cursor.parameterValues[i]).kind(cursor.parameterKinds[i]);
+            }
+            begun.putParameters(parameters, 0, parameters.capacity());
+            capture.commit();
+        }
+    }
+
+    void joinAttempt(final JournalCursor cursor, final int seat, final Player player)
+    {
+        capture.beginBatch();
+        final byte[] name = player.name().getBytes(StandardCharsets.UTF_8);
+        final DirectBuffer joinData = player.joinData();
+        final int index = cursor.claim(capture, GameAskedEncoder.BLOCK_LENGTH +
+            GameAskedEncoder.nameHeaderLength() + name.length +
+            GameAskedEncoder.joinDataHeaderLength() + joinData.capacity());
+        if (index > 0)
+        {
+            joinAttempt.wrapAndApplyHeader(capture.buffer(), index, header)
+                .instanceId(cursor.instanceId).step(cursor.step).tick(cursor.tick)
+                .seat((short)seat).team((short)player.team()).partyId(player.partyId()).userId(player.userId())
+                .putName(name, 0, name.length)
+                .putJoinData(joinData, 0, joinData.capacity());
+            capture.commit();
+        }
+    }
+
+    void join(final JournalCursor cursor, final int seat, final Player player)
+    {
+        capture.beginBatch();
+        final byte[] name = player.name().getBytes(StandardCharsets.UTF_8);
+        cursor.names[seat] = name;
+        final DirectBuffer joinData = player.joinData();
+        final int index = cursor.claim(capture, GameJoinedEncoder.BLOCK_LENGTH +
+            GameJoinedEncoder.nameHeaderLength() + name.length +
+            GameJoinedEncoder.joinDataHeaderLength() + joinData.capacity());
+        if (index > 0)
+        {
+            joined.wrapAndApplyHeader(capture.buffer(), index, header)
+                .instanceId(cursor.instanceId).step(cursor.step).tick(cursor.tick)
+                .userId(player.userId()).seat((short)seat).team((short)player.team()).partyId(player.partyId())
+                .putName(name, 0, name.length)
+                .putJoinData(joinData, 0, joinData.capacity());
+            capture.commit();
+        }
+    }
+
+    void leave(final JournalCursor cursor, final int seat, final LeaveReason reason)
+    {
+        capture.beginBatch();
+        final int index = cursor.claim(capture, GameLeftEncoder.BLOCK_LENGTH);
+        if (index > 0)
+        {
+            left.wrapAndApplyHeader(capture.buffer(), index, header)
+                .instanceId(cursor.instanceId).step(cursor.step).tick(cursor.tick)
+                .seat((short)seat)
+                .reason(MessageConverter.reason(reason));
+            capture.commit();
+        }
+    }
+
+    void disconnect(final JournalCursor cursor, final int seat)
+    {
+        capture.beginBatch();
+        final int index = cursor.claim(capture, GameAwayEncoder.BLOCK_LENGTH);
+        if (index > 0)
+        {
+            away.wrapAndApplyHeader(capture.buffer(), index, header)
+                .instanceId(cursor.instanceId).step(cursor.step).tick(cursor.tick).seat((short)seat);
+            capture.commit();
+        }
+    }
+
+    void reconnect(final JournalCursor cursor, final int seat)
+    {
+        capture.beginBatch();
+        final int index = cursor.claim(capture, GameBackEncoder.BLOCK_LENGTH);
+        if (index > 0)
+        {
+            back.wrapAndApplyHeader(capture.buffer(), index, header)
+                .instanceId(cursor.instanceId).step(cursor.step).tick(cursor.tick).seat((short)seat);
+            capture.commit();
+        }
+    }
+
+    void input(final JournalCursor cursor, final int seat, final DirectBuffer payload, final int offset,
+        final int length)
+    {
+        final int index = cursor.claim(capture,
+            GameInputEncoder.BLOCK_LENGTH + GameInputEncoder.payloadHeaderLength() + length);
+        if (index > 0)
+        {
+            input.wrapAndApplyHeader(capture.buffer(), index, header)
+                .instanceId(cursor.instanceId).step(cursor.step).tick(cursor.tick)
+                .seat((short)seat)
+                .putPayload(payload, offset, length);
+            capture.commit();
+        }
+    }
+
+    void timer(final JournalCursor cursor, final int number)
+    {
+        final int index = cursor.claim(capture, GameTimerEncoder.BLOCK_LENGTH);
+        if (index > 0)
+        {
+            timer.wrapAndApplyHeader(capture.buffer(), index, header)
+                .instanceId(cursor.instanceId).step(cursor.step).tick(cursor.tick).timer(number);
+            capture.commit();
+        }
+    }
+
+    void tick(final JournalCursor cursor)
+    {
+        final int index = cursor.claim(capture, GameTickedEncoder.BLOCK_LENGTH);
+        if (index > 0)
+        {
+            ticked.wrapAndApplyHeader(capture.buffer(), index, header)
+                .instanceId(cursor.instanceId).step(cursor.step).tick(cursor.tick);
+            capture.commit();
+        }
+    }
+
+    void nodeStopping(final JournalCursor cursor)
+    {
+        capture.beginBatch();
+        final int index = cursor.claim(capture, GameDrainingEncoder.BLOCK_LENGTH);
+        if (index > 0)
+        {
+            draining.wrapAndApplyHeader(capture.buffer(), index, header)
+                .instanceId(cursor.instanceId).step(cursor.step).tick(cursor.tick);
+            capture.commit();
+        }
+    }
+
+    void terminate(final JournalCursor cursor)
+    {
+        capture.beginBatch();
+        final int index = cursor.claim(capture, GameTerminatedEncoder.BLOCK_LENGTH);
+        if (index > 0)
+        {
+            terminated.wrapAndApplyHeader(capture.buffer(), index, header)
+                .instanceId(cursor.instanceId).step(cursor.step).tick(cursor.tick);
+            capture.commit();
+        }
+    }
+}

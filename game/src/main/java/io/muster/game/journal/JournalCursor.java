@@ -1,0 +1,70 @@
+package io.muster.game.journal;
+
+import io.muster.codecs.AttributeKind;
+import io.muster.codecs.CaptureWay;
+import io.muster.codecs.GameTypes;
+import io.muster.codecs.Keyword;
+import io.muster.codecs.MessageHeaderEncoder;
+import io.muster.game.runner.GameSetup;
+import io.muster.node.capture.CaptureRing;
+
+import java.util.Map;
+
+/**
+ * The current position in the journal of one instance, and encoded values that each of its states repeats: so that
+ * writing a state allocates nothing.
+ */
+public final class JournalCursor
+{
+    final long instanceId;
+    final byte[] gameType;
+    final int seatsMax;
+    final long loadedChecksum;
+    final long[] parameterNames;
+    final long[] parameterValues;
+    final AttributeKind[] parameterKinds;
+    /** The players' names by seat, in UTF-8. Those of players who have left are stale. */
+    final byte[][] names;
+    long step;
+    long tick;
+    long userId;
+    int key;
+
+    /** @param loadedChecksum of the data that the game has loaded; 0 for none. */
+    public JournalCursor(final long instanceId, final GameSetup setup, final long loadedChecksum)
+    {
+        this.instanceId = instanceId;
+        this.loadedChecksum = loadedChecksum;
+        gameType = GameTypes.bytesOf(setup.type().name());
+        seatsMax = setup.seatsMax();
+        names = new byte[seatsMax][];
+        final Map<String, Object> attributes = setup.parameters().attributes();
+        parameterNames = attributes.keySet().stream().mapToLong(Keyword::of).toArray();
+        parameterValues = attributes.values().stream().mapToLong(MessageConverter::valueOf).toArray();
+        parameterKinds = attributes.values().stream().map(MessageConverter::kindOf).toArray(AttributeKind[]::new);
+    }
+
+    /** Sets the user of the following steps; 0 for none. */
+    JournalCursor forUser(final long newUserId)
+    {
+        userId = newUserId;
+        return this;
+    }
+
+    /** Sets the key of the following state. */
+    JournalCursor forKey(final int newKey)
+    {
+        key = newKey;
+        return this;
+    }
+
+    /**
+     * Claims space for the next step. Returns its offset in the capture's buffer, or 0 if the capture is off or full.
+     */
+    int claim(final CaptureRing capture, final int bytesWithoutHeader)
+    {
+        step++;
+        return capture.claim(
+            CaptureWay.JOURNAL, instanceId, userId, MessageHeaderEncoder.ENCODED_LENGTH + bytesWithoutHeader);
+    }
+}

@@ -1,0 +1,113 @@
+package io.muster.game.journal;
+
+import io.muster.codecs.GameEndedEncoder;
+import io.muster.codecs.GameReleasedEncoder;
+import io.muster.codecs.GameSaidEncoder;
+import io.muster.codecs.GameStateSentEncoder;
+import io.muster.codecs.GameThrewEncoder;
+import io.muster.codecs.MessageHeaderEncoder;
+import io.muster.node.capture.CaptureRing;
+import org.agrona.DirectBuffer;
+
+import java.nio.charset.StandardCharsets;
+
+/** Writes the actions of all games of one worker to the journal. Seat -1 stands for all seats. */
+final class JournalOutputWriter
+{
+    private static final int EXCEPTION_BYTES_MAX = 256;
+
+    private final MessageHeaderEncoder header = new MessageHeaderEncoder();
+    private final GameSaidEncoder output = new GameSaidEncoder();
+    private final GameStateSentEncoder stateSent = new GameStateSentEncoder();
+    private final GameReleasedEncoder released = new GameReleasedEncoder();
+    private final GameEndedEncoder ended = new GameEndedEncoder();
+    private final GameThrewEncoder threw = new GameThrewEncoder();
+    private final CaptureRing capture;
+
+    JournalOutputWriter(final CaptureRing capture)
+    {
+        this.capture = capture;
+    }
+
+    void eventSent(final JournalCursor cursor, final int seat, final DirectBuffer payload, final int offset,
+        final int length)
+    {
+        final int index = cursor.claim(
+            capture, GameSaidEncoder.BLOCK_LENGTH + GameSaidEncoder.payloadHeaderLength() + length);
+        if (index > 0)
+        {
+            output.wrapAndApplyHeader(capture.buffer(), index, header)
+                .instanceId(cursor.instanceId).step(cursor.step).tick(cursor.tick)
+                .seat((short)seat)
+                .putPayload(payload, offset, length);
+            capture.commit();
+        }
+    }
+
+    /** @param cursor has the key of the state. */
+    void stateSent(
+        final JournalCursor cursor, final int seat, final DirectBuffer payload, final int offset, final int length)
+    {
+        final int index = cursor.claim(
+            capture, GameStateSentEncoder.BLOCK_LENGTH + GameStateSentEncoder.payloadHeaderLength() + length);
+        if (index > 0)
+        {
+            stateSent.wrapAndApplyHeader(capture.buffer(), index, header)
+                .instanceId(cursor.instanceId).step(cursor.step).tick(cursor.tick)
+                .seat((short)seat).key((short)cursor.key)
+                .putPayload(payload, offset, length);
+            capture.commit();
+        }
+    }
+
+    void released(final JournalCursor cursor, final int seat)
+    {
+        final int index = cursor.claim(capture, GameReleasedEncoder.BLOCK_LENGTH);
+        if (index > 0)
+        {
+            released.wrapAndApplyHeader(capture.buffer(), index, header)
+                .instanceId(cursor.instanceId).step(cursor.step).tick(cursor.tick)
+                .seat((short)seat);
+            capture.commit();
+        }
+    }
+
+    void ended(final JournalCursor cursor)
+    {
+        final int index = cursor.claim(capture, GameEndedEncoder.BLOCK_LENGTH);
+        if (index > 0)
+        {
+            ended.wrapAndApplyHeader(capture.buffer(), index, header)
+                .instanceId(cursor.instanceId).step(cursor.step).tick(cursor.tick);
+            capture.commit();
+        }
+    }
+
+    void threw(final JournalCursor cursor, final Throwable thrown)
+    {
+        final byte[] bytes = nameOf(thrown).getBytes(StandardCharsets.UTF_8);
+        final int length = Math.min(bytes.length, EXCEPTION_BYTES_MAX);
+        final int index = cursor.claim(
+            capture, GameThrewEncoder.BLOCK_LENGTH + GameThrewEncoder.exceptionHeaderLength() + length);
+        if (index > 0)
+        {
+            threw.wrapAndApplyHeader(capture.buffer(), index, header)
+                .instanceId(cursor.instanceId).step(cursor.step).tick(cursor.tick)
+                .putException(bytes, 0, length);
+            capture.commit();
+        }
+    }
+
+    /** Returns a description. The exception may be of the game's own class, and its methods may throw, too. */
+    private static String nameOf(final Throwable thrown)
+    {
+        try
+        {
+            return String.valueOf(thrown);
+        }
+        catch (final Exception | StackOverflowError | AssertionError | LinkageError ignore)
+        {
+            return thrown.getClass().getName();
+        }
+    }
+}

@@ -1,0 +1,105 @@
+package io.muster.game.journal;
+
+import io.muster.codecs.AttributeKind;
+import io.muster.codecs.Keyword;
+import io.muster.codecs.OfferSeatDecoder;
+import io.muster.codecs.SeatReason;
+import io.muster.game.GameParameters;
+import io.muster.game.InstanceDescription;
+import io.muster.game.LeaveReason;
+import io.muster.game.Player;
+import org.agrona.DirectBuffer;
+
+/** Converts between the types of the game API and the values in messages. */
+public final class MessageConverter
+{
+    private MessageConverter()
+    {
+    }
+
+    /**
+     * Returns a player. A message of schema version 1 has neither party nor team; their null values become 0.
+     *
+     * @param joinData is copied.
+     */
+    public static Player player(
+        final long userId, final String name, final long partyId, final int team, final DirectBuffer joinData)
+    {
+        return new Player(
+            userId,
+            name,
+            partyId == OfferSeatDecoder.partyIdNullValue() ? 0 : partyId,
+            team == OfferSeatDecoder.teamNullValue() ? 0 : team,
+            joinData);
+    }
+
+    /** Returns the parameters with one more. A malformed one, or one of an unknown kind, is ignored. */
+    public static GameParameters with(
+        final GameParameters parameters, final long name, final long value, final int kind)
+    {
+        if (!Keyword.isKeyword(name) || parameters.attributes().size() == GameParameters.ATTRIBUTES_MAX)
+        {
+            return parameters;
+        }
+        if (kind == AttributeKind.KEYWORD.value() && Keyword.isKeyword(value))
+        {
+            return parameters.with(Keyword.text(name), Keyword.text(value));
+        }
+        return kind == AttributeKind.INTEGER.value() ? parameters.with(Keyword.text(name), value) : parameters;
+    }
+
+    /** Returns the message value of a parameter, which is a word or a number. */
+    public static long valueOf(final Object parameter)
+    {
+        return parameter instanceof final String word ? Keyword.of(word) : (Long)parameter;
+    }
+
+    /** Returns the message kind of a parameter, which is a word or a number. */
+    public static AttributeKind kindOf(final Object parameter)
+    {
+        return parameter instanceof String ? AttributeKind.KEYWORD : AttributeKind.INTEGER;
+    }
+
+    /** Returns the message kind of an attribute. */
+    public static AttributeKind kindOf(final io.muster.game.AttributeKind kind)
+    {
+        return kind == io.muster.game.AttributeKind.WORD ? AttributeKind.KEYWORD : AttributeKind.INTEGER;
+    }
+
+    /** Returns the message value of the attribute with a number, which must be set. Allocates nothing. */
+    public static long valueOf(final InstanceDescription description, final int attribute)
+    {
+        return isWord(description, attribute) ? Keyword.of(description.word(attribute)) : description.number(attribute);
+    }
+
+    /** Sets the attribute with a number to a value that {@link #valueOf(InstanceDescription, int)} returned. */
+    public static void restore(final InstanceDescription description, final int attribute, final long value)
+    {
+        final String name = description.schema().attributes().get(attribute).name();
+        if (isWord(description, attribute))
+        {
+            description.set(name, Keyword.text(value));
+        }
+        else
+        {
+            description.set(name, value);
+        }
+    }
+
+    /** Returns the reason of a message. An unknown reason of a later version becomes USER_GONE. */
+    public static LeaveReason reason(final int reason)
+    {
+        return reason == SeatReason.LEFT.value() ? LeaveReason.LEFT : LeaveReason.USER_GONE;
+    }
+
+    /** Returns the message value of a reason. */
+    public static SeatReason reason(final LeaveReason reason)
+    {
+        return reason == LeaveReason.LEFT ? SeatReason.LEFT : SeatReason.USER_GONE;
+    }
+
+    private static boolean isWord(final InstanceDescription description, final int attribute)
+    {
+        return description.schema().attributes().get(attribute).kind() == io.muster.game.AttributeKind.WORD;
+    }
+}

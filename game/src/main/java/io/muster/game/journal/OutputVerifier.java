@@ -1,0 +1,159 @@
+package io.muster.game.journal;
+
+import io.muster.game.runner.GameListener;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+
+/**
+ * Compares the actions of a game in a replay with those of the live run. It queues the actions of a call until the
+ * journal has returned the recorded ones.
+ */
+final class OutputVerifier implements GameListener
+{
+    private enum Kind
+    {
+        EVENT, STATE, RELEASED, ENDED
+    }
+
+    private record Output(Kind kind, int seat, int key, DirectBuffer payload)
+    {
+        boolean isLike(final Output other)
+        {
+            return kind == other.kind && seat == other.seat && key == other.key &&
+                payload.capacity() == other.payload.capacity();
+        }
+
+        @Override
+        public String toString()
+        {
+            final String to = seat == ALL_SEATS ? "all seats" : "seat " + seat;
+            return switch (kind)
+            {
+                case EVENT -> "an event of " + payload.capacity() + " bytes to " + to;
+                case STATE -> "a state of " + payload.capacity() + " bytes with key " + key + " to " + to;
+                case RELEASED -> "the release of " + to;
+                case ENDED -> "the end of the game";
+            };
+        }
+    }
+
+    private static final DirectBuffer EMPTY = new UnsafeBuffer(new byte[0]);
+
+    private final Deque<Output> outputs = new ArrayDeque<>();
+    private Throwable thrown;
+
+    /** Discards the actions of the last call. */
+    void clear()
+    {
+        outputs.clear();
+        thrown = null;
+    }
+
+    /** Returns the exception of the last call, or null. */
+    Throwable thrown()
+    {
+        return thrown;
+    }
+
+    /** Compares a recorded event. Returns a description of the difference, or null; so do the methods below. */
+    String compareSent(final int seat, final DirectBuffer payload)
+    {
+        return compare(new Output(Kind.EVENT, seat, 0, payload));
+    }
+
+    String compareStateSent(final int seat, final int key, final DirectBuffer payload)
+    {
+        return compare(new Output(Kind.STATE, seat, key, payload));
+    }
+
+    String compareReleased(final int seat)
+    {
+        return compare(new Output(Kind.RELEASED, seat, 0, EMPTY));
+    }
+
+    String compareEnded()
+    {
+        return compare(new Output(Kind.ENDED, 0, 0, EMPTY));
+    }
+
+    /** Compares an exception by its class only, since its message may contain addresses and times. */
+    String compareThrown(final String live)
+    {
+        final Throwable replayed = thrown;
+        thrown = null;
+        if (replayed == null)
+        {
+            return "live: threw " + live + ", replay: no exception";
+        }
+        return live.split(":", 2)[0].equals(replayed.getClass().getName()) ? null :
+            "live: threw " + live + ", replay: threw " + replayed;
+    }
+
+    /** Returns a description of an action that the live run did not have, or null. */
+    String unexpectedOutput()
+    {
+        return outputs.isEmpty() ? null : "live: no further output, replay: " + outputs.peek();
+    }
+
+    private String compare(final Output live)
+    {
+        final Output replayed = outputs.poll();
+        if (replayed == null)
+        {
+            return "live: " + live + ", replay: no further output";
+        }
+        if (!replayed.isLike(live))
+        {
+            return "live: " + live + ", replay: " + replayed;
+        }
+        final int offset = ByteComparison.firstDifference(live.payload, replayed.payload);
+        return offset < 0 ? null : live + ", " + ByteComparison.difference(offset, live.payload, replayed.payload);
+    }
+
+    @Override
+    public void onEventSent(final int seat, final DirectBuffer payload, final int offset, final int length)
+    {
+        outputs.add(new Output(Kind.EVENT, seat, 0, copyOf(payload, offset, length)));
+    }
+
+    @Override
+    public void onStateSent(
+        final int seat, final int key, final DirectBuffer payload, final int offset, final int length)
+    {
+        outputs.add(new Output(Kind.STATE, seat, key, copyOf(payload, offset, length)));
+    }
+
+    @Override
+    public void onSeatReleased(final int seat)
+    {
+        outputs.add(new Output(Kind.RELEASED, seat, 0, EMPTY));
+    }
+
+    @Override
+    public void onEnded()
+    {
+        outputs.add(new Output(Kind.ENDED, 0, 0, EMPTY));
+    }
+
+    @Override
+    public void onSeatVacated(final int seat)
+    {
+        // Follows from an action of the game that has been compared.
+    }
+
+    @Override
+    public void onFailed(final Throwable failure)
+    {
+        thrown = failure;
+    }
+
+    private static DirectBuffer copyOf(final DirectBuffer payload, final int offset, final int length)
+    {
+        final UnsafeBuffer copy = new UnsafeBuffer(new byte[length]);
+        copy.putBytes(0, payload, offset, length);
+        return copy;
+    }
+}

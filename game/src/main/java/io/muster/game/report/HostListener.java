@@ -1,0 +1,23 @@
+package io.muster.game.report;
+
+import org.agrona.ErrorHandler;
+
+/**
+ * Receives events that an operator must know: failures of games, by {@link #onError}, and stuck workers. The threads of
+ * agents call it, so it must not block.
+ */
+public interface HostListener extends ErrorHandler
+{
+    /**
+     * A worker has been blocked in a game for two seconds.
+     *
+     * @param instanceId of the game, or 0 when the worker was not calling one.
+     */
+    void onWorkerStuck(int worker, long instanceId);
+
+    /** A stuck worker has returned from the game. */
+    void onWorkerReturned(int worker);
+
+    /** The instances of a stuck worker have been ended. */
+    void onInstancesAbandoned(int worker, int instances);
+}

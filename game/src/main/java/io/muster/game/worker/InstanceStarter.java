@@ -1,0 +1,123 @@
+package io.muster.game.worker;
+
+import io.muster.codecs.GameTypes;
+import io.muster.codecs.RefusalCode;
+import io.muster.codecs.StartInstanceDecoder;
+import io.muster.game.GameParameters;
+import io.muster.game.instance.Instance;
+import io.muster.game.instance.InstanceRegistry;
+import io.muster.game.instance.InstanceHost;
+import io.muster.game.instance.TickWheel;
+import io.muster.game.journal.MessageConverter;
+import io.muster.game.runner.GameSetup;
+import io.muster.game.runner.PreparedGame;
+import io.muster.game.worker.LoadingInstances.LoadingInstance;
+import org.agrona.concurrent.UnsafeBuffer;
+
+import java.util.concurrent.Executor;
+
+import static io.muster.codecs.RefusalCode.GAME_NODES_FULL;
+import static io.muster.codecs.RefusalCode.GAME_TYPE_UNKNOWN;
+import static io.muster.codecs.RefusalCode.INSTANCE_NOT_STARTED;
+import static io.muster.codecs.RefusalCode.SEATS_OUT_OF_RANGE;
+
+/** Starts instances, either at once or when their game has loaded. */
+final class InstanceStarter
+{
+    final LoadingInstances loading;
+    private final InstanceRegistry instances;
+    private final InstanceHost host;
+    private final UnsafeBuffer bytes = new UnsafeBuffer(0, 0);
+
+    InstanceStarter(final InstanceRegistry instances, final InstanceHost host, final Executor loader)
+    {
+        this.instances = instances;
+        this.host = host;
+        loading = new LoadingInstances(loader);
+    }
+
+    void on(final StartInstanceDecoder event)
+    {
+        final long instanceId = event.instanceId();
+        final int gameType = event.offset() + StartInstanceDecoder.gameTypeEncodingOffset();
+        final TickWheel wheel = instances.wheelOf(
+            GameTypes.head(event.buffer(), gameType), GameTypes.tail(event.buffer(), gameType));
+        final int seatsMax = wheel != null && event.seatsMax() == 0 ? wheel.type().seatsMax() : event.seatsMax();
+
+        if (instances.byId(instanceId) != null || loading.byId(instanceId) != null)
+        {
+            host.master().instanceNotStarted(instanceId, INSTANCE_NOT_STARTED);
+        }
+        else if (wheel == null)
+        {
+            notStarted(instanceId, GAME_TYPE_UNKNOWN);
+        }
+        else if (seatsMax < wheel.type().seatsMin() || seatsMax > wheel.type().seatsMax())
+        {
+            notStarted(instanceId, SEATS_OUT_OF_RANGE);
+        }
+        else if (instances.isFull(loading.count()) || !host.pool().budget().hasRoomForInstances())
+        {
+            notStarted(instanceId, GAME_NODES_FULL);
+        }
+        else
+        {
+            prepare(instanceId, wheel, new GameSetup(
+                wheel.type(), wheel.schema(), seatsMax, event.seed(), parametersOf(event)));
+        }
+    }
+
+    /** Starts an instance whose game has loaded. Returns false if the game has failed. */
+    boolean start(final LoadingInstance loaded)
+    {
+        return start(loaded.instanceId, loaded.wheel, loaded.game);
+    }
+
+    private GameParameters parametersOf(final StartInstanceDecoder event)
+    {
+        GameParameters parameters = GameParameters.NONE;
+        for (final StartInstanceDecoder.AttributesDecoder it : event.attributes())
+        {
+            parameters = MessageConverter.with(parameters, it.name(), it.value(), it.kindRaw());
+        }
+        event.wrapParameters(bytes);
+        return parameters.withBytes(bytes, 0, bytes.capacity());
+    }
+
+    private void prepare(final long instanceId, final TickWheel wheel, final GameSetup setup)
+    {
+        final PreparedGame game = new PreparedGame(setup);
+        if (!game.needsLoading())
+        {
+            start(instanceId, wheel, game);
+        }
+        else if (!loading.load(instanceId, game, wheel))
+        {
+            notStarted(instanceId, GAME_NODES_FULL);
+        }
+    }
+
+    private boolean start(final long instanceId, final TickWheel wheel, final PreparedGame game)
+    {
+        final Instance instance = new Instance(instanceId, game, host);
+        final boolean isStarted = instance.start();
+        if (isStarted)
+        {
+            instances.add(instance, wheel);
+            host.counters().instancesStarted.increment();
+            host.master().instanceStarted(instanceId);
+        }
+        else
+        {
+            notStarted(instanceId, INSTANCE_NOT_STARTED);
+        }
+        return isStarted;
+    }
+
+    private void notStarted(final long instanceId, final RefusalCode code)
+    {
+        host.counters().instancesNotStarted.increment();
+        host.master().instanceNotStarted(instanceId, code);
+        host.master().instanceRemoved(instanceId);
+    }
+}

@@ -1,0 +1,117 @@
+package io.muster.master.engine.command;
+
+import io.muster.codecs.ChangeCapacityDecoder;
+import io.muster.codecs.DeclareGameTypeDecoder;
+import io.muster.codecs.DeregisterNodeDecoder;
+import io.muster.codecs.DescribeInstanceDecoder;
+import io.muster.codecs.InstanceEndedDecoder;
+import io.muster.codecs.InstanceNotStartedDecoder;
+import io.muster.codecs.InstanceStartedDecoder;
+import io.muster.codecs.MessageHeaderDecoder;
+import io.muster.codecs.RefusalCode;
+import io.muster.codecs.RegisterNodeDecoder;
+import io.muster.codecs.ReportDrainDecoder;
+import io.muster.codecs.SeatAcceptedDecoder;
+import io.muster.codecs.SeatDeclinedDecoder;
+import io.muster.codecs.SeatReleasedDecoder;
+import io.muster.codecs.UserAckDecoder;
+import io.muster.codecs.UserDetachDecoder;
+import io.muster.codecs.UserEnterDecoder;
+import io.muster.codecs.UserLeaveDecoder;
+import io.muster.codecs.UserRequestDecoder;
+import io.muster.codecs.frame.FrameSchema;
+import io.muster.master.engine.directory.Node;
+import org.agrona.DirectBuffer;
+
+/** Dispatches each command to its handler. */
+final class CommandDispatcher
+{
+    private final MessageHeaderDecoder header = new MessageHeaderDecoder();
+    private final UserEnterDecoder userEnter = new UserEnterDecoder();
+    private final UserDetachDecoder userDetach = new UserDetachDecoder();
+    private final UserLeaveDecoder userLeave = new UserLeaveDecoder();
+    private final UserRequestDecoder userRequest = new UserRequestDecoder();
+    private final UserAckDecoder userAck = new UserAckDecoder();
+    private final InstanceStartedDecoder instanceStarted = new InstanceStartedDecoder();
+    private final InstanceNotStartedDecoder instanceNotStarted = new InstanceNotStartedDecoder();
+    private final SeatAcceptedDecoder seatAccepted = new SeatAcceptedDecoder();
+    private final SeatDeclinedDecoder seatDeclined = new SeatDeclinedDecoder();
+    private final SeatReleasedDecoder seatReleased = new SeatReleasedDecoder();
+    private final InstanceEndedDecoder instanceEnded = new InstanceEndedDecoder();
+    private final DeclareGameTypeDecoder declareGameType = new DeclareGameTypeDecoder();
+    private final DescribeInstanceDecoder describeInstance = new DescribeInstanceDecoder();
+    private final ChangeCapacityDecoder changeCapacity = new ChangeCapacityDecoder();
+    private final ReportDrainDecoder reportDrain = new ReportDrainDecoder();
+
+    private final NodeCommands nodes;
+    private final UserCommands users;
+    private final RequestCommands requests;
+    private final GameCommands games;
+    private final DescriptionCommands descriptions;
+
+    CommandDispatcher(
+        final NodeCommands nodes,
+        final UserCommands users,
+        final RequestCommands requests,
+        final GameCommands games,
+        final DescriptionCommands descriptions)
+    {
+        this.nodes = nodes;
+        this.users = users;
+        this.requests = requests;
+        this.games = games;
+        this.descriptions = descriptions;
+    }
+
+    /** Applies a command that {@link CommandBatchReader} has checked, from a node that is up and may send it. */
+    void apply(final Node from, final DirectBuffer buffer, final int offset)
+    {
+        switch (FrameSchema.templateId(buffer, offset))
+        {
+            case UserEnterDecoder.TEMPLATE_ID -> users.on(from, userEnter.wrapAndApplyHeader(buffer, offset, header));
+            case UserDetachDecoder.TEMPLATE_ID ->
+                users.on(from, userDetach.wrapAndApplyHeader(buffer, offset, header));
+            case UserLeaveDecoder.TEMPLATE_ID -> users.on(from, userLeave.wrapAndApplyHeader(buffer, offset, header));
+            case UserRequestDecoder.TEMPLATE_ID ->
+                requests.on(from, userRequest.wrapAndApplyHeader(buffer, offset, header));
+            case UserAckDecoder.TEMPLATE_ID -> users.on(from, userAck.wrapAndApplyHeader(buffer, offset, header));
+            case InstanceStartedDecoder.TEMPLATE_ID ->
+                games.on(from, instanceStarted.wrapAndApplyHeader(buffer, offset, header));
+            case InstanceNotStartedDecoder.TEMPLATE_ID ->
+                games.on(from, instanceNotStarted.wrapAndApplyHeader(buffer, offset, header));
+            case SeatAcceptedDecoder.TEMPLATE_ID ->
+                games.on(from, seatAccepted.wrapAndApplyHeader(buffer, offset, header));
+            case SeatDeclinedDecoder.TEMPLATE_ID ->
+                games.on(from, seatDeclined.wrapAndApplyHeader(buffer, offset, header));
+            case SeatReleasedDecoder.TEMPLATE_ID ->
+                games.on(from, seatReleased.wrapAndApplyHeader(buffer, offset, header));
+            case InstanceEndedDecoder.TEMPLATE_ID ->
+                games.on(from, instanceEnded.wrapAndApplyHeader(buffer, offset, header));
+            default -> applyOfNode(from, buffer, offset);
+        }
+    }
+
+    /**
+     * Dispatches commands about a node and its instances. The schema may have commands that this build does not apply.
+     */
+    private void applyOfNode(final Node from, final DirectBuffer buffer, final int offset)
+    {
+        switch (FrameSchema.templateId(buffer, offset))
+        {
+            case DeclareGameTypeDecoder.TEMPLATE_ID ->
+                descriptions.on(from, declareGameType.wrapAndApplyHeader(buffer, offset, header));
+            case DescribeInstanceDecoder.TEMPLATE_ID ->
+                descriptions.on(from, describeInstance.wrapAndApplyHeader(buffer, offset, header));
+            case ChangeCapacityDecoder.TEMPLATE_ID ->
+                nodes.on(from, changeCapacity.wrapAndApplyHeader(buffer, offset, header));
+            case ReportDrainDecoder.TEMPLATE_ID ->
+                nodes.on(from, reportDrain.wrapAndApplyHeader(buffer, offset, header));
+            case RegisterNodeDecoder.TEMPLATE_ID -> nodes.announce(from);
+            case DeregisterNodeDecoder.TEMPLATE_ID -> nodes.declareDown(from, RefusalCode.NODE_STOPPED);
+            default ->
+            {
+                // Nothing changes: an exception here would crash every replica.
+            }
+        }
+    }
+}

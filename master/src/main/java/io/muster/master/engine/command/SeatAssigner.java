@@ -1,0 +1,140 @@
+package io.muster.master.engine.command;
+
+import io.muster.codecs.RefusalCode;
+import io.muster.codecs.SeatReason;
+import io.muster.master.engine.directory.InstanceDirectory;
+import io.muster.master.engine.directory.UserDirectory;
+import io.muster.master.engine.event.GameEvents;
+import io.muster.master.engine.event.UserEvents;
+import org.agrona.DirectBuffer;
+
+/**
+ * Assigns and frees seats. Users and instances change together here, so that they always agree on who has which seat.
+ * An instance without users is stopped.
+ */
+final class SeatAssigner
+{
+    private final UserDirectory users;
+    private final InstanceDirectory instances;
+    private final UserEvents userEvents;
+    private final GameEvents gameEvents;
+
+    SeatAssigner(
+        final UserDirectory users,
+        final InstanceDirectory instances,
+        final UserEvents userEvents,
+        final GameEvents gameEvents)
+    {
+        this.users = users;
+        this.instances = instances;
+        this.userEvents = userEvents;
+        this.gameEvents = gameEvents;
+    }
+
+    /**
+     * Reserves a seat for a user and offers it to the game.
+     *
+     * @param joinData of the player for the game, the whole buffer.
+     */
+    void offer(final int user, final int instance, final DirectBuffer joinData)
+    {
+        users.seat(user, instances.id(instance), instances.takeSeat(instance));
+        gameEvents.offerSeat(user, instance, joinData);
+    }
+
+    /** Handles the game's acceptance. The user is notified once the instance is running. */
+    void accept(final int user, final int instance)
+    {
+        users.accept(user, instances.isRunning(instance));
+        if (users.isSeated(user))
+        {
+            userEvents.userSeated(user);
+        }
+    }
+
+    /** Marks an instance as running and notifies the users whom the game has accepted. */
+    void run(final int instance)
+    {
+        instances.run(instance);
+        int user = users.firstIn(instances.id(instance));
+        while (user != UserDirectory.NONE)
+        {
+            if (users.isAccepted(user))
+            {
+                accept(user, instance);
+            }
+            user = users.nextIn(user);
+        }
+    }
+
+    /** Frees the seat of a user who gives it up, and notifies the game. */
+    void giveUp(final int user, final SeatReason reason)
+    {
+        final int instance = instances.byId(users.instanceId(user));
+        gameEvents.vacateSeat(user, instance, reason);
+        free(user, instance);
+    }
+
+    /** Frees a seat that the game has withdrawn, and notifies the user. */
+    void revoke(final int user, final int instance, final SeatReason reason, final RefusalCode code)
+    {
+        notifyLost(user, reason, code);
+        free(user, instance);
+    }
+
+    private void free(final int user, final int instance)
+    {
+        leave(user, instance);
+        if (instances.isEmpty(instance))
+        {
+            gameEvents.stopInstance(instance);
+            instances.close(instance);
+        }
+    }
+
+    private void leave(final int user, final int instance)
+    {
+        final int seat = users.seat(user);
+        users.unseat(user);
+        instances.freeSeat(instance, seat);
+    }
+
+    /** Ends an instance, and notifies its game and its users. */
+    void stop(final int instance)
+    {
+        gameEvents.stopInstance(instance);
+        close(instance, SeatReason.INSTANCE_ENDED, RefusalCode.INSTANCE_ENDED);
+    }
+
+    /** Closes an instance whose node is down. */
+    void closeLost(final int instance)
+    {
+        close(instance, SeatReason.GAME_NODE_LOST, RefusalCode.GAME_NODE_LOST);
+    }
+
+    /** Closes an instance. Seated users lose their seats for a reason, and pending requests are refused with a code. */
+    void close(final int instance, final SeatReason reason, final RefusalCode code)
+    {
+        int user = users.firstIn(instances.id(instance));
+        while (user != UserDirectory.NONE)
+        {
+            final int next = users.nextIn(user);
+            notifyLost(user, reason, code);
+            leave(user, instance);
+            user = next;
+        }
+        instances.close(instance);
+    }
+
+    private void notifyLost(final int user, final SeatReason reason, final RefusalCode code)
+    {
+        if (users.isSeated(user))
+        {
+            userEvents.userLostSeat(user, users.instanceId(user), reason);
+        }
+        else
+        {
+            userEvents.seatRefused(user, code);
+        }
+    }
+}

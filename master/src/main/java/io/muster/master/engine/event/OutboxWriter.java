@@ -1,0 +1,90 @@
+package io.muster.master.engine.event;
+
+import io.muster.codecs.MessageHeaderEncoder;
+import io.muster.master.engine.directory.Node;
+import io.muster.master.engine.outbox.Outbox;
+import io.muster.master.engine.settings.FeatureLevel;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/**
+ * Writes all events into the outboxes of nodes.
+ * <p>
+ * If an event does not fit, it is dropped and the node is marked. The node is declared down after the current command,
+ * because a command must not fail halfway.
+ */
+public final class OutboxWriter
+{
+    private final UnsafeBuffer scratch = new UnsafeBuffer(new byte[Outbox.MESSAGE_BYTES_MAX]);
+    private final UnsafeBuffer converted = new UnsafeBuffer(new byte[Outbox.MESSAGE_BYTES_MAX]);
+    private final MessageHeaderEncoder header = new MessageHeaderEncoder();
+    private final FeatureLevel level;
+    private long position;
+    private boolean isAnyOverrun;
+
+    /** @param level to which events are converted. */
+    public OutboxWriter(final FeatureLevel level)
+    {
+        this.level = level;
+    }
+
+    /** Sets the log position of the events that follow. */
+    public void at(final long logPosition)
+    {
+        position = logPosition;
+    }
+
+    /** Returns the buffer for the next event. */
+    UnsafeBuffer scratch()
+    {
+        return scratch;
+    }
+
+    /** Returns the header encoder for the next event. */
+    MessageHeaderEncoder header()
+    {
+        return header;
+    }
+
+    /** Sends the event in the scratch buffer. Nothing is sent to null or to a node that is down. */
+    public void send(final Node node, final int length)
+    {
+        if (node != null && node.isUp() && !node.isOverflowed())
+        {
+            isAnyOverrun |= !node.send(position, message(), 0, convert(length));
+        }
+    }
+
+    /** Sends the event in the scratch buffer, which frees a seat or an instance, even if the outbox is full. */
+    public void sendRequired(final Node node, final int length)
+    {
+        if (node != null && node.isUp() && !node.isOverflowed())
+        {
+            isAnyOverrun |= !node.sendRequired(position, message(), 0, convert(length));
+        }
+    }
+
+    /** Sends the last event to a node that went down. It replaces all events that the node has not received. */
+    public void sendLast(final Node node, final int length)
+    {
+        node.discardEvents();
+        node.send(position, message(), 0, convert(length));
+    }
+
+    private UnsafeBuffer message()
+    {
+        return level.isOlder() ? converted : scratch;
+    }
+
+    private int convert(final int length)
+    {
+        return level.isOlder() ? level.convert(scratch, length, converted) : length;
+    }
+
+    /** True if an outbox was full since the last call. */
+    public boolean takeOverflow()
+    {
+        final boolean was = isAnyOverrun;
+        isAnyOverrun = false;
+        return was;
+    }
+}

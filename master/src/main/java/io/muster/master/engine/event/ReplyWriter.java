@@ -1,0 +1,103 @@
+package io.muster.master.engine.event;
+
+import io.muster.codecs.GameTypes;
+import io.muster.codecs.MessageHeaderEncoder;
+import io.muster.codecs.RefusalCode;
+import io.muster.codecs.ReplyKind;
+import io.muster.codecs.RefusedEncoder;
+import io.muster.codecs.SeatClosedEncoder;
+import io.muster.codecs.SeatGrantedEncoder;
+import io.muster.codecs.SeatReason;
+import io.muster.codecs.frame.RefusalSentences;
+import io.muster.master.engine.directory.Directories;
+import io.muster.master.engine.directory.GameTypeDirectory;
+import io.muster.master.engine.mailbox.MailboxMessage;
+import io.muster.master.engine.settings.FeatureLevel;
+
+import java.nio.charset.StandardCharsets;
+import java.util.stream.Stream;
+
+/**
+ * Encodes replies and lost seats into a {@link MailboxMessage}, whose numbers are set before. The sentence of a refusal
+ * is part of the message and therefore replicated state: a build with another sentence has another result.
+ */
+final class ReplyWriter
+{
+    /** The topic of seats that were lost without a request. Only the latest such message is stored. */
+    static final int SEAT_LOST = 1;
+
+    private static final int HEADER_BYTES = MessageHeaderEncoder.ENCODED_LENGTH;
+    private static final byte[][] SENTENCES = Stream.of(RefusalCode.values())
+        .map((code) -> RefusalSentences.of(code).getBytes(StandardCharsets.UTF_8)).toArray(byte[][]::new);
+
+    private final MessageHeaderEncoder header = new MessageHeaderEncoder();
+    private final SeatGrantedEncoder seatGranted = new SeatGrantedEncoder();
+    private final SeatClosedEncoder seatClosed = new SeatClosedEncoder();
+    private final RefusedEncoder refused = new RefusedEncoder();
+    private final GameTypeDirectory gameTypes;
+    private final FeatureLevel level;
+
+    ReplyWriter(final Directories directories)
+    {
+        gameTypes = directories.gameTypes();
+        level = directories.settings().level();
+    }
+
+    /** Encodes the grant of a seat. @param type the number of the game type. */
+    void seatGranted(
+        final MailboxMessage message, final long instanceId, final int type, final int seat, final int seatsMax)
+    {
+        seatGranted.wrapAndApplyHeader(message.buffer(), 0, header)
+            .requestSeq(message.requestSeq())
+            .eventSeq(message.eventSeq())
+            .instanceId(instanceId)
+            .seat((short)seat)
+            .seatsMax((short)seatsMax);
+        GameTypes.put(message.buffer(), HEADER_BYTES + SeatGrantedEncoder.gameTypeEncodingOffset(),
+            gameTypes.head(type), gameTypes.tail(type));
+        finish(message, MailboxMessage.ORDERED, seatGranted.encodedLength());
+    }
+
+    /** Encodes the end of a seat. Without a request it is a lost seat. */
+    void seatClosed(final MailboxMessage message, final long instanceId, final SeatReason reason)
+    {
+        seatClosed.wrapAndApplyHeader(message.buffer(), 0, header)
+            .requestSeq(message.requestSeq())
+            .eventSeq(message.eventSeq())
+            .instanceId(instanceId)
+            .reason(reason);
+        finish(message, message.requestSeq() == 0 ? SEAT_LOST : MailboxMessage.ORDERED, seatClosed.encodedLength());
+    }
+
+    /** Encodes a refusal. */
+    void refused(final MailboxMessage message, final RefusalCode code)
+    {
+        final byte[] sentence = SENTENCES[code.ordinal()];
+        refused.wrapAndApplyHeader(message.buffer(), 0, header)
+            .requestSeq(message.requestSeq())
+            .queryId(0)
+            .eventSeq(message.eventSeq())
+            .code(code)
+            .putSentence(sentence, 0, sentence.length);
+        finish(message, MailboxMessage.ORDERED, refused.encodedLength());
+    }
+
+    /** Returns the length of a reply in bytes, header included, without encoding it. */
+    int lengthOf(final ReplyKind kind, final RefusalCode code)
+    {
+        return HEADER_BYTES + switch (kind)
+        {
+            case SEATED -> level.blockLength(SeatGrantedEncoder.TEMPLATE_ID, SeatGrantedEncoder.BLOCK_LENGTH);
+            case LEFT -> level.blockLength(SeatClosedEncoder.TEMPLATE_ID, SeatClosedEncoder.BLOCK_LENGTH);
+            default -> level.blockLength(RefusedEncoder.TEMPLATE_ID, RefusedEncoder.BLOCK_LENGTH) +
+                RefusedEncoder.sentenceHeaderLength() + SENTENCES[code.ordinal()].length;
+        };
+    }
+
+    private void finish(final MailboxMessage message, final int topic, final int encodedLength)
+    {
+        final int length = HEADER_BYTES + encodedLength;
+        message.set(message.eventSeq(), message.requestSeq(), topic,
+            level.isOlder() ? level.convert(message.buffer(), length, message.buffer()) : length);
+    }
+}

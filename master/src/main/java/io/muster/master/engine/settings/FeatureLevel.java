@@ -1,0 +1,99 @@
+package io.muster.master.engine.settings;
+
+import io.muster.codecs.MessageHeaderEncoder;
+import io.muster.codecs.frame.MessageTrimmer;
+import org.agrona.DirectBuffer;
+import org.agrona.ExpandableArrayBuffer;
+import org.agrona.MutableDirectBuffer;
+
+import static io.muster.codecs.frame.MusterFrames.FRAMES;
+
+/**
+ * The feature level of the cluster: the version of the schema whose messages and records all replicas use. It is
+ * replicated state. A build that knows later versions acts like one that does not, until an operator raises the level.
+ * <p>
+ * Entries of the log are converted to the level before they are applied, and events before they are sent. If the level
+ * is the newest that this build knows, nothing is converted.
+ */
+public final class FeatureLevel
+{
+    /** The level of a log that does not name one. */
+    public static final int FIRST = 4;
+
+    /** The highest level that this build supports. */
+    public static final int NEWEST = MessageHeaderEncoder.SCHEMA_VERSION;
+
+    private final ExpandableArrayBuffer entry = new ExpandableArrayBuffer();
+    private final int supported;
+    private int inForce = FIRST;
+    private MessageTrimmer trimmer = trimmerOf(FIRST);
+
+    /** @param supported the highest level of this build; lower than {@link #NEWEST} in simulations only. */
+    FeatureLevel(final int supported)
+    {
+        this.supported = supported;
+    }
+
+    /** Returns an object that converts messages to a level, or null if nothing has to be converted. */
+    public static MessageTrimmer trimmerOf(final int level)
+    {
+        return level < NEWEST ? new MessageTrimmer(FRAMES, level) : null;
+    }
+
+    void set(final int level)
+    {
+        if (level != inForce)
+        {
+            inForce = level;
+            trimmer = trimmerOf(level);
+        }
+    }
+
+    /** Returns the level in force. */
+    public int inForce()
+    {
+        return inForce;
+    }
+
+    /** Returns the highest level that this build supports. */
+    public int supported()
+    {
+        return supported;
+    }
+
+    /** True if a node with a build of this level may take part. Builds before the first level do not name theirs. */
+    public boolean isSupportedBy(final int levelOfNode)
+    {
+        return Math.max(levelOfNode, FIRST) >= inForce;
+    }
+
+    /** True if messages must be converted. */
+    public boolean isOlder()
+    {
+        return trimmer != null;
+    }
+
+    /** Converts an entry of the log into {@link #entry}. @return its length. */
+    public int convertEntry(final DirectBuffer source, final int offset, final int length)
+    {
+        return trimmer.trim(source, offset, length, entry, 0);
+    }
+
+    /** Returns the entry that was converted last. */
+    public DirectBuffer entry()
+    {
+        return entry;
+    }
+
+    /** Converts a message of this build. Both buffers begin with it, and may be the same. @return its length. */
+    public int convert(final DirectBuffer message, final int length, final MutableDirectBuffer result)
+    {
+        return trimmer.trim(message, 0, length, result, 0);
+    }
+
+    /** Returns the length of the fixed fields of a message. @param newest its length in this build. */
+    public int blockLength(final int templateId, final int newest)
+    {
+        return trimmer == null ? newest : FRAMES.blockLength(templateId, inForce);
+    }
+}

@@ -1,0 +1,74 @@
+package io.muster.master.handover;
+
+import io.aeron.Aeron;
+import io.aeron.ExclusivePublication;
+import io.aeron.cluster.ConsensusModule;
+import io.aeron.cluster.codecs.MessageHeaderEncoder;
+import io.aeron.cluster.codecs.RequestVoteEncoder;
+import org.agrona.CloseHelper;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/**
+ * Makes the consensus module of this process enter an election, by a request for a vote in a later term. That is what
+ * a leader receives from a follower that has lost it, and it answers by an election.
+ * <p>
+ * The request names no candidate and an empty log. If an election is already running, no replica votes for it and it
+ * does not count against any candidate.
+ */
+public final class ElectionTrigger implements ElectionStarter
+{
+    private static final int NO_MEMBER = -1;
+    private static final long NO_TERM = -1;
+
+    private final MessageHeaderEncoder header = new MessageHeaderEncoder();
+    private final RequestVoteEncoder request = new RequestVoteEncoder();
+    private final UnsafeBuffer buffer =
+        new UnsafeBuffer(new byte[MessageHeaderEncoder.ENCODED_LENGTH + RequestVoteEncoder.BLOCK_LENGTH]);
+    private final Aeron aeron;
+    private final String channel;
+    private long registrationId = Aeron.NULL_VALUE;
+    private ExclusivePublication publication;
+
+    /** @param consensusEndpoint of this replica. */
+    public ElectionTrigger(final Aeron aeron, final String consensusEndpoint)
+    {
+        this.aeron = aeron;
+        channel = "aeron:udp?term-length=64k|endpoint=" + consensusEndpoint;
+    }
+
+    /** Sends the request, as soon as there is a connection. */
+    @Override
+    public boolean fire(final long termId)
+    {
+        if (registrationId == Aeron.NULL_VALUE)
+        {
+            registrationId = aeron.asyncAddExclusivePublication(
+                channel, ConsensusModule.Configuration.CONSENSUS_STREAM_ID_DEFAULT);
+        }
+        if (publication == null)
+        {
+            publication = aeron.getExclusivePublication(registrationId);
+        }
+        return publication != null && publication.isConnected() && offer(termId);
+    }
+
+    private boolean offer(final long termId)
+    {
+        request.wrapAndApplyHeader(buffer, 0, header)
+            .logLeadershipTermId(NO_TERM)
+            .logPosition(0)
+            .candidateTermId(termId + 1)
+            .candidateMemberId(NO_MEMBER)
+            .protocolVersion(ConsensusModule.Configuration.PROTOCOL_SEMANTIC_VERSION);
+        return publication.offer(buffer) > 0;
+    }
+
+    /** Closes the connection; the next {@link #fire} opens another one. */
+    @Override
+    public void close()
+    {
+        CloseHelper.close(publication);
+        publication = null;
+        registrationId = Aeron.NULL_VALUE;
+    }
+}

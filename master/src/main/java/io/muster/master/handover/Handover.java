@@ -1,0 +1,157 @@
+package io.muster.master.handover;
+
+import io.aeron.Aeron;
+import io.muster.master.engine.operation.LeaderChange;
+import io.muster.master.witness.Witness;
+import io.muster.node.MasterMembers.Member;
+import io.muster.node.MasterMembers.ReplicaPort;
+import io.muster.node.error.CodedException;
+import io.muster.node.error.ErrorCode;
+
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Carries out a requested change of the leader. Every replica sets its {@link NominationDelay} when it applies the
+ * request. When all of them have done so, the leader starts an election.
+ */
+public final class Handover implements AutoCloseable
+{
+    private static final long CHOICE_NS = TimeUnit.SECONDS.toNanos(5);
+    /** After this time the leader does not wait for replicas that are not a candidate, since they may be down. */
+    private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(1);
+    /** A leader enters an election at once. */
+    private static final long ELECTION_NS = TimeUnit.MILLISECONDS.toNanos(1_500);
+
+    private final int memberId;
+    private final NominationDelay delay;
+    private final Witness witness;
+    private final ElectionStarter trigger;
+    private long termId;
+    private long operationId;
+    private boolean isTriggered;
+    private long beganNs;
+    private long triggeredNs;
+
+    /**
+     * @param member  this replica.
+     * @param delay   that the consensus module of this process uses.
+     * @param witness has the positions that the other replicas have applied.
+     */
+    public Handover(final Member member, final NominationDelay delay, final Witness witness, final Aeron aeron)
+    {
+        this(member.memberId(), delay, witness, new ElectionTrigger(aeron, member.endpoint(ReplicaPort.CONSENSUS)));
+    }
+
+    Handover(final int memberId, final NominationDelay delay, final Witness witness, final ElectionStarter trigger)
+    {
+        this.memberId = memberId;
+        this.delay = delay;
+        this.witness = witness;
+        this.trigger = trigger;
+    }
+
+    /** Sets the current leadership term. */
+    public void onTerm(final long newTermId)
+    {
+        termId = newTermId;
+    }
+
+    /** True while this replica knows of a requested change that has no result yet. */
+    public boolean isActive()
+    {
+        return operationId != 0;
+    }
+
+    /**
+     * Does the next step of a requested change.
+     *
+     * @param isReady false while the leader must not start an election, such as during a snapshot.
+     * @throws CodedException ELECTION_MISSING if this leader must stop, because it does not enter an election.
+     */
+    public int poll(final boolean isLeader, final boolean isReady, final LeaderChange change, final long nowNs)
+    {
+        final long requestedId = change.operationId();
+        if (requestedId != operationId)
+        {
+            operationId = requestedId;
+            beganNs = nowNs;
+            isTriggered = false;
+            trigger.close();
+            choose(change, nowNs + CHOICE_NS);
+            return 1;
+        }
+        if (requestedId == 0)
+        {
+            return 0;
+        }
+        if (!isReady)
+        {
+            choose(change, nowNs + CHOICE_NS); // The election begins later, and must find the choice in force.
+            return 0;
+        }
+        if (!isLeader)
+        {
+            triggeredNs = nowNs; // If this replica leads again, the election was not missing.
+            return 0;
+        }
+        if (isTriggered)
+        {
+            requireElection(change, nowNs);
+            return 0;
+        }
+        if (!isKnown(change, nowNs))
+        {
+            return 0;
+        }
+        isTriggered = trigger.fire(termId);
+        triggeredNs = nowNs;
+        return 1;
+    }
+
+    /**
+     * Stops this leader if it still leads. The others then elect the chosen replica as fast, which needs both of them.
+     * The supervisor restarts this one.
+     */
+    private void requireElection(final LeaderChange change, final long nowNs)
+    {
+        if (nowNs - triggeredNs >= ELECTION_NS && witness.isAppliedByAll(change.position()))
+        {
+            throw ErrorCode.ELECTION_MISSING.exception("this leader does not enter a requested election");
+        }
+    }
+
+    /** True if the replicas that matter have applied the request. */
+    private boolean isKnown(final LeaderChange change, final long nowNs)
+    {
+        final long position = change.position();
+        if (witness.isAppliedByAll(position) || nowNs - beganNs < PATIENCE_NS)
+        {
+            return witness.isAppliedByAll(position);
+        }
+        return change.isPromotion() ?
+            witness.isAppliedBy(change.memberId(), position) : witness.isAppliedByAny(position);
+    }
+
+    private void choose(final LeaderChange change, final long untilNs)
+    {
+        final boolean isNamed = operationId != 0 && change.memberId() == memberId;
+        if (operationId == 0 || !isNamed && !change.isPromotion())
+        {
+            delay.reset();
+        }
+        else if (isNamed && change.isPromotion())
+        {
+            delay.nominateFirst(untilNs);
+        }
+        else
+        {
+            delay.nominateLast(untilNs);
+        }
+    }
+
+    @Override
+    public void close()
+    {
+        trigger.close();
+    }
+}

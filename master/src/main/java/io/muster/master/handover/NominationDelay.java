@@ -1,0 +1,63 @@
+package io.muster.master.handover;
+
+import java.util.Random;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+
+/**
+ * The delay before this replica nominates itself in an election, as a factor of half the election timeout. Aeron
+ * Cluster reads it from {@link #nextDouble}.
+ * <p>
+ * It is random, unless an operator has chosen a leader. Then the chosen replica nominates itself at once, and the
+ * others much later. They still do so, and the choice expires, so a failed replica cannot prevent an election. The
+ * service's thread makes the choice, and the consensus module's thread reads it.
+ */
+public final class NominationDelay extends Random
+{
+    /**
+     * Followers notice the end of the leader's log up to 100 ms after the leader itself, which must not win by that.
+     * This time does not depend on the election timeout, which is longer on a slow machine.
+     */
+    private static final double LAST_NS = TimeUnit.MILLISECONDS.toNanos(750);
+    private static final long serialVersionUID = 1L;
+
+    private volatile boolean isFirst;
+    private transient LongSupplier electionTimeoutNs = () -> 2 * TimeUnit.SECONDS.toNanos(1);
+    private volatile long expiryNs = System.nanoTime();
+
+    /** Sets the source of the current election timeout, before the first election. */
+    public void relativeTo(final LongSupplier newElectionTimeoutNs)
+    {
+        electionTimeoutNs = newElectionTimeoutNs;
+    }
+
+    /** Makes this replica the first candidate until a time of {@link System#nanoTime}. */
+    public void nominateFirst(final long untilNs)
+    {
+        isFirst = true;
+        expiryNs = untilNs;
+    }
+
+    /** Makes this replica the last candidate until a time of {@link System#nanoTime}. */
+    public void nominateLast(final long untilNs)
+    {
+        isFirst = false;
+        expiryNs = untilNs;
+    }
+
+    /** Makes the delay random again. */
+    void reset()
+    {
+        expiryNs = System.nanoTime();
+    }
+
+    @Override
+    public double nextDouble()
+    {
+        if (System.nanoTime() - expiryNs >= 0)
+        {
+            return super.nextDouble();
+        }
+        return isFirst ? 0 : LAST_NS / (electionTimeoutNs.getAsLong() / 2.0);
+    }
+}

@@ -1,0 +1,85 @@
+package io.muster.master.operator;
+
+import io.muster.codecs.BooleanType;
+import io.muster.codecs.KeysRevokedDecoder;
+import io.muster.codecs.MessageHeaderDecoder;
+import io.muster.codecs.MessageHeaderEncoder;
+import io.muster.codecs.RefusalCode;
+import io.muster.codecs.RevokeKeysEncoder;
+import io.muster.codecs.frame.Flow;
+import io.muster.node.status.HttpPageServer.PageReply;
+import io.muster.node.status.HttpPageServer.PageRequest;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicReference;
+
+import static io.muster.codecs.frame.MusterFrames.FRAMES;
+
+/**
+ * The commands of operators on a master's status page. Sends them to the leader, and waits for its reply. The threads
+ * of the page call it.
+ */
+public final class OperatorCommands
+{
+    private static final Flow RECEIVED = Flow.of("master>master");
+    private static final String ALL_USERS = "all";
+
+    private final Semaphore permits = new Semaphore(1);
+    private final LogClient log;
+
+    public OperatorCommands(final LogClient log)
+    {
+        this.log = log;
+    }
+
+    /**
+     * Makes the keys of a user invalid. The parameter {@code user} is its id, or {@code all}. With
+     * {@code clientId=true} its clientId becomes invalid too.
+     *
+     * @return 200 with the code of the reply: {@code NONE} or {@code USER_UNKNOWN}; 503 if there is no reply in time.
+     */
+    public PageReply revokeKeys(final PageRequest request)
+    {
+        final String user = request.parameters().getOrDefault("user", "");
+        if (!user.equals(ALL_USERS) && !user.matches("[1-9][0-9]{0,17}"))
+        {
+            return PageReply.of(400, "user must be the id of a user, or all\n");
+        }
+        final long userId = user.equals(ALL_USERS) ? 0 : Long.parseLong(user);
+        final boolean isClientIdRevoked = Boolean.parseBoolean(request.parameters().get("clientId"));
+        final RefusalCode code = permits.tryAcquire() ? revokeKeys(userId, isClientIdRevoked) : null;
+        return code == null ?
+            PageReply.of(503, "no reply from the leader; retry, which is harmless\n") :
+            PageReply.of(200, code + "\n");
+    }
+
+    private RefusalCode revokeKeys(final long userId, final boolean isClientIdRevoked)
+    {
+        try
+        {
+            final UnsafeBuffer message =
+                new UnsafeBuffer(new byte[MessageHeaderEncoder.ENCODED_LENGTH + RevokeKeysEncoder.BLOCK_LENGTH]);
+            new RevokeKeysEncoder().wrapAndApplyHeader(message, 0, new MessageHeaderEncoder())
+                .userId(userId).isClientIdRevoked(isClientIdRevoked ? BooleanType.TRUE : BooleanType.FALSE);
+            final AtomicReference<RefusalCode> reply = new AtomicReference<>();
+            log.send(message, message.capacity(), (session, timestamp, buffer, offset, length, header) ->
+                reply.compareAndSet(null, codeOf(buffer, offset, length)), () -> reply.get() != null);
+            return reply.get();
+        }
+        finally
+        {
+            permits.release();
+        }
+    }
+
+    /** Returns null for any other message. */
+    private static RefusalCode codeOf(final DirectBuffer buffer, final int offset, final int length)
+    {
+        final MessageHeaderDecoder header = new MessageHeaderDecoder();
+        return FRAMES.check(RECEIVED, buffer, offset, length) == RefusalCode.NONE &&
+            header.wrap(buffer, offset).templateId() == KeysRevokedDecoder.TEMPLATE_ID ?
+            new KeysRevokedDecoder().wrapAndApplyHeader(buffer, offset, header).code() : null;
+    }
+}

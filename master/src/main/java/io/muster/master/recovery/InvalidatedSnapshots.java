@@ -1,0 +1,75 @@
+package io.muster.master.recovery;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+
+/**
+ * A note on disk that invalidates later snapshots. A replica writes it when two others contradict its results, before
+ * it stops. The note holds the last position at which another replica had the same result. A snapshot taken after that
+ * may be wrong, and without the note the restarted replica would restore it and be contradicted again.
+ */
+public final class InvalidatedSnapshots
+{
+    private static final String FILE = "distrust";
+
+    private final Path file;
+
+    /** @param dir of the replica. */
+    public InvalidatedSnapshots(final Path dir)
+    {
+        file = dir.resolve(FILE);
+    }
+
+    /** Writes the note and syncs it. @throws UncheckedIOException if that fails. */
+    public void invalidateAfter(final long agreedPosition)
+    {
+        final ByteBuffer text = StandardCharsets.US_ASCII.encode(Long.toString(agreedPosition));
+        try (FileChannel channel = FileChannel.open(file,
+            StandardOpenOption.CREATE, StandardOpenOption.WRITE, StandardOpenOption.TRUNCATE_EXISTING))
+        {
+            channel.write(text);
+            channel.force(true);
+        }
+        catch (final IOException ex)
+        {
+            throw new UncheckedIOException(ex);
+        }
+    }
+
+    /**
+     * Returns the last position at which a snapshot is valid.
+     *
+     * @return {@link Long#MAX_VALUE} without a note; 0 if the note is unreadable.
+     */
+    public long lastValidPosition()
+    {
+        try
+        {
+            return Files.exists(file) ? Long.parseLong(Files.readString(file, StandardCharsets.US_ASCII)) :
+                Long.MAX_VALUE;
+        }
+        catch (final IOException | NumberFormatException unreadable)
+        {
+            return 0;
+        }
+    }
+
+    /** Deletes the note, after a successful recovery. @throws UncheckedIOException if that fails. */
+    public void clear()
+    {
+        try
+        {
+            Files.deleteIfExists(file);
+        }
+        catch (final IOException ex)
+        {
+            throw new UncheckedIOException(ex);
+        }
+    }
+}

@@ -1,0 +1,56 @@
+package io.muster.master.seed;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.muster.node.MasterMembers.Member;
+import io.muster.node.MasterMembers.ReplicaPort;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
+import java.net.URLConnection;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Reads the status pages of the other replicas, each at the last of the replica's eight ports. */
+final class PeerStatusReader
+{
+    private static final int TIMEOUT_MS = 300;
+
+    private final ObjectMapper json = new ObjectMapper();
+    private final List<Member> members;
+
+    PeerStatusReader(final List<Member> members)
+    {
+        this.members = members;
+    }
+
+    int count()
+    {
+        return members.size();
+    }
+
+    /** Returns the status of each replica that responds. */
+    List<PeerStatus> readAll()
+    {
+        final List<PeerStatus> pages = new ArrayList<>();
+        for (final Member member : members)
+        {
+            try
+            {
+                final URLConnection connection =
+                    URI.create("http://" + member.endpoint(ReplicaPort.STATUS) + "/replica").toURL().openConnection();
+                connection.setConnectTimeout(TIMEOUT_MS);
+                connection.setReadTimeout(TIMEOUT_MS);
+                try (InputStream body = connection.getInputStream())
+                {
+                    pages.add(PeerStatus.of(member, json.readTree(body)));
+                }
+            }
+            catch (final IOException ex)
+            {
+                // The replica is down or unreachable, and the caller retries.
+            }
+        }
+        return pages;
+    }
+}

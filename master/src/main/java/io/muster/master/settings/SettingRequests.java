@@ -1,0 +1,123 @@
+package io.muster.master.settings;
+
+import io.muster.codecs.ChangeSettingsEncoder;
+import io.muster.codecs.ClusterSetting;
+import io.muster.codecs.MessageHeaderDecoder;
+import io.muster.codecs.MessageHeaderEncoder;
+import io.muster.codecs.RaiseFeatureLevelEncoder;
+import io.muster.codecs.RefusalCode;
+import io.muster.codecs.SettingsChangedDecoder;
+import io.muster.codecs.frame.Flow;
+import io.muster.master.engine.settings.ClusterSettings;
+import io.muster.master.engine.settings.EngineSettings;
+import io.muster.master.engine.settings.FeatureLevel;
+import io.muster.master.operator.LogClient;
+import io.muster.node.error.CodedException;
+import io.muster.node.status.HttpPageServer.PageReply;
+import io.muster.node.status.HttpPageServer.PageRequest;
+import org.agrona.DirectBuffer;
+import org.agrona.ExpandableArrayBuffer;
+
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+
+import static io.muster.codecs.frame.MusterFrames.FRAMES;
+
+/**
+ * Changes settings of the cluster, and its feature level, at the request of operators on a master's status page. Its
+ * threads call this class.
+ * <p>
+ * Each method returns 200 and the code of the leader's reply: {@code NONE}, or the reason why nothing changed; or the
+ * sentence of an invalid value, which begins with its error code. 503 if the leader did not reply. Then the change may
+ * be in the log nevertheless, and can be repeated.
+ */
+public final class SettingRequests
+{
+    private static final Flow RECEIVED = Flow.of("master>master");
+
+    private final LogClient log;
+    private final Supplier<SettingsInForce> inForce;
+
+    /**
+     * @param log     sends the requests to the leader.
+     * @param inForce returns the present settings, or null before the log has any.
+     */
+    public SettingRequests(final LogClient log, final Supplier<SettingsInForce> inForce)
+    {
+        this.log = log;
+        this.inForce = inForce;
+    }
+
+    /** Changes limits or timeouts. The parameters are names and values as in a settings file. */
+    public PageReply change(final PageRequest request)
+    {
+        final SettingsInForce present = inForce.get();
+        if (present == null)
+        {
+            return PageReply.of(503, "the log has no settings yet; retry\n");
+        }
+        final EngineSettings changed;
+        try
+        {
+            changed = EngineSettingsParser.replace(present.values(), request.parameters());
+        }
+        catch (final CodedException invalid)
+        {
+            return PageReply.of(200, invalid.getMessage() + "\n");
+        }
+        final long[] before = ClusterSettings.valuesOf(present.values(), 0, 0);
+        final long[] after = ClusterSettings.valuesOf(changed, 0, 0);
+        final int[] numbers = IntStream.range(0, after.length).filter((i) -> before[i] != after[i]).toArray();
+
+        final ExpandableArrayBuffer message = new ExpandableArrayBuffer();
+        final ChangeSettingsEncoder encoder =
+            new ChangeSettingsEncoder().wrapAndApplyHeader(message, 0, new MessageHeaderEncoder());
+        final ChangeSettingsEncoder.SettingsEncoder group =
+            encoder.changesSeen(present.changes()).settingsCount(numbers.length);
+        for (final int number : numbers)
+        {
+            group.next().value(after[number]).setting(ClusterSetting.get((short)number));
+        }
+        return numbers.length == 0 ? PageReply.of(200, RefusalCode.NONE + "\n") :
+            send(message, encoder.encodedLength());
+    }
+
+    /** Raises the feature level. The parameter is {@code level}. */
+    public PageReply raiseFeatureLevel(final PageRequest request)
+    {
+        final String level = request.parameters().getOrDefault("level", "");
+        if (!level.matches("[1-9][0-9]{0,3}"))
+        {
+            return PageReply.of(400, "level must be a number from 1 to 9999\n");
+        }
+        if (Integer.parseInt(level) > FeatureLevel.NEWEST)
+        {
+            // In the log, the entry would stop this replica for good.
+            return PageReply.of(200, RefusalCode.BUILD_TOO_OLD + "\n");
+        }
+        final ExpandableArrayBuffer message = new ExpandableArrayBuffer();
+        return send(message, new RaiseFeatureLevelEncoder().wrapAndApplyHeader(message, 0, new MessageHeaderEncoder())
+            .featureLevel(Integer.parseInt(level)).encodedLength());
+    }
+
+    private PageReply send(final DirectBuffer message, final int encodedLength)
+    {
+        final AtomicReference<RefusalCode> reply = new AtomicReference<>();
+        log.send(message, MessageHeaderEncoder.ENCODED_LENGTH + encodedLength,
+            (session, timestamp, buffer, offset, length, header) ->
+                reply.compareAndSet(null, codeOf(buffer, offset, length)), () -> reply.get() != null);
+        return reply.get() == null ?
+            PageReply.of(503, "no reply from the leader; retry, which is harmless\n") :
+            PageReply.of(200, reply.get() + "\n");
+    }
+
+    /** Returns null for any other message. */
+    private static RefusalCode codeOf(final DirectBuffer buffer, final int offset, final int length)
+    {
+        final MessageHeaderDecoder header = new MessageHeaderDecoder();
+        return FRAMES.check(RECEIVED, buffer, offset, length) == RefusalCode.NONE &&
+            header.wrap(buffer, offset).templateId() == SettingsChangedDecoder.TEMPLATE_ID ?
+            new SettingsChangedDecoder().wrapAndApplyHeader(buffer, offset, header).code() : null;
+    }
+}

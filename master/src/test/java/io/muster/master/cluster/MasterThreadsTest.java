@@ -1,0 +1,69 @@
+package io.muster.master.cluster;
+
+import io.muster.master.MasterNode;
+import io.muster.node.settings.Settings;
+import io.muster.node.thread.ThreadMode;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+/** A replica works the same with few threads and with many. It is the only member here, so it needs no others. */
+class MasterThreadsTest
+{
+    private static final long CLOSE_MAX_NS = TimeUnit.SECONDS.toNanos(5);
+
+    private final List<Throwable> failures = new CopyOnWriteArrayList<>();
+
+    @TempDir
+    private Path dir;
+
+    @ParameterizedTest
+    @EnumSource(ThreadMode.class)
+    void shouldApplyCommandsAndRestart(final ThreadMode mode) throws Exception
+    {
+        final int basePort = FreePorts.block(8);
+        final Settings settings = Settings.of(null, Map.of(
+            "node.threads", mode.word(),
+            "master.members", "0=127.0.0.1:" + basePort,
+            "master.dir", dir.toString(),
+            "master.witness", "false",
+            "master.usersMax", "1000"));
+        try (TestDriver driver = new TestDriver())
+        {
+            runAndRegister(settings, driver, basePort, 1);
+            runAndRegister(settings, driver, basePort, 2);
+        }
+        assertEquals(List.of(), failures);
+    }
+
+    private void runAndRegister(
+        final Settings settings, final TestDriver driver, final int basePort, final int incarnation)
+    {
+        final MasterNode master = new MasterNode(settings);
+        long closeNs = 0;
+        try
+        {
+            master.start(failures::add);
+            try (ScriptedNode node = new ScriptedNode(driver.aeron, "0=127.0.0.1:" + basePort, 11))
+            {
+                node.register(incarnation);
+                node.awaitApplied();
+            }
+            closeNs = System.nanoTime();
+        }
+        finally
+        {
+            master.close();
+        }
+        assertTrue(System.nanoTime() - closeNs < CLOSE_MAX_NS, "the replica did not close in time");
+    }
+}

@@ -1,0 +1,2 @@
+/** Tests of elections on slow machines. */
+package io.muster.master.election;

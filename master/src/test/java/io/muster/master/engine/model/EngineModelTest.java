@@ -1,0 +1,68 @@
+package io.muster.master.engine.model;
+
+import org.junit.jupiter.api.Test;
+
+import java.util.Set;
+import java.util.TreeSet;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+class EngineModelTest
+{
+    private static final int RUNS = 24;
+    private static final int STEPS = 2_000;
+
+    /** The kinds of events in these runs. If one were missing, the runs would prove less than they should. */
+    private static final String KINDS =
+        "CommandsApplied, CommandsWanted, NodeDown LEASE_EXPIRED, NodeDown NODE_STOPPED, NodeGone, " +
+        "NodeRegistered, NodeUp, OfferSeat, Refused ALREADY_SEATED, Refused GAME_NODES_FULL, " +
+        "Refused GAME_NODE_LOST, Refused GAME_TYPE_UNKNOWN, Refused INSTANCES_FULL, Refused INSTANCE_ENDED, " +
+        "Refused INSTANCE_FULL, Refused INSTANCE_NOT_STARTED, Refused INSTANCE_UNKNOWN, Refused NOT_SEATED, " +
+        "Refused REQUEST_PENDING, Refused REQUEST_STALE, Refused SEATS_OUT_OF_RANGE, Refused SEAT_DECLINED, " +
+        "Refused USER_MOVED, Refused USER_UNKNOWN, Resync, SeatClosed GAME_NODE_LOST, " +
+        "SeatClosed INSTANCE_ENDED, SeatClosed LEFT, SeatClosed REMOVED_BY_GAME, SeatGranted, StartInstance, " +
+        "StopInstance, UserEntered FALSE, UserEntered TRUE, UserLeft, UserMoved, UserRefused KEY_EXPIRED, " +
+        "UserRefused KEY_FORGED, UserRefused NAME_EMPTY, UserRefused NAME_TAKEN, UserRefused USERS_FULL, " +
+        "UserRefused USER_UNKNOWN, UserSeated, UserUnseated, VacateSeat LEFT, VacateSeat USER_GONE";
+
+    private final Set<String> receivedKinds = new TreeSet<>();
+
+    @Test
+    void shouldHaveTheEventsAndTheStateOfTheModel()
+    {
+        for (long seed = 1; seed <= RUNS; seed++)
+        {
+            run(seed, Integer.MAX_VALUE);
+        }
+        assertEquals(KINDS, String.join(", ", receivedKinds));
+    }
+
+    @Test
+    void shouldBehaveLikeItsRestoredSnapshot()
+    {
+        for (long seed = 101; seed <= 100 + RUNS / 4; seed++)
+        {
+            run(seed, STEPS / 8);
+        }
+    }
+
+    private void run(final long seed, final int stepsBetweenSnapshots)
+    {
+        final RandomEngineRun randomRun = new RandomEngineRun(seed, receivedKinds);
+        for (int step = 1; step <= STEPS; step++)
+        {
+            try
+            {
+                randomRun.step();
+                if (step % stepsBetweenSnapshots == 0)
+                {
+                    randomRun.addRestoredReplica();
+                }
+            }
+            catch (final AssertionError | RuntimeException ex)
+            {
+                throw new AssertionError("seed " + seed + ", step " + step, ex);
+            }
+        }
+    }
+}

@@ -1,0 +1,80 @@
+package io.muster.master.outbound;
+
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Test;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+
+class OperatorQueriesTest
+{
+    private final OperatorQueries queries = new OperatorQueries(10_000);
+
+    @Test
+    void shouldReturnTheResult() throws Exception
+    {
+        final CompletableFuture<byte[]> result = execute(queries, (byte)7);
+        final OperatorQueries.OperatorQuery query = awaitQuery();
+
+        assertEquals(7, query.query().getByte(0));
+        final DirectBuffer message = new UnsafeBuffer(new byte[]{8, 9, 10});
+        query.complete(message, 2);
+
+        assertArrayEquals(new byte[]{8, 9}, result.get(10, TimeUnit.SECONDS));
+        assertNull(queries.next(), "served once");
+    }
+
+    @Test
+    void shouldRejectAMalformedQuery() throws Exception
+    {
+        final CompletableFuture<byte[]> result = execute(queries, (byte)7);
+        awaitQuery().rejectMalformed();
+
+        assertEquals(0, result.get(10, TimeUnit.SECONDS).length);
+    }
+
+    @Test
+    void shouldAcceptOneQueryAtATime() throws Exception
+    {
+        final CompletableFuture<byte[]> first = execute(queries, (byte)1);
+        final OperatorQueries.OperatorQuery query = awaitQuery();
+
+        assertNull(queries.execute(new byte[]{2}), "the second one is rejected");
+        assertNull(queries.next());
+
+        query.complete(new UnsafeBuffer(new byte[]{3}), 1);
+        assertArrayEquals(new byte[]{3}, first.get(10, TimeUnit.SECONDS));
+    }
+
+    @Test
+    void shouldTimeOutWithoutAResult()
+    {
+        final OperatorQueries unserved = new OperatorQueries(1);
+
+        assertNull(unserved.execute(new byte[]{1}));
+        assertNull(unserved.next(), "the query has timed out");
+        assertNull(unserved.execute(new byte[]{2}), "the next query is accepted");
+    }
+
+    private static CompletableFuture<byte[]> execute(final OperatorQueries queries, final byte query)
+    {
+        return CompletableFuture.supplyAsync(() -> queries.execute(new byte[]{query}));
+    }
+
+    private OperatorQueries.OperatorQuery awaitQuery()
+    {
+        final long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(10);
+        OperatorQueries.OperatorQuery query = queries.next();
+        while (query == null && System.nanoTime() - deadlineNs < 0)
+        {
+            Thread.onSpinWait();
+            query = queries.next();
+        }
+        return query;
+    }
+}

@@ -1,0 +1,85 @@
+package io.muster.node.key;
+
+import io.muster.node.error.CodedException;
+import io.muster.node.error.ErrorCode;
+import io.muster.node.machine.SecretFile;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+
+/**
+ * A file with secrets that several processes share: one a line, in hexadecimal. The first secret signs; the others are
+ * still accepted, so that a secret can be replaced while the old one is in use.
+ */
+public final class KeyFile
+{
+    /** Minimum length of a secret: that of the result of HmacSHA256. */
+    static final int SECRET_BYTES_MIN = 32;
+    private static final int SECRET_BYTES_MAX = 1024;
+    private static final int SECRETS_MAX = 8;
+
+    private KeyFile()
+    {
+    }
+
+    /**
+     * Reads the secrets.
+     *
+     * @param setting the name of the setting that names the file, for messages.
+     * @throws CodedException if the file does not exist, if users outside its group can access it, or if a line is not
+     *     at least 32 bytes in hexadecimal.
+     */
+    public static List<byte[]> read(final String setting, final Path file)
+    {
+        if (!Files.isRegularFile(file))
+        {
+            throw new CodedException(ErrorCode.CONFIG_MISSING, setting + ": there is no file " + file);
+        }
+        try
+        {
+            SecretFile.checkPermissions(setting, file);
+            return secretsOf(setting, file, Files.readAllLines(file));
+        }
+        catch (final IOException ex)
+        {
+            throw new CodedException(
+                ErrorCode.CONFIG_MISSING, setting + ": cannot read " + file + ": " + ex.getMessage(), ex);
+        }
+    }
+
+    private static List<byte[]> secretsOf(final String setting, final Path file, final List<String> lines)
+    {
+        final List<byte[]> secrets = new ArrayList<>();
+        for (int i = 0; i < lines.size(); i++)
+        {
+            final String line = lines.get(i).trim();
+            if (!line.isEmpty())
+            {
+                secrets.add(secretOf(setting, file.toString() + ':' + (i + 1), line));
+            }
+        }
+        if (secrets.isEmpty() || secrets.size() > SECRETS_MAX)
+        {
+            throw new CodedException(ErrorCode.CONFIG_MALFORMED,
+                setting + ": " + file + " has " + secrets.size() + " secrets, not 1 to " + SECRETS_MAX);
+        }
+        return secrets;
+    }
+
+    /** The message never contains the line, since it is the secret. */
+    private static byte[] secretOf(final String setting, final String place, final String line)
+    {
+        final boolean isHex = line.length() % 2 == 0 && line.matches("[0-9a-fA-F]+");
+        final int bytes = line.length() / 2;
+        if (!isHex || bytes < SECRET_BYTES_MIN || bytes > SECRET_BYTES_MAX)
+        {
+            throw new CodedException(ErrorCode.CONFIG_MALFORMED, setting + ": " + place + ": a secret is " +
+                SECRET_BYTES_MIN + " to " + SECRET_BYTES_MAX + " bytes in hexadecimal");
+        }
+        return HexFormat.of().parseHex(line);
+    }
+}

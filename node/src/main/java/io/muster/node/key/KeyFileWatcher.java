@@ -1,0 +1,97 @@
+package io.muster.node.key;
+
+import io.muster.node.error.CodedException;
+
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+/**
+ * Reads the file with the secrets every second, on a thread of its own, so that a secret can be replaced without a
+ * restart. A file with an error changes nothing.
+ */
+public final class KeyFileWatcher implements AutoCloseable
+{
+    private static final long INTERVAL_MS = TimeUnit.SECONDS.toMillis(1);
+
+    private final String setting;
+    private final Path file;
+    private final Consumer<String> warnings;
+    private final CountDownLatch isClosed = new CountDownLatch(1);
+    private final Thread thread = new Thread(this::run, "key-file");
+    private volatile List<byte[]> secrets;
+    private String lastWarning = "";
+
+    /**
+     * @param setting  the name of the setting that names the file, for messages.
+     * @param warnings receives an error code and a sentence, once for each error.
+     * @throws CodedException if the file is not valid.
+     */
+    public KeyFileWatcher(final String setting, final Path file, final Consumer<String> warnings)
+    {
+        this.setting = setting;
+        this.file = file;
+        this.warnings = warnings;
+        secrets = KeyFile.read(setting, file);
+        thread.setDaemon(true);
+    }
+
+    /** Starts the thread. */
+    public KeyFileWatcher start()
+    {
+        thread.start();
+        return this;
+    }
+
+    /** Returns the secrets. The list is another one after a change. Any thread may call this method. */
+    public List<byte[]> secrets()
+    {
+        return secrets;
+    }
+
+    /** Reads the file once. The thread does the same every second. */
+    public void check()
+    {
+        try
+        {
+            final List<byte[]> latest = KeyFile.read(setting, file);
+            if (!Arrays.deepEquals(latest.toArray(), secrets.toArray()))
+            {
+                secrets = latest;
+            }
+            lastWarning = "";
+        }
+        catch (final CodedException ex)
+        {
+            if (!ex.getMessage().equals(lastWarning))
+            {
+                lastWarning = ex.getMessage();
+                warnings.accept(lastWarning + "; the previous secrets stay in use");
+            }
+        }
+    }
+
+    private void run()
+    {
+        try
+        {
+            while (!isClosed.await(INTERVAL_MS, TimeUnit.MILLISECONDS))
+            {
+                check();
+            }
+        }
+        catch (final InterruptedException ignored)
+        {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    @Override
+    public void close()
+    {
+        isClosed.countDown();
+    }
+}

@@ -1,0 +1,130 @@
+package io.muster.node.link;
+
+import io.muster.codecs.LinkRefusedDecoder;
+import io.muster.codecs.RefusalCode;
+import io.muster.node.BuildVersion;
+import io.muster.node.error.CodedException;
+import io.muster.node.error.ErrorCode;
+
+import java.time.Instant;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Numbers the incarnations of this node, and delays them.
+ * <p>
+ * The first number is the epoch time in milliseconds, so it is higher than those of earlier processes. If the clock was
+ * set back, the master refuses it, and the next number follows the one that the master knows. The next incarnation is
+ * delayed longer if the previous one ended soon, up to a limit.
+ * <p>
+ * If another running process has the same node id, or the cluster does not accept this build, the process stops.
+ */
+final class IncarnationScheduler
+{
+    private static final long BACK_OFF_FIRST_NS = TimeUnit.MILLISECONDS.toNanos(20);
+    /** A higher number cannot be a start time. The master forgets it a minute after the end of that node. */
+    private static final long AHEAD_MAX_MS = TimeUnit.DAYS.toMillis(3_650);
+    /** A batch that the other process sent before it crashed may arrive after our registration by this time. */
+    private static final long IN_FLIGHT_NS = TimeUnit.SECONDS.toNanos(1);
+
+    private final long startMs;
+    private final long backOffMaxNs;
+    private long current;
+    private boolean waits;
+    private boolean wasRegistered;
+    private long registeredNs;
+    private long backOffNs;
+    private long dueNs;
+    private boolean isIdInUse;
+    private long idInUseNs;
+    private CodedException failure;
+
+    IncarnationScheduler(final long startMs, final long backOffMaxNs)
+    {
+        this.startMs = startMs;
+        this.backOffMaxNs = backOffMaxNs;
+    }
+
+    boolean isDue(final long nowNs)
+    {
+        return !waits || nowNs - dueNs >= 0;
+    }
+
+    long begin()
+    {
+        waits = false;
+        wasRegistered = false;
+        current = Math.max(current + 1, startMs);
+        return current;
+    }
+
+    void onRegistered(final long nowNs)
+    {
+        wasRegistered = true;
+        registeredNs = nowNs;
+        isIdInUse = false;
+    }
+
+    /** Handles a refusal before {@link #onEnded}. */
+    void onRefused(final long nowNs, final LinkRefusedDecoder refusal)
+    {
+        if (refusal.code() == RefusalCode.NODE_ID_IN_USE)
+        {
+            onIdInUse(nowNs, refusal);
+        }
+        else if (refusal.code() == RefusalCode.BUILD_TOO_OLD)
+        {
+            failure = ErrorCode.NODE_TOO_OLD.exception(
+                "the cluster was upgraded, and does not accept version " + BuildVersion.NAME + " any more");
+        }
+        else if (refusal.code() == RefusalCode.INCARNATION_STALE)
+        {
+            final long other = refusal.otherIncarnation();
+            current = other < startMs + AHEAD_MAX_MS ? Math.max(current, other) : current;
+        }
+    }
+
+    /**
+     * The other process may have crashed just before. It runs if the master has received a batch of it since our first
+     * attempt.
+     */
+    private void onIdInUse(final long nowNs, final LinkRefusedDecoder refusal)
+    {
+        if (!isIdInUse)
+        {
+            isIdInUse = true;
+            idInUseNs = nowNs;
+        }
+        if (nowNs - idInUseNs - TimeUnit.MILLISECONDS.toNanos(refusal.otherSilentMs()) > IN_FLIGHT_NS)
+        {
+            failure = ErrorCode.NODE_ID_TAKEN.exception("node.id = " + refusal.nodeId() +
+                " belongs to another running process, which started at " +
+                Instant.ofEpochMilli(refusal.otherIncarnation()) + " and has the address " + refusal.otherEndpoint());
+        }
+    }
+
+    /** @throws CodedException NODE_ID_TAKEN if another process has this node id; NODE_TOO_OLD after an upgrade. */
+    void checkAccepted()
+    {
+        if (failure != null)
+        {
+            throw failure;
+        }
+    }
+
+    void onEnded(final long nowNs)
+    {
+        if (wasRegistered && nowNs - registeredNs >= backOffMaxNs)
+        {
+            backOffNs = 0;
+        }
+        waits = true;
+        dueNs = nowNs + backOffNs;
+        backOffNs = Math.min(backOffMaxNs, Math.max(BACK_OFF_FIRST_NS, 2 * backOffNs));
+    }
+
+    /** Returns the number of the last incarnation, or 0. */
+    long current()
+    {
+        return current;
+    }
+}

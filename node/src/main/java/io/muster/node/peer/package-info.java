@@ -1,0 +1,10 @@
+/**
+ * Authentication of all UDP streams between the processes of a cluster, including those of Aeron Cluster and Aeron
+ * Archive.
+ * <p>
+ * Each Aeron stream begins with a SETUP frame. The media driver of each process appends a signature to it, made with
+ * the cluster's key, and accepts no stream without one. Afterwards it accepts datagrams of a stream only from the
+ * address that has signed its beginning. The thread of the media driver owns these classes, except {@link
+ * io.muster.node.peer.PeerAuthentication}.
+ */
+package io.muster.node.peer;

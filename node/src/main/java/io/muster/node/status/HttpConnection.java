@@ -1,0 +1,109 @@
+package io.muster.node.status;
+
+import io.muster.node.status.HttpPageServer.PageReply;
+
+import java.io.BufferedInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * One connection of an {@link HttpListener}, with one request and its reply. A thread of its own reads and writes it.
+ * The listener's thread closes it when a deadline has passed, which ends a blocked read or write.
+ */
+final class HttpConnection
+{
+    private static final int DRAINED_BYTES_MAX = 64 << 10;
+
+    private final Socket socket;
+    private final long limitNs;
+    private long deadlineNs;
+    private boolean isHandling;
+
+    /** Reads a request and returns the reply. */
+    interface RequestHandler
+    {
+        PageReply reply(RequestReader reader, HttpConnection connection) throws IOException;
+    }
+
+    /** @param limitMs for the whole request, and again for the whole reply. */
+    HttpConnection(final Socket socket, final long limitMs)
+    {
+        this.socket = socket;
+        limitNs = TimeUnit.MILLISECONDS.toNanos(limitMs);
+        deadlineNs = System.nanoTime() + limitNs;
+    }
+
+    void serve(final RequestHandler handler)
+    {
+        try (socket)
+        {
+            final InputStream input = new BufferedInputStream(socket.getInputStream());
+            final PageReply reply = handler.reply(new RequestReader(input), this);
+            endHandling();
+            write(reply);
+            // An earlier close could discard the reply on its way, if a part of the request is unread.
+            socket.shutdownOutput();
+            input.readNBytes(DRAINED_BYTES_MAX);
+        }
+        catch (final IOException ignore)
+        {
+            // Closed by the peer, or by the listener at the deadline.
+        }
+    }
+
+    /** Marks the request as complete. The time of the page does not count, and the connection stays open meanwhile. */
+    synchronized void beginHandling()
+    {
+        isHandling = true;
+    }
+
+    private synchronized void endHandling()
+    {
+        isHandling = false;
+        deadlineNs = System.nanoTime() + limitNs;
+    }
+
+    private void write(final PageReply reply) throws IOException
+    {
+        final String head = "HTTP/1.1 " + reply.status() + (reply.status() == HttpPageServer.OK ? " OK" : " Error") +
+            "\r\nContent-Type: " + reply.type() +
+            "\r\nContent-Length: " + reply.body().length +
+            (reply.status() == HttpPageServer.UNAUTHORIZED ? "\r\nWWW-Authenticate: Bearer" : "") +
+            "\r\nCache-Control: no-store\r\nX-Content-Type-Options: nosniff\r\nConnection: close\r\n\r\n";
+        final OutputStream output = socket.getOutputStream();
+        output.write(head.getBytes(StandardCharsets.ISO_8859_1));
+        output.write(reply.body());
+    }
+
+    /** Closes the connection if its request or its reply takes too long. Returns true if it was closed. */
+    synchronized boolean closeIfLate(final long nowNs)
+    {
+        return nowNs - deadlineNs >= 0 && closeIfWaiting();
+    }
+
+    /** Closes the connection if it waits for its peer. Returns true if it was closed. */
+    synchronized boolean closeIfWaiting()
+    {
+        if (!isHandling)
+        {
+            close();
+        }
+        return !isHandling;
+    }
+
+    void close()
+    {
+        try
+        {
+            socket.close();
+        }
+        catch (final IOException ignore)
+        {
+            // The peer has closed it already.
+        }
+    }
+}

@@ -1,0 +1,40 @@
+package io.muster.node.status;
+
+import io.muster.node.machine.Endpoint;
+import io.muster.node.settings.Settings;
+
+import java.nio.file.Path;
+
+/**
+ * The address of a status page and its token.
+ *
+ * @param port      0: there is no page.
+ * @param tokenFile empty: no token.
+ */
+public record StatusSettings(String host, int port, String tokenFile)
+{
+    private static final String TOKEN_FILE = "node.statusTokenFile";
+
+    /** Reads the settings of a session or game node. */
+    public static StatusSettings of(final Settings settings)
+    {
+        return new StatusSettings(
+            Endpoint.withoutBrackets(settings.text(
+                "node.statusHost", "127.0.0.1", "address of this machine on which the status page listens")),
+            settings.count("node.statusPort", 0, 0, 65_535, "HTTP port of the status page; 0: no page"),
+            tokenFileOf(settings));
+    }
+
+    /** Reads the file that contains the token. */
+    public static String tokenFileOf(final Settings settings)
+    {
+        return settings.text(TOKEN_FILE, "",
+            "contains the token for all pages but the probes; empty: no token, and these pages on loopback only");
+    }
+
+    /** Returns the token, or null if there is none. */
+    AccessToken token()
+    {
+        return tokenFile.isEmpty() ? null : AccessToken.read(TOKEN_FILE, Path.of(tokenFile));
+    }
+}

@@ -1,0 +1,173 @@
+package io.muster.node.thread;
+
+import io.aeron.Aeron;
+import io.aeron.CncFileDescriptor;
+import io.aeron.driver.MediaDriver;
+import io.aeron.driver.ThreadingMode;
+import io.muster.node.AeronLauncher;
+import io.muster.node.NodeSettings;
+import io.muster.node.peer.PeerAuthentication;
+import io.muster.node.watch.ThreadWatch;
+import io.muster.node.watch.WatchedThread;
+import org.agrona.CloseHelper;
+import org.agrona.ErrorHandler;
+import org.agrona.IoUtil;
+import org.agrona.concurrent.Agent;
+import org.agrona.concurrent.AgentInvoker;
+import org.agrona.concurrent.AgentRunner;
+import org.agrona.concurrent.IdleStrategy;
+import org.agrona.concurrent.SystemNanoClock;
+import org.agrona.concurrent.ringbuffer.ManyToOneRingBuffer;
+import org.agrona.concurrent.ringbuffer.RingBuffer;
+
+import java.nio.MappedByteBuffer;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+
+/** One thread for the media driver, the clients' conductors and all agents that never block. */
+final class CompactThreads implements NodeThreads
+{
+    /** The witness and the event sender delay messages by less than a millisecond to fill a datagram. */
+    private static final long FIRST_SLEEP_MAX_NS = TimeUnit.MICROSECONDS.toNanos(200);
+
+    /** Other threads wake a sleeping one, so this only limits what a missed message would cost. */
+    private static final long SLEEP_MAX_NS = TimeUnit.MILLISECONDS.toNanos(100);
+
+    private final NodeSettings settings;
+    private final ErrorHandler onFailure;
+    private final ThreadWatch watch = new ThreadWatch();
+    private final WakeGroup threads = new WakeGroup();
+    private final DriverSockets sockets;
+    private final MediaDriver driver;
+    private final MappedByteBuffer driverFile;
+    private final DutyCycle dutyCycle;
+    private final DriverWait driverWait;
+    private final AgentInvoker driverInvoker;
+    private final AgentRunner thread;
+
+    CompactThreads(
+        final NodeSettings settings,
+        final PeerAuthentication authentication,
+        final MediaDriver.Context context,
+        final ErrorHandler onFailure)
+    {
+        this.settings = settings;
+        this.onFailure = onFailure;
+        sockets = new DriverSockets(new SleepLimit(SystemNanoClock.INSTANCE, settings.idleMaxNs));
+        // The duty cycle wakes the others itself, since most datagrams do not concern them.
+        final WakeableIdleStrategy idleStrategy =
+            new WakeableIdleStrategy(new WakeGroup(), sockets, sockets.sleepLimit, Long.MAX_VALUE);
+        threads.add(idleStrategy);
+        final WakeGroup driverOnly = new WakeGroup();
+        driverOnly.add(idleStrategy);
+        final WakeableIdleStrategy executorIdleStrategy =
+            new WakeableIdleStrategy(driverOnly, new ParkPause(), () -> SLEEP_MAX_NS, Long.MAX_VALUE);
+        driver = MediaDriver.launch(context
+            .threadingMode(ThreadingMode.INVOKER)
+            .asyncExecutorIdleStrategy(executorIdleStrategy)
+            .senderPortManager(new PortReleaser(sockets, context.senderWildcardPortRange(), true))
+            .receiverPortManager(new PortReleaser(sockets, context.receiverWildcardPortRange(), false))
+            .sendChannelEndpointSupplier((channel, status, own) ->
+                new SendingEndpoint(sockets, authentication, channel, status, own))
+            .receiveChannelEndpointSupplier((channel, dispatcher, status, own) ->
+                new ReceivingEndpoint(sockets, authentication, channel, dispatcher, status, own)));
+        driverFile = IoUtil.mapExistingFile(driver.context().cncFile(), "driver");
+        final WatchedThread watched = watch.watch(idleStrategy);
+        dutyCycle = new DutyCycle(driver.sharedAgentInvoker(), sockets, clientCommands(), executorIdleStrategy,
+            threads, idleStrategy, watched);
+        driverWait = new DriverWait(dutyCycle);
+        driverInvoker = new AgentInvoker(onFailure, null, driverWait);
+        driverInvoker.start();
+        thread = new AgentRunner(watched, onFailure, null, dutyCycle);
+        AgentRunner.startOnThread(thread);
+    }
+
+    private RingBuffer clientCommands()
+    {
+        return new ManyToOneRingBuffer(CncFileDescriptor.createToDriverBuffer(
+            driverFile, CncFileDescriptor.createMetaDataBuffer(driverFile)));
+    }
+
+    @Override
+    public ThreadWatch watch()
+    {
+        return watch;
+    }
+
+    @Override
+    public Aeron.Context clientContext()
+    {
+        return AeronLauncher.clientContext(settings, onFailure)
+            .useConductorAgentInvoker(true)
+            .driverAgentInvoker(driverInvoker);
+    }
+
+    @Override
+    public AutoCloseable run(final AgentInvoker invoker, final AutoCloseable component)
+    {
+        dutyCycle.add(invoker);
+        return () ->
+        {
+            dutyCycle.remove(invoker);
+            component.close();
+        };
+    }
+
+    @Override
+    public AutoCloseable run(final Agent agent)
+    {
+        final AgentInvoker invoker = new AgentInvoker(onFailure, null, agent);
+        invoker.start();
+        return run(invoker, invoker);
+    }
+
+    @Override
+    public void execute(final Runnable task)
+    {
+        dutyCycle.execute(() ->
+        {
+            try
+            {
+                task.run();
+            }
+            catch (final RuntimeException ex)
+            {
+                onFailure.onError(ex);
+            }
+        });
+    }
+
+    @Override
+    public IdleStrategy idleStrategy(final LongSupplier timerNs)
+    {
+        final WakeableIdleStrategy idleStrategy = new WakeableIdleStrategy(
+            threads, new ParkPause(), () -> Math.min(SLEEP_MAX_NS, timerNs.getAsLong()), FIRST_SLEEP_MAX_NS);
+        threads.add(idleStrategy);
+        return idleStrategy;
+    }
+
+    @Override
+    public void wake()
+    {
+        threads.wakeOthers(null);
+    }
+
+    @Override
+    public IdleStrategy replyIdleStrategy()
+    {
+        return driverWait;
+    }
+
+    @Override
+    public AgentInvoker driverInvoker()
+    {
+        return driverInvoker;
+    }
+
+    @Override
+    public void close()
+    {
+        CloseHelper.closeAll(thread, driver, sockets);
+        IoUtil.unmap(driverFile);
+    }
+}

@@ -1,0 +1,113 @@
+package io.muster.node.thread;
+
+import org.agrona.CloseHelper;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.channels.ClosedChannelException;
+import java.nio.channels.DatagramChannel;
+import java.nio.channels.SelectionKey;
+import java.nio.channels.Selector;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+/**
+ * The sockets of the media driver, on which its thread sleeps until a datagram arrives. The driver itself reads the
+ * datagram in the next duty cycle. Only {@link #end} may be called by other threads.
+ */
+final class DriverSockets implements Pause, AutoCloseable
+{
+    private static final Consumer<SelectionKey> LEAVE_TO_DRIVER = (ignored) ->
+    {
+    };
+
+    /** Of the thread that sleeps on these sockets. */
+    final SleepLimit sleepLimit;
+
+    private final Selector selector;
+    private boolean hasMessage;
+
+    DriverSockets(final SleepLimit sleepLimit)
+    {
+        this.sleepLimit = sleepLimit;
+        try
+        {
+            selector = Selector.open();
+        }
+        catch (final IOException ex)
+        {
+            throw new UncheckedIOException(ex);
+        }
+    }
+
+    /** Adds a socket, which is removed some time after it was closed. */
+    void add(final DatagramChannel channel)
+    {
+        try
+        {
+            channel.register(selector, SelectionKey.OP_READ);
+        }
+        catch (final ClosedChannelException ex)
+        {
+            throw new UncheckedIOException(ex);
+        }
+    }
+
+    /** Removes closed sockets at once. Their ports are not free before. */
+    void removeClosed()
+    {
+        try
+        {
+            if (selector.isOpen())
+            {
+                selector.selectNow(LEAVE_TO_DRIVER);
+            }
+        }
+        catch (final IOException ex)
+        {
+            throw new UncheckedIOException(ex);
+        }
+    }
+
+    /** Records that the driver has read a message, not only a heartbeat of Aeron. */
+    void onMessage()
+    {
+        hasMessage = true;
+        sleepLimit.onMessage();
+    }
+
+    /** Returns true if there was a message since the last call. */
+    boolean takeMessage()
+    {
+        final boolean result = hasMessage;
+        hasMessage = false;
+        return result;
+    }
+
+    /** Sleeps for whole milliseconds, at least one. */
+    @Override
+    public void await(final long maxNs)
+    {
+        try
+        {
+            selector.select(LEAVE_TO_DRIVER, Math.max(1, TimeUnit.NANOSECONDS.toMillis(maxNs)));
+        }
+        catch (final IOException ex)
+        {
+            throw new UncheckedIOException(ex);
+        }
+    }
+
+    @Override
+    public void end()
+    {
+        selector.wakeup();
+    }
+
+    /** Called after the driver was closed. Frees the ports of its last sockets. */
+    @Override
+    public void close()
+    {
+        CloseHelper.close(selector);
+    }
+}

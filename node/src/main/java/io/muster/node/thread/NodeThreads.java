@@ -1,0 +1,82 @@
+package io.muster.node.thread;
+
+import io.aeron.Aeron;
+import io.aeron.driver.MediaDriver;
+import io.muster.node.AeronLauncher;
+import io.muster.node.NodeSettings;
+import io.muster.node.peer.PeerAuthentication;
+import io.muster.node.watch.ThreadWatch;
+import org.agrona.ErrorHandler;
+import org.agrona.concurrent.Agent;
+import org.agrona.concurrent.AgentInvoker;
+import org.agrona.concurrent.IdleStrategy;
+
+import java.util.function.LongSupplier;
+
+/**
+ * The media driver of a process and the threads that run agents, as {@code node.threads} demands. Closing it stops the
+ * driver, so agents and clients must be closed before.
+ */
+public interface NodeThreads extends AutoCloseable
+{
+    /** For agents without timers of their own. */
+    LongSupplier NO_TIMER = () -> Long.MAX_VALUE;
+
+    /** Launches the media driver of a node. */
+    static NodeThreads launch(
+        final NodeSettings settings, final PeerAuthentication authentication, final ErrorHandler onFailure)
+    {
+        return launch(settings, authentication, AeronLauncher.driverContext(settings, onFailure), onFailure);
+    }
+
+    /** Launches a media driver. @param onFailure ends the process; receives exceptions of agents too. */
+    static NodeThreads launch(
+        final NodeSettings settings,
+        final PeerAuthentication authentication,
+        final MediaDriver.Context driver,
+        final ErrorHandler onFailure)
+    {
+        return settings.threads == ThreadMode.COMPACT ?
+            new CompactThreads(settings, authentication, driver, onFailure) :
+            new SpreadThreads(settings, authentication.applyTo(driver), onFailure);
+    }
+
+    /** Returns the watch over the threads that run agents. */
+    ThreadWatch watch();
+
+    /** Returns the context of a client that agents of {@link #run} and the main thread may use. */
+    Aeron.Context clientContext();
+
+    /**
+     * Runs the duty cycle of a started component of Aeron, if it has no thread of its own.
+     *
+     * @param invokerOrNull of the component.
+     * @return closes the component. A client must be closed after the agents that use it.
+     */
+    AutoCloseable run(AgentInvoker invokerOrNull, AutoCloseable component);
+
+    /** Runs an agent that never blocks. @return stops and closes the agent. */
+    AutoCloseable run(Agent agent);
+
+    /** Runs a task that starts a component, on the thread that will run it. Does not wait for the end of the task. */
+    void execute(Runnable task);
+
+    /**
+     * Returns an idle strategy for an agent with a thread of its own.
+     *
+     * @param timerNs the longest sleep that the agent's timers permit; queried by its thread before each sleep.
+     */
+    IdleStrategy idleStrategy(LongSupplier timerNs);
+
+    /** Wakes sleeping threads. Called by threads without such an idle strategy, after they have written a message. */
+    void wake();
+
+    /** Returns an idle strategy for loops in which any thread waits for a reply of another one or of the driver. */
+    IdleStrategy replyIdleStrategy();
+
+    /** Returns an agent to invoke while a thread waits for a reply of the media driver, or null if it has a thread. */
+    AgentInvoker driverInvoker();
+
+    @Override
+    void close();
+}

@@ -1,0 +1,64 @@
+package io.muster.node.thread;
+
+import io.aeron.driver.DataPacketDispatcher;
+import io.aeron.driver.MediaDriver;
+import io.aeron.driver.media.ReceiveDestinationTransport;
+import io.aeron.driver.media.UdpChannel;
+import io.aeron.protocol.DataHeaderFlyweight;
+import io.muster.node.peer.PeerAuthentication;
+import io.muster.node.peer.VerifyingReceiveEndpoint;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.agrona.concurrent.status.AtomicCounter;
+
+import java.net.InetSocketAddress;
+
+/** A socket of the media driver that receives messages, and ends the sleep of the driver's thread. */
+final class ReceivingEndpoint extends VerifyingReceiveEndpoint
+{
+    private final DriverSockets sockets;
+
+    ReceivingEndpoint(
+        final DriverSockets sockets,
+        final PeerAuthentication authentication,
+        final UdpChannel channel,
+        final DataPacketDispatcher dispatcher,
+        final AtomicCounter status,
+        final MediaDriver.Context context)
+    {
+        super(authentication, channel, dispatcher, status, context);
+        this.sockets = sockets;
+    }
+
+    @Override
+    public void openChannel()
+    {
+        super.openChannel();
+        // Without a socket of its own it has one for each destination.
+        if (receiveDatagramChannel != null)
+        {
+            sockets.add(receiveDatagramChannel);
+        }
+    }
+
+    @Override
+    public int addDestination(final ReceiveDestinationTransport transport)
+    {
+        sockets.add(transport.receiveDatagramChannel());
+        return super.addDestination(transport);
+    }
+
+    @Override
+    public int onDataPacket(
+        final DataHeaderFlyweight header,
+        final UnsafeBuffer buffer,
+        final int length,
+        final InetSocketAddress source,
+        final int transportIndex)
+    {
+        if (length > DataHeaderFlyweight.HEADER_LENGTH)
+        {
+            sockets.onMessage();
+        }
+        return super.onDataPacket(header, buffer, length, source, transportIndex);
+    }
+}

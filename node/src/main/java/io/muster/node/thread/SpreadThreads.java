@@ -1,0 +1,92 @@
+package io.muster.node.thread;
+
+import io.aeron.Aeron;
+import io.aeron.driver.MediaDriver;
+import io.muster.node.AeronLauncher;
+import io.muster.node.NodeSettings;
+import io.muster.node.watch.ThreadWatch;
+import org.agrona.ErrorHandler;
+import org.agrona.concurrent.Agent;
+import org.agrona.concurrent.AgentInvoker;
+import org.agrona.concurrent.AgentRunner;
+import org.agrona.concurrent.IdleStrategy;
+
+import java.util.function.LongSupplier;
+
+/** A thread for the media driver, for each client's conductor and for each agent. All of them poll. */
+final class SpreadThreads implements NodeThreads
+{
+    private final NodeSettings settings;
+    private final ErrorHandler onFailure;
+    private final ThreadWatch watch = new ThreadWatch();
+    private final MediaDriver driver;
+
+    SpreadThreads(final NodeSettings settings, final MediaDriver.Context context, final ErrorHandler onFailure)
+    {
+        this.settings = settings;
+        this.onFailure = onFailure;
+        driver = MediaDriver.launch(context.sharedIdleStrategy(watch.watch(context.sharedIdleStrategy())));
+    }
+
+    @Override
+    public ThreadWatch watch()
+    {
+        return watch;
+    }
+
+    @Override
+    public Aeron.Context clientContext()
+    {
+        return AeronLauncher.clientContext(settings, onFailure);
+    }
+
+    @Override
+    public AutoCloseable run(final AgentInvoker invokerOrNull, final AutoCloseable component)
+    {
+        return component;
+    }
+
+    @Override
+    public AutoCloseable run(final Agent agent)
+    {
+        final AgentRunner runner = new AgentRunner(watch.watch(idleStrategy(NO_TIMER)), onFailure, null, agent);
+        AgentRunner.startOnThread(runner);
+        return runner;
+    }
+
+    @Override
+    public void execute(final Runnable task)
+    {
+        task.run();
+    }
+
+    @Override
+    public IdleStrategy idleStrategy(final LongSupplier ignored)
+    {
+        return AeronLauncher.idleStrategy(settings);
+    }
+
+    @Override
+    public void wake()
+    {
+        // Polling threads find the message themselves.
+    }
+
+    @Override
+    public IdleStrategy replyIdleStrategy()
+    {
+        return AeronLauncher.idleStrategy(settings);
+    }
+
+    @Override
+    public AgentInvoker driverInvoker()
+    {
+        return null;
+    }
+
+    @Override
+    public void close()
+    {
+        driver.close();
+    }
+}

@@ -1,0 +1,42 @@
+package io.muster.node.thread;
+
+import org.agrona.concurrent.CachedNanoClock;
+import org.junit.jupiter.api.Test;
+
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
+import static java.util.concurrent.TimeUnit.NANOSECONDS;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+class SleepLimitTest
+{
+    private final CachedNanoClock clock = new CachedNanoClock();
+
+    @Test
+    void shouldBeShortAfterAChangeOfStreamsAndLongWithoutMessages()
+    {
+        final SleepLimit limit = new SleepLimit(clock, MILLISECONDS.toNanos(50));
+        assertEquals(50, limitMsAfter(limit, 1_000));
+
+        limit.onCommand();
+        assertEquals(2, limitMsAfter(limit, 0));
+        limit.onMessage();
+        assertEquals(2, limitMsAfter(limit, 200));
+        assertEquals(20, limitMsAfter(limit, 200));
+        assertEquals(50, limitMsAfter(limit, 800));
+    }
+
+    @Test
+    void shouldNeverExceedTheSetting()
+    {
+        final SleepLimit limit = new SleepLimit(clock, MILLISECONDS.toNanos(1));
+        assertEquals(1, limitMsAfter(limit, 0));
+        limit.onMessage();
+        assertEquals(1, limitMsAfter(limit, 1_000));
+    }
+
+    private long limitMsAfter(final SleepLimit limit, final long ms)
+    {
+        clock.advance(MILLISECONDS.toNanos(ms));
+        return NANOSECONDS.toMillis(limit.getAsLong());
+    }
+}

@@ -1,0 +1,62 @@
+package io.muster.node.thread;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+/** Two threads pass a number back and forth. A single missed message would stop them for an hour. */
+class WakeableIdleStrategyTest
+{
+    private static final int ROUNDS = 20_000;
+    private static final long HOUR_NS = TimeUnit.HOURS.toNanos(1);
+
+    private final WakeGroup group = new WakeGroup();
+    private final AtomicInteger number = new AtomicInteger();
+
+    private void passOn(final int parity, final Pause pause)
+    {
+        final WakeableIdleStrategy idleStrategy = new WakeableIdleStrategy(group, pause, () -> HOUR_NS, HOUR_NS);
+        group.add(idleStrategy);
+        while (number.get() < ROUNDS)
+        {
+            final int present = number.get();
+            final boolean isMine = present % 2 == parity && present < ROUNDS;
+            if (isMine)
+            {
+                number.lazySet(present + 1);
+            }
+            idleStrategy.idle(isMine ? 1 : 0);
+        }
+        group.wakeOthers(null);
+    }
+
+    private void runRounds(final Pause first, final Pause second) throws InterruptedException
+    {
+        final Thread other = new Thread(() -> passOn(1, second));
+        other.start();
+        passOn(0, first);
+        other.join();
+        assertEquals(ROUNDS, number.get());
+    }
+
+    @Test
+    @Timeout(60)
+    void shouldMissNoMessageWhileParking() throws InterruptedException
+    {
+        runRounds(new ParkPause(), new ParkPause());
+    }
+
+    @Test
+    @Timeout(60)
+    void shouldMissNoMessageWhileWaitingForADatagram() throws InterruptedException
+    {
+        try (DriverSockets sockets = new DriverSockets(new SleepLimit(System::nanoTime, 1)))
+        {
+            runRounds(sockets, new ParkPause());
+        }
+    }
+}

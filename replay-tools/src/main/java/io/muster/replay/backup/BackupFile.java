@@ -1,0 +1,78 @@
+package io.muster.replay.backup;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HexFormat;
+import java.util.zip.CRC32C;
+
+/**
+ * A file of a backup with its hashes.
+ *
+ * @param name   relative to the backup's directory.
+ * @param sha256 of the whole file, in hexadecimal.
+ * @param crcs   CRC-32C of each block of {@link #BLOCK_BYTES}, eight hexadecimal digits each. They locate damage.
+ */
+record BackupFile(String name, long bytes, String sha256, String crcs)
+{
+    /** Size of a block. */
+    static final int BLOCK_BYTES = 64 * 1024;
+
+    private static final int DIGITS = 8;
+
+    /** Reads a file of a backup. */
+    static BackupFile of(final Path backup, final Path file) throws IOException
+    {
+        final MessageDigest hash = newHash();
+        final StringBuilder crcs = new StringBuilder();
+        final byte[] block = new byte[BLOCK_BYTES];
+        long bytes = 0;
+        try (InputStream stream = Files.newInputStream(file))
+        {
+            for (int length = stream.readNBytes(block, 0, BLOCK_BYTES); length > 0;
+                length = stream.readNBytes(block, 0, BLOCK_BYTES))
+            {
+                final CRC32C crc = new CRC32C();
+                crc.update(block, 0, length);
+                crcs.append(HexFormat.of().toHexDigits((int)crc.getValue()));
+                hash.update(block, 0, length);
+                bytes += length;
+            }
+        }
+        return new BackupFile(backup.relativize(file).toString(), bytes, HexFormat.of().formatHex(hash.digest()),
+            crcs.toString());
+    }
+
+    static MessageDigest newHash()
+    {
+        try
+        {
+            return MessageDigest.getInstance("SHA-256");
+        }
+        catch (final NoSuchAlgorithmException ex)
+        {
+            throw new IllegalStateException(ex);
+        }
+    }
+
+    /** Returns the offset of the first block that differs from another state of this file, or -1. */
+    long firstDifference(final BackupFile other)
+    {
+        if (sha256.equals(other.sha256))
+        {
+            return -1;
+        }
+        final int blocks = Math.min(crcs.length(), other.crcs.length()) / DIGITS;
+        for (int i = 0; i < blocks; i++)
+        {
+            if (!crcs.regionMatches(i * DIGITS, other.crcs, i * DIGITS, DIGITS))
+            {
+                return (long)i * BLOCK_BYTES;
+            }
+        }
+        return (long)blocks * BLOCK_BYTES;
+    }
+}

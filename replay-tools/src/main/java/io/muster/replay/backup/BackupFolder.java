@@ -1,0 +1,179 @@
+package io.muster.replay.backup;
+
+import io.muster.console.local.LocalCluster;
+import io.muster.node.error.ErrorCode;
+
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.channels.FileLock;
+import java.nio.channels.OverlappingFileLockException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** A directory with one subdirectory for each backup, named by its time. Names with {@code .partial} are incomplete. */
+final class BackupFolder
+{
+    private static final String PARTIAL = ".partial";
+    private static final DateTimeFormatter NAME =
+        DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HHmmss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
+
+    private final Path dir;
+
+    BackupFolder(final Path dir)
+    {
+        this.dir = dir;
+    }
+
+    Path dir()
+    {
+        return dir;
+    }
+
+    /** Returns the complete backups, oldest first. */
+    List<Path> backups()
+    {
+        return list((name) -> !name.endsWith(PARTIAL));
+    }
+
+    /** Returns the newest backup. @throws io.muster.node.error.CodedException NO_BACKUP. */
+    Path newest()
+    {
+        final List<Path> backups = backups();
+        if (backups.isEmpty())
+        {
+            throw ErrorCode.NO_BACKUP.exception("there is no backup in " + dir.toAbsolutePath());
+        }
+        return backups.get(backups.size() - 1);
+    }
+
+    private List<Path> list(final Predicate<String> isListed)
+    {
+        if (!Files.isDirectory(dir))
+        {
+            return List.of();
+        }
+        try (Stream<Path> entries = Files.list(dir))
+        {
+            return entries.filter((entry) -> entry.getFileName().toString().matches("\\d{4}-.*Z(-\\d+)?(\\.partial)?"))
+                .filter((entry) -> isListed.test(entry.getFileName().toString())).sorted().toList();
+        }
+        catch (final IOException ex)
+        {
+            throw unwritable(ex);
+        }
+    }
+
+    /** Work that reads and writes files. */
+    interface FileWork<T>
+    {
+        T run() throws IOException;
+    }
+
+    /**
+     * Locks the directory during some work, so that two runs do not delete each other's files.
+     *
+     * @throws io.muster.node.error.CodedException BACKUP_RUNNING, FILE_UNWRITABLE.
+     */
+    <T> T locked(final FileWork<T> work)
+    {
+        try
+        {
+            if (!Files.isDirectory(dir))
+            {
+                // Backups contain the names of players.
+                Files.createDirectories(dir, PosixFilePermissions.asFileAttribute(
+                    PosixFilePermissions.fromString("rwx------")));
+            }
+            try (FileChannel channel = FileChannel.open(
+                dir.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE))
+            {
+                if (isLocked(channel))
+                {
+                    return work.run();
+                }
+            }
+        }
+        catch (final IOException ex)
+        {
+            throw unwritable(ex);
+        }
+        throw ErrorCode.BACKUP_RUNNING.exception("another backup is running in " + dir.toAbsolutePath());
+    }
+
+    private static boolean isLocked(final FileChannel channel) throws IOException
+    {
+        try
+        {
+            final FileLock lock = channel.tryLock();
+            return lock != null;
+        }
+        catch (final OverlappingFileLockException ex)
+        {
+            return false;
+        }
+    }
+
+    /** Deletes what interrupted runs have left, and creates the directory of a new backup. Lock the folder first. */
+    Path begin()
+    {
+        list((name) -> name.endsWith(PARTIAL)).forEach(LocalCluster::deleteTree);
+        final String time = NAME.format(Instant.now());
+        String name = time;
+        for (int i = 1; Files.exists(dir.resolve(name)); i++)
+        {
+            name = time + "-" + i;
+        }
+        try
+        {
+            return Files.createDirectory(dir.resolve(name + PARTIAL));
+        }
+        catch (final IOException ex)
+        {
+            throw unwritable(ex);
+        }
+    }
+
+    /** Gives a complete backup its final name. */
+    Path complete(final Path partial)
+    {
+        final String name = partial.getFileName().toString();
+        try
+        {
+            return Files.move(partial, dir.resolve(name.substring(0, name.length() - PARTIAL.length())),
+                StandardCopyOption.ATOMIC_MOVE);
+        }
+        catch (final IOException ex)
+        {
+            throw unwritable(ex);
+        }
+    }
+
+    /** Deletes a backup. It first loses its name, so that a half deleted one is never taken for a damaged one. */
+    void delete(final Path backup)
+    {
+        try
+        {
+            LocalCluster.deleteTree(Files.move(
+                backup, dir.resolve(backup.getFileName() + PARTIAL), StandardCopyOption.ATOMIC_MOVE));
+        }
+        catch (final IOException ex)
+        {
+            throw unwritable(ex);
+        }
+    }
+
+    private static RuntimeException unwritable(final IOException ex)
+    {
+        return ErrorCode.FILE_UNWRITABLE.exception("cannot write " + ex.getMessage(), ex);
+    }
+}

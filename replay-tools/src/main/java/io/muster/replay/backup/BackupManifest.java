@@ -1,0 +1,96 @@
+package io.muster.replay.backup;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.muster.console.command.JsonFileOption;
+import io.muster.node.error.ErrorCode;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.HexFormat;
+import java.util.List;
+
+/**
+ * The description of a backup, {@code backup.json} in its directory. A second file has its hash.
+ *
+ * @param build        that made the backup.
+ * @param schema       version of the messages in it.
+ * @param historyId    of the cluster, in hexadecimal.
+ * @param source       master that was read.
+ * @param fromPosition of the snapshot, the first position that can be restored.
+ * @param toPosition   end of the log.
+ * @param fromTime     time of the log at fromPosition, in ISO 8601.
+ * @param toTime       time of the log at toPosition.
+ * @param digestPosition position at which the digest was compared with those of the replicas.
+ * @param digest       of the state at that position, in hexadecimal.
+ * @param digestTime   time of the log at that position.
+ * @param bytes        size of all files.
+ */
+record BackupManifest(
+    String build,
+    int schema,
+    String historyId,
+    String source,
+    long fromPosition,
+    long toPosition,
+    String fromTime,
+    String toTime,
+    long digestPosition,
+    String digest,
+    String digestTime,
+    long bytes,
+    List<BackupFile> files)
+{
+    private static final String NAME = "backup.json";
+    private static final String HASH_NAME = "backup.json.sha256";
+    private static final ObjectMapper MAPPER = new ObjectMapper();
+
+    /** Writes the description. Call this last. */
+    void write(final Path backup) throws IOException
+    {
+        final byte[] text = JsonFileOption.pretty(MAPPER.valueToTree(this)).getBytes(StandardCharsets.UTF_8);
+        Files.write(backup.resolve(NAME), text);
+        Files.writeString(backup.resolve(HASH_NAME), hashLine(text));
+    }
+
+    /** Returns a line in the format of sha256sum, so that its -c option can check it. */
+    private static String hashLine(final byte[] text)
+    {
+        return HexFormat.of().formatHex(BackupFile.newHash().digest(text)) + "  " + NAME + "\n";
+    }
+
+    /**
+     * Reads the description of a backup.
+     *
+     * @throws io.muster.node.error.CodedException NO_BACKUP if there is none, BACKUP_DAMAGED if it was changed.
+     */
+    static BackupManifest read(final Path backup)
+    {
+        if (!Files.exists(backup.resolve(NAME)) && !Files.exists(backup.resolve(HASH_NAME)))
+        {
+            throw ErrorCode.NO_BACKUP.exception(backup + " is no backup: it has no " + NAME);
+        }
+        try
+        {
+            final byte[] text = Files.readAllBytes(backup.resolve(NAME));
+            final byte[] line = Files.readAllBytes(backup.resolve(HASH_NAME));
+            if (!Arrays.equals(line, hashLine(text).getBytes(StandardCharsets.UTF_8)))
+            {
+                throw ErrorCode.BACKUP_DAMAGED.exception(
+                    NAME + " in " + backup + " and its hash do not match; no position can be trusted");
+            }
+            return MAPPER.readValue(text, BackupManifest.class);
+        }
+        catch (final JsonProcessingException ex)
+        {
+            throw ErrorCode.BACKUP_DAMAGED.exception(NAME + " in " + backup + " is of another build", ex);
+        }
+        catch (final IOException ex)
+        {
+            throw ErrorCode.BACKUP_DAMAGED.exception(backup + " cannot be read: " + ex, ex);
+        }
+    }
+}

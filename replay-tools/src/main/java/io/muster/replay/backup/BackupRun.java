@@ -1,0 +1,202 @@
+package io.muster.replay.backup;
+
+import io.muster.codecs.MessageHeaderDecoder;
+import io.muster.console.local.LocalCluster;
+import io.muster.console.master.MasterPage;
+import io.muster.console.master.MasterPages;
+import io.muster.master.ReplicaCopier;
+import io.muster.master.recording.ReplicaFiles;
+import io.muster.node.Await;
+import io.muster.node.error.CodedException;
+import io.muster.node.error.ErrorCode;
+import io.muster.replay.log.LogDirectory;
+import io.muster.replay.state.ReplayedMaster;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+/** One run of a backup: checks, copies, replays, compares, and only then names the result. */
+public final class BackupRun
+{
+    /** Space for the files of the archive, and for the log that is written during the copy. */
+    private static final long RESERVE_BYTES = 256L << 20;
+    private static final long SNAPSHOT_WAIT_MS = TimeUnit.MINUTES.toMillis(10);
+
+    private final Path settingsFile;
+    private final MasterPages masters;
+    private final BackupFolder folder;
+    private final String build;
+    private final Consumer<String> progress;
+
+    BackupRun(
+        final Path settingsFile, final BackupFolder folder, final String build, final Consumer<String> progress)
+    {
+        this.settingsFile = settingsFile;
+        masters = MasterPages.of(settingsFile);
+        this.folder = folder;
+        this.build = build;
+        this.progress = progress;
+    }
+
+    /**
+     * Makes a backup of the cluster.
+     *
+     * @param settingsFile of any process of the cluster.
+     * @param dir          directory of all backups.
+     * @return the directory of the new backup.
+     */
+    public static Path run(final Path settingsFile, final Path dir)
+    {
+        return new BackupRun(settingsFile, new BackupFolder(dir), "test", (line) -> {}).run();
+    }
+
+    /**
+     * Makes a backup.
+     *
+     * @return its directory.
+     * @throws CodedException BACKUP_RUNNING, NOBODY_LEADS, BACKUP_SPACE_SHORT, REPLICAS_DIFFER, COPY_STALLED. Then
+     *                        nothing is left, and earlier backups are unchanged.
+     */
+    Path run()
+    {
+        return folder.locked(() ->
+        {
+            final MasterPage source = source();
+            requireSpace(source);
+            final Path partial = folder.begin();
+            try
+            {
+                copy(source, partial);
+                return folder.complete(partial);
+            }
+            catch (final RuntimeException | IOException ex)
+            {
+                LocalCluster.deleteTree(partial);
+                throw ex;
+            }
+            catch (final InternalError ex)
+            {
+                // The archive maps its files into memory, and the system reports a full disk in this way.
+                LocalCluster.deleteTree(partial);
+                throw ErrorCode.DISK_FULL.exception(
+                    "the disk of " + folder.dir().toAbsolutePath() + " became full during the backup", ex);
+            }
+        });
+    }
+
+    /** Returns the follower with the newest log, or the leader if there is no other master. */
+    private MasterPage source()
+    {
+        MasterPages.leaderOf(masters.readAll());
+        // The newest snapshot of the source must be complete, because it is copied.
+        if (!Await.within(SNAPSHOT_WAIT_MS, () -> masters.readAll().stream().noneMatch(MasterPage::isWritingSnapshot)))
+        {
+            throw ErrorCode.RESULT_UNKNOWN.exception("a master has been writing a snapshot for ten minutes");
+        }
+        return masters.readAll().stream()
+            .max(Comparator.comparing((MasterPage page) -> !page.isLeader())
+                .thenComparingLong((page) -> page.number("applied_position"))).orElseThrow();
+    }
+
+    private void requireSpace(final MasterPage source) throws IOException
+    {
+        final long log = source.commitPosition() - Math.max(source.snapshotPosition(), 0);
+        final long needed = source.number("snapshot_bytes") + log + RESERVE_BYTES;
+        final long free = Files.getFileStore(folder.dir()).getUsableSpace();
+        if (free < needed)
+        {
+            throw ErrorCode.BACKUP_SPACE_SHORT.exception(String.format(Locale.ROOT,
+                "the backup needs %,d MiB, and %s has %,d MiB", needed >> 20, folder.dir().toAbsolutePath(),
+                free >> 20));
+        }
+    }
+
+    private void copy(final MasterPage source, final Path partial) throws IOException
+    {
+        progress.accept("copying from " + source.name());
+        final CommonDigest digest = new CommonDigest(masters);
+        new ReplicaCopier(settingsFile, source.member(), progress).copy(partial, digest);
+        BackupFiles.strip(partial);
+        progress.accept("replaying the copy");
+        describe(source.name(), partial, digest.position(), digest.digest());
+    }
+
+    /**
+     * Replays a copy, and writes its description if the state is that of the masters.
+     *
+     * @param digestPosition at which the masters had the digest.
+     */
+    void describe(final String source, final Path partial, final long digestPosition, final long digest)
+        throws IOException
+    {
+        final ReplicaFiles copied = LogDirectory.open(partial);
+        try (ReplayedMaster replay = new ReplayedMaster(copied, UnaryOperator.identity()))
+        {
+            describe(source, partial, digestPosition, digest, replay);
+        }
+    }
+
+    private void describe(
+        final String source,
+        final Path partial,
+        final long digestPosition,
+        final long digest,
+        final ReplayedMaster replay) throws IOException
+    {
+        final long from = replay.position();
+        boolean isOn = replay.step();
+        final long fromMs = replay.entry().timestampMs();
+        while (isOn && replay.position() < digestPosition)
+        {
+            isOn = replay.step();
+        }
+        final long digestMs = replay.entry().timestampMs();
+        if (replay.position() != digestPosition || replay.engine().digest() != digest)
+        {
+            throw ErrorCode.REPLICAS_DIFFER.exception("the replay of the copy has another state at position " +
+                digestPosition + " than the masters");
+        }
+        while (replay.step())
+        {
+            // To the end of the log, so that every entry is known to be readable.
+        }
+        final List<BackupFile> files = hash(partial);
+        new BackupManifest(
+            build,
+            MessageHeaderDecoder.SCHEMA_VERSION,
+            Long.toHexString(replay.engine().settings().clusterId()),
+            source,
+            from,
+            replay.position(),
+            Instant.ofEpochMilli(fromMs).toString(),
+            Instant.ofEpochMilli(replay.entry().timestampMs()).toString(),
+            digestPosition,
+            Long.toHexString(digest),
+            Instant.ofEpochMilli(digestMs).toString(),
+            files.stream().mapToLong(BackupFile::bytes).sum(),
+            files).write(partial);
+    }
+
+    private static List<BackupFile> hash(final Path partial) throws IOException
+    {
+        final List<BackupFile> files = new ArrayList<>();
+        try (Stream<Path> paths = Files.walk(partial))
+        {
+            for (final Path file : paths.filter(Files::isRegularFile).sorted().toList())
+            {
+                files.add(BackupFile.of(partial, file));
+            }
+        }
+        return files;
+    }
+}

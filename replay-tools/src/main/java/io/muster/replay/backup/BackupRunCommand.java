@@ -1,0 +1,83 @@
+package io.muster.replay.backup;
+
+import io.muster.codecs.OperationKind;
+import io.muster.console.command.JsonFileOption;
+import io.muster.console.master.ClusterOption;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.util.Locale;
+import java.util.concurrent.Callable;
+
+/** The command {@code backup run}. */
+@Command(
+    name = "run",
+    header = "Make a backup of a running cluster.",
+    description = {
+        "Copies from a follower, so the leader is not slowed down. Then replays the copy, and compares its state with" +
+            " that of all masters. If anything fails, nothing is left of it, and earlier backups are unchanged."
+    },
+    exitCodeList = {
+        "0:the backup is complete, and its replay has the same state as the masters",
+        "3:the copy failed",
+        "4:refused: no master leads, too little disk space, or another backup is running"
+    },
+    footer = {
+        "  ./muster backup run --to /mnt/backups",
+        "  ./muster backup run --to /mnt/backups --config master-0.conf"
+    })
+final class BackupRunCommand implements Callable<Integer>
+{
+    @Spec
+    private CommandSpec spec;
+
+    @Mixin
+    private ClusterOption cluster;
+
+    @Mixin
+    private BackupFolderOption backups;
+
+    @Option(names = "--json", description = "print the description of the backup as JSON")
+    private boolean isJson;
+
+    @Override
+    public Integer call()
+    {
+        final PrintWriter out = spec.commandLine().getOut();
+        cluster.run(OperationKind.BACKUP, (phase) ->
+        {
+            final Path backup = new BackupRun(
+                cluster.settingsFile(), backups.folder(), spec.root().version()[0], phase.andThen(this::printPhase))
+                .run();
+            print(out, backup);
+            return "backup " + backup.getFileName();
+        });
+        return 0;
+    }
+
+    private void printPhase(final String line)
+    {
+        spec.commandLine().getErr().println(line);
+        spec.commandLine().getErr().flush();
+    }
+
+    private void print(final PrintWriter out, final Path backup)
+    {
+        final BackupManifest manifest = BackupManifest.read(backup);
+        if (isJson)
+        {
+            out.println(JsonFileOption.pretty(BackupText.json(backup, manifest)));
+            return;
+        }
+        out.println("Backup " + backup);
+        out.printf(Locale.ROOT, "  from      %s  position %,d%n", manifest.fromTime(), manifest.fromPosition());
+        out.printf(Locale.ROOT, "  to        %s  position %,d%n", manifest.toTime(), manifest.toPosition());
+        out.printf(Locale.ROOT, "  verified  %s  same state as the masters%n", manifest.digestTime());
+        out.printf(Locale.ROOT, "  size      %,d bytes%n", manifest.bytes());
+    }
+}

@@ -1,0 +1,9 @@
+/**
+ * Backups of a running cluster: a copy of the newest snapshot and of the log since, read from a follower.
+ * <pre>
+ *   BackupRun ──► ReplicaCopier ──► NAME.partial ──► replay, digest ──► backup.json ──► NAME
+ * </pre>
+ * A backup gets its final name when it is complete and its replay had the same result as the replicas. So an incomplete
+ * one never replaces or damages another one. The thread of the command owns everything here.
+ */
+package io.muster.replay.backup;

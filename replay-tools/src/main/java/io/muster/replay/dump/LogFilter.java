@@ -1,0 +1,47 @@
+package io.muster.replay.dump;
+
+import io.muster.replay.log.LogEntryKind;
+import io.muster.replay.text.MessagePrinter;
+
+import java.util.Set;
+
+/**
+ * Selects the messages of a log that meet all conditions.
+ *
+ * @param userIds    ids of the user; null: any.
+ * @param userName   name of the user, or null.
+ * @param instanceId 0: any.
+ * @param nodeId     0: any.
+ * @param type       a message of the schema or the label of an {@link LogEntryKind}; null: any.
+ * @param isAll      true to include ticks and heartbeats.
+ */
+record LogFilter(Set<Long> userIds, String userName, long instanceId, int nodeId, String type, boolean isAll)
+{
+    /** True for an entry, other than a batch, that is selected. */
+    boolean accepts(final LogEntryKind kind)
+    {
+        final boolean isOfSomebody = userIds != null || instanceId != 0 || nodeId != 0;
+        return !isOfSomebody && (type == null ? isAll || kind != LogEntryKind.TICK : type.equals(kind.label()));
+    }
+
+    /** True if messages of this node can be selected. */
+    boolean accepts(final int node)
+    {
+        return nodeId == 0 || nodeId == node;
+    }
+
+    /** True if heartbeats are selected. */
+    boolean acceptsHeartbeats()
+    {
+        return isAll && userIds == null && instanceId == 0 && type == null;
+    }
+
+    /** True if a command is selected. */
+    boolean accepts(final String name, final MessagePrinter message)
+    {
+        final boolean isUser = userIds == null || userIds.contains(message.userId()) ||
+            userName != null && userName.equals(message.name());
+        return isUser && (instanceId == 0 || message.instanceId() == instanceId) &&
+            (type == null || type.equals(name));
+    }
+}

@@ -1,0 +1,160 @@
+package io.muster.replay.restore;
+
+import io.muster.console.local.LocalCluster;
+import io.muster.console.master.MasterPage;
+import io.muster.console.master.MasterPages;
+import io.muster.node.MasterMembers;
+import io.muster.node.error.ErrorCode;
+
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.channels.FileLock;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/** The directories of all new replicas. They get the same files. Nothing that exists is changed or deleted. */
+final class TargetDirectories
+{
+    private static final String PARTIAL = ".partial";
+
+    private final Path into;
+    private final MasterMembers members;
+
+    TargetDirectories(final Path into, final MasterMembers members)
+    {
+        this.into = into;
+        this.members = members;
+    }
+
+    /**
+     * Checks that no replica uses the addresses or the directories.
+     *
+     * @param isSetAside true if existing directories are to be renamed.
+     * @throws io.muster.node.error.CodedException CLUSTER_ALIVE, TARGET_NOT_EMPTY.
+     */
+    void check(final boolean isSetAside)
+    {
+        final List<MasterPage> alive = MasterPages.of(members).readAll();
+        if (!alive.isEmpty())
+        {
+            throw ErrorCode.CLUSTER_ALIVE.exception(alive.get(0).name() + " replies at " +
+                alive.get(0).member().host() + ":" + alive.get(0).member().basePort());
+        }
+        for (final Path dir : directories())
+        {
+            if (isInUse(dir))
+            {
+                throw ErrorCode.CLUSTER_ALIVE.exception("a running master uses " + dir.toAbsolutePath());
+            }
+            if (!isSetAside && !isEmpty(dir))
+            {
+                throw ErrorCode.TARGET_NOT_EMPTY.exception(dir.toAbsolutePath() + " is not empty");
+            }
+        }
+    }
+
+    /** Returns the directories, one for each member. */
+    List<Path> directories()
+    {
+        return members.all().stream().map((member) -> into.resolve("master-" + member.memberId())).toList();
+    }
+
+    private static boolean isEmpty(final Path dir)
+    {
+        try (Stream<Path> entries = Files.exists(dir) ? Files.list(dir) : Stream.empty())
+        {
+            return entries.findAny().isEmpty();
+        }
+        catch (final IOException ex)
+        {
+            return false;
+        }
+    }
+
+    /** A running replica locks a file of its directory. */
+    private static boolean isInUse(final Path dir)
+    {
+        final Path lockFile = dir.resolve("lock");
+        if (!Files.exists(lockFile))
+        {
+            return false;
+        }
+        try (FileChannel channel = FileChannel.open(lockFile, StandardOpenOption.WRITE);
+            FileLock lock = channel.tryLock())
+        {
+            return lock == null;
+        }
+        catch (final IOException ex)
+        {
+            return true;
+        }
+    }
+
+    /**
+     * Writes one replica and copies it for all members. The directories get their names when all are complete.
+     *
+     * @param writer receives the directory to write.
+     * @return directories that were renamed because they existed.
+     */
+    List<Path> write(final Consumer<Path> writer)
+    {
+        final List<Path> targets = directories();
+        final List<Path> partials = targets.stream().map((dir) -> dir.resolveSibling(dir.getFileName() + PARTIAL))
+            .toList();
+        try
+        {
+            partials.forEach(LocalCluster::deleteTree);
+            Files.createDirectories(partials.get(0));
+            writer.accept(partials.get(0));
+            Files.deleteIfExists(partials.get(0).resolve("archive").resolve("archive-mark.dat"));
+            for (final Path partial : partials.subList(1, partials.size()))
+            {
+                copy(partials.get(0), partial);
+            }
+            return rename(partials, targets);
+        }
+        catch (final IOException ex)
+        {
+            throw ErrorCode.FILE_UNWRITABLE.exception("cannot write " + ex.getMessage(), ex);
+        }
+        finally
+        {
+            partials.forEach(LocalCluster::deleteTree);
+        }
+    }
+
+    private static void copy(final Path from, final Path to) throws IOException
+    {
+        try (Stream<Path> paths = Files.walk(from))
+        {
+            for (final Path path : paths.toList())
+            {
+                Files.copy(path, to.resolve(from.relativize(path)));
+            }
+        }
+    }
+
+    private static List<Path> rename(final List<Path> partials, final List<Path> targets) throws IOException
+    {
+        final List<Path> renamed = new ArrayList<>();
+        final String suffix = ".before-" + Instant.now().toEpochMilli();
+        for (int i = 0; i < targets.size(); i++)
+        {
+            final Path target = targets.get(i);
+            if (!isEmpty(target))
+            {
+                renamed.add(Files.move(target, target.resolveSibling(target.getFileName() + suffix)));
+            }
+            Files.deleteIfExists(target);
+            Files.move(partials.get(i), target, StandardCopyOption.ATOMIC_MOVE);
+        }
+        return renamed;
+    }
+}

@@ -1,0 +1,321 @@
+package io.muster.replay.text;
+
+import com.fasterxml.jackson.core.io.JsonStringEncoder;
+import io.muster.codecs.Keyword;
+import io.muster.codecs.MessageHeaderDecoder;
+import io.muster.codecs.frame.MessageVisitor;
+import org.agrona.DirectBuffer;
+import org.agrona.collections.LongHashSet;
+
+import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
+import java.util.Map;
+
+import static io.muster.codecs.frame.MusterFrames.FRAMES;
+
+/**
+ * Prints a message as text or as JSON, and records the user, instance, node and connection that it names. Opaque bytes
+ * are printed as hexadecimal digits, and a nested message as a message.
+ */
+public final class MessagePrinter implements MessageVisitor
+{
+    /** Type of bytes that are no message of the schema. */
+    public static final String MALFORMED = "malformed";
+    /** Type of a message of a later schema version that this build cannot decode. */
+    public static final String UNKNOWN = "unknown";
+
+    /** Messages nested deeper than this are printed as bytes. */
+    private static final int DEPTH_MAX = 4;
+    private static final String USER = "userId";
+    private static final String INSTANCE = "instanceId";
+    private static final String CONNECTION = "connectionId";
+    private static final String NODE = "nodeId";
+    private static final String GAME_NODE = "gameNodeId";
+    private static final String NAME = "name";
+
+    private final StringBuilder text;
+    private final boolean isJson;
+    private final MessageHeaderDecoder header = new MessageHeaderDecoder();
+    private final Map<String, LongHashSet> named = Map.of(USER, new LongHashSet(), INSTANCE, new LongHashSet(),
+        NODE, new LongHashSet(), GAME_NODE, new LongHashSet());
+    private String type = "";
+    private int depth;
+    private boolean isFirst;
+    private long userId;
+    private long instanceId;
+    private long connectionId;
+    private String name;
+
+    /** @param text receives the output. */
+    public MessagePrinter(final StringBuilder text, final boolean isJson)
+    {
+        this.text = text;
+        this.isJson = isJson;
+    }
+
+    /** Prints a message that begins with its header. */
+    public void print(final DirectBuffer buffer, final int offset, final int length)
+    {
+        reset();
+        if (!FRAMES.visit(buffer, offset, length, this))
+        {
+            writeBytes(buffer, offset, length);
+        }
+    }
+
+    /** Clears the type and the recorded ids. */
+    public void reset()
+    {
+        type = "";
+        userId = 0;
+        instanceId = 0;
+        connectionId = 0;
+        name = "";
+        named.values().forEach(LongHashSet::clear);
+    }
+
+    private void writeBytes(final DirectBuffer buffer, final int offset, final int length)
+    {
+        final boolean isLater = length >= MessageHeaderDecoder.ENCODED_LENGTH &&
+            header.wrap(buffer, offset).schemaId() == MessageHeaderDecoder.SCHEMA_ID &&
+            header.version() > MessageHeaderDecoder.SCHEMA_VERSION;
+        type = isLater ? UNKNOWN : MALFORMED;
+        text.append(isJson ? "{\"type\":\"" : "").append(type).append(isJson ? "\"" : "");
+        isFirst = false;
+        if (isLater)
+        {
+            begin("templateId");
+            text.append(header.templateId());
+            begin("version");
+            text.append(header.version());
+        }
+        text.append(isJson ? ",\"bytes\":\"" : isLater ? " bytes=" : length > 0 ? " " : "")
+            .append(HexFormat.of().formatHex(bytes(buffer, offset, length))).append(isJson ? "\"}" : "");
+    }
+
+    /** Type of the last message: its name, {@link #MALFORMED} or {@link #UNKNOWN}. */
+    public String type()
+    {
+        return type;
+    }
+
+    /** True if the message names this user by id, also in a group. */
+    public boolean namesUser(final long id)
+    {
+        return named.get(USER).contains(id);
+    }
+
+    /** True if the message names this instance. */
+    public boolean namesInstance(final long id)
+    {
+        return named.get(INSTANCE).contains(id);
+    }
+
+    /** True if the message names this node. */
+    public boolean namesNode(final int id)
+    {
+        return named.get(NODE).contains(id) || named.get(GAME_NODE).contains(id);
+    }
+
+    /** The last user id in the message, or 0. */
+    public long userId()
+    {
+        return userId;
+    }
+
+    /** The last instance id in the message, or 0. */
+    public long instanceId()
+    {
+        return instanceId;
+    }
+
+    /** The last connection id in the message, or 0. */
+    public long connectionId()
+    {
+        return connectionId;
+    }
+
+    /** The player's name in the message, or empty. */
+    public String name()
+    {
+        return name;
+    }
+
+    @Override
+    public void onMessage(final String messageName)
+    {
+        isFirst = false;
+        type = depth == 0 ? messageName : type;
+        text.append(isJson ? "{\"type\":\"" : "").append(messageName).append(isJson ? "\"" : "");
+    }
+
+    @Override
+    public void onMessageEnd()
+    {
+        text.append(isJson ? "}" : "");
+    }
+
+    @Override
+    public void onNumber(final String field, final long value)
+    {
+        begin(field);
+        text.append(value);
+        note(field, value);
+    }
+
+    private void note(final String field, final long value)
+    {
+        final LongHashSet ids = named.get(field);
+        if (ids != null)
+        {
+            ids.add(value);
+        }
+        switch (field)
+        {
+            case USER -> userId = value;
+            case INSTANCE -> instanceId = value;
+            case CONNECTION -> connectionId = value;
+            default ->
+            {
+            }
+        }
+    }
+
+    @Override
+    public void onUnsigned(final String field, final long value)
+    {
+        begin(field);
+        text.append(Long.toUnsignedString(value));
+    }
+
+    @Override
+    public void onKeyword(final String field, final long value)
+    {
+        if (value == Keyword.NONE || Keyword.isKeyword(value))
+        {
+            begin(field);
+            printQuoted(Keyword.text(value));
+        }
+        else
+        {
+            onUnsigned(field, value);
+        }
+    }
+
+    @Override
+    public void onChoice(final String field, final String choice, final long value)
+    {
+        begin(field);
+        if (choice == null)
+        {
+            text.append(value);
+        }
+        else
+        {
+            printQuoted(choice);
+        }
+    }
+
+    @Override
+    public void onText(final String field, final DirectBuffer buffer, final int index, final int length)
+    {
+        begin(field);
+        final String words = new String(bytes(buffer, index, length), StandardCharsets.UTF_8);
+        name = NAME.equals(field) ? words : name;
+        printQuoted(words);
+    }
+
+    @Override
+    public void onBytes(final String field, final DirectBuffer buffer, final int index, final int length)
+    {
+        begin(field);
+        printQuoted(HexFormat.of().formatHex(bytes(buffer, index, length)));
+    }
+
+    @Override
+    public void onNested(final String field, final DirectBuffer buffer, final int index, final int length)
+    {
+        if (depth == DEPTH_MAX || !FRAMES.isWhole(buffer, index, length))
+        {
+            onBytes(field, buffer, index, length);
+            return;
+        }
+        begin(field);
+        text.append(isJson ? "" : "(");
+        depth++;
+        FRAMES.visit(buffer, index, length, this);
+        depth--;
+        text.append(isJson ? "" : ")");
+        isFirst = false;
+    }
+
+    /** Hides a key, since anyone who has it can log in as that player until it expires. */
+    @Override
+    public void onSecret(final String field, final int length)
+    {
+        begin(field);
+        printQuoted("hidden-" + length + "-bytes");
+    }
+
+    @Override
+    public void onGroup(final String field, final int count)
+    {
+        begin(field);
+        text.append('[');
+    }
+
+    @Override
+    public void onEntry(final int index)
+    {
+        text.append(index > 0 ? "," : "").append(index > 0 && !isJson ? " " : "").append(isJson ? '{' : '(');
+        isFirst = true;
+    }
+
+    @Override
+    public void onEntryEnd()
+    {
+        text.append(isJson ? '}' : ')');
+    }
+
+    @Override
+    public void onGroupEnd()
+    {
+        text.append(']');
+        isFirst = false;
+    }
+
+    private static byte[] bytes(final DirectBuffer buffer, final int index, final int length)
+    {
+        final byte[] bytes = new byte[length];
+        buffer.getBytes(index, bytes);
+        return bytes;
+    }
+
+    private void begin(final String field)
+    {
+        if (isJson)
+        {
+            text.append(isFirst ? "" : ",").append('"').append(field).append("\":");
+        }
+        else
+        {
+            text.append(isFirst ? "" : " ").append(field).append('=');
+        }
+        isFirst = false;
+    }
+
+    /** Prints a string. As text it is quoted only if it is empty or has special characters. */
+    public void printQuoted(final String words)
+    {
+        final boolean isPlain = !isJson && !words.isEmpty() && words.chars().allMatch(
+            (it) -> it > ' ' && it != '"' && it != '=' && it != ',' && it != '(' && it != ')' && it != 127);
+        if (isPlain)
+        {
+            text.append(words);
+            return;
+        }
+        text.append('"');
+        JsonStringEncoder.getInstance().quoteAsString(words, text);
+        text.append('"');
+    }
+}

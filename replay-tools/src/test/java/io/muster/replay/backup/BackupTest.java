@@ -1,0 +1,219 @@
+package io.muster.replay.backup;
+
+import io.muster.console.Muster;
+import io.muster.console.local.LocalCluster;
+import io.muster.master.engine.Engine;
+import io.muster.master.recording.ReplicaFiles;
+import io.muster.node.error.CodedException;
+import io.muster.node.error.ErrorCode;
+import io.muster.replay.bench.GeneratedLog;
+import io.muster.replay.log.LogReader;
+import io.muster.replay.state.ReplayedMaster;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.RandomAccessFile;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Random;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+/** Damaged backups are detected, and are refused before anything is written. */
+class BackupTest
+{
+    private static final long COMMANDS = 4_000;
+    private static final int FLIPS = 1_000;
+    /** No master has these ports. */
+    private static final String MEMBERS = "0=127.0.0.1:1100,1=127.0.0.1:1110,2=127.0.0.1:1120";
+
+    @TempDir
+    private static Path folder;
+
+    @TempDir
+    private Path dir;
+
+    private static Path backup;
+
+    private final StringWriter out = new StringWriter();
+    private final StringWriter err = new StringWriter();
+
+    @BeforeAll
+    static void make() throws IOException
+    {
+        final Path partial = Files.createDirectory(folder.resolve("2026-12-24T120000Z.partial"));
+        GeneratedLog.make(partial, COMMANDS);
+        BackupFiles.strip(partial);
+        final Path settings = Files.createFile(folder.resolve("master.conf"));
+        final BackupFolder backups = new BackupFolder(folder);
+        try (ReplayedMaster replay = new ReplayedMaster(ReplicaFiles.open(partial), UnaryOperator.identity()))
+        {
+            replay.seek(replay.lastPosition());
+            new BackupRun(settings, backups, "test", (line) -> {})
+                .describe("master-1", partial, replay.position(), replay.engine().digest());
+        }
+        backup = backups.complete(partial);
+    }
+
+    @Test
+    void shouldFindEachFlippedBit() throws IOException
+    {
+        assertNull(BackupDamage.find(backup));
+        final long seed = new Random().nextLong();
+        final Random random = new Random(seed);
+        final List<Path> files;
+        try (Stream<Path> paths = Files.walk(backup))
+        {
+            files = paths.filter(Files::isRegularFile).sorted().toList();
+        }
+        for (int i = 0; i < FLIPS; i++)
+        {
+            final Path file = files.get(random.nextInt(files.size()));
+            final long bit = random.nextLong(Files.size(file) * Byte.SIZE);
+            flip(file, bit);
+            assertTrue(isDamaged(), () -> "seed " + seed + ": bit " + bit + " of " + file);
+            flip(file, bit);
+        }
+        assertNull(BackupDamage.find(backup));
+    }
+
+    private static boolean isDamaged()
+    {
+        try
+        {
+            return BackupDamage.find(backup) != null;
+        }
+        catch (final CodedException ex)
+        {
+            return ex.error() == ErrorCode.BACKUP_DAMAGED;
+        }
+    }
+
+    private static void flip(final Path file, final long bit) throws IOException
+    {
+        try (RandomAccessFile open = new RandomAccessFile(file.toFile(), "rw"))
+        {
+            open.seek(bit / Byte.SIZE);
+            final int value = open.read();
+            open.seek(bit / Byte.SIZE);
+            open.write(value ^ 1 << bit % Byte.SIZE);
+        }
+    }
+
+    @Test
+    void shouldRestoreOnlyUpToTheDamage() throws IOException
+    {
+        final Path log = backup.resolve("archive").resolve("0-0.rec");
+        final long bit = Files.size(log) / 2 * Byte.SIZE;
+        flip(log, bit);
+        final BackupDamage damage = BackupDamage.find(backup);
+        final int refused = restore();
+        final boolean isUntouched = !Files.exists(dir.resolve("master-0"));
+        final int restored = restore("--to-position", String.valueOf(damage.wholePosition()));
+        flip(log, bit);
+
+        assertEquals(4, refused);
+        assertTrue(isUntouched);
+        assertTrue(err.toString().contains("M0318") && err.toString().contains("whole until position " +
+            damage.wholePosition()), err::toString);
+        assertTrue(damage.wholePosition() > 0 && damage.wholePosition() <= bit / Byte.SIZE, damage::toString);
+        assertEquals(0, restored, err::toString);
+        assertTrue(Files.exists(dir.resolve("master-2")));
+    }
+
+    private int restore(final String... more)
+    {
+        final String[] arguments = Stream.concat(
+            Stream.of("restore", backup.toString(), "--into", dir.toString(), "--members", MEMBERS),
+            Stream.of(more)).toArray(String[]::new);
+        return Muster.run(new PrintWriter(out, true), new PrintWriter(err, true), arguments);
+    }
+
+    @Test
+    void shouldRestoreTheStateAtATime() throws IOException
+    {
+        final long position = positionInTheMiddle();
+        assertEquals(0, restore("--to-time", Instant.ofEpochMilli(timeOf(position)).toString(), "--dry-run"));
+        assertFalse(Files.exists(dir.resolve("master-0")));
+        assertEquals(0, restore("--to-time", Instant.ofEpochMilli(timeOf(position)).toString()), err::toString);
+
+        final ReplicaFiles first = ReplicaFiles.open(dir.resolve("master-0"));
+        final ReplicaFiles last = ReplicaFiles.open(dir.resolve("master-2"));
+        try (ReplayedMaster replay = new ReplayedMaster(first, UnaryOperator.identity());
+            ReplayedMaster other = new ReplayedMaster(last, UnaryOperator.identity()))
+        {
+            final Engine engine = replay.engine();
+            assertEquals(other.engine().digest(), engine.digest());
+            assertEquals(0, engine.users());
+            assertEquals(0, engine.instances());
+            assertNotEquals(0, engine.settings().clusterId());
+            assertTrue(replay.position() > ReplicaFiles.open(backup).log().stopPosition());
+        }
+        assertEquals(4, restore());
+        assertTrue(err.toString().contains("M0319"), err::toString);
+        assertEquals(0, restore("--set-aside"), err::toString);
+        try (Stream<Path> entries = Files.list(dir))
+        {
+            assertEquals(6, entries.count());
+        }
+    }
+
+    private static long positionInTheMiddle()
+    {
+        final LogReader reader = new LogReader(ReplicaFiles.open(backup));
+        while (reader.next() && reader.entry().position() < ReplicaFiles.open(backup).log().stopPosition() / 2)
+        {
+            // Until the middle.
+        }
+        return reader.entry().position();
+    }
+
+    private static long timeOf(final long position)
+    {
+        final LogReader reader = new LogReader(ReplicaFiles.open(backup));
+        while (reader.next() && reader.entry().position() < position)
+        {
+            // Until the position.
+        }
+        return reader.entry().timestampMs();
+    }
+
+    @Test
+    void shouldDeleteWhatAnInterruptedRunHasLeft() throws IOException
+    {
+        final BackupFolder backups = new BackupFolder(dir);
+        final Path interrupted = backups.begin();
+        Files.createFile(interrupted.resolve("half"));
+        assertEquals(List.of(), backups.backups());
+        final Path next = backups.begin();
+        final Path complete = backups.complete(next);
+        assertEquals(List.of(complete), backups.backups());
+        assertFalse(Files.exists(interrupted.resolve("half")));
+        assertEquals(ErrorCode.BACKUP_RUNNING, backups.locked(() -> refusalOf(backups)));
+        LocalCluster.deleteTree(complete);
+    }
+
+    private static ErrorCode refusalOf(final BackupFolder backups)
+    {
+        try
+        {
+            return backups.locked(() -> null);
+        }
+        catch (final CodedException ex)
+        {
+            return ex.error();
+        }
+    }
+}

@@ -1,0 +1,2 @@
+/** Tests of backups and restores, without a running cluster. */
+package io.muster.replay.backup;

@@ -1,0 +1,224 @@
+package io.muster.session;
+
+import io.muster.codecs.LoginDecoder;
+import io.muster.codecs.LogoutDecoder;
+import io.muster.codecs.RefusalCode;
+import io.muster.codecs.ResumeDecoder;
+import io.muster.codecs.UserRefusedDecoder;
+import io.muster.session.backend.CommandPublisher;
+import io.muster.session.key.UserKeys;
+import io.muster.session.name.CheckedName;
+import io.muster.session.name.NameRules;
+import io.muster.session.player.Player;
+import io.muster.session.player.PlayerPublisher;
+import io.muster.session.player.Players;
+
+import static io.muster.codecs.RefusalCode.ALREADY_LOGGED_IN;
+import static io.muster.codecs.RefusalCode.CONNECTIONS_FULL;
+import static io.muster.codecs.RefusalCode.LOGIN_TOO_LATE;
+import static io.muster.codecs.RefusalCode.MASTER_UNAVAILABLE;
+import static io.muster.codecs.RefusalCode.NONE;
+import static io.muster.codecs.RefusalCode.NOT_LOGGED_IN;
+import static io.muster.codecs.RefusalCode.TEMPLATE_UNKNOWN;
+import static io.muster.codecs.RefusalCode.USER_MOVED;
+import static io.muster.session.player.PlayerState.LOGGED_IN;
+import static io.muster.session.player.PlayerState.LOGGING_IN;
+import static io.muster.session.player.PlayerState.LOGGING_OUT;
+import static io.muster.session.player.PlayerState.REATTACHING;
+import static io.muster.session.player.PlayerState.CONNECTED;
+
+/**
+ * Handles Login, Resume and Logout, and the deadlines of connections that have not logged in. The master decides about
+ * logins; {@link AttachedUsers} handles the users that it has accepted. Owned by the session agent's thread.
+ */
+final class LoginHandler
+{
+    private final byte[] givenName = new byte[NameRules.GIVEN_BYTES_MAX];
+
+    private final SessionSettings settings;
+    private final CycleClock clock;
+    private final Players players;
+    private final PlayerPublisher publisher;
+    private final UserKeys keys;
+    private final CommandPublisher commands;
+    private final ConnectionCloser closer;
+    private final NameRules names;
+
+    LoginHandler(
+        final SessionSettings settings,
+        final CycleClock clock,
+        final Players players,
+        final PlayerPublisher publisher,
+        final UserKeys keys,
+        final CommandPublisher commands,
+        final ConnectionCloser closer)
+    {
+        this.settings = settings;
+        this.clock = clock;
+        this.players = players;
+        this.publisher = publisher;
+        this.keys = keys;
+        this.commands = commands;
+        this.closer = closer;
+        names = new NameRules(settings.reservedNames);
+    }
+
+    /** A connection has opened and must log in before its deadline. */
+    void onConnected(final long connectionId)
+    {
+        players.open(connectionId, clock.nanoTime() + settings.loginMaxNs);
+    }
+
+    /** A connection is lost. */
+    void onConnectionLost(final long connectionId)
+    {
+        final Player player = players.byConnection(connectionId);
+        if (player != null)
+        {
+            closer.onConnectionLost(player);
+        }
+    }
+
+    /** A player has logged out by closing its connection; there is no reply. */
+    void onLoggedOut(final long connectionId)
+    {
+        final Player player = players.byConnection(connectionId);
+        if (player != null && player.state().isLoggedIn())
+        {
+            leave(player);
+        }
+        onConnectionLost(connectionId);
+    }
+
+    /** Refuses a message of the schema that this node does not handle. */
+    void rejectUnknown(final Player player)
+    {
+        publisher.refused(player, TEMPLATE_UNKNOWN);
+    }
+
+    void on(final Player player, final LoginDecoder message)
+    {
+        if (player.state() != CONNECTED)
+        {
+            publisher.refused(player, ALREADY_LOGGED_IN);
+            return;
+        }
+        final long clientId = message.clientId();
+        final CheckedName name = names.check(givenName, message.getName(givenName, 0, givenName.length));
+        if (name.refusal() != NONE)
+        {
+            publisher.refused(player, name.refusal());
+            return;
+        }
+        if (players.usersAndLogins() >= settings.gateway.limits.guestsMax)
+        {
+            closer.close(player, CONNECTIONS_FULL);
+            return;
+        }
+        player.name = name;
+        player.clientId = clientId;
+        player.clusterId = 0;
+        player.keyGeneration = keys.newGeneration(clientId, player.connectionId(), clock.time());
+        player.authenticatedUserId = 0;
+        player.eventSeq = 0;
+        player.ack.reset(0);
+        enter(player);
+    }
+
+    void on(final Player player, final ResumeDecoder message)
+    {
+        if (player.state() != CONNECTED)
+        {
+            publisher.refused(player, ALREADY_LOGGED_IN);
+            return;
+        }
+        final int keyOffset = message.limit() + ResumeDecoder.keyHeaderLength();
+        final RefusalCode code = keys.check(message.buffer(), keyOffset, message.keyLength(), clock.time());
+        if (code != NONE)
+        {
+            publisher.refused(player, code);
+            return;
+        }
+        final Player previous = players.byUser(keys.userId());
+        if (previous != null && previous.state() == REATTACHING && !previous.isEnterSent)
+        {
+            closer.closeDetached(previous, USER_MOVED); // Otherwise its UserEnter would follow and replace this one.
+        }
+        player.authenticatedUserId = keys.userId();
+        player.clusterId = keys.clusterId();
+        player.keyGeneration = keys.generation();
+        player.eventSeq = message.eventSeq();
+        player.ack.reset(message.eventSeq());
+        enter(player);
+    }
+
+    void on(final Player player, final LogoutDecoder message)
+    {
+        if (!player.state().isLoggedIn())
+        {
+            publisher.refused(player, NOT_LOGGED_IN);
+            return;
+        }
+        leave(player);
+    }
+
+    /** While the link to the master is down, the command is delayed. */
+    private void leave(final Player player)
+    {
+        if (player.state() == LOGGED_IN)
+        {
+            commands.userLeave(player);
+        }
+        player.become(LOGGING_OUT);
+    }
+
+    /** Handles a refused login. A new connection may retry; one that was logged in before is closed. */
+    void on(final UserRefusedDecoder event)
+    {
+        final Player player = players.byConnection(event.connectionId());
+        if (player == null || player.closeCode != NONE)
+        {
+            return;
+        }
+        if (player.state() == LOGGING_IN)
+        {
+            player.become(CONNECTED);
+            player.isEnterSent = false;
+            player.deadlineNs = clock.nanoTime() + settings.loginMaxNs;
+            publisher.refused(player, event.code());
+        }
+        else if (player.state() == REATTACHING)
+        {
+            closer.closeDetached(player, event.code());
+        }
+        else
+        {
+            closer.close(player, event.code()); // Its keys were revoked. Its game must know that it is disconnected.
+        }
+    }
+
+    /** Closes connections whose deadline has passed, and sends UserEnter for logins that have not been sent yet. */
+    void sweep(final Player player)
+    {
+        final boolean isLate = clock.nanoTime() - player.deadlineNs > 0;
+        if (player.state() == CONNECTED && isLate)
+        {
+            closer.close(player, LOGIN_TOO_LATE);
+        }
+        else if (player.state() == LOGGING_IN && isLate)
+        {
+            closer.close(player, MASTER_UNAVAILABLE);
+        }
+        else if (player.state() != CONNECTED && player.state() != LOGGED_IN)
+        {
+            commands.userEnterOnce(player);
+        }
+    }
+
+    private void enter(final Player player)
+    {
+        player.become(LOGGING_IN);
+        player.deadlineNs = clock.nanoTime() + settings.enterMaxNs;
+        commands.userEnterOnce(player);
+    }
+}

@@ -1,0 +1,249 @@
+package io.muster.session;
+
+import io.muster.codecs.InputDecoder;
+import io.muster.codecs.OutputAckDecoder;
+import io.muster.codecs.RefusalCode;
+import io.muster.codecs.SeatAttachedDecoder;
+import io.muster.codecs.SeatOutputDecoder;
+import io.muster.codecs.SeatReason;
+import io.muster.codecs.SeatRefusedDecoder;
+import io.muster.codecs.SeatStateDecoder;
+import io.muster.codecs.UserEnteredDecoder;
+import io.muster.codecs.UserSeatedDecoder;
+import io.muster.codecs.UserUnseatedDecoder;
+import io.muster.session.backend.GameNodePublisher;
+import io.muster.session.player.Player;
+import io.muster.session.player.PlayerPublisher;
+import io.muster.session.player.Players;
+import io.muster.session.player.Seat;
+import org.agrona.concurrent.NanoClock;
+
+/**
+ * Manages the seats of players, and forwards packets between players and their game nodes. AttachSeat is repeated until
+ * the game node replies, since packets may be lost. Owned by the session agent's thread; allocates nothing.
+ */
+final class SeatHandler
+{
+    private final NanoClock clock;
+    private final Players players;
+    private final PlayerPublisher publisher;
+    private final GameNodePublisher play;
+    private final SessionCounters counters;
+    private final long attachRetryNs;
+
+    SeatHandler(
+        final NanoClock clock,
+        final Players players,
+        final PlayerPublisher publisher,
+        final GameNodePublisher play,
+        final SessionCounters counters,
+        final long attachRetryNs)
+    {
+        this.clock = clock;
+        this.players = players;
+        this.publisher = publisher;
+        this.play = play;
+        this.counters = counters;
+        this.attachRetryNs = attachRetryNs;
+    }
+
+    /** Forwards an input to the game node. */
+    void on(final Player player, final InputDecoder message)
+    {
+        if (checkSeat(player, message.instanceId()))
+        {
+            player.seat.ackedOutputSeq = Math.max(player.seat.ackedOutputSeq, message.ackedOutputSeq());
+            play.seatInput(player, message);
+            counters.inputs.increment();
+        }
+    }
+
+    /** Forwards an acknowledgement of outputs to the game node. */
+    void on(final Player player, final OutputAckDecoder message)
+    {
+        if (checkSeat(player, message.instanceId()))
+        {
+            player.seat.ackedOutputSeq = Math.max(player.seat.ackedOutputSeq, message.outputSeq());
+            play.seatAck(player, message);
+        }
+    }
+
+    void on(final SeatOutputDecoder packet)
+    {
+        final Player player = playerWithSeat(packet.userId(), packet.instanceId(), packet.eventSeq());
+        if (player != null)
+        {
+            publisher.output(player, packet);
+            counters.outputs.increment();
+        }
+    }
+
+    void on(final SeatStateDecoder packet)
+    {
+        final Player player = playerWithSeat(packet.userId(), packet.instanceId(), packet.eventSeq());
+        if (player != null)
+        {
+            publisher.state(player, packet);
+            counters.states.increment();
+        }
+    }
+
+    void on(final SeatAttachedDecoder packet)
+    {
+        final Player player = playerWithSeat(packet.userId(), packet.instanceId(), packet.eventSeq());
+        if (player != null)
+        {
+            player.seat.isAttached = true;
+            publisher.attached(player, packet);
+        }
+    }
+
+    /** Forwards a refusal. It is also a reply to AttachSeat, which is not repeated then. */
+    void on(final SeatRefusedDecoder packet)
+    {
+        final Player player = playerWithSeat(packet.userId(), packet.instanceId(), packet.eventSeq());
+        if (player != null)
+        {
+            player.seat.isAttached = true;
+            publisher.refused(player, packet.code());
+        }
+    }
+
+    /** The user is attached; the event contains its present seat. */
+    void onUserEntered(final Player player, final UserEnteredDecoder event)
+    {
+        final Seat seat = player.seat;
+        seat.attachment = event.attachment();
+        seat.eventSeq = event.eventSeq();
+        if (event.instanceId() == 0)
+        {
+            seat.instanceId = 0;
+        }
+        else
+        {
+            take(player, event.instanceId(), event.gameNodeId());
+        }
+    }
+
+    /** The user has a new seat; its inputs are forwarded to that game node from now on. */
+    void on(final UserSeatedDecoder event)
+    {
+        final Player player = players.byUser(event.userId());
+        if (player != null && event.eventSeq() > player.seat.eventSeq)
+        {
+            player.seat.eventSeq = event.eventSeq();
+            take(player, event.instanceId(), event.gameNodeId());
+        }
+    }
+
+    /** The user has lost its seat. An event that is older than the login only provides the code for refused inputs. */
+    void on(final UserUnseatedDecoder event)
+    {
+        final Player player = players.byUser(event.userId());
+        if (player == null)
+        {
+            return;
+        }
+        final Seat seat = player.seat;
+        seat.closedInstanceId = event.instanceId();
+        seat.closedCode = codeOf(event.reason());
+        if (event.eventSeq() > seat.eventSeq)
+        {
+            seat.eventSeq = event.eventSeq();
+            seat.instanceId = seat.instanceId == event.instanceId() ? 0 : seat.instanceId;
+        }
+    }
+
+    /** Retries DetachSeat packets that could not be sent. */
+    int retry()
+    {
+        return play.retry(clock.nanoTime());
+    }
+
+    /** The connection of the player is closed. */
+    void onConnectionLost(final Player player)
+    {
+        if (player.seat.isTaken())
+        {
+            play.detachSeat(player, clock.nanoTime());
+        }
+    }
+
+    /** Repeats AttachSeat if there is no reply. */
+    void sweep(final Player player, final long nowNs)
+    {
+        final Seat seat = player.seat;
+        if (seat.isTaken() && !seat.isAttached && nowNs - seat.attachRetryNs >= 0)
+        {
+            counters.attachesRetried.increment();
+            attach(player);
+        }
+    }
+
+    private boolean checkSeat(final Player player, final long instanceId)
+    {
+        final RefusalCode code =
+            player.state().isLoggedIn() ? codeFor(player.seat, instanceId) : RefusalCode.NOT_LOGGED_IN;
+        if (code != RefusalCode.NONE)
+        {
+            publisher.refused(player, code);
+        }
+        return code == RefusalCode.NONE;
+    }
+
+    /**
+     * Returns null if the user is not connected here, or if a packet is not meant for its present seat. A player may
+     * have had an earlier seat in the same instance, whose outputs were numbered from 1 too.
+     *
+     * @param eventSeq of the packet; game nodes of an earlier schema version send none.
+     */
+    private Player playerWithSeat(final long userId, final long instanceId, final long eventSeq)
+    {
+        final Player player = players.byUser(userId);
+        if (player == null || player.seat.instanceId != instanceId ||
+            eventSeq < player.seat.eventSeq && eventSeq != SeatOutputDecoder.eventSeqNullValue())
+        {
+            counters.packetsStray.increment();
+            return null;
+        }
+        return player;
+    }
+
+    private void take(final Player player, final long instanceId, final int gameNodeId)
+    {
+        final Seat seat = player.seat;
+        if (seat.instanceId != instanceId)
+        {
+            seat.instanceId = instanceId;
+            seat.ackedOutputSeq = 0;
+        }
+        seat.gameNodeId = gameNodeId;
+        seat.isAttached = false;
+        attach(player);
+    }
+
+    private void attach(final Player player)
+    {
+        player.seat.attachRetryNs = clock.nanoTime() + attachRetryNs;
+        play.attachSeat(player);
+    }
+
+    private static RefusalCode codeFor(final Seat seat, final long instanceId)
+    {
+        if (seat.isTaken() && seat.instanceId == instanceId)
+        {
+            return RefusalCode.NONE;
+        }
+        return seat.closedInstanceId == instanceId ? seat.closedCode : RefusalCode.NOT_SEATED;
+    }
+
+    private static RefusalCode codeOf(final SeatReason reason)
+    {
+        return switch (reason)
+        {
+            case INSTANCE_ENDED -> RefusalCode.INSTANCE_ENDED;
+            case GAME_NODE_LOST -> RefusalCode.GAME_NODE_LOST;
+            default -> RefusalCode.NOT_SEATED;
+        };
+    }
+}

@@ -1,0 +1,242 @@
+package io.muster.session.gateway;
+
+import io.muster.codecs.MessageHeaderDecoder;
+import io.muster.codecs.PlayerHeartbeatDecoder;
+import io.muster.codecs.RefusalCode;
+import io.muster.session.frame.FrameCheck;
+import io.muster.session.frame.FrameKind;
+import io.muster.session.limit.ConnectionLimits;
+import io.muster.session.limit.LimitSettings;
+import io.muster.session.limit.RateLimit;
+import io.muster.session.ring.InboundRing;
+import io.netty.buffer.ByteBuf;
+import org.agrona.MutableDirectBuffer;
+import org.agrona.concurrent.NanoClock;
+import org.agrona.concurrent.UnsafeBuffer;
+
+import java.util.Arrays;
+
+import static io.muster.codecs.RefusalCode.NONE;
+import static io.muster.codecs.RefusalCode.RATE_LIMITED;
+import static io.muster.session.ring.InboundRing.FRAME_OFFSET;
+
+/**
+ * Checks the messages of players and their rates, and forwards them to the agent. Replies to heartbeats, and closes
+ * connections that are idle or miss a deadline.
+ * <p>
+ * All bytes and frames are charged before anything else is done with them. A connection above one of these two limits
+ * is read more slowly, so that TCP applies back-pressure to the sender. A malformed frame, or one above the rate limit
+ * of its kind, is refused and dropped. A player with too many malformed frames is disconnected. Owned by one event
+ * loop's thread; allocates nothing.
+ */
+final class FrameFilter
+{
+    /** A read costs as much as this many bytes, so that single bytes are not cheaper than messages. */
+    private static final int READ_BYTES_MIN = 256;
+
+    private final FrameCheck check = new FrameCheck();
+    private final MessageHeaderDecoder header = new MessageHeaderDecoder();
+    private final PlayerHeartbeatDecoder playerHeartbeat = new PlayerHeartbeatDecoder();
+    private final RateLimit[] rates = new RateLimit[FrameKind.values().length];
+
+    private final NanoClock clock;
+    private final GatewaySettings settings;
+    private final LimitSettings limits;
+    private final ConnectionLimits connections;
+    private final GatewayCounters counters;
+    private final ConnectionWriter writer;
+    private final InboundRing inbound;
+    private final byte[] frameBytes;
+    private final MutableDirectBuffer frame;
+
+    FrameFilter(
+        final NanoClock clock,
+        final GatewaySettings settings,
+        final ConnectionLimits connections,
+        final GatewayCounters counters,
+        final ConnectionWriter writer,
+        final InboundRing inbound)
+    {
+        this.clock = clock;
+        this.settings = settings;
+        limits = settings.limits;
+        this.connections = connections;
+        this.counters = counters;
+        this.writer = writer;
+        this.inbound = inbound;
+        frameBytes = new byte[FRAME_OFFSET + settings.frameBytesMax];
+        frame = new UnsafeBuffer(frameBytes);
+        limits.rates.forEach((kind, rate) -> rates[kind.ordinal()] = rate);
+    }
+
+    /** Starts the timeout of the handshakes. */
+    void awaitHandshake(final Connection connection)
+    {
+        connection.deadlineNs = clock.nanoTime() + settings.handshakeMaxNs;
+        connection.bytesFullNs = clock.nanoTime();
+    }
+
+    /** Fills the token buckets of a new connection. */
+    void open(final Connection connection)
+    {
+        Arrays.fill(connection.fullNs, clock.nanoTime());
+        connection.badFramesFullNs = clock.nanoTime();
+        connection.allFramesFullNs = clock.nanoTime();
+    }
+
+    /** Charges the bytes of a read. Any byte shows that the player is connected. */
+    void onRead(final Connection connection, final int bytes)
+    {
+        final long nowNs = clock.nanoTime();
+        connection.receivedNs = nowNs;
+        connection.bytesFullNs =
+            limits.receivedBytes.take(connection.bytesFullNs, nowNs, Math.max(bytes, READ_BYTES_MIN));
+        pauseIfDue(connection);
+    }
+
+    /** Charges a frame of any kind, such as a ping or a fragment of a message. */
+    void onFrame(final Connection connection)
+    {
+        connection.allFramesFullNs = limits.allFrames.take(connection.allFramesFullNs, clock.nanoTime());
+        pauseIfDue(connection);
+    }
+
+    /** Receives a complete message of a player within the length limit. */
+    void onMessage(final Connection connection, final ByteBuf in, final int index, final int length)
+    {
+        in.getBytes(index, frameBytes, FRAME_OFFSET, length);
+        counters.framesReceived.increment();
+
+        final RefusalCode code = check.check(frame, FRAME_OFFSET, length);
+        if (code != NONE)
+        {
+            connection.onRefused(frame, FRAME_OFFSET, length);
+            refuseBad(connection, code);
+            return;
+        }
+        final int kind = check.kind().ordinal();
+        if (!rates[kind].admits(connection.fullNs[kind], clock.nanoTime()) ||
+            check.isCreate() && !connections.admitCreate(connection.network, clock.nanoTime()))
+        {
+            connection.onRefused(frame, FRAME_OFFSET, length);
+            refuse(connection, RATE_LIMITED);
+            return;
+        }
+        connection.fullNs[kind] = rates[kind].take(connection.fullNs[kind], clock.nanoTime());
+        forward(connection, length);
+    }
+
+    private void forward(final Connection connection, final int length)
+    {
+        connection.onReceived(frame, FRAME_OFFSET, length);
+        if (check.kind() == FrameKind.HEARTBEAT)
+        {
+            connection.onAccepted();
+            replyToHeartbeat(connection);
+        }
+        else if (inbound.frame(connection.id, frame, length))
+        {
+            connection.onAccepted();
+        }
+        else
+        {
+            counters.inboundFull.increment();
+            refuse(connection, RATE_LIMITED);
+        }
+    }
+
+    /**
+     * Closes a connection that is idle, late, or above its share of memory. Otherwise resumes a paused one, and sends a
+     * heartbeat that is due.
+     */
+    void sweep(final Connection connection)
+    {
+        final long nowNs = clock.nanoTime();
+        if (connection.isClosing || !connection.isOpen)
+        {
+            if (nowNs - connection.deadlineNs > 0 || connection.isTooSlow() || connection.isIncompleteTooLarge())
+            {
+                connection.channel.close();
+            }
+            return;
+        }
+        if (connection.isIncompleteTooLarge())
+        {
+            writer.close(connection, RefusalCode.FRAME_TOO_LARGE);
+            return;
+        }
+        writer.closeIfTooSlow(connection);
+        if (!connection.isPaused && nowNs - connection.receivedNs > settings.silenceMaxNs)
+        {
+            writer.close(connection, RefusalCode.HEARTBEAT_MISSED);
+            return;
+        }
+        if (connection.isPaused && isReadDue(connection))
+        {
+            connection.pause(false);
+            connection.receivedNs = nowNs; // Nothing was read during the pause.
+        }
+        if (Math.min(nowNs - connection.receivedNs, nowNs - connection.pingedNs) > settings.heartbeatIntervalNs)
+        {
+            connection.ping(nowNs);
+        }
+        final boolean isSilent = nowNs - connection.sentNs > settings.heartbeatIntervalNs;
+        if ((isSilent || connection.isHeartbeatPending) && connection.isDrained())
+        {
+            writer.heartbeat(connection);
+        }
+    }
+
+    /** True if a paused connection may be resumed. */
+    private boolean isReadDue(final Connection connection)
+    {
+        return limits.allFrames.admits(connection.allFramesFullNs, clock.nanoTime()) &&
+            limits.receivedBytes.admits(connection.bytesFullNs, clock.nanoTime());
+    }
+
+    /** Stops reading above a limit. What was already read may overdraw a bucket; the pause makes up for it. */
+    private void pauseIfDue(final Connection connection)
+    {
+        if (!connection.isPaused && !isReadDue(connection))
+        {
+            counters.pauses.increment();
+            connection.pause(true);
+        }
+    }
+
+    private void refuseBad(final Connection connection, final RefusalCode code)
+    {
+        final long nowNs = clock.nanoTime();
+        if (limits.badFrames.admits(connection.badFramesFullNs, nowNs))
+        {
+            connection.badFramesFullNs = limits.badFrames.take(connection.badFramesFullNs, nowNs);
+            refuse(connection, code);
+        }
+        else
+        {
+            writer.close(connection, code);
+        }
+    }
+
+    private void refuse(final Connection connection, final RefusalCode code)
+    {
+        writer.sendRefused(connection, code, check.requestSeq(), check.queryId());
+    }
+
+    /**
+     * Replies to a heartbeat, or delays the reply until the player reads its data. No other message is ever left out.
+     */
+    private void replyToHeartbeat(final Connection connection)
+    {
+        connection.heartbeatNs = playerHeartbeat.wrapAndApplyHeader(frame, FRAME_OFFSET, header).clientNs();
+        connection.isHeartbeatPending = true;
+        if (connection.isDrained())
+        {
+            writer.heartbeat(connection);
+        }
+        else
+        {
+            counters.heartbeatsConflated.increment();
+        }
+    }
+}

@@ -1,0 +1,132 @@
+package io.muster.session.gateway;
+
+import io.muster.session.address.ForwardedHeader;
+import io.muster.session.address.ProxyHeaderHandler;
+import io.muster.session.address.TrustedProxies.WebSocketForm;
+import io.muster.session.tls.CertificateWatcher;
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.ChannelInitializer;
+import io.netty.channel.ChannelPipeline;
+import io.netty.channel.socket.SocketChannel;
+import io.netty.handler.codec.haproxy.HAProxyMessageDecoder;
+import io.netty.handler.codec.http.HttpObjectAggregator;
+import io.netty.handler.codec.http.HttpServerCodec;
+
+import java.net.InetSocketAddress;
+import java.util.List;
+
+/** Builds the pipeline between a socket and its messages. Called on the event loop of each new channel. */
+final class GatewayChannelInitializer extends ChannelInitializer<SocketChannel>
+{
+    /** Proxies send at most a few hundred bytes of extensions. */
+    private static final int PROXY_EXTENSIONS_BYTES_MAX = 2_048;
+
+    private static final int HTTP_LINE_BYTES_MAX = 2048;
+    /** Browsers send the cookies of the whole domain, which may take more than 8 KiB. */
+    private static final int HTTP_HEADER_BYTES_MAX = 32 * 1024;
+    private static final int HTTP_BODY_BYTES_MAX = 1024;
+
+    private final List<GatewayEventLoop> loops;
+    private final GatewaySettings settings;
+    private final Framing framing;
+    private final CertificateWatcher certificate;
+    private final ForwardedHeader forwardedHeader;
+
+    GatewayChannelInitializer(
+        final List<GatewayEventLoop> loops,
+        final GatewaySettings settings,
+        final Framing framing,
+        final CertificateWatcher certificate)
+    {
+        this.loops = loops;
+        this.settings = settings;
+        this.framing = framing;
+        this.certificate = certificate;
+        forwardedHeader = new ForwardedHeader(settings.proxies);
+    }
+
+    @Override
+    protected void initChannel(final SocketChannel channel)
+    {
+        final GatewayEventLoop loop = loopOf(channel);
+        final InetSocketAddress remote = channel.remoteAddress(); // Null if the channel is already closed.
+        final boolean isProxied = remote != null && settings.proxies.contains(remote.getAddress());
+        final Connection connection =
+            remote == null ? null : loop.connected(channel, isProxied ? null : remote.getAddress(), framing);
+        if (connection == null)
+        {
+            channel.close();
+            return;
+        }
+        final ChannelPipeline pipeline = channel.pipeline();
+        pipeline.addLast(new ReadMeter(loop, connection));
+        if (isProxied && hasProxyHeader())
+        {
+            pipeline.addLast(new HAProxyMessageDecoder(PROXY_EXTENSIONS_BYTES_MAX));
+            pipeline.addLast(new ProxyHeaderHandler((player) ->
+                loop.identify(connection, player == null ? remote.getAddress() : player)));
+        }
+        if (certificate.isEnabled())
+        {
+            pipeline.addLast(certificate.context().newHandler(channel.alloc()));
+        }
+        switch (framing)
+        {
+            case TCP -> pipeline.addLast(new TcpMessageHandler(loop, connection, settings.frameBytesMax));
+            case WEB_SOCKET -> pipeline.addLast(
+                new HttpServerCodec(HTTP_LINE_BYTES_MAX, HTTP_HEADER_BYTES_MAX, HTTP_BODY_BYTES_MAX),
+                new HttpObjectAggregator(HTTP_BODY_BYTES_MAX),
+                new WebSocketMessageHandler(loop, connection, settings.frameBytesMax, forwardedHeader));
+            default -> throw new IllegalStateException("no such framing: " + framing);
+        }
+    }
+
+    private boolean hasProxyHeader()
+    {
+        return framing == Framing.TCP || settings.proxies.webSocketForm == WebSocketForm.PROXY_PROTOCOL;
+    }
+
+    private GatewayEventLoop loopOf(final SocketChannel channel)
+    {
+        for (final GatewayEventLoop loop : loops)
+        {
+            if (loop.executor() == channel.eventLoop())
+            {
+                return loop;
+            }
+        }
+        throw new IllegalStateException("the channel belongs to an unknown event loop");
+    }
+
+    /**
+     * Charges every byte of a connection before it is decrypted or decoded. Until the end of its handshake a connection
+     * keeps all that it has received.
+     */
+    private static final class ReadMeter extends ChannelInboundHandlerAdapter
+    {
+        private final GatewayEventLoop loop;
+        private final Connection connection;
+        private int handshakeBytes;
+
+        ReadMeter(final GatewayEventLoop loop, final Connection connection)
+        {
+            this.loop = loop;
+            this.connection = connection;
+        }
+
+        @Override
+        public void channelRead(final ChannelHandlerContext context, final Object message)
+        {
+            final int bytes = ((ByteBuf)message).readableBytes();
+            loop.onRead(connection, bytes);
+            if (!connection.isOpen)
+            {
+                handshakeBytes += bytes;
+                connection.storeIncomplete(handshakeBytes);
+            }
+            context.fireChannelRead(message);
+        }
+    }
+}

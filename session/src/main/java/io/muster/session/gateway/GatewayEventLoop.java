@@ -1,0 +1,237 @@
+package io.muster.session.gateway;
+
+import io.muster.codecs.RefusalCode;
+import io.muster.session.frame.BatchClock;
+import io.muster.session.ring.OutboundListener;
+import io.muster.session.ring.OutboundRing;
+import io.muster.session.ring.EventLoopWaker;
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.Channel;
+import io.netty.util.concurrent.EventExecutor;
+import org.agrona.DirectBuffer;
+
+import java.net.InetAddress;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+/**
+ * One event loop of the gateway. Handles the events of its channels, messages of the agent, and deadlines. Only the
+ * thread of the event loop uses it.
+ */
+final class GatewayEventLoop implements OutboundListener
+{
+    /** Several messages for each of a thousand players, so that a loop that is behind needs fewer writes. */
+    private static final int DRAIN_MAX = 8192;
+
+    private final Consumer<Connection> sweep = this::sweep;
+
+    private final EventExecutor eventLoop;
+    private final BatchClock clock;
+    private final ConnectionTable connections;
+    private final FrameFilter filter;
+    private final ConnectionWriter writer;
+    private final OutboundRing outbound;
+    private final GatewayErrorHandler errors;
+    private final EventLoopWaker waker;
+    private int sweepSteps;
+
+    GatewayEventLoop(
+        final EventExecutor eventLoop,
+        final BatchClock clock,
+        final ConnectionTable connections,
+        final FrameFilter filter,
+        final ConnectionWriter writer,
+        final OutboundRing outbound,
+        final GatewayErrorHandler errors)
+    {
+        this.eventLoop = eventLoop;
+        this.clock = clock;
+        this.connections = connections;
+        this.filter = filter;
+        this.writer = writer;
+        this.outbound = outbound;
+        this.errors = errors;
+        final Runnable drain = this::drain;
+        waker = new EventLoopWaker(eventLoop, () -> errors.attempt(drain));
+    }
+
+    /** Returns the executor that runs this loop. */
+    EventExecutor executor()
+    {
+        return eventLoop;
+    }
+
+    /** Returns the object with which the agent wakes this loop. */
+    EventLoopWaker wakeUp()
+    {
+        return waker;
+    }
+
+    /**
+     * Adds a new channel, which begins its handshakes. Returns null if there is no slot for it.
+     *
+     * @param address of the player, or null if a proxy will name it: see {@link #identify}.
+     */
+    Connection connected(final Channel channel, final InetAddress address, final Framing framing)
+    {
+        clock.update();
+        final Connection connection = connections.add(channel, address, framing);
+        if (connection != null)
+        {
+            filter.awaitHandshake(connection);
+        }
+        return connection;
+    }
+
+    /** Sets the address of the player that a trusted proxy has named. */
+    void identify(final Connection connection, final InetAddress address)
+    {
+        connections.identify(connection, address);
+    }
+
+    /** Completes the handshakes; messages may be sent in both directions. */
+    void opened(final Connection connection)
+    {
+        clock.update();
+        connection.open(clock.nanoTime());
+        filter.open(connection);
+        if (!connection.isCounted || !writer.notifyOpened(connection))
+        {
+            writer.close(connection, RefusalCode.CONNECTIONS_FULL);
+        }
+    }
+
+    /** Starts a batch: the bytes of one read from a socket. The clock is read once for all of them. */
+    void onRead(final Connection connection, final int bytes)
+    {
+        clock.update();
+        filter.onRead(connection, bytes);
+    }
+
+    /** Receives a frame of any kind, before anything is done with it. */
+    void onFrame(final Connection connection)
+    {
+        filter.onFrame(connection);
+    }
+
+    /** Receives a complete message. Ignored during the handshakes and after Closing. */
+    void onMessage(final Connection connection, final ByteBuf in, final int index, final int length)
+    {
+        if (connection.isOpen && !connection.isClosing)
+        {
+            filter.onMessage(connection, in, index, length);
+        }
+    }
+
+    /** The player closed its WebSocket with status 1000, which logs it out and frees its seat. */
+    void onLogout(final Connection connection)
+    {
+        connection.isLoggedOut = true;
+    }
+
+    /** Writes all data that was appended since the last flush. */
+    void flush()
+    {
+        writer.flush();
+    }
+
+    /** The socket has accepted all data of a connection. */
+    void onDrained(final Connection connection)
+    {
+        connection.onDrained();
+    }
+
+    /** Sends Closing, and closes the connection. */
+    void close(final Connection connection, final RefusalCode code)
+    {
+        writer.close(connection, code);
+    }
+
+    /** The channel is closed. */
+    void onChannelClosed(final Connection connection)
+    {
+        connections.onChannelClosed(connection);
+        writer.notifyClosed(connection);
+        connections.free(connection);
+    }
+
+    /** Closes a connection on which an error occurred. */
+    void onError(final Connection connection, final Throwable cause)
+    {
+        clock.update();
+        final RefusalCode code = errors.codeOf(cause);
+        if (code == RefusalCode.NONE || !connection.isOpen)
+        {
+            connection.channel.close();
+        }
+        else
+        {
+            writer.close(connection, code);
+        }
+    }
+
+    /**
+     * Starts the periodic check of deadlines, idle connections, heartbeats and pauses.
+     *
+     * @param stepMs   interval of the steps of the check.
+     * @param stepsMax number of steps in which all connections are checked.
+     */
+    void start(final long stepMs, final int stepsMax)
+    {
+        sweepSteps = stepsMax;
+        final Runnable sweepAll = this::sweepAll;
+        eventLoop.scheduleWithFixedDelay(() -> errors.attempt(sweepAll), stepMs, stepMs, TimeUnit.MILLISECONDS);
+    }
+
+    @Override
+    public void onFrame(final long connectionId, final DirectBuffer buffer, final int offset, final int length)
+    {
+        final Connection connection = connections.open(connectionId);
+        if (connection != null)
+        {
+            writer.send(connection, buffer, offset, length);
+        }
+    }
+
+    @Override
+    public void onClose(final long connectionId, final RefusalCode code)
+    {
+        final Connection connection = connections.open(connectionId);
+        if (connection != null)
+        {
+            connection.isKnownToAgent = false; // The agent has removed it already.
+            writer.close(connection, code);
+        }
+    }
+
+    private void sweepAll()
+    {
+        clock.update();
+        connections.sweep(sweepSteps, sweep);
+        writer.flush();
+    }
+
+    private void sweep(final Connection connection)
+    {
+        if (connection.isClosing || connection.isClosed)
+        {
+            writer.notifyClosed(connection);
+            connections.free(connection);
+        }
+        if (!connection.isClosed)
+        {
+            filter.sweep(connection);
+        }
+    }
+
+    private void drain()
+    {
+        clock.update();
+        final int drained = outbound.drain(this, DRAIN_MAX);
+        writer.flush();
+        if (drained == DRAIN_MAX)
+        {
+            waker.wake(); // Reads from sockets in between.
+        }
+    }
+}

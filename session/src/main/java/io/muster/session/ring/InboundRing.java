@@ -1,0 +1,104 @@
+package io.muster.session.ring;
+
+import org.agrona.DirectBuffer;
+import org.agrona.MutableDirectBuffer;
+import org.agrona.concurrent.MessageHandler;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.agrona.concurrent.ringbuffer.ManyToOneRingBuffer;
+import org.agrona.concurrent.ringbuffer.RingBuffer;
+import org.agrona.concurrent.ringbuffer.RingBufferDescriptor;
+
+import java.nio.ByteBuffer;
+
+/**
+ * The ring with messages of players, from the event loops to the agent. If it is full, the event loops refuse further
+ * frames, so that a flood of messages never accumulates in memory.
+ */
+public final class InboundRing
+{
+    /** Space that an event loop leaves before the message for {@link #frame}. */
+    public static final int FRAME_OFFSET = Long.BYTES;
+
+    private static final int OPENED = 1;
+    private static final int FRAME = 2;
+    private static final int CLOSED = 3;
+    private static final int LEFT = 4;
+
+    private final RingBuffer ring;
+    private final MessageHandler dispatch = this::dispatch;
+    private InboundListener listener;
+    private Runnable onWritten = () ->
+    {
+    };
+
+    public InboundRing(final int ringBytes)
+    {
+        ring = new ManyToOneRingBuffer(
+            new UnsafeBuffer(ByteBuffer.allocateDirect(ringBytes + RingBufferDescriptor.TRAILER_LENGTH)));
+    }
+
+    /** Sets a callback for the event loops to wake the agent, before they start. It must be cheap if it is awake. */
+    public void onWritten(final Runnable wakeAgent)
+    {
+        onWritten = wakeAgent;
+    }
+
+    /** Reads messages. Called by the agent. */
+    public int poll(final InboundListener newListener, final int messagesMax)
+    {
+        listener = newListener;
+        return ring.read(dispatch, messagesMax);
+    }
+
+    /** Called by an event loop for a new connection. Returns false if the ring is full. */
+    public boolean opened(final long connectionId, final MutableDirectBuffer scratch)
+    {
+        return write(OPENED, connectionId, scratch, 0);
+    }
+
+    /**
+     * Called by an event loop, with the message at {@link #FRAME_OFFSET} of the buffer. Returns false if the ring is
+     * full.
+     */
+    public boolean frame(final long connectionId, final MutableDirectBuffer scratch, final int length)
+    {
+        return write(FRAME, connectionId, scratch, length);
+    }
+
+    /** Called by an event loop for a closed connection. Returns false if the ring is full. */
+    public boolean closed(final long connectionId, final MutableDirectBuffer scratch)
+    {
+        return write(CLOSED, connectionId, scratch, 0);
+    }
+
+    /**
+     * Called by an event loop instead of {@link #closed} if the player has logged out. Returns false if the ring is
+     * full.
+     */
+    public boolean loggedOut(final long connectionId, final MutableDirectBuffer scratch)
+    {
+        return write(LEFT, connectionId, scratch, 0);
+    }
+
+    private boolean write(
+        final int type, final long connectionId, final MutableDirectBuffer scratch, final int length)
+    {
+        scratch.putLong(0, connectionId);
+        final boolean isWritten = ring.write(type, scratch, 0, FRAME_OFFSET + length);
+        onWritten.run();
+        return isWritten;
+    }
+
+    private void dispatch(final int type, final DirectBuffer buffer, final int index, final int length)
+    {
+        final long connectionId = buffer.getLong(index);
+        switch (type)
+        {
+            case OPENED -> listener.onOpened(connectionId);
+            case FRAME -> listener.onFrame(connectionId, buffer, index + FRAME_OFFSET, length - FRAME_OFFSET);
+            case CLOSED -> listener.onClosed(connectionId);
+            case LEFT -> listener.onLoggedOut(connectionId);
+            default -> throw new IllegalStateException("unknown message type " + type);
+        }
+    }
+}

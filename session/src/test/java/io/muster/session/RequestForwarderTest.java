@@ -1,0 +1,200 @@
+package io.muster.session;
+
+import io.muster.codecs.MessageHeaderDecoder;
+import io.muster.codecs.RefusalCode;
+import io.muster.codecs.RefusedDecoder;
+import io.muster.codecs.SeatClosedDecoder;
+import io.muster.codecs.SeatGrantedDecoder;
+import io.muster.codecs.SeatReason;
+import io.muster.codecs.UserRequestDecoder;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+/** Requests of players and mailbox messages of the master, which a session node forwards without decoding them. */
+class RequestForwarderTest
+{
+    private final SessionFixture fixture = new SessionFixture();
+
+    @AfterEach
+    void close()
+    {
+        fixture.close();
+    }
+
+    @Test
+    void shouldForwardARequestAndItsReplyUnchanged()
+    {
+        final byte[] create = PlayerFrameEncoder.create(3, "connect-four", 2);
+        final RawPlayer player = fixture.loggedIn(500).sendMessage(create);
+        final UserRequestDecoder request = request();
+        assertEquals(500, request.userId());
+        assertEquals(3, request.requestSeq());
+        assertArrayEquals(create, messageOf(request));
+
+        fixture.master.seated(500, 3, 9, 70);
+        final SeatGrantedDecoder granted = fixture.expectMessage(player, SeatGrantedDecoder.TEMPLATE_ID).seatGranted();
+        assertEquals(3, granted.requestSeq());
+        assertEquals(9, granted.eventSeq());
+        assertEquals(70, granted.instanceId());
+        assertEquals("connect-four", granted.gameType());
+    }
+
+    @Test
+    void shouldForwardARequestOfAnOlderClientUnchanged()
+    {
+        final byte[] join = PlayerFrameEncoder.joinOfVersion1(3, 70);
+        fixture.loggedIn(500).sendMessage(join);
+
+        assertArrayEquals(join, messageOf(request()));
+    }
+
+    @Test
+    void shouldForwardMessagesThatAreNoReply()
+    {
+        final RawPlayer player = fixture.seated(500, 70);
+        fixture.master.unseated(500, 0, 8, 70, SeatReason.INSTANCE_ENDED);
+
+        assertEquals(8, fixture.expectMessage(player, SeatClosedDecoder.TEMPLATE_ID).seatClosed().eventSeq());
+    }
+
+    @Test
+    void shouldAcceptEightPendingRequests()
+    {
+        final RawPlayer player = fixture.loggedIn(500);
+        for (int requestSeq = 1; requestSeq <= 9; requestSeq++)
+        {
+            player.sendMessage(PlayerFrameEncoder.join(requestSeq, 70));
+        }
+        final RefusedDecoder refused = fixture.expectRefused(player, RefusalCode.REQUESTS_TOO_MANY);
+        assertEquals(9, refused.requestSeq());
+        assertEquals(0, refused.eventSeq());
+        for (int requestSeq = 1; requestSeq <= 8; requestSeq++)
+        {
+            assertEquals(requestSeq, request().requestSeq());
+        }
+        assertTrue(fixture.backend.commands.isEmpty());
+
+        fixture.master.requestRefused(500, 5, 9, RefusalCode.INSTANCE_FULL); // Replies may arrive in any order.
+        fixture.expectMessage(player, RefusedDecoder.TEMPLATE_ID);
+        player.sendMessage(PlayerFrameEncoder.join(10, 71));
+        assertEquals(10, request().requestSeq());
+        player.sendMessage(PlayerFrameEncoder.join(11, 71));
+        fixture.expectRefused(player, RefusalCode.REQUESTS_TOO_MANY);
+    }
+
+    /** The master does not reply to a repeated request while the first one waits for its game. */
+    @Test
+    void shouldFreeAllRepetitionsOfARequestWithItsReply()
+    {
+        final RawPlayer player = fixture.loggedIn(500);
+        for (int i = 0; i < 8; i++)
+        {
+            player.sendMessage(PlayerFrameEncoder.create(3, "connect-four", 2));
+            assertEquals(3, request().requestSeq());
+        }
+        fixture.master.seated(500, 3, 9, 70);
+        fixture.expectMessage(player, SeatGrantedDecoder.TEMPLATE_ID);
+
+        player.sendMessage(PlayerFrameEncoder.leave(4, 70));
+        assertEquals(4, request().requestSeq());
+    }
+
+    @Test
+    void shouldNotCountAnEventAsAReply()
+    {
+        final RawPlayer player = fixture.seated(500, 70);
+        for (int requestSeq = 1; requestSeq <= 8; requestSeq++)
+        {
+            player.sendMessage(PlayerFrameEncoder.leave(requestSeq, 70));
+        }
+        fixture.await(() -> fixture.backend.commands.size() == 8);
+        fixture.master.unseated(500, 0, 8, 70, SeatReason.INSTANCE_ENDED);
+        fixture.expectMessage(player, SeatClosedDecoder.TEMPLATE_ID);
+
+        player.sendMessage(PlayerFrameEncoder.join(9, 71));
+        fixture.expectRefused(player, RefusalCode.REQUESTS_TOO_MANY);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = { "GAME_TYPE_UNKNOWN", "ALREADY_SEATED", "REQUEST_STALE", "REQUEST_PENDING" })
+    void shouldForwardTheRefusalOfTheMaster(final RefusalCode code)
+    {
+        final RawPlayer player = fixture.loggedIn(500).sendMessage(PlayerFrameEncoder.join(3, 70));
+        fixture.command();
+        fixture.master.requestRefused(500, 3, 9, code);
+
+        final RefusedDecoder refused = fixture.expectMessage(player, RefusedDecoder.TEMPLATE_ID).refused();
+        assertEquals(code, refused.code());
+        assertEquals(3, refused.requestSeq());
+        assertEquals(9, refused.eventSeq());
+        assertTrue(refused.sentence().length() > 5);
+    }
+
+    @Test
+    void shouldStoreARequestWhileTheWindowIsFull()
+    {
+        final RawPlayer player = fixture.loggedIn(500);
+        fixture.backend.isWindowFull = true;
+        player.sendMessage(PlayerFrameEncoder.join(3, 70));
+        fixture.await(() -> fixture.count("frames_received_total") == 2);
+        fixture.step();
+        fixture.backend.isWindowFull = false;
+
+        assertEquals(3, request().requestSeq());
+    }
+
+    @Test
+    void shouldRefuseRequestsBeforeALogin()
+    {
+        final RawPlayer player = fixture.connect().sendMessage(PlayerFrameEncoder.join(3, 70));
+
+        assertEquals(3, fixture.expectRefused(player, RefusalCode.NOT_LOGGED_IN).requestSeq());
+    }
+
+    /** The master sends messages again after a loss of the link, but the player must receive each once. */
+    @Test
+    void shouldDropMessagesThatWereAlreadyForwarded()
+    {
+        final RawPlayer player = fixture.loggedIn(500);
+        fixture.master.requestRefused(500, 3, 9, RefusalCode.INSTANCE_FULL);
+        fixture.master.requestRefused(500, 3, 9, RefusalCode.INSTANCE_FULL);
+        fixture.expectMessage(player, RefusedDecoder.TEMPLATE_ID);
+        fixture.master.requestRefused(500, 4, 10, RefusalCode.INSTANCE_FULL);
+
+        assertEquals(10, fixture.expectMessage(player, RefusedDecoder.TEMPLATE_ID).refused().eventSeq());
+        assertNull(player.receive());
+    }
+
+    @Test
+    void shouldIgnoreEventsOfDisconnectedUsers()
+    {
+        fixture.master.seated(999, 3, 9, 70);
+        fixture.master.unseated(999, 4, 10, 70, SeatReason.LEFT);
+        fixture.master.requestRefused(999, 5, 11, RefusalCode.INSTANCE_FULL);
+        fixture.master.moved(5, 999);
+        fixture.master.left(5, 999);
+        fixture.master.refusedUser(5, RefusalCode.NAME_TAKEN);
+        fixture.step();
+
+        fixture.loggedIn(500);
+    }
+
+    private UserRequestDecoder request()
+    {
+        return new UserRequestDecoder().wrapAndApplyHeader(fixture.command().buffer(), 0, new MessageHeaderDecoder());
+    }
+
+    private static byte[] messageOf(final UserRequestDecoder request)
+    {
+        final byte[] message = new byte[request.messageLength()];
+        request.getMessage(message, 0, message.length);
+        return message;
+    }
+}

@@ -1,0 +1,224 @@
+package io.muster.session;
+
+import io.muster.node.link.NodeRegistration.SessionPart;
+import io.muster.codecs.ClosingDecoder;
+import io.muster.codecs.RefusalCode;
+import io.muster.codecs.RefusedDecoder;
+import io.muster.codecs.UserEnterDecoder;
+import io.muster.codecs.WelcomeDecoder;
+import io.muster.node.capture.Capture;
+import io.muster.node.settings.Settings;
+import io.muster.node.status.Counters;
+import io.muster.session.gateway.Gateway;
+import io.muster.session.key.UserKeys;
+import io.muster.session.player.SessionNodeList;
+import org.agrona.concurrent.SystemEpochClock;
+import org.agrona.concurrent.SystemNanoClock;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+/**
+ * A session node on free ports with a real gateway and a real agent. The thread of the test runs the agent step by
+ * step, and controls a fake master and fake game nodes.
+ */
+public final class SessionFixture implements AutoCloseable
+{
+    public static final byte[] SECRET = "0123456789abcdef0123456789abcdef".getBytes();
+    public static final int NODE_ID = 3;
+
+    private static final long DEADLINE_NS = TimeUnit.SECONDS.toNanos(10);
+
+    public final Gateway gateway;
+    public final SessionAgent agent;
+    public final Counters counters = new Counters();
+    public final FakeBackend backend = new FakeBackend();
+    public final ScriptedMaster master = new ScriptedMaster(backend);
+
+    private final List<RawPlayer> players = new ArrayList<>();
+    private final Queue<Throwable> failures = new ConcurrentLinkedQueue<>();
+    private boolean isStopped;
+
+    /** @param overrides names and values of settings, alternating. */
+    public SessionFixture(final String... overrides)
+    {
+        final Map<String, String> values = new HashMap<>();
+        values.put("session.keyFile", "unused");
+        for (int i = 0; i < overrides.length; i += 2)
+        {
+            values.put(overrides[i], overrides[i + 1]);
+        }
+        final Settings all = Settings.of(null, values);
+        final SessionSettings settings = new SessionSettings(all);
+        all.validate();
+
+        gateway = new Gateway(settings.gateway, settings.gateway.certificate((warning) -> {}), counters,
+            Capture.DISABLED, failures::add, failures::add);
+        gateway.start();
+        agent = new SessionAgent(
+            settings,
+            new CycleClock(SystemNanoClock.INSTANCE, SystemEpochClock.INSTANCE),
+            gateway.rings(),
+            backend,
+            new SessionNodeList(NODE_ID, new SessionPart(gateway.tcpPort(), gateway.webSocketPort(), "127.0.0.1", "")),
+            new UserKeys(List.of(SECRET), settings.keyLifetimeMs),
+            new SessionCounters(counters, gateway.refusals()));
+    }
+
+    /** Returns a connected player. */
+    public RawPlayer connect()
+    {
+        final RawPlayer player = new RawPlayer(gateway.tcpPort());
+        players.add(player);
+        return player;
+    }
+
+    /** Returns a player that is logged in. */
+    public RawPlayer loggedIn(final long userId)
+    {
+        final RawPlayer player = connect();
+        logIn(player, userId);
+        return player;
+    }
+
+    /** Logs a player in, and returns its connection id. */
+    public long logIn(final RawPlayer player, final long userId)
+    {
+        player.sendMessage(PlayerFrameEncoder.login(userId, "user-" + userId));
+        final long connectionId = awaitUserEnter().connectionId();
+        master.entered(connectionId, userId, 0, 0);
+        expectMessage(player, WelcomeDecoder.TEMPLATE_ID);
+        return connectionId;
+    }
+
+    /** Returns a player that is logged in and has an attached seat. */
+    public RawPlayer seated(final long userId, final long instanceId)
+    {
+        final RawPlayer player = loggedIn(userId);
+        master.seated(userId, 0, 1, instanceId);
+        await(player::receive);
+        await(() -> !backend.packets.isEmpty());
+        master.seatAttached(instanceId, userId, 0);
+        await(player::receive);
+        backend.packets.clear();
+        return player;
+    }
+
+    public UserEnterDecoder awaitUserEnter()
+    {
+        await(() -> !backend.commands.isEmpty());
+        return master.userEnter();
+    }
+
+    /** Returns the next command for the master. */
+    public FakeBackend.SentMessage command()
+    {
+        await(() -> !backend.commands.isEmpty());
+        return backend.commands.remove();
+    }
+
+    /** Returns the next query for a replica. */
+    public FakeBackend.SentMessage query()
+    {
+        await(() -> !backend.queries.isEmpty());
+        return backend.queries.remove();
+    }
+
+    /** Returns the next packet for a game node. */
+    public FakeBackend.SentMessage packet()
+    {
+        await(() -> !backend.packets.isEmpty());
+        return backend.packets.remove();
+    }
+
+    /** Returns the next message to a player, which must have this template. */
+    public ReceivedMessage expectMessage(final RawPlayer player, final int templateId)
+    {
+        final ReceivedMessage received = await(player::receive);
+        assertEquals(templateId, received.templateId(), () -> received.toString());
+        return received;
+    }
+
+    /** Returns the next message to a player, which must be a refusal with this code. */
+    public RefusedDecoder expectRefused(final RawPlayer player, final RefusalCode code)
+    {
+        final RefusedDecoder refused = expectMessage(player, RefusedDecoder.TEMPLATE_ID).refused();
+        assertEquals(code, refused.code());
+        assertTrue(gateway.refusals().total(code) > 0, "a refusal is counted");
+        return refused;
+    }
+
+    /** Checks that the next message to a player is Closing with this code, and that the stream ends. */
+    public void expectClosing(final RawPlayer player, final RefusalCode code)
+    {
+        assertEquals(code, expectMessage(player, ClosingDecoder.TEMPLATE_ID).closing().code());
+        await(player::isEnded);
+        assertTrue(gateway.refusals().total(code) > 0, "a closing is counted");
+    }
+
+    /** Runs the agent until a value is available. */
+    public <T> T await(final Supplier<T> something)
+    {
+        final long deadlineNs = System.nanoTime() + DEADLINE_NS;
+        T found = something.get();
+        while (found == null && System.nanoTime() - deadlineNs < 0)
+        {
+            step();
+            found = something.get();
+        }
+        assertNotNull(found, () -> "timed out; failures: " + failures);
+        return found;
+    }
+
+    /** Runs the agent until a condition holds. */
+    public void await(final BooleanSupplier condition)
+    {
+        await(() -> condition.getAsBoolean() ? Boolean.TRUE : null);
+    }
+
+    /** Runs the agent once, and gives the event loops time to work. */
+    public void step()
+    {
+        if (agent.doWork() == 0)
+        {
+            LockSupport.parkNanos(TimeUnit.MICROSECONDS.toNanos(50));
+        }
+    }
+
+    /** Returns the value of a counter. */
+    public long count(final String counter)
+    {
+        return counters.value(counter);
+    }
+
+    /** Stops the agent, as the process does. */
+    public void stop()
+    {
+        isStopped = true;
+        agent.onClose();
+    }
+
+    @Override
+    public void close()
+    {
+        players.forEach(RawPlayer::close);
+        if (!isStopped)
+        {
+            agent.onClose();
+        }
+        gateway.close();
+        assertEquals(List.of(), List.copyOf(failures), "no event loop has failed");
+    }
+}
