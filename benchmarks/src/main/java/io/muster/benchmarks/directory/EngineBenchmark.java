@@ -21,6 +21,7 @@ final class EngineBenchmark
 {
     private static final int BLOCK = 1_000;
     private static final int ROUNDS_MIN = 3;
+    private static final int ALLOCATION_ROUNDS = 8;
     private static final int REMOVED_SHARE = 5;
     private static final ThreadMXBean THREADS = (ThreadMXBean)ManagementFactory.getThreadMXBean();
 
@@ -148,17 +149,22 @@ final class EngineBenchmark
         return System.nanoTime() - startNs;
     }
 
-    /** Measures the second run of a mix of operations, when all code has been compiled. */
+    /**
+     * Reports the least allocation of several rounds of a mix of operations. An engine that allocates does so in every
+     * round. The JVM allocates on this thread too, but only once for each class that it links or compiles.
+     */
     private void countAllocations()
     {
         steps.begin("counting allocations");
-        measurements.putResult("mix warm-up", queries.mix(engine, updates, workload.mixes()));
-        final long thread = Thread.currentThread().getId();
-        final long before = THREADS.getThreadAllocatedBytes(thread);
-        final long sum = queries.mix(engine, updates, workload.mixes());
-        final long bytes = THREADS.getThreadAllocatedBytes(thread) - before;
-        measurements.putResult("mix", sum);
-        measurements.put("bytesAllocatedPerOperation", bytes / (3.0 * workload.mixes()));
+        long leastBytes = Long.MAX_VALUE;
+        for (int round = 0; round < ALLOCATION_ROUNDS; round++)
+        {
+            final long before = THREADS.getCurrentThreadAllocatedBytes();
+            final long sum = queries.mix(engine, updates, workload.mixes());
+            leastBytes = Math.min(leastBytes, THREADS.getCurrentThreadAllocatedBytes() - before);
+            measurements.putResult("mix " + round, sum);
+        }
+        measurements.put("bytesAllocatedPerOperation", leastBytes / (3.0 * workload.mixes()));
     }
 
     /** Removes every fifth user. */
