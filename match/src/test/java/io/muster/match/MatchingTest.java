@@ -142,6 +142,19 @@ class MatchingTest
     }
 
     @Test
+    void shouldFillEachRoleOfEachTeam()
+    {
+        final String role =
+            "{'name':'X','type':'collection','operation':'contains','measurements':'EACH(s)','referenceValue':'X'}";
+        final String rules = role.replace("X", "tank") + "," + role.replace("X", "healer");
+        final OfflineRun run = run(teams(3, 3, rules, ""),
+            "[{'id':'tank','count':30,'attributes':{'s':'tank'}},{'id':'h','count':3,'attributes':{'s':'healer'}}]");
+        assertEquals(1, run.matches.size());
+        run.matches.get(0).teams().values().forEach((team) -> expect("h", team));
+        expect("too few seats", assertThrows(CodedException.class, () -> teams(1, 1, rules, "")));
+    }
+
+    @Test
     void shouldHonourBlockListsAndMultiples()
     {
         expect("t_2=[t3]", run(teams(1, 1, "", ""), "[{},{'blocked':['t1']},{}]").matches);

@@ -26,7 +26,7 @@ final class Candidates
     private int stage;
     private int count;
     private int visitsLeft;
-    private boolean isFiltered;
+    private int regions;
     private long visits;
 
     Candidates(final RuleSet rules, final KeyIndex index)
@@ -41,10 +41,10 @@ final class Candidates
         anchor = newAnchor;
         stage = newStage;
         visitsLeft = visitsMax;
-        isFiltered = areRulesApplied;
+        regions = areRulesApplied ? rules.regionsOf(anchor, stage) : -1;
         count = 0;
-        index.seek(anchor, isFiltered ? rules.reach(stage) : KeyIndex.EVERYWHERE);
-        if (isFiltered && (index.order.count <= BATCH_MAX || !rules.algorithm.orders().isEmpty()))
+        index.seek(anchor, areRulesApplied ? rules.reach(stage) : KeyIndex.EVERYWHERE);
+        if (areRulesApplied && (index.order.count <= BATCH_MAX || !rules.algorithm.orders().isEmpty()))
         {
             get(BATCH_MAX - 1);
             sort();
@@ -79,11 +79,10 @@ final class Candidates
 
     private boolean collect()
     {
-        for (Ticket ticket = visit(); ticket != null; ticket = visit())
+        for (int at = visit(); at >= 0; at = visit())
         {
-            final boolean hasStage = rules.algorithm.usesOldest() || ticket.stage >= stage;
-            if (ticket != anchor && !ticket.isBackfill() && hasStage &&
-                (!isFiltered || rules.mayMeet(anchor, ticket, stage)))
+            final Ticket ticket = index.ticketIn(at, regions);
+            if (ticket != null && isPartner(ticket))
             {
                 if (count == tickets.length)
                 {
@@ -98,10 +97,18 @@ final class Candidates
         return false;
     }
 
-    private Ticket visit()
+    /** The index has the regions of a ticket at the highest stage that it can play in, which may be above this one. */
+    private boolean isPartner(final Ticket ticket)
+    {
+        final boolean usesOldest = rules.algorithm.usesOldest();
+        return ticket != anchor && !ticket.isBackfill() && (usesOldest || ticket.stage >= stage) &&
+            (regions == -1 || !usesOldest && ticket.stage == stage || (rules.regionsOf(ticket, stage) & regions) != 0);
+    }
+
+    private int visit()
     {
         visits++;
-        return visitsLeft-- > 0 ? index.next() : null;
+        return visitsLeft-- > 0 && regions != 0 ? index.next() : -1;
     }
 
     /** True if the limit of visits has hidden tickets. */

@@ -11,13 +11,16 @@ final class KeyIndex
     /** A distance that includes other buckets too. */
     static final double EVERYWHERE = -1;
     private static final int KEY_BITS = 44;
+    private static final double ROUNDING = 1e-9;
 
     final TicketOrder order = new TicketOrder();
     /** Links that skip matched tickets. Both are shifted by one, so that they have an end on each side. */
     private int[] above = {};
     private int[] below = {};
     private int[] runStarts = {};
-    private Ticket center;
+    /** A copy of the regions of each ticket, so that a search skips others without a cache miss. */
+    private int[] regions = {};
+    private int center;
     private double reach;
     private int up;
     private int down;
@@ -34,6 +37,7 @@ final class KeyIndex
         if (runStarts.length < order.tickets.length)
         {
             runStarts = new int[order.tickets.length];
+            regions = new int[runStarts.length];
             above = new int[runStarts.length + 2];
             below = new int[above.length];
         }
@@ -60,7 +64,7 @@ final class KeyIndex
                 final Ticket ticket = order.tickets[i];
                 changed = ticket.isChanged ? i : changed;
                 ticket.mustSearch |= changed >= 0 && Math.abs(changed - i) <= distanceMax &&
-                    isNear(order.tickets[changed], i, window);
+                    isNear(changed, i, window);
                 ticket.isChanged &= direction < 0;
             }
         }
@@ -71,6 +75,17 @@ final class KeyIndex
     {
         above[ticket.index + 1] = ticket.index + 2;
         below[ticket.index + 1] = ticket.index;
+    }
+
+    void setRegions(final Ticket ticket)
+    {
+        regions[ticket.index] = ticket.regions;
+    }
+
+    /** Returns the ticket at an index if it has one of some regions, or else null. */
+    Ticket ticketIn(final int index, final int anyRegions)
+    {
+        return anyRegions == -1 || (regions[index] & anyRegions) != 0 ? order.tickets[index] : null;
     }
 
     private static int follow(final int[] links, final int index)
@@ -87,7 +102,7 @@ final class KeyIndex
     /** Begins to visit the tickets around one, itself included. */
     void seek(final Ticket ticket, final double distanceMax)
     {
-        center = ticket;
+        center = ticket.index;
         reach = distanceMax;
         up = follow(above, runStarts[ticket.index]);
         down = runBelow(ticket.index);
@@ -99,32 +114,38 @@ final class KeyIndex
         return last < 0 ? last : follow(above, runStarts[last]);
     }
 
-    /** Returns the next nearest ticket, or null. */
-    Ticket next()
+    /** Returns the index of the next nearest ticket, or -1. */
+    int next()
     {
-        final Ticket higher = up < order.count && isNear(center, up, reach) ? order.tickets[up] : null;
-        final Ticket lower = down >= 0 && isNear(center, down, reach) ? order.tickets[down] : null;
-        if (lower != null && (higher == null || isBetter(lower, higher)))
+        final int higher = up < order.count && isNear(center, up, reach) ? up : -1;
+        final int lower = down;
+        if (lower >= 0 && isNear(center, lower, reach) && (higher < 0 || isBetter(lower, higher)))
         {
             final int following = follow(above, down + 1);
             down = following < order.count && runStarts[following] == runStarts[down] ? following : runBelow(down);
             return lower;
         }
-        up = higher == null ? up : follow(above, up + 1);
+        up = higher < 0 ? up : follow(above, up + 1);
         return higher;
     }
 
-    private boolean isBetter(final Ticket lower, final Ticket higher)
+    private boolean isBetter(final int lower, final int higher)
     {
-        final double advantage = higher.key - center.key - (center.key - lower.key);
-        return advantage > 0 || advantage == 0 && lower.createdMs < higher.createdMs;
+        final double advantage = keyAt(higher) + keyAt(lower) - 2 * keyAt(center);
+        return advantage > 0 || advantage == 0 && order.tickets[lower].createdMs < order.tickets[higher].createdMs;
     }
 
-    /** Keys are rounded in the order, so all tickets of the same run count as near. */
-    private boolean isNear(final Ticket ticket, final int index, final double distanceMax)
+    /** Keys are rounded in the order, so the distance has a margin. */
+    private boolean isNear(final int one, final int other, final double distanceMax)
     {
-        final long difference = order.ranks[ticket.index] ^ order.ranks[index];
-        return distanceMax == EVERYWHERE || difference == 0 || difference >>> KEY_BITS == 0 &&
-            Math.abs(order.tickets[index].key - ticket.key) <= distanceMax;
+        return distanceMax == EVERYWHERE || (order.ranks[one] ^ order.ranks[other]) >>> KEY_BITS == 0 &&
+            (distanceMax == Double.POSITIVE_INFINITY || Math.abs(keyAt(one) - keyAt(other)) <= distanceMax +
+            ROUNDING * (Math.abs(keyAt(one)) + distanceMax));
+    }
+
+    private double keyAt(final int index)
+    {
+        final long bits = order.ranks[index] << Long.SIZE - KEY_BITS;
+        return Double.longBitsToDouble(bits < 0 ? bits & Long.MAX_VALUE : ~bits);
     }
 }

@@ -221,6 +221,11 @@ public final class TicketPool
             final short stage = rules.stageAt(nowMs - ticket.createdMs);
             ticket.isChanged |= stage != ticket.stage;
             ticket.stage = stage;
+            if (ticket.isChanged)
+            {
+                ticket.regions = rules.regionsOf(ticket, rules.algorithm.usesOldest() ? rules.stages() - 1 : stage);
+            }
+            byKey.setRegions(ticket);
             hasStage[stage] = true;
             highest = Math.max(highest, stage);
             nextStageMs = Math.min(nextStageMs, ticket.createdMs + rules.stageMs(stage + 1));

@@ -32,6 +32,8 @@ public final class CollectionCount implements Condition
     private final boolean isOfLists;
     /** The string that it counts, if that is a constant and each player has one string; otherwise NaN. */
     private final double role;
+    /** True if an earlier rule tests this one in incomplete lineups. */
+    private boolean isRival;
 
     public CollectionCount(final CollectionOperation operation, final Expression measurement,
         final Expression reference, final Limit min, final Limit max)
@@ -54,9 +56,9 @@ public final class CollectionCount implements Condition
      */
     public boolean addRival(final CollectionCount other)
     {
-        final boolean isRival = isRole() && other.isRole() && measurement.path().isSameAs(other.measurement) &&
+        other.isRival = isRole() && other.isRole() && measurement.path().isSameAs(other.measurement) &&
             role != other.role && rivals.stream().noneMatch((it) -> it.role == other.role);
-        return isRival && rivals.add(other);
+        return other.isRival && rivals.add(other);
     }
 
     private boolean isRole()
@@ -69,7 +71,7 @@ public final class CollectionCount implements Condition
     {
         if (isRole())
         {
-            return testRole(lineup, stage, isComplete);
+            return isRival && !isComplete || testRole(lineup, stage, isComplete);
         }
         if (!isComplete && (measurement.trend() != Expression.Trend.FIXED || reference != null &&
             reference.trend() != Expression.Trend.FIXED))
@@ -95,15 +97,18 @@ public final class CollectionCount implements Condition
         final PlayerPath players = measurement.path();
         for (int group = 0; group < players.groups(); group++)
         {
-            final int count = players.occurrences(lineup, group, role);
-            double missing = count < min.at(stage) ? min.at(stage) - count : 0;
-            for (int i = 0; i < rivals.size() && !isComplete; i++)
+            double missing = 0;
+            for (int i = isComplete ? 0 : rivals.size(); i >= 0; i--)
             {
-                missing += Math.max(0,
-                    (int)rivals.get(i).min.at(stage) - players.occurrences(lineup, group, rivals.get(i).role));
+                final CollectionCount rule = i == 0 ? this : rivals.get(i - 1);
+                final int count = players.occurrences(lineup, group, rule.role);
+                if (count > rule.max.at(stage))
+                {
+                    return false;
+                }
+                missing += count < rule.min.at(stage) ? rule.min.at(stage) - count : 0;
             }
-            if (count > max.at(stage) ||
-                missing > 0 && (isComplete || missing > players.seatsFree(lineup, stage, group)))
+            if (missing > 0 && (isComplete || missing > players.seatsFree(lineup, stage, group)))
             {
                 return false;
             }

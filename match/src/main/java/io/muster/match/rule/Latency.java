@@ -28,19 +28,16 @@ public record Latency(int slot, PartyFold fold, Limit max, Limit distanceMax, bo
         return false;
     }
 
-    /** True if two tickets have a region within the limit. */
-    public boolean allows(final Ticket one, final Ticket other, final int stage)
+    /** Returns a bit for the hash of each region of a ticket that is within a limit. */
+    public int regionsOf(final Ticket ticket, final double maxMs)
     {
-        for (int i = one.first.from(slot), to = one.first.to(slot); i < to; i += 2)
+        int regions = 0;
+        for (int i = ticket.first.from(slot), to = ticket.first.to(slot); i < to; i += 2)
         {
-            final double region = one.first.values[i];
-            if (fold.lookUp(one.first, slot, region) <= max.at(stage) &&
-                fold.lookUp(other.first, slot, region) <= max.at(stage))
-            {
-                return true;
-            }
+            final double region = ticket.first.values[i];
+            regions |= fold.lookUp(ticket.first, slot, region) <= maxMs ? 1 << (long)region : 0;
         }
-        return false;
+        return regions;
     }
 
     private boolean isAllowed(final Lineup lineup, final int stage, final double region, final boolean isComplete)

@@ -143,11 +143,22 @@ public final class RuleSet
         return latency == null ? null : (Latency)latency.condition();
     }
 
-    /** True unless two tickets lack a common region. */
-    public boolean mayMeet(final Ticket anchor, final Ticket other, final int stage)
+    /**
+     * Returns bits for the regions of a ticket in any match of up to a stage. Two tickets without a common bit cannot
+     * meet.
+     */
+    public int regionsOf(final Ticket ticket, final int highestStage)
     {
-        return latency == null || !latency.isEnabled(stage) || anchor.isBackfill() ||
-            latency().allows(anchor, other, stage);
+        double maxMs = 0;
+        for (int stage = 0; stage <= highestStage; stage++)
+        {
+            if (latency == null || !latency.isEnabled(stage) || ticket.isBackfill())
+            {
+                return -1;
+            }
+            maxMs = Math.max(maxMs, latency().max().at(stage));
+        }
+        return latency().regionsOf(ticket, maxMs);
     }
 
     /** Returns the name of the best region of a match in UTF-8; empty without a latency rule. */

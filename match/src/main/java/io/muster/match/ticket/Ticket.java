@@ -21,6 +21,8 @@ public final class Ticket
     public TicketPhase phase;
     /** Its index among the sorted tickets of the pool. */
     public int index;
+    /** A bit for the hash of each region in which it can play at its stage. */
+    public int regions;
     public boolean isListed;
     /** True if it is new or its rules have relaxed, so that its neighbours must search again. */
     public boolean isChanged;
