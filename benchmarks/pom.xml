@@ -38,10 +38,6 @@
         </dependency>
         <dependency>
             <groupId>io.muster</groupId>
-            <artifactId>muster-match</artifactId>
-        </dependency>
-        <dependency>
-            <groupId>io.muster</groupId>
             <artifactId>muster-console</artifactId>
         </dependency>
         <dependency>

@@ -1,23 +1,20 @@
 package io.muster.client;
 
+import io.muster.client.state.PendingQuery;
 import io.muster.client.request.InstanceOptions;
 import io.muster.client.request.Request;
 import io.muster.client.request.RequestWindow;
 import io.muster.client.request.RequestWriter;
-import io.muster.client.state.PendingQuery;
-import io.muster.client.ticket.TicketSession;
 import io.muster.codecs.RefusalCode;
-import org.agrona.DirectBuffer;
 
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /** The requests and the query of a player without a reply. They are sent again if they may be lost. */
-final class PendingOperations implements TicketSession.TicketChannel
+final class PendingOperations
 {
     private static final long RETRY_NS = TimeUnit.MILLISECONDS.toNanos(250);
 
-    final TicketSession ticket = new TicketSession(this);
     private final Player player;
     private final Client client;
     private final PlayerListener listener;
@@ -84,7 +81,6 @@ final class PendingOperations implements TicketSession.TicketChannel
             requests.onSent(request);
             request = requests.nextToSend(nowNs);
         }
-        ticket.poll(nowNs);
         if (query.isDue(nowNs) && player.publisher().query(query, filter))
         {
             query.onSent();
@@ -97,7 +93,6 @@ final class PendingOperations implements TicketSession.TicketChannel
     {
         requests.startAfter(0);
         query.startAfter(query.seq());
-        ticket.end(RefusalCode.USER_UNKNOWN);
     }
 
     /**
@@ -129,7 +124,6 @@ final class PendingOperations implements TicketSession.TicketChannel
     void onResync(final long requestSeq)
     {
         requests.dropUpTo(requestSeq);
-        ticket.onResync();
     }
 
     /**
@@ -181,27 +175,6 @@ final class PendingOperations implements TicketSession.TicketChannel
         if (query.onResult(queryId))
         {
             listener.onDescribed(player, queryId, user);
-        }
-    }
-
-    @Override
-    public long eventSeq()
-    {
-        return player.hasUser() ? player.eventSeq() : -1;
-    }
-
-    @Override
-    public long nowNs()
-    {
-        return client.nowNs();
-    }
-
-    @Override
-    public void send(final DirectBuffer message, final int length)
-    {
-        if (player.state() == PlayerState.ATTACHED)
-        {
-            player.publisher().encoded(message, length, 0);
         }
     }
 }

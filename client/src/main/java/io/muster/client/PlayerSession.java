@@ -341,7 +341,6 @@ final class PlayerSession implements ConnectionListener
     {
         key = null;
         close();
-        player.pending().ticket.end(code);
         listener.onClosed(player, code, sentence);
     }
 

@@ -38,8 +38,7 @@ final class MessageFlow
         "master", Set.of("master"),
         "replica", Set.of("master"),
         "capture", Set.of("node"),
-        "match", Set.of("match"),
-        "node", Set.of("node", "session", "game", "match"),
+        "node", Set.of("node", "session", "game"),
         "client", Set.of("node", "session", "console"));
 
     private static final Set<String> EXEMPT = Set.of(

@@ -201,11 +201,6 @@ public final class PlayerSimulation implements AutoCloseable
         return results;
     }
 
-    boolean hasQueue(final String game)
-    {
-        return settings.queues.contains(game);
-    }
-
     /** Starts as many players as the login rate allows. */
     private int startPlayers()
     {

@@ -120,10 +120,6 @@ final class VisitsSource
         {
             return "visitor.onSecret(\"" + field.name() + "\", " + field.primitiveType().size() + ");";
         }
-        if (field.primitiveType() == PrimitiveType.DOUBLE)
-        {
-            return "visitor.onDecimal(\"" + field.name() + "\", buffer.getDouble(" + index + ", LITTLE_ENDIAN));";
-        }
         final String value = number(field.primitiveType(), index);
         if (!field.values().isEmpty())
         {

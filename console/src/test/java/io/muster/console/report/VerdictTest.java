@@ -1,7 +1,6 @@
 package io.muster.console.report;
 
 import io.muster.client.simulation.PlayerSimulationResult;
-import io.muster.client.simulation.match.TicketCounts;
 import io.muster.console.command.JsonFileOption;
 import org.junit.jupiter.api.Test;
 
@@ -15,8 +14,7 @@ class VerdictTest
 {
     private static PlayerSimulationResult resultOf(final String verdict)
     {
-        return new PlayerSimulationResult(200, 143, 0, 1_234, 0, 0, 56_789, 0, 0, 912, 96, 1_100, 9_000,
-            new TicketCounts(), verdict);
+        return new PlayerSimulationResult(200, 143, 0, 1_234, 0, 0, 56_789, 0, 0, 912, 96, 1_100, 9_000, verdict);
     }
 
     @Test
@@ -56,10 +54,6 @@ class VerdictTest
               "playGapMs" : 96,
               "inputP50Us" : 1100,
               "inputP99Us" : 9000,
-              "ticketsSubmitted" : 0,
-              "ticketsMatched" : 0,
-              "ticketsLost" : 0,
-              "ticketsTwice" : 0,
               "verdict" : "ok"
             }""", JsonFileOption.pretty(new Verdict(resultOf("ok"), List.of()).json()));
     }

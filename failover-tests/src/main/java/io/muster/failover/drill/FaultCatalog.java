@@ -31,7 +31,6 @@ import io.muster.failover.fault.process.KillDuringSnapshot;
 import io.muster.failover.fault.process.KillMasters;
 import io.muster.failover.fault.process.KillNode;
 import io.muster.failover.fault.process.KillPromotedMaster;
-import io.muster.failover.fault.process.MatchFault;
 import io.muster.failover.fault.process.PauseLeader;
 import io.muster.failover.fault.process.PauseNode;
 import io.muster.failover.fault.process.RestoreMasters;
@@ -63,12 +62,6 @@ final class FaultCatalog
         new KillPromotedMaster(),
         new DrainNode(ProcessKind.SESSION),
         new DrainNode(ProcessKind.GAME),
-        MatchFault.kill(),
-        MatchFault.pause(),
-        MatchFault.split(),
-        MatchFault.replace(),
-        MatchFault.killLeader(),
-        MatchFault.killSession(),
         RollNodes.uninterrupted(),
         RollNodes.withLostConsole(),
         NetworkPartition.leader(),

@@ -65,29 +65,20 @@ class OperatorsTest
 
     @Test
     @Order(3)
-    void shouldOperateMatchmaking() throws IOException
-    {
-        final MatchCommandsCheck matches = new MatchCommandsCheck(operator);
-        matches.shouldChangeQueues();
-        matches.shouldMoveRangesUnderLoadAndExplainAMatch();
-    }
-
-    @Test
-    @Order(4)
     void shouldStopARollAtABuildThatDoesNotStart() throws IOException
     {
         nodes.shouldStopARollAtABuildThatDoesNotStart();
     }
 
     @Test
-    @Order(5)
+    @Order(4)
     void shouldContinueARollUnderLoadAfterTheConsoleWasKilled()
     {
         operator.whilePlayersPlay(nodes::shouldContinueARollAfterTheConsoleWasKilled);
     }
 
     @Test
-    @Order(6)
+    @Order(5)
     void shouldRunMixedBuildsUnderLoadUntilTheUpgradeIsFinal()
     {
         operator.whilePlayersPlay(nodes::shouldGoBackAndFinalizeAnUpgrade);

@@ -85,13 +85,13 @@ public final class AeronBackend implements Backend
     }
 
     @Override
-    public void onPeerUp(final int nodeId, final String playEndpoint)
+    public void onGameNodeUp(final int nodeId, final String playEndpoint)
     {
         peers.onNodeUp(nodeId, playEndpoint);
     }
 
     @Override
-    public void onPeerDown(final int nodeId)
+    public void onGameNodeDown(final int nodeId)
     {
         peers.onNodeDown(nodeId);
     }

@@ -11,7 +11,6 @@ public final class Player
 {
     public final EventAckState ack = new EventAckState();
     public final Seat seat = new Seat();
-    public final TicketFacts ticket = new TicketFacts();
     /** The name of a login until the master has replied; null if the user is proven. */
     public CheckedName name;
     public long clientId;
@@ -105,7 +104,6 @@ public final class Player
         state = PlayerState.CONNECTED;
         ack.reset(0);
         seat.clear();
-        ticket.clear();
         return this;
     }
 }

@@ -124,13 +124,13 @@ final class SimulatedBackend implements Backend
     }
 
     @Override
-    public void onPeerUp(final int nodeId, final String playEndpoint)
+    public void onGameNodeUp(final int nodeId, final String playEndpoint)
     {
         gameNodes.add(nodeId);
     }
 
     @Override
-    public void onPeerDown(final int nodeId)
+    public void onGameNodeDown(final int nodeId)
     {
         gameNodes.remove(nodeId);
     }

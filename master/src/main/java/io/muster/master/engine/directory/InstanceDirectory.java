@@ -71,18 +71,6 @@ public final class InstanceDirectory
         return instance;
     }
 
-    /** Gives a new instance to a match. Players can neither find it nor join it. */
-    public void reserveForMatch(final int instance, final long matchId)
-    {
-        slab.put(instance, InstanceFields.MATCH, matchId);
-    }
-
-    /** Returns the match for which an instance was created, or 0. */
-    public long matchId(final int instance)
-    {
-        return slab.get(instance, InstanceFields.MATCH);
-    }
-
     /** Counts the instances that each node is starting, after the table was restored. */
     public void finishRestore()
     {
@@ -101,8 +89,7 @@ public final class InstanceDirectory
 
     private void updateOpenType(final int instance)
     {
-        final boolean isOpen = isRunning(instance) && !isFull(instance) && nodes.byId(nodeId(instance)).isOpen() &&
-            matchId(instance) == 0;
+        final boolean isOpen = isRunning(instance) && !isFull(instance) && nodes.byId(nodeId(instance)).isOpen();
         table.put(instance, InstanceFields.OPEN_TYPE, isOpen ? type(instance) : 0);
     }
 

@@ -9,14 +9,12 @@ public final class NodeRoles
 {
     private final NodeRole session;
     private final NodeRole game;
-    private final NodeRole match;
 
     /** Creates the set of roles. */
-    public NodeRoles(final SessionRole session, final GameRole game, final MatchRole match)
+    public NodeRoles(final SessionRole session, final GameRole game)
     {
         this.session = session;
         this.game = game;
-        this.match = match;
     }
 
     /** Returns the role of a kind, or null for a kind that is unknown to this build. */
@@ -26,7 +24,6 @@ public final class NodeRoles
         {
             case SESSION -> session;
             case GAME -> game;
-            case MATCH -> match;
             case SBE_UNKNOWN, NULL_VAL -> null;
         };
     }
