@@ -24,6 +24,7 @@
         <module>master</module>
         <module>session</module>
         <module>game</module>
+        <module>match</module>
         <module>client</module>
         <module>console</module>
         <module>admin</module>
@@ -58,6 +59,8 @@
         <jline.version>4.5.0</jline.version>
         <!-- Latency percentiles without allocation. -->
         <hdrhistogram.version>2.2.2</hdrhistogram.version>
+        <!-- The error function, exact in its tails, for team ratings. -->
+        <commons-numbers.version>1.2</commons-numbers.version>
         <!-- JSON reports and the nodes' status pages. -->
         <jackson.version>2.22.4</jackson.version>
         <!-- The next three are compared with the master by benchmarks, and not part of any node. An indexed Java collection. -->
@@ -293,6 +296,16 @@
                 <groupId>io.muster</groupId>
                 <artifactId>muster-game</artifactId>
                 <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.muster</groupId>
+                <artifactId>muster-match</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>org.apache.commons</groupId>
+                <artifactId>commons-numbers-gamma</artifactId>
+                <version>${commons-numbers.version}</version>
             </dependency>
             <dependency>
                 <groupId>io.muster</groupId>

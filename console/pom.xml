@@ -25,6 +25,10 @@
             <artifactId>muster-client</artifactId>
         </dependency>
         <dependency>
+            <groupId>io.muster</groupId>
+            <artifactId>muster-match</artifactId>
+        </dependency>
+        <dependency>
             <groupId>info.picocli</groupId>
             <artifactId>picocli</artifactId>
         </dependency>

@@ -3,7 +3,7 @@
     The messages between Muster's processes. The `semanticType` of a message names its senders and its receivers as
     `sender>receiver`; several are separated by commas:
       player   a client of a session node
-      session  a session node; `game` a game node; `node` either of them
+      session  a session node; `game` a game node; `match` a match node; `node` any of them
       master   the replicated state machine, which receives commands through the log
       replica  one copy of the master, which answers queries outside the log
       client   a process that sends queries to the replicas: a session node or the operator's console
@@ -124,6 +124,7 @@
         <enum name="NodeKind" encodingType="uint8" description="The kind of a node">
             <validValue name="SESSION" description="Accepts connections of players">1</validValue>
             <validValue name="GAME" description="Runs instances">2</validValue>
+            <validValue name="MATCH" description="Makes matches">3</validValue>
         </enum>
         <enum name="InstanceState" encodingType="uint8" description="The state of an instance">
             <validValue name="STARTING" description="Assigned to a game node that has not replied yet">1</validValue>
@@ -241,6 +242,62 @@
               description="UTF-8, padded with zeros"/>
         <type name="OperationReason" primitiveType="char" length="160" characterEncoding="UTF-8"
               description="UTF-8, padded with zeros"/>
+        <composite name="queueGroup" description="Dimensions of a group of at most 4 queues">
+            <type name="blockLength" primitiveType="uint16"/>
+            <type name="numInGroup" primitiveType="uint16" minValue="0" maxValue="4"/>
+        </composite>
+        <composite name="partyGroup" description="Dimensions of a group of at most 16 users">
+            <type name="blockLength" primitiveType="uint16"/>
+            <type name="numInGroup" primitiveType="uint16" minValue="0" maxValue="16"/>
+        </composite>
+        <composite name="shortGroup" description="Dimensions of a group of at most 32 entries">
+            <type name="blockLength" primitiveType="uint16"/>
+            <type name="numInGroup" primitiveType="uint16" minValue="0" maxValue="32"/>
+        </composite>
+        <composite name="seatGroup" description="Dimensions of a group of at most 200 players">
+            <type name="blockLength" primitiveType="uint16"/>
+            <type name="numInGroup" primitiveType="uint16" minValue="0" maxValue="200"/>
+        </composite>
+        <composite name="attributesMessage" description="A whole TicketAttributes, message header first; at most 896 bytes">
+            <type name="length" primitiveType="uint16" maxValue="896"/>
+            <type name="varData" length="0" primitiveType="uint8"/>
+        </composite>
+        <composite name="partBytes" description="A part of something longer; at most 960 bytes">
+            <type name="length" primitiveType="uint16" maxValue="960"/>
+            <type name="varData" length="0" primitiveType="uint8"/>
+        </composite>
+        <composite name="definitionString" description="The definition of a queue in JSON; at most 32,000 bytes">
+            <type name="length" primitiveType="uint16" maxValue="32000"/>
+            <type name="varData" length="0" primitiveType="uint8" characterEncoding="UTF-8"/>
+        </composite>
+        <type name="StoredPart" primitiveType="char" length="232" characterEncoding="ISO-8859-1" description="A part of stored bytes"/>
+        <enum name="ValueKind" encodingType="uint8" description="The type of an attribute of a ticket">
+            <validValue name="NUMBER" description="One number">1</validValue>
+            <validValue name="STRING" description="One text">2</validValue>
+            <validValue name="STRING_LIST" description="Any number of texts">3</validValue>
+            <validValue name="STRING_NUMBER_MAP" description="Texts with a number each">4</validValue>
+            <validValue name="LATENCIES" description="Regions with milliseconds; the name is empty">5</validValue>
+            <validValue name="BLOCKED_PLAYERS" description="Ids of users, as decimal texts, that the player must not meet; the name is empty">6</validValue>
+        </enum>
+        <enum name="TicketState" encodingType="uint8" description="The state of a ticket">
+            <validValue name="SENT" description="No match node has it yet">1</validValue>
+            <validValue name="WAITING_FOR_PARTY" description="A member of its party has no ticket">2</validValue>
+            <validValue name="WAITING" description="It waits for a match">3</validValue>
+            <validValue name="PROPOSED" description="A match waits for its players to accept">4</validValue>
+            <validValue name="PLACING" description="The instance of its match is starting">5</validValue>
+            <validValue name="REFUSED" description="It is not valid; see the code">6</validValue>
+        </enum>
+        <enum name="QueueState" encodingType="uint8" description="The state of a queue">
+            <validValue name="OPEN" description="Makes matches">1</validValue>
+            <validValue name="PAUSED" description="Keeps and takes tickets, and makes no matches">2</validValue>
+            <validValue name="DELETED" description="Its tickets end with QUEUE_UNKNOWN">3</validValue>
+        </enum>
+        <enum name="RangeAction" encodingType="uint8" description="A change of the ranges of a queue">
+            <validValue name="SPLIT" description="Another node takes the keys of a range from a point on">1</validValue>
+            <validValue name="AGREE_TO_MERGE" description="The sender is idle; two neighbours that agree are merged">2</validValue>
+            <validValue name="REFUSE_TO_MERGE" description="The sender is not idle any more">3</validValue>
+            <validValue name="REPLACE" description="Another node takes all ranges of a node">4</validValue>
+        </enum>
         <enum name="RefusalCode" encodingType="uint16" description="The reason for which a request was refused or a connection closed. No code ever gets a second meaning">
             <validValue name="NONE" description="Nothing was refused">0</validValue>
             <validValue name="FRAME_MALFORMED" description="The frame is not one valid message of this schema, or one of its fields is out of range">1</validValue>
@@ -327,6 +384,22 @@
             <validValue name="NODES_TOO_FULL" description="The other session nodes have no room for all players of the node">99</validValue>
             <validValue name="BUILD_TOO_OLD" description="The build of a node does not support the feature level of the cluster; upgrade the node">100</validValue>
             <validValue name="NODE_DRAINING" description="The game node of the instance is about to stop, so the instance accepts no more players">101</validValue>
+            <validValue name="QUEUE_UNKNOWN" description="There is no such queue">110</validValue>
+            <validValue name="QUEUE_FULL" description="The match node has no room for another ticket">111</validValue>
+            <validValue name="QUEUES_FULL" description="The cluster has the maximum number of queues">112</validValue>
+            <validValue name="QUEUE_CHANGED" description="The queue or its ranges were changed at the same time">113</validValue>
+            <validValue name="QUEUE_PAUSED" description="The queue makes no matches at present">114</validValue>
+            <validValue name="MATCH_NODES_FULL" description="No other match node can take the range">115</validValue>
+            <validValue name="TICKET_INVALID" description="The ticket does not fit the rules of its queue">116</validValue>
+            <validValue name="TICKET_OPEN" description="The user has another ticket, which must be cancelled first">117</validValue>
+            <validValue name="TICKET_STALE" description="The ticket has already ended">118</validValue>
+            <validValue name="TICKET_CANCELLED" description="The player has cancelled the ticket">119</validValue>
+            <validValue name="TICKET_TIMED_OUT" description="No match was found in time">120</validValue>
+            <validValue name="MATCH_DECLINED" description="The player has declined the match">121</validValue>
+            <validValue name="MATCH_NOT_ACCEPTED" description="The player did not accept the match in time">122</validValue>
+            <validValue name="BACKFILL_STALE" description="The players of the instance have changed">123</validValue>
+            <validValue name="INSTANCE_MATCHED" description="Only matchmaking fills the seats of this instance">124</validValue>
+            <validValue name="USER_DETACHED" description="The user has no connection">125</validValue>
         </enum>
     </types>
 
@@ -738,6 +811,9 @@
         <field name="resumed" id="11" type="BooleanType" description="TRUE if the user existed before"/>
         <field name="clusterId" id="12" type="int64" sinceVersion="3" description="For the key of the user, as is the next field"/>
         <field name="keyGeneration" id="13" type="int64" sinceVersion="3"/>
+        <field name="ticketEpoch" id="14" type="int64" sinceVersion="4" description="Tickets with a lower eventSeq have ended"/>
+        <field name="ratingKey" id="15" type="int64" sinceVersion="4" description="Identifies the ratings of the player"/>
+        <field name="matchId" id="16" type="int64" sinceVersion="4" description="The match whose seat the user waits for, or 0"/>
     </sbe:message>
     <sbe:message name="UserRefused" id="81" semanticType="master>session" description="The login or resume was refused">
         <field name="connectionId" id="1" type="int64"/>
@@ -1047,6 +1123,7 @@
         <field name="seatsTaken1" id="20" type="uint64" sinceVersion="2" description="Seats 64 to 127"/>
         <field name="seatsTaken2" id="21" type="uint64" sinceVersion="2" description="Seats 128 to 191"/>
         <field name="seatsTaken3" id="22" type="uint64" sinceVersion="2" description="Seats 192 to 199"/>
+        <field name="matchId" id="23" type="int64" sinceVersion="4" description="The match for which it was created, or 0"/>
     </sbe:message>
     <sbe:message name="UserRecord" id="153" semanticType="master>master" description="A player: identity, connection, seat and the latest reply that it has not acknowledged. Versions 0 and 1 store the last lost seat in the fields whose names begin with fact">
         <field name="userId" id="1" type="int64"/>
@@ -1078,6 +1155,7 @@
         <field name="keyGeneration" id="27" type="int64" sinceVersion="3" description="A random number that rises by one when the keys are revoked. Keys with another number are invalid, or of another user with this id"/>
         <field name="createsUntilMs" id="28" type="int64" sinceVersion="4" description="The time up to which the user has used its rate of Creates, or 0"/>
         <field name="movedBy" id="29" type="int64" sinceVersion="4" description="While the user is detached: the id of the operation that drained its session node, or 0"/>
+        <field name="ticketEpoch" id="30" type="int64" sinceVersion="4" description="The event that ended its last ticket. Tickets with a lower eventSeq are never placed"/>
     </sbe:message>
     <sbe:message name="AttributeRecord" id="154" semanticType="master>master" sinceVersion="1" description="An attribute or a tag that a game type has declared">
         <field name="number" id="1" type="int64" description="128 times the number of the GameTypeRecord, plus 1 to 8 for attributes and 9 and higher for tags"/>
@@ -1310,5 +1388,313 @@
         <field name="instanceId" id="1" type="int64"/>
         <field name="step" id="2" type="int64"/>
         <field name="tick" id="3" type="int64"/>
+    </sbe:message>
+
+    <!-- Matchmaking: tickets of players -->
+    <sbe:message name="SubmitTicket" id="210" semanticType="player>session" sinceVersion="4" description="Enters queues. Repeat it after each Welcome, until SeatGranted or TicketEnded arrives">
+        <field name="ticketId" id="1" type="int64" description="Chosen by the player, above 0. The same id again is the same ticket"/>
+        <field name="eventSeq" id="2" type="int64" description="The last event that the player had received when it created the ticket"/>
+        <field name="createdMs" id="3" type="int64" description="From TicketStatus, or 0"/>
+        <field name="proof" id="4" type="NumberSecret" description="From TicketStatus, or 0. With it the ticket keeps its age on another connection"/>
+        <group name="queues" id="5" dimensionType="queueGroup">
+            <field name="queue" id="6" type="Keyword"/>
+        </group>
+        <group name="party" id="7" dimensionType="partyGroup" description="All members, the player included; empty for a solo ticket. Each submits a ticket with the same list">
+            <field name="userId" id="8" type="int64"/>
+        </group>
+        <data name="attributes" id="9" type="attributesMessage"/>
+    </sbe:message>
+    <sbe:message name="TicketAttributes" id="211" semanticType="player>match" sinceVersion="4" description="The attributes of one player. Only sent inside other messages">
+        <group name="attributes" id="1" dimensionType="shortGroup">
+            <field name="kind" id="2" type="ValueKind"/>
+            <group name="values" id="3" dimensionType="groupSizeEncoding">
+                <field name="number" id="4" type="double"/>
+                <data name="text" id="5" type="varString"/>
+            </group>
+            <data name="name" id="6" type="varString"/>
+        </group>
+    </sbe:message>
+    <sbe:message name="CancelTicket" id="212" semanticType="player>session" sinceVersion="4" description="Ends a ticket. TicketEnded follows, or SeatGranted if a match came first. Repeat it after each Welcome">
+        <field name="ticketId" id="1" type="int64"/>
+        <field name="eventSeq" id="2" type="int64" description="As in SubmitTicket"/>
+    </sbe:message>
+    <sbe:message name="AnswerMatch" id="213" semanticType="player>session" sinceVersion="4" description="Accepts or declines a proposed match">
+        <field name="matchId" id="1" type="int64"/>
+        <field name="isAccepted" id="2" type="BooleanType"/>
+    </sbe:message>
+    <sbe:message name="TicketStatus" id="214" semanticType="session>player" sinceVersion="4" description="The state of a ticket: after SubmitTicket, after each change, and every few seconds">
+        <field name="ticketId" id="1" type="int64"/>
+        <field name="createdMs" id="2" type="int64" description="In the time of the log"/>
+        <field name="proof" id="3" type="NumberSecret"/>
+        <field name="matchId" id="4" type="int64" description="If PROPOSED or PLACING"/>
+        <field name="waitedMs" id="5" type="int32"/>
+        <field name="expectedWaitMs" id="6" type="int32" description="The whole wait of similar tickets lately; -1 if unknown"/>
+        <field name="answerWithinMs" id="7" type="int32" description="If PROPOSED"/>
+        <field name="code" id="8" type="RefusalCode" description="If REFUSED"/>
+        <field name="state" id="9" type="TicketState"/>
+        <data name="detail" id="10" type="reasonString" description="If REFUSED: the attribute or rule"/>
+    </sbe:message>
+    <sbe:message name="MatchFound" id="215" semanticType="master>player" sinceVersion="4" description="The player has a match. SeatGranted follows; if the instance does not start, the ticket waits again">
+        <field name="eventSeq" id="1" type="int64"/>
+        <field name="matchId" id="2" type="int64"/>
+        <field name="instanceId" id="3" type="int64"/>
+        <field name="queue" id="4" type="Keyword"/>
+        <field name="team" id="5" type="uint8" description="From 1, in the order of the rule set"/>
+        <data name="region" id="6" type="nameString" description="The best region for all players, if the queue has a latency rule"/>
+    </sbe:message>
+    <sbe:message name="TicketEnded" id="216" semanticType="master>player" sinceVersion="4" description="The ticket has ended without a match, and is never matched afterwards">
+        <field name="eventSeq" id="1" type="int64"/>
+        <field name="ticketId" id="2" type="int64"/>
+        <field name="code" id="3" type="RefusalCode"/>
+    </sbe:message>
+    <sbe:message name="EndTicket" id="217" semanticType="session>master" sinceVersion="4" description="Ends the ticket of a user, unless it has ended or is being placed">
+        <field name="userId" id="1" type="int64"/>
+        <field name="ticketId" id="2" type="int64"/>
+        <field name="eventSeq" id="3" type="int64" description="Of the ticket"/>
+        <field name="code" id="4" type="RefusalCode"/>
+    </sbe:message>
+    <sbe:message name="TicketChanged" id="218" semanticType="master>session" sinceVersion="4" description="The ticket of a user was placed, has returned from a failed start, or has ended">
+        <field name="userId" id="1" type="int64"/>
+        <field name="ticketEpoch" id="2" type="int64" description="Tickets with a lower eventSeq have ended"/>
+        <field name="matchId" id="3" type="int64" description="The match whose seat the user waits for, or 0"/>
+    </sbe:message>
+
+    <!-- Matchmaking: packets between session nodes and match nodes, which do not pass through the master -->
+    <sbe:message name="OfferTicket" id="219" semanticType="session>match" sinceVersion="4" description="Adds a ticket to a queue or renews its lease. TicketUpdate is the reply">
+        <field name="userId" id="1" type="int64"/>
+        <field name="eventSeq" id="2" type="int64"/>
+        <field name="queue" id="3" type="Keyword"/>
+        <field name="createdMs" id="4" type="int64"/>
+        <field name="ratingKey" id="5" type="int64"/>
+        <field name="lastMatchId" id="6" type="int64"/>
+        <field name="acceptedMatchId" id="7" type="int64"/>
+        <field name="nodeId" id="8" type="int32"/>
+        <field name="queueVersion" id="9" type="int32"/>
+        <field name="isRouted" id="10" type="BooleanType" description="The receiver was chosen by a point from TicketUpdate, not by a guess"/>
+        <field name="isGuest" id="11" type="BooleanType" description="A copy for a range other than its own"/>
+        <group name="party" id="12" dimensionType="partyGroup">
+            <field name="userId" id="13" type="int64"/>
+        </group>
+        <data name="attributes" id="14" type="attributesMessage"/>
+    </sbe:message>
+    <sbe:message name="WithdrawTicket" id="220" semanticType="session>match" sinceVersion="4" description="Removes a ticket from a queue; there is no reply">
+        <field name="userId" id="1" type="int64"/>
+        <field name="eventSeq" id="2" type="int64"/>
+        <field name="queue" id="3" type="Keyword"/>
+        <field name="nodeId" id="4" type="int32"/>
+        <field name="code" id="5" type="RefusalCode" description="The reason if the ticket ends, or NONE"/>
+    </sbe:message>
+    <sbe:message name="TicketUpdate" id="221" semanticType="match>session" sinceVersion="4" description="The state of a ticket at a match node">
+        <field name="userId" id="1" type="int64"/>
+        <field name="eventSeq" id="2" type="int64"/>
+        <field name="queue" id="3" type="Keyword"/>
+        <field name="point" id="4" type="int64" description="Its key, as a point of the range table"/>
+        <field name="lowestPoint" id="5" type="int64" description="The lowest key with which it can match at present"/>
+        <field name="matchId" id="6" type="int64"/>
+        <field name="nodeId" id="7" type="int32"/>
+        <field name="expectedWaitMs" id="8" type="int32"/>
+        <field name="dueInMs" id="9" type="int32" description="Time until its rules relax, or until a proposal expires"/>
+        <field name="code" id="10" type="RefusalCode"/>
+        <field name="state" id="11" type="TicketState"/>
+        <data name="detail" id="12" type="reasonString"/>
+    </sbe:message>
+
+    <!-- Matchmaking: commands and events of the master -->
+    <sbe:message name="PlaceMatch" id="222" semanticType="match>master" sinceVersion="4" description="Creates an instance and seats all players of a match, or changes nothing">
+        <field name="matchId" id="1" type="int64"/>
+        <field name="queue" id="2" type="Keyword"/>
+        <field name="instanceId" id="3" type="int64" description="The running instance to fill, or 0"/>
+        <field name="generation" id="4" type="int64" description="Of BackfillSeat, if an instance is filled"/>
+        <field name="gameType" id="5" type="GameType"/>
+        <field name="seatsMax" id="6" type="uint8"/>
+        <field name="isBackfilled" id="7" type="BooleanType" description="Free seats are filled later"/>
+        <group name="players" id="8" dimensionType="seatGroup">
+            <field name="userId" id="9" type="int64"/>
+            <field name="eventSeq" id="10" type="int64" description="Of the ticket"/>
+            <field name="partyId" id="11" type="int64"/>
+            <field name="team" id="12" type="uint8" description="For the game"/>
+            <field name="ruleTeam" id="13" type="uint8" description="For the rules, which may divide a team"/>
+            <data name="attributes" id="14" type="attributesMessage" description="Empty without backfill"/>
+        </group>
+        <data name="region" id="15" type="nameString"/>
+        <data name="parameters" id="16" type="parameterBytes"/>
+    </sbe:message>
+    <sbe:message name="MatchCommandApplied" id="223" semanticType="master>match" sinceVersion="4" description="The result of PlaceMatch, PutQueue, ChangeQueue or ChangeRanges">
+        <field name="commandId" id="1" type="int64" description="Or the matchId"/>
+        <field name="code" id="2" type="RefusalCode"/>
+        <group name="refused" id="3" dimensionType="shortGroup" description="The first users that could not be seated">
+            <field name="userId" id="4" type="int64"/>
+        </group>
+    </sbe:message>
+    <sbe:message name="CommandPart" id="224" semanticType="match>master" sinceVersion="4" description="A part of a PlaceMatch or PutQueue that is too long for one batch. The last part applies it">
+        <field name="commandId" id="1" type="int64"/>
+        <field name="isLast" id="2" type="BooleanType"/>
+        <data name="part" id="3" type="partBytes"/>
+    </sbe:message>
+    <sbe:message name="PutQueue" id="225" semanticType="match>master" sinceVersion="4" description="Creates a queue, or its next version">
+        <field name="commandId" id="1" type="int64"/>
+        <field name="queue" id="2" type="Keyword"/>
+        <field name="keyName" id="3" type="int64" description="Hash of the name of the attribute by which ranges are divided"/>
+        <field name="versionSeen" id="4" type="int32" description="0 for a new queue"/>
+        <field name="timeoutMs" id="5" type="int32"/>
+        <data name="definition" id="6" type="definitionString"/>
+    </sbe:message>
+    <sbe:message name="ChangeQueue" id="226" semanticType="match>master" sinceVersion="4" description="Pauses, resumes or deletes a queue">
+        <field name="commandId" id="1" type="int64"/>
+        <field name="queue" id="2" type="Keyword"/>
+        <field name="state" id="3" type="QueueState"/>
+    </sbe:message>
+    <sbe:message name="ChangeRanges" id="227" semanticType="match>master" sinceVersion="4" description="Changes the range table of a queue">
+        <field name="commandId" id="1" type="int64"/>
+        <field name="queue" id="2" type="Keyword"/>
+        <field name="epoch" id="3" type="int64" description="Of the table that the sender has"/>
+        <field name="point" id="4" type="int64" description="For SPLIT"/>
+        <field name="nodeId" id="5" type="int32" description="For REPLACE"/>
+        <field name="byNodeId" id="6" type="int32" description="For REPLACE"/>
+        <field name="action" id="7" type="RangeAction"/>
+    </sbe:message>
+    <sbe:message name="QueueChanged" id="228" semanticType="master>session,match,master" sinceVersion="4" description="A queue and its range table. The master stores the latest one">
+        <field name="queue" id="1" type="Keyword"/>
+        <field name="keyName" id="2" type="int64"/>
+        <field name="epoch" id="3" type="int64"/>
+        <field name="version" id="4" type="int32"/>
+        <field name="timeoutMs" id="5" type="int32"/>
+        <field name="state" id="6" type="QueueState"/>
+        <field name="previousPercent" id="7" type="uint8" description="Share of the tickets for which the previous ranges still apply"/>
+        <group name="ranges" id="8" dimensionType="shortGroup" description="Each ends where the next begins">
+            <field name="low" id="9" type="int64"/>
+            <field name="nodeId" id="10" type="int32" description="0 while no match node is up"/>
+            <field name="agreesToMerge" id="11" type="BooleanType"/>
+        </group>
+        <group name="previous" id="12" dimensionType="shortGroup">
+            <field name="low" id="13" type="int64"/>
+            <field name="nodeId" id="14" type="int32"/>
+        </group>
+    </sbe:message>
+    <sbe:message name="ReadQueue" id="229" semanticType="match>master" sinceVersion="4" description="Requests the definition of a queue, which arrives as QueuePart">
+        <field name="queue" id="1" type="Keyword"/>
+    </sbe:message>
+    <sbe:message name="QueuePart" id="230" semanticType="master>match" sinceVersion="4" description="A part of the definition of a queue">
+        <field name="queue" id="1" type="Keyword"/>
+        <field name="version" id="2" type="int32"/>
+        <field name="isLast" id="3" type="BooleanType"/>
+        <data name="part" id="4" type="partBytes"/>
+    </sbe:message>
+    <sbe:message name="LogTime" id="231" semanticType="master>session,match" sinceVersion="4" description="The time of the log, in which tickets age. Sent every five seconds while there are queues">
+        <field name="nowMs" id="1" type="int64"/>
+    </sbe:message>
+    <sbe:message name="BackfillSeat" id="232" semanticType="master>match" sinceVersion="4" description="One player of a running instance that has free seats">
+        <field name="instanceId" id="1" type="int64"/>
+        <field name="generation" id="2" type="int64" description="Rises when its players change"/>
+        <field name="queue" id="3" type="Keyword"/>
+        <field name="sinceMs" id="4" type="int64"/>
+        <field name="userId" id="5" type="int64"/>
+        <field name="ratingKey" id="6" type="int64"/>
+        <field name="players" id="7" type="uint8" description="Number of these messages; 0: the instance wants no more players"/>
+        <field name="seatsFree" id="8" type="uint8"/>
+        <field name="ruleTeam" id="9" type="uint8"/>
+        <data name="region" id="10" type="nameString"/>
+        <data name="attributes" id="11" type="attributesMessage"/>
+    </sbe:message>
+    <sbe:message name="ReportResult" id="233" semanticType="game>master" sinceVersion="4" description="The result of a game. Only the first one of a matched instance counts">
+        <field name="instanceId" id="1" type="int64"/>
+        <group name="seats" id="2" dimensionType="seatGroup">
+            <field name="rank" id="3" type="uint8" description="1 is best; 0: not rated"/>
+        </group>
+    </sbe:message>
+    <sbe:message name="ReadResults" id="234" semanticType="match>master" sinceVersion="4" description="Requests Results">
+        <field name="afterSeq" id="1" type="int64"/>
+    </sbe:message>
+    <sbe:message name="Results" id="235" semanticType="master>match" sinceVersion="4" description="Ranks of players, numbered without gaps. The master keeps the latest 65,536">
+        <field name="firstSeq" id="1" type="int64"/>
+        <field name="oldestSeq" id="2" type="int64"/>
+        <field name="latestSeq" id="3" type="int64"/>
+        <group name="rows" id="4" dimensionType="shortGroup">
+            <field name="queue" id="5" type="Keyword"/>
+            <field name="ratingKey" id="6" type="int64"/>
+            <field name="team" id="7" type="uint8"/>
+            <field name="rank" id="8" type="uint8"/>
+            <field name="playersLeft" id="9" type="uint8" description="Further rows of the same result"/>
+            <field name="players" id="10" type="uint8"/>
+        </group>
+    </sbe:message>
+    <sbe:message name="QueueRecord" id="240" semanticType="master>master" sinceVersion="4" description="A queue. Its definition and its QueueChanged are in BytesRecords">
+        <field name="recordId" id="1" type="int64"/>
+        <field name="queue" id="2" type="Keyword"/>
+        <field name="stepMs" id="3" type="int64" description="Time of the next step while ranges move"/>
+        <field name="timeSentMs" id="4" type="int64" description="Time of the last LogTime"/>
+    </sbe:message>
+    <sbe:message name="BytesRecord" id="241" semanticType="master>master" sinceVersion="4" description="A part of the bytes of an owner">
+        <field name="recordId" id="1" type="int64"/>
+        <field name="owner" id="2" type="int64"/>
+        <field name="partBytes" id="3" type="int64"/>
+        <field name="part" id="4" type="StoredPart"/>
+    </sbe:message>
+    <sbe:message name="MatchRecord" id="242" semanticType="master>master" sinceVersion="4" description="An instance that was created for a match">
+        <field name="instanceId" id="1" type="int64"/>
+        <field name="queue" id="2" type="Keyword"/>
+        <field name="generation" id="3" type="int64"/>
+        <field name="sinceMs" id="4" type="int64" description="Time since which a seat is free"/>
+        <field name="isChanged" id="5" type="uint8" description="The match nodes do not know this generation yet"/>
+        <field name="isBackfilled" id="6" type="uint8"/>
+        <field name="hasResult" id="7" type="uint8"/>
+        <field name="isOpen" id="8" type="uint8" description="The match nodes were asked to fill it"/>
+        <field name="reserved" id="9" type="int32"/>
+    </sbe:message>
+    <sbe:message name="RosterRecord" id="243" semanticType="master>master" sinceVersion="4" description="A player of a match. It stays when the player leaves, so that the result counts">
+        <field name="recordId" id="1" type="int64"/>
+        <field name="instanceId" id="2" type="int64"/>
+        <field name="userId" id="3" type="int64"/>
+        <field name="ratingKey" id="4" type="int64"/>
+        <field name="seat" id="5" type="uint8"/>
+        <field name="team" id="6" type="uint8"/>
+        <field name="ruleTeam" id="7" type="uint8"/>
+        <field name="hasLeft" id="8" type="uint8"/>
+        <field name="reserved" id="9" type="int32"/>
+    </sbe:message>
+    <sbe:message name="ResultRecord" id="244" semanticType="master>master" sinceVersion="4" description="A row of Results">
+        <field name="resultSeq" id="1" type="int64"/>
+        <field name="queue" id="2" type="Keyword"/>
+        <field name="ratingKey" id="3" type="int64"/>
+        <field name="team" id="4" type="uint8"/>
+        <field name="rank" id="5" type="uint8"/>
+        <field name="playersLeft" id="6" type="uint8"/>
+        <field name="players" id="7" type="uint8"/>
+        <field name="reserved" id="8" type="int32"/>
+    </sbe:message>
+
+    <!-- The journal of a match node, part of its capture -->
+    <sbe:message name="QueueLoaded" id="250" semanticType="match>match" sinceVersion="4" description="The definition in force. Repeated every minute while tickets arrive">
+        <field name="queue" id="1" type="Keyword"/>
+        <field name="nowMs" id="2" type="int64"/>
+        <data name="definition" id="3" type="definitionString"/>
+    </sbe:message>
+    <sbe:message name="TicketArrived" id="251" semanticType="match>match" sinceVersion="4" description="A ticket, or a player of a running instance, entered a queue">
+        <field name="queue" id="1" type="Keyword"/>
+        <field name="nowMs" id="2" type="int64"/>
+        <field name="userId" id="3" type="int64"/>
+        <field name="createdMs" id="4" type="int64"/>
+        <field name="partyKey" id="5" type="int64" description="Equal for the members of a party; 0 for a solo ticket"/>
+        <field name="instanceId" id="6" type="int64" description="For a player of a running instance"/>
+        <field name="lastMatchId" id="7" type="int64"/>
+        <field name="rating" id="8" type="double"/>
+        <field name="players" id="9" type="uint8" description="Of its party or instance"/>
+        <data name="attributes" id="10" type="attributesMessage"/>
+    </sbe:message>
+    <sbe:message name="TicketLeft" id="252" semanticType="match>match" sinceVersion="4" description="A ticket left a queue">
+        <field name="queue" id="1" type="Keyword"/>
+        <field name="nowMs" id="2" type="int64"/>
+        <field name="userId" id="3" type="int64"/>
+        <field name="code" id="4" type="RefusalCode" description="NONE if it was matched or moved"/>
+    </sbe:message>
+    <sbe:message name="MatchMade" id="253" semanticType="match>match" sinceVersion="4" description="A match was proposed. MatchCommandApplied has the result of its placement">
+        <field name="queue" id="1" type="Keyword"/>
+        <field name="nowMs" id="2" type="int64"/>
+        <field name="matchId" id="3" type="int64"/>
+        <field name="instanceId" id="4" type="int64" description="The running instance that it fills, or 0"/>
+        <group name="players" id="5" dimensionType="seatGroup">
+            <field name="userId" id="6" type="int64"/>
+            <field name="ruleTeam" id="7" type="uint8"/>
+        </group>
     </sbe:message>
 </sbe:messageSchema>

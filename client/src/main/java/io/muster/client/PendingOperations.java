@@ -1,20 +1,23 @@
 package io.muster.client;
 
-import io.muster.client.state.PendingQuery;
 import io.muster.client.request.InstanceOptions;
 import io.muster.client.request.Request;
 import io.muster.client.request.RequestWindow;
 import io.muster.client.request.RequestWriter;
+import io.muster.client.state.PendingQuery;
+import io.muster.client.ticket.TicketSession;
 import io.muster.codecs.RefusalCode;
+import org.agrona.DirectBuffer;
 
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /** The requests and the query of a player without a reply. They are sent again if they may be lost. */
-final class PendingOperations
+final class PendingOperations implements TicketSession.TicketChannel
 {
     private static final long RETRY_NS = TimeUnit.MILLISECONDS.toNanos(250);
 
+    final TicketSession ticket = new TicketSession(this);
     private final Player player;
     private final Client client;
     private final PlayerListener listener;
@@ -81,6 +84,7 @@ final class PendingOperations
             requests.onSent(request);
             request = requests.nextToSend(nowNs);
         }
+        ticket.poll(nowNs);
         if (query.isDue(nowNs) && player.publisher().query(query, filter))
         {
             query.onSent();
@@ -93,6 +97,7 @@ final class PendingOperations
     {
         requests.startAfter(0);
         query.startAfter(query.seq());
+        ticket.end(RefusalCode.USER_UNKNOWN);
     }
 
     /**
@@ -124,6 +129,7 @@ final class PendingOperations
     void onResync(final long requestSeq)
     {
         requests.dropUpTo(requestSeq);
+        ticket.onResync();
     }
 
     /**
@@ -175,6 +181,27 @@ final class PendingOperations
         if (query.onResult(queryId))
         {
             listener.onDescribed(player, queryId, user);
+        }
+    }
+
+    @Override
+    public long eventSeq()
+    {
+        return player.hasUser() ? player.eventSeq() : -1;
+    }
+
+    @Override
+    public long nowNs()
+    {
+        return client.nowNs();
+    }
+
+    @Override
+    public void send(final DirectBuffer message, final int length)
+    {
+        if (player.state() == PlayerState.ATTACHED)
+        {
+            player.publisher().encoded(message, length, 0);
         }
     }
 }

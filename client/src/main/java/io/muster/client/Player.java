@@ -1,8 +1,9 @@
 package io.muster.client;
 
-import io.muster.client.state.Seat;
 import io.muster.client.request.InstanceOptions;
 import io.muster.client.request.RequestWriter;
+import io.muster.client.state.Seat;
+import io.muster.client.ticket.PlayerTickets;
 import io.muster.client.wire.FrameListener;
 import io.muster.codecs.DescribeUserEncoder;
 import io.muster.codecs.FindEncoder;
@@ -172,6 +173,12 @@ public final class Player
         return sendNow(hasUser() ? pending.query(DescribeUserEncoder.TEMPLATE_ID, null, 0, null) : 0);
     }
 
+    /** Returns the matchmaking of this player. */
+    public PlayerTickets tickets()
+    {
+        return pending.ticket;
+    }
+
     /**
      * Sends an input to the instance. The game receives each input once and in order. The bytes are copied.
      *
@@ -272,23 +279,18 @@ public final class Player
 
     void onWelcome(final WelcomeDecoder message)
     {
-        onWelcome(message.userId(), message.requestSeq(), message.resumedRaw() != 0);
-        play.onWelcome(message);
-    }
-
-    private void onWelcome(final long userId, final long requestSeq, final boolean resumed)
-    {
-        final boolean isReplaced = this.userId != 0 && this.userId != userId;
-        if (isReplaced)
+        if (userId != 0 && userId != message.userId())
         {
             resetUser();
             listener.onUserReplaced(this, session.resumeRefusalCode(), session.resumeRefusalSentence());
         }
-        pending.onWelcome(requestSeq, this.userId == userId);
-        this.userId = userId;
+        pending.onWelcome(message.requestSeq(), userId == message.userId());
+        pending.ticket.onWelcome(message.eventSeq());
+        userId = message.userId();
         seat.resume(client.nowNs());
-        listener.onWelcome(this, resumed);
+        listener.onWelcome(this, message.resumedRaw() != 0);
         send(client.nowNs());
+        play.onWelcome(message);
     }
 
     void onSeatGranted(final SeatGrantedDecoder message)
@@ -297,6 +299,7 @@ public final class Player
         {
             seat.take(message.instanceId(), message.seat(), message.seatsMax(), client.nowNs());
             pending.onReply(message.requestSeq());
+            pending.ticket.onSeatGranted(message.eventSeq());
             listener.onSeatGranted(this, message.requestSeq());
         }
     }
@@ -350,7 +353,7 @@ public final class Player
     }
 
     /** True once the player has been logged in; earlier requests would belong to no user. */
-    private boolean hasUser()
+    boolean hasUser()
     {
         return userId != 0 && session.state() != PlayerState.CLOSED;
     }
@@ -373,12 +376,9 @@ public final class Player
     /** True if the event is new; duplicates are dropped. */
     boolean isNewEvent(final long seq)
     {
-        final boolean isNews = seq > eventSeq;
-        if (isNews)
-        {
-            eventSeq = seq;
-        }
-        return isNews;
+        final boolean isNew = seq > eventSeq;
+        eventSeq = Math.max(eventSeq, seq);
+        return isNew;
     }
 
     private void resetUser()

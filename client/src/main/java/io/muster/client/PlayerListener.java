@@ -45,7 +45,7 @@ public interface PlayerListener
      * The player has a seat in a running instance: {@link Player#instanceId}, {@link Player#seat}, {@link
      * Player#seatsMax}.
      *
-     * @param requestSeq the create or join to which this is the reply.
+     * @param requestSeq the create or join to which this is the reply; 0 for the seat of a match.
      */
     default void onSeatGranted(final Player player, final long requestSeq)
     {

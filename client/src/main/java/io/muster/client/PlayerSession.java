@@ -341,6 +341,7 @@ final class PlayerSession implements ConnectionListener
     {
         key = null;
         close();
+        player.pending().ticket.end(code);
         listener.onClosed(player, code, sentence);
     }
 

@@ -4,6 +4,7 @@ import io.muster.client.wire.FrameListener;
 import io.muster.codecs.AttachedDecoder;
 import io.muster.codecs.ClosingDecoder;
 import io.muster.codecs.FoundDecoder;
+import io.muster.codecs.MatchFoundDecoder;
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.MoveToNodeDecoder;
 import io.muster.codecs.OutputDecoder;
@@ -15,6 +16,8 @@ import io.muster.codecs.SeatGrantedDecoder;
 import io.muster.codecs.SessionHeartbeatDecoder;
 import io.muster.codecs.SessionNodesDecoder;
 import io.muster.codecs.StateDecoder;
+import io.muster.codecs.TicketEndedDecoder;
+import io.muster.codecs.TicketStatusDecoder;
 import io.muster.codecs.UserDescribedDecoder;
 import io.muster.codecs.WelcomeDecoder;
 import io.muster.codecs.frame.Flow;
@@ -101,10 +104,38 @@ final class SessionAdapter
             case ResyncDecoder.TEMPLATE_ID -> on(resync.wrapAndApplyHeader(frame, 0, header));
             case MoveToNodeDecoder.TEMPLATE_ID -> on(moveToNode.wrapAndApplyHeader(frame, 0, header));
             case AttachedDecoder.TEMPLATE_ID -> on(attached.wrapAndApplyHeader(frame, 0, header));
+            default -> dispatchTicket(templateId, frame);
+        }
+    }
+
+    private void dispatchTicket(final int templateId, final DirectBuffer frame)
+    {
+        switch (templateId)
+        {
+            case TicketStatusDecoder.TEMPLATE_ID ->
+                player.pending().ticket.on(new TicketStatusDecoder().wrapAndApplyHeader(frame, 0, header));
+            case MatchFoundDecoder.TEMPLATE_ID -> on(new MatchFoundDecoder().wrapAndApplyHeader(frame, 0, header));
+            case TicketEndedDecoder.TEMPLATE_ID -> on(new TicketEndedDecoder().wrapAndApplyHeader(frame, 0, header));
             default ->
             {
                 // Not used by this SDK.
             }
+        }
+    }
+
+    private void on(final MatchFoundDecoder message)
+    {
+        if (player.isNewEvent(message.eventSeq()))
+        {
+            player.pending().ticket.on(message);
+        }
+    }
+
+    private void on(final TicketEndedDecoder message)
+    {
+        if (player.isNewEvent(message.eventSeq()))
+        {
+            player.pending().ticket.on(message);
         }
     }
 

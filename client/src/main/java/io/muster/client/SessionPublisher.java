@@ -1,9 +1,9 @@
 package io.muster.client;
 
+import io.muster.client.request.Request;
 import io.muster.client.state.InputWindow;
 import io.muster.client.state.PendingQuery;
 import io.muster.client.state.Seat;
-import io.muster.client.request.Request;
 import io.muster.client.wire.Connection;
 import io.muster.client.wire.FrameListener;
 import io.muster.codecs.CheckInEncoder;
@@ -17,6 +17,8 @@ import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.codecs.OutputAckEncoder;
 import io.muster.codecs.PlayerHeartbeatEncoder;
 import io.muster.codecs.ResumeEncoder;
+import io.muster.codecs.frame.FrameSchema;
+import org.agrona.DirectBuffer;
 
 /**
  * Sends the messages of a player to its session node. Each method returns false when the send buffer has no room; the
@@ -122,13 +124,18 @@ final class SessionPublisher
 
     boolean request(final Request request)
     {
-        final int at = connection.claim(request.length());
+        return encoded(request.buffer(), request.length(), request.seq());
+    }
+
+    boolean encoded(final DirectBuffer message, final int length, final long seq)
+    {
+        final int at = connection.claim(length);
         if (at < 0)
         {
             return false;
         }
-        connection.buffer().putBytes(at, request.buffer(), 0, request.length());
-        return sent(request.templateId(), request.seq());
+        connection.buffer().putBytes(at, message, 0, length);
+        return sent(FrameSchema.templateId(message, 0), seq);
     }
 
     boolean eventAck(final long eventSeq)

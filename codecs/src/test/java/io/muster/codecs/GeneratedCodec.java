@@ -4,6 +4,7 @@ import org.agrona.BitUtil;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 import uk.co.real_logic.sbe.PrimitiveType;
+import uk.co.real_logic.sbe.PrimitiveValue;
 import uk.co.real_logic.sbe.xml.CompositeType;
 import uk.co.real_logic.sbe.xml.EncodedDataType;
 import uk.co.real_logic.sbe.xml.EnumType;
@@ -59,7 +60,9 @@ final class GeneratedCodec
     {
         if (field.groupFields() != null)
         {
-            final int count = random.nextInt(ENTRIES_MAX + 1);
+            final PrimitiveValue limit = ((EncodedDataType)field.dimensionType().getType("numInGroup")).maxValue();
+            final long countMax = limit == null ? ENTRIES_MAX : Math.min(ENTRIES_MAX, limit.longValue());
+            final int count = random.nextInt((int)countMax + 1);
             values.add(field.name() + '=' + count);
             final Object group = call(encoder, field.name() + "Count", count);
             for (int i = 0; i < count; i++)
@@ -152,6 +155,10 @@ final class GeneratedCodec
                 .findFirst().orElseThrow();
         }
         final EncodedDataType type = (EncodedDataType)field.type();
+        if (type.primitiveType() == PrimitiveType.DOUBLE)
+        {
+            return random.nextGaussian();
+        }
         return switch (random.nextInt(8))
         {
             case 0 -> number(type.primitiveType(), type.primitiveType().minValue().longValue());

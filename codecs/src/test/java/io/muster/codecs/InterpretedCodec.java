@@ -2,6 +2,7 @@ package io.muster.codecs;
 
 import org.agrona.BitUtil;
 import org.agrona.DirectBuffer;
+import uk.co.real_logic.sbe.PrimitiveType;
 import uk.co.real_logic.sbe.ir.Encoding;
 import uk.co.real_logic.sbe.ir.Ir;
 import uk.co.real_logic.sbe.ir.Token;
@@ -39,6 +40,8 @@ final class InterpretedCodec extends AbstractTokenListener
     {
         values.add(field.name() + '=' + (type.arrayLength() > 1 ?
             buffer.getStringWithoutLengthAscii(index, type.arrayLength()).trim() :
+            type.encoding().primitiveType() == PrimitiveType.DOUBLE ?
+            String.valueOf(buffer.getDouble(index, type.encoding().byteOrder())) :
             String.valueOf(number(buffer, index, type.encoding()))));
     }
 

@@ -85,6 +85,9 @@ public final class BotsCommand implements MusterCommand
         description = "session nodes to connect to (default: those of `muster up`)")
     private List<String> nodes;
 
+    @Option(names = "--match", description = "get seats by tickets, in the queues that are named like the games")
+    private boolean isMatched;
+
     @Mixin
     private JsonFileOption json;
 
@@ -97,6 +100,7 @@ public final class BotsCommand implements MusterCommand
         settings.players = players;
         settings.games = gamesOf(cluster);
         settings.inputs = inputs;
+        settings.queues = !isMatched ? List.of() : games.isEmpty() ? PlayerSimulation.KNOWN_GAMES : games;
         // Only for these games the players know when one is finished.
         settings.gamesMin = settings.games.stream().anyMatch(PlayerSimulation.KNOWN_GAMES::contains) ? 1 : 0;
         settings.sessionNodes = sessionNodes(cluster);

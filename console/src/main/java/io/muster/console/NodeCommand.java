@@ -34,7 +34,7 @@ public final class NodeCommand implements MusterCommand
     /** The kinds of nodes, as written on the command line. */
     enum KindArgument
     {
-        master, session, game
+        master, session, game, match
     }
 
     @Parameters(index = "0", paramLabel = "KIND", description = "${COMPLETION-CANDIDATES}")

@@ -26,8 +26,9 @@ import java.util.concurrent.TimeUnit;
     name = "up",
     header = "Start a cluster in the background.",
     description = {
-        "Three masters, two session nodes and two game nodes run on this machine until `muster down`. The command" +
-            " fails if a port is in use, memory is short, or a cluster already runs. A node that stops is restarted."
+        "Three masters, and two session, game and match nodes each run on this machine until `muster down`. " +
+            " The command fails if a port is in use, memory is short, or a cluster already runs. " +
+            "A node that stops is restarted."
     },
     footer = {
         "  ./muster up                         data in ./data, logs in ./logs, ports from 20000",
@@ -71,7 +72,7 @@ public final class UpCommand implements MusterCommand
     {
         final long startNs = System.nanoTime();
         final PrintWriter out = spec.commandLine().getOut();
-        out.println("Starting three masters, two session nodes and two game nodes ...");
+        out.println("Starting three masters, and two session, game and match nodes each ...");
         out.flush();
         final LocalCluster cluster = BackgroundCluster.start(dataOption.data, logs, firstPort, games.setting());
         final Map<String, List<String>> admin = LocalAdminApi.command(dataOption.data);

@@ -87,7 +87,7 @@ final class Architecture
             only("uk.co.real_logic.."),
             only("com.googlecode.cqengine..", "benchmarks"),
             only("redis.clients..", "benchmarks"),
-            only("io.aeron..", "node", "master", "session", "game", "benchmarks", "replay", "failover"),
+            only("io.aeron..", "node", "master", "session", "game", "match", "benchmarks", "replay", "failover"),
             only("io.aeron.archive..", "master", "benchmarks", "replay", "failover"))
             .flatMap((rule) -> violations(rule).stream()).toList();
     }

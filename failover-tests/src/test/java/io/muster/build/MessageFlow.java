@@ -38,7 +38,8 @@ final class MessageFlow
         "master", Set.of("master"),
         "replica", Set.of("master"),
         "capture", Set.of("node"),
-        "node", Set.of("node", "session", "game"),
+        "match", Set.of("match"),
+        "node", Set.of("node", "session", "game", "match"),
         "client", Set.of("node", "session", "console"));
 
     private static final Set<String> EXEMPT = Set.of(

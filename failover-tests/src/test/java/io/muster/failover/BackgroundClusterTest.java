@@ -48,6 +48,7 @@ class BackgroundClusterTest
     private static final Map<ProcessKind, List<String>> MODULES = Map.of(
         ProcessKind.MASTER, List.of("codecs", "master", "node"),
         ProcessKind.SESSION, List.of("codecs", "node", "session"),
+        ProcessKind.MATCH, List.of("codecs", "match", "node"),
         ProcessKind.GAME, List.of("codecs", "game", "game-api", "node"));
     private static final Pattern MODULE =
         Pattern.compile("/([a-z-]+)/target/classes(?=:|$)|/muster-([a-z-]+)-[^/:]*\\.jar(?=:|$)");
@@ -95,7 +96,7 @@ class BackgroundClusterTest
         shouldReportThatAPromotedMasterDoesNotLead();
 
         final MusterProcess down = MusterProcess.run(folder, ENDS_S, "down");
-        assertEquals("7 nodes stopped.\n", down.out(), down::text);
+        assertEquals("9 nodes stopped.\n", down.out(), down::text);
         assertEquals(3, MusterProcess.run(folder, ENDS_S, "down").exitStatus());
     }
 
@@ -137,7 +138,7 @@ class BackgroundClusterTest
 
         final JsonNode json = new ObjectMapper().readTree(MusterProcess.run(folder, ENDS_S, "status", "--json").out());
         assertTrue(json.path("leader").asText().startsWith("master-"), json::toPrettyString);
-        assertEquals(7, json.path("nodes").size());
+        assertEquals(9, json.path("nodes").size());
         for (final JsonNode node : json.path("nodes"))
         {
             assertTrue(node.path("alive").asBoolean() && node.has("status"), json::toPrettyString);

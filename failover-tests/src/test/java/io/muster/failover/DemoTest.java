@@ -70,7 +70,7 @@ class DemoTest
     {
         final MusterProcess demo = startDemo();
         final List<ProcessHandle> nodes = demo.process().descendants().toList();
-        assertEquals(7, nodes.size(), demo::text);
+        assertEquals(9, nodes.size(), demo::text);
 
         demo.process().destroyForcibly();
 

@@ -44,6 +44,7 @@ public final class Rehearsal
     private final List<Input> inputs = new ArrayList<>();
     private final List<Output> outputs = new ArrayList<>();
     private final DirectBuffer[][] states;
+    private List<Integer> result = List.of();
 
     /** Starts a game without parameters, with the default number of seats. */
     public Rehearsal(final GameType type, final long seed)
@@ -241,6 +242,12 @@ public final class Rehearsal
         return Arrays.copyOf(buffer.byteArray(), length);
     }
 
+    /** Returns the ranks by seat that the game has reported; none before {@link Stage#result}. */
+    public List<Integer> result()
+    {
+        return result;
+    }
+
     /**
      * Returns a copy of the game that is restored from a snapshot, as on another machine. Both continue independently.
      * Recorded outputs and queued inputs are not copied.
@@ -327,6 +334,12 @@ public final class Rehearsal
         public void onSeatReleased(final int seat)
         {
             // The seat becomes free when the game's method has returned.
+        }
+
+        @Override
+        public void onResult(final int[] ranks)
+        {
+            result = Arrays.stream(ranks).boxed().toList();
         }
 
         @Override

@@ -124,6 +124,16 @@ public interface Stage
     void releaseSeat(int seat);
 
     /**
+     * Reports the result of a match, from which ratings are computed. The first call counts, and ends the backfill. It
+     * has no effect in an instance that a player has created.
+     *
+     * @param ranks by seat: 1 is best, equal ranks are a draw, and 0 leaves a seat unrated. A team has the best rank of
+     *     its players. A player that has left is rated by the rank of its seat.
+     * @throws IllegalArgumentException if there are more ranks than seats, or one is not 0 to 200.
+     */
+    void result(int... ranks);
+
+    /**
      * Ends the game as soon as the calling method returns. {@link Game#terminate()} is the last method called. Players
      * still receive what was sent to them.
      */

@@ -68,7 +68,7 @@ final class PeerNodes
         {
             case SESSION -> sessionNodes.put(
                 nodeId, new SessionPart(event.tcpPort(), event.webSocketPort(), playerHost, webSocketUrl));
-            case GAME -> backend.onGameNodeUp(nodeId, playEndpoint);
+            case GAME, MATCH -> backend.onPeerUp(nodeId, playEndpoint);
             default ->
             {
                 // A node kind of a later version, which is irrelevant here.
@@ -111,6 +111,6 @@ final class PeerNodes
         known.remove(nodeId);
         unconfirmed.remove(nodeId);
         sessionNodes.remove(nodeId);
-        backend.onGameNodeDown(nodeId);
+        backend.onPeerDown(nodeId);
     }
 }

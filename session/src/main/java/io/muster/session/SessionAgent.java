@@ -2,10 +2,9 @@ package io.muster.session;
 
 import io.muster.codecs.RefusalCode;
 import io.muster.session.backend.Backend;
-import io.muster.session.backend.BackendListener;
 import io.muster.session.backend.CommandPublisher;
-import io.muster.session.backend.PendingPlayerQueries;
 import io.muster.session.backend.GameNodePublisher;
+import io.muster.session.backend.PendingPlayerQueries;
 import io.muster.session.backend.QueryPublisher;
 import io.muster.session.drain.NodeDrain;
 import io.muster.session.drain.PlayerMover;
@@ -16,7 +15,9 @@ import io.muster.session.player.PlayerPublisher;
 import io.muster.session.player.Players;
 import io.muster.session.player.SessionNodeList;
 import io.muster.session.ring.FrameRings;
-import io.muster.session.ring.InboundListener;
+import io.muster.session.ticket.TicketAdapter;
+import io.muster.session.ticket.TicketHandler;
+import io.muster.session.ticket.TicketPublisher;
 import org.agrona.concurrent.Agent;
 
 import java.util.concurrent.TimeUnit;
@@ -50,8 +51,8 @@ public final class SessionAgent implements Agent
     private final ConnectionCloser closer;
     private final LoginHandler logins;
     private final EventAckCollector acks;
-    private final InboundListener playerFrames;
-    private final BackendListener backendMessages;
+    private final TicketHandler tickets;
+    private final TicketAdapter messages;
     private final NodeDrain drain;
     private long nextSweepNs;
 
@@ -88,12 +89,14 @@ public final class SessionAgent implements Agent
         acks = new EventAckCollector(clock, publisher, commands);
         final PlayerQueryHandler queries = new PlayerQueryHandler(clock, players, publisher,
             new QueryPublisher(backend, pending, nodeId), pending, settings.playerQueriesMax);
-        playerFrames = new PlayerMessageDispatcher(players, peerNodes, logins, requests, acks, queries, seats);
+        tickets = new TicketHandler(clock, players, keys, new TicketPublisher(backend, publisher, nodeId));
         drain = new NodeDrain(clock, players, new PlayerMover(publisher, sessionNodes,
             (player) -> closer.close(player, RefusalCode.NODE_STOPPING)), commands, settings.drainSettleNs);
-        backendMessages = new BackendMessageDispatcher(peerNodes, logins,
-            new AttachedUsers(clock, players, publisher, keys, commands, closer, counters),
-            requests, queries, seats, drain, counters.messagesUnknown);
+        messages = new TicketAdapter(tickets, players,
+            new PlayerMessageDispatcher(players, peerNodes, logins, requests, acks, queries, seats),
+            new BackendMessageDispatcher(peerNodes, logins,
+                new AttachedUsers(clock, players, publisher, keys, commands, closer, counters),
+                requests, queries, seats, drain, counters.messagesUnknown));
         nextSweepNs = clock.nanoTime();
     }
 
@@ -106,7 +109,7 @@ public final class SessionAgent implements Agent
     public int doWork()
     {
         clock.update();
-        return commands.retry() + seats.retry() + backend.poll(clock.nanoTime(), backendMessages) +
+        return commands.retry() + seats.retry() + backend.poll(clock.nanoTime(), messages) +
             pollPlayers() + sweep() + wake();
     }
 
@@ -139,7 +142,7 @@ public final class SessionAgent implements Agent
 
     private int pollPlayers()
     {
-        return rings.inbound().poll(playerFrames, FRAMES_MAX);
+        return rings.inbound().poll(messages, FRAMES_MAX);
     }
 
     /** Handles deadlines and retries. */
@@ -155,6 +158,8 @@ public final class SessionAgent implements Agent
         commands.leaves().sweep(nowNs);
         players.sweep(SWEEP_STEPS, sweepPlayer);
         drain.sweep(nowNs);
+        tickets.sweep();
+        counters.tickets.setOrdered(tickets.count());
         counters.draining.setOrdered(drain.isDraining() ? 1 : 0);
         counters.users.setOrdered(players.users());
         counters.registered.setOrdered(backend.isRegistered() ? 1 : 0);

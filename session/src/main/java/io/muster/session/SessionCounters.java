@@ -11,6 +11,7 @@ public final class SessionCounters
     final RefusalCounters refusals;
     final AtomicCounter registered;
     final AtomicCounter users;
+    final AtomicCounter tickets;
     final AtomicCounter checkIns;
     final AtomicCounter sdkVersionMax;
     final AtomicCounter inputs;
@@ -29,6 +30,7 @@ public final class SessionCounters
     {
         this.refusals = refusals;
         registered = counters.counter("registered", "1 while this node is registered with the master");
+        tickets = counters.counter("tickets", "open tickets of the players");
         users = counters.counter("users", "users that are connected to this node");
         checkIns = counters.counter("check_ins_total", "requests for the list of session nodes");
         sdkVersionMax = counters.counter("sdk_version_max", "latest client version that has checked in");

@@ -262,12 +262,12 @@ class AgentAllocationTest implements OutboundListener
         }
 
         @Override
-        public void onGameNodeUp(final int nodeId, final String playEndpoint)
+        public void onPeerUp(final int nodeId, final String playEndpoint)
         {
         }
 
         @Override
-        public void onGameNodeDown(final int nodeId)
+        public void onPeerDown(final int nodeId)
         {
         }
 

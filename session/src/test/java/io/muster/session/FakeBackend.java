@@ -116,13 +116,13 @@ public final class FakeBackend implements Backend
     }
 
     @Override
-    public void onGameNodeUp(final int nodeId, final String playEndpoint)
+    public void onPeerUp(final int nodeId, final String playEndpoint)
     {
         gameNodes.put(nodeId, playEndpoint);
     }
 
     @Override
-    public void onGameNodeDown(final int nodeId)
+    public void onPeerDown(final int nodeId)
     {
         gameNodes.remove(nodeId);
     }

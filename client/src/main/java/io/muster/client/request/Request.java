@@ -13,7 +13,6 @@ public final class Request
     long seq;
     boolean isSent;
     long resendNs;
-    private int templateId;
     private int length;
 
     Request()
@@ -32,20 +31,14 @@ public final class Request
         return buffer;
     }
 
-    public int templateId()
-    {
-        return templateId;
-    }
-
     public int length()
     {
         return length;
     }
 
     /** The message was written to {@link #buffer}. */
-    public void onWritten(final int newTemplateId, final int newLength)
+    public void onWritten(final int newLength)
     {
-        templateId = newTemplateId;
         length = newLength;
     }
 }

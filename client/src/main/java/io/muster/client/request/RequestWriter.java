@@ -27,7 +27,7 @@ public final class RequestWriter
     {
         create.wrapAndApplyHeader(request.buffer(), 0, header).requestSeq(request.seq()).putGameType(gameType, 0);
         options.encode(create);
-        request.onWritten(CreateEncoder.TEMPLATE_ID, HEADER + create.encodedLength());
+        request.onWritten(HEADER + create.encodedLength());
     }
 
     public void join(final Request request, final long instanceId, final byte[] joinData)
@@ -36,12 +36,12 @@ public final class RequestWriter
             .requestSeq(request.seq())
             .instanceId(instanceId)
             .putJoinData(joinData, 0, joinData.length);
-        request.onWritten(JoinEncoder.TEMPLATE_ID, HEADER + join.encodedLength());
+        request.onWritten(HEADER + join.encodedLength());
     }
 
     public void leave(final Request request, final long instanceId)
     {
         leave.wrapAndApplyHeader(request.buffer(), 0, header).requestSeq(request.seq()).instanceId(instanceId);
-        request.onWritten(LeaveEncoder.TEMPLATE_ID, HEADER + leave.encodedLength());
+        request.onWritten(HEADER + leave.encodedLength());
     }
 }

@@ -8,6 +8,7 @@ import io.muster.codecs.InputEncoder;
 import io.muster.codecs.JoinEncoder;
 import io.muster.codecs.LeaveEncoder;
 import io.muster.codecs.LoginEncoder;
+import io.muster.codecs.MatchFoundDecoder;
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.OutputDecoder;
 import io.muster.codecs.RefusalCode;
@@ -15,10 +16,12 @@ import io.muster.codecs.RefusedDecoder;
 import io.muster.codecs.ResumeEncoder;
 import io.muster.codecs.SeatClosedDecoder;
 import io.muster.codecs.SeatGrantedDecoder;
+import io.muster.codecs.TicketEndedDecoder;
 import io.muster.codecs.UserDescribedDecoder;
 import io.muster.codecs.WelcomeDecoder;
 import org.agrona.DirectBuffer;
 
+import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -45,7 +48,7 @@ final class Ledger implements FrameListener
     private final UserDescribedDecoder userDescribed = new UserDescribedDecoder();
     private final OutputDecoder output = new OutputDecoder();
     private final List<String> sentences = new ArrayList<>();
-    private final LedgerCounts counts = new LedgerCounts();
+    final LedgerCounts counts = new LedgerCounts();
 
     private long userId;
     private long receivedNs;
@@ -111,6 +114,8 @@ final class Ledger implements FrameListener
             case SeatGrantedDecoder.TEMPLATE_ID -> on(seatGranted.wrapAndApplyHeader(frame, 0, header));
             case SeatClosedDecoder.TEMPLATE_ID -> on(seatClosed.wrapAndApplyHeader(frame, 0, header));
             case UserDescribedDecoder.TEMPLATE_ID -> on(userDescribed.wrapAndApplyHeader(frame, 0, header));
+            case MatchFoundDecoder.TEMPLATE_ID, TicketEndedDecoder.TEMPLATE_ID -> // Both begin with eventSeq.
+                onEvent(frame.getLong(MessageHeaderDecoder.ENCODED_LENGTH, ByteOrder.LITTLE_ENDIAN), 0);
             case OutputDecoder.TEMPLATE_ID -> on(output.wrapAndApplyHeader(frame, 0, header), nowNs);
             default ->
             {
@@ -148,11 +153,6 @@ final class Ledger implements FrameListener
         {
             addProblem(event + " with " + code + ", " + sentence);
         }
-    }
-
-    LedgerCounts tally()
-    {
-        return counts;
     }
 
     /** Returns the last acknowledged input of the present seat. */

@@ -1,5 +1,6 @@
 package io.muster.client.simulation;
 
+import io.muster.client.simulation.match.TicketCounts;
 import io.muster.client.simulation.phase.PhaseRoundTrips;
 import org.HdrHistogram.Histogram;
 
@@ -29,6 +30,7 @@ final class PlayerMetrics
     private static final long ROUND_TRIP_MAX_NS = TimeUnit.MINUTES.toNanos(2);
     private static final int DIGITS = 3;
 
+    final TicketCounts tickets = new TicketCounts();
     private final Histogram roundTrips = new Histogram(ROUND_TRIP_MAX_NS, DIGITS);
     private final Histogram recentRoundTrips = new Histogram(ROUND_TRIP_MAX_NS, DIGITS);
     private final PhaseRoundTrips phases = new PhaseRoundTrips();

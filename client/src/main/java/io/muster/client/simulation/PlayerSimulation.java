@@ -201,6 +201,11 @@ public final class PlayerSimulation implements AutoCloseable
         return results;
     }
 
+    boolean hasQueue(final String game)
+    {
+        return settings.queues.contains(game);
+    }
+
     /** Starts as many players as the login rate allows. */
     private int startPlayers()
     {

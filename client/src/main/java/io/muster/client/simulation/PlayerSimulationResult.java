@@ -1,5 +1,7 @@
 package io.muster.client.simulation;
 
+import io.muster.client.simulation.match.TicketCounts;
+
 /**
  * The result of a run from the view of its players. The names are the keys of the JSON report.
  *
@@ -17,6 +19,7 @@ package io.muster.client.simulation;
  * @param playGapMs                longest time without an output in a running arena for an attached player.
  * @param inputP50Us               round trip of an input until its acknowledgement, median.
  * @param inputP99Us               the same, 99th percentile.
+ * @param tickets the outcomes of matchmaking.
  * @param verdict                  {@code ok}, or sentences about all errors.
  */
 public record PlayerSimulationResult(
@@ -33,6 +36,7 @@ public record PlayerSimulationResult(
     long playGapMs,
     long inputP50Us,
     long inputP99Us,
+    TicketCounts tickets,
     String verdict)
 {
     /** The verdict of a run without errors. */

@@ -16,6 +16,8 @@ public final class PlayerSimulationSettings
 
     /** Games to play, assigned to the players in turn. Players know {@code connect-four} and {@code arena}. */
     public List<String> games = List.of("connect-four", "arena");
+    /** Games whose players get their seats from the queue of the same name. The others find or create instances. */
+    public List<String> queues = List.of();
 
     /** Texts that players send as inputs in an unknown game; if empty, numbers from 0 to 99. */
     public List<String> inputs = List.of();

@@ -7,12 +7,11 @@ import io.muster.client.Player;
 import io.muster.client.PlayerListener;
 import io.muster.client.PlayerState;
 import io.muster.client.UserDescription;
-import io.muster.client.request.InstanceOptions;
 import io.muster.client.simulation.games.GameStrategy;
+import io.muster.client.simulation.match.SimulatedTicket;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.SeatReason;
 
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
@@ -24,12 +23,6 @@ import java.util.concurrent.TimeUnit;
  */
 final class SimulatedPlayer implements PlayerListener
 {
-    /** The sample games ignore these; they test that requests of any length arrive. */
-    private static final byte[] JOIN_DATA = "simulated".getBytes(StandardCharsets.US_ASCII);
-    private static final InstanceOptions OPTIONS =
-        InstanceOptions.DEFAULT.word("made-by", "simulation").parameters(new byte[200]).joinData(JOIN_DATA);
-
-    private static final int FIND_MAX = 20;
     private static final int LEAVES_EARLY_ONE_IN = 4;
     private static final long REST_NS = TimeUnit.MILLISECONDS.toNanos(100);
     private static final long REST_LONG_NS = TimeUnit.SECONDS.toNanos(1);
@@ -40,7 +33,7 @@ final class SimulatedPlayer implements PlayerListener
 
     private enum PlayerStep
     {
-        IDLE, LOGGING_IN, PAUSING, FINDING, JOINING, PLAYING, LEAVING, CHECKING_STATE, LOGGING_OUT, DONE
+        IDLE, LOGGING_IN, PAUSING, FINDING, QUEUED, JOINING, PLAYING, LEAVING, CHECKING_STATE, LOGGING_OUT, DONE
     }
 
     private final String name;
@@ -51,6 +44,7 @@ final class SimulatedPlayer implements PlayerListener
     private final WaitTimers timers;
     private final Player player;
     private final UserStateCheck stateCheck;
+    private final SimulatedTicket ticket;
     private PlayerStep step = PlayerStep.IDLE;
     private long stepNs;
     private long restNs;
@@ -78,6 +72,7 @@ final class SimulatedPlayer implements PlayerListener
         player = client.player(this);
         player.frameListener(ledger);
         stateCheck = new UserStateCheck(player, timers);
+        ticket = new SimulatedTicket(player, simulation.measures().tickets, ledger::addProblem);
     }
 
     void start()
@@ -100,6 +95,7 @@ final class SimulatedPlayer implements PlayerListener
         switch (step)
         {
             case PAUSING -> findInstance(nowNs);
+            case QUEUED -> step = ticket.poll(nowNs, isStopping) ? step : PlayerStep.PAUSING;
             case PLAYING -> play(nowNs);
             case CHECKING_STATE -> logOutWhenChecked(nowNs);
             default ->
@@ -183,6 +179,10 @@ final class SimulatedPlayer implements PlayerListener
     public void onSeatGranted(final Player player, final long requestSeq)
     {
         onEvent(requestSeq);
+        if (requestSeq == 0)
+        {
+            ticket.onSeatGranted();
+        }
         strategy.begin(player, simulation.nowNs());
         isResultReported = false;
         isPatient = random.nextInt(LEAVES_EARLY_ONE_IN) != 0;
@@ -254,7 +254,12 @@ final class SimulatedPlayer implements PlayerListener
     public void onFound(final Player player, final long queryId, final List<FoundInstance> instances)
     {
         timers.onQueryResult(simulation.nowNs());
-        if (step == PlayerStep.FINDING && (isStopping || !join(instances)))
+        if (step == PlayerStep.FINDING && !isStopping && InstanceChoice.request(player, strategy, instances, random))
+        {
+            timers.onRequestSent(simulation.nowNs());
+            become(PlayerStep.JOINING);
+        }
+        else if (step == PlayerStep.FINDING)
         {
             pause(REST_NS + (long)(random.nextDouble() * REST_NS));
         }
@@ -307,23 +312,6 @@ final class SimulatedPlayer implements PlayerListener
         stateCheck.request();
     }
 
-    private boolean join(final List<FoundInstance> instances)
-    {
-        final boolean isCreator = instances.isEmpty() && random.nextInt(strategy.createsOneIn()) == 0;
-        if (instances.isEmpty() && !isCreator)
-        {
-            return false;
-        }
-        final long requestSeq = isCreator ? player.create(strategy.gameType(), OPTIONS) :
-            player.join(instances.get(random.nextInt(instances.size())).instanceId(), JOIN_DATA);
-        if (requestSeq != 0)
-        {
-            timers.onRequestSent(simulation.nowNs());
-            become(PlayerStep.JOINING);
-        }
-        return requestSeq != 0;
-    }
-
     private void findInstance(final long nowNs)
     {
         if (isStopping)
@@ -331,7 +319,11 @@ final class SimulatedPlayer implements PlayerListener
             stateCheck.request();
             become(PlayerStep.CHECKING_STATE);
         }
-        else if (nowNs - stepNs >= restNs && player.find(strategy.gameType(), FIND_MAX) != 0)
+        else if (nowNs - stepNs >= restNs && simulation.hasQueue(strategy.gameType()))
+        {
+            become(ticket.submit(strategy.gameType(), random, nowNs) ? PlayerStep.QUEUED : step);
+        }
+        else if (nowNs - stepNs >= restNs && player.find(strategy.gameType(), InstanceChoice.FIND_MAX) != 0)
         {
             timers.onQuerySent(nowNs);
             become(PlayerStep.FINDING);

@@ -20,7 +20,7 @@ final class Verdict
         this.settings = settings;
         this.ledgers = ledgers;
         this.results = results;
-        ledgers.forEach((ledger) -> counts.add(ledger.tally()));
+        ledgers.forEach((ledger) -> counts.add(ledger.counts));
     }
 
     PlayerSimulationResult result(final PlayerMetrics metrics)
@@ -42,6 +42,7 @@ final class Verdict
             metrics.playGapMs(),
             metrics.inputUs(50),
             metrics.inputUs(99),
+            metrics.tickets,
             errors.isEmpty() ? PlayerSimulationResult.OK : String.join("; ", errors));
     }
 

@@ -27,7 +27,7 @@ class LedgerTest
     private static final long INSTANCE = 9;
 
     private final Ledger ledger = new Ledger("ada", new PlayerMetrics(), GRACE_NS, true);
-    private final LedgerCounts counts = ledger.tally();
+    private final LedgerCounts counts = ledger.counts;
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
     private final UnsafeBuffer frame = new UnsafeBuffer(new byte[512]);
     private long nowNs = 1;

@@ -120,6 +120,10 @@ final class VisitsSource
         {
             return "visitor.onSecret(\"" + field.name() + "\", " + field.primitiveType().size() + ");";
         }
+        if (field.primitiveType() == PrimitiveType.DOUBLE)
+        {
+            return "visitor.onDecimal(\"" + field.name() + "\", buffer.getDouble(" + index + ", LITTLE_ENDIAN));";
+        }
         final String value = number(field.primitiveType(), index);
         if (!field.values().isEmpty())
         {

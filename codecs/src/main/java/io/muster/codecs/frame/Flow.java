@@ -16,6 +16,7 @@ public record Flow(int senders, int receivers)
     private static final int SESSION = 2;
     private static final int GAME = 4;
     private static final int CONSOLE = 32;
+    private static final int MATCH = 128;
 
     /**
      * Parses a flow.
@@ -59,7 +60,8 @@ public record Flow(int senders, int receivers)
             case "replica" -> 16;
             case "console" -> CONSOLE;
             case "capture" -> 64;
-            case "node" -> SESSION | GAME;
+            case "match" -> MATCH;
+            case "node" -> SESSION | GAME | MATCH;
             case "client" -> SESSION | CONSOLE;
             default -> throw new IllegalArgumentException("unknown process '" + name + "'");
         };

@@ -20,6 +20,9 @@ public interface MessageVisitor
     /** An unsigned number with 64 bits, such as a bit set. */
     void onUnsigned(String field, long value);
 
+    /** A floating-point number, which may be NaN or infinite. */
+    void onDecimal(String field, double value);
+
     /** The number of a {@link io.muster.codecs.Keyword}, which may be invalid. */
     void onKeyword(String field, long value);
 

@@ -62,11 +62,11 @@ final class Demo
     /** Runs the demo. Returns true if the verdict is ok. */
     boolean run(final JsonFileOption json)
     {
-        final ClusterPlan plan = ClusterPlan.temporary().games(games);
+        final ClusterPlan plan = ClusterPlan.temporary().matching().games(games);
         try (LocalCluster local = new LocalCluster(plan, true))
         {
             BackgroundCluster.requireMemory(plan);
-            print("Starting three masters, two session nodes and two game nodes, each in its own process ...");
+            print("Starting three masters, and two session, game and match nodes each, as nine processes ...");
             cluster = local;
             final long clusterStartNs = System.nanoTime();
             cluster.start();
@@ -159,6 +159,7 @@ final class Demo
         final PlayerSimulationSettings settings = new PlayerSimulationSettings();
         settings.sessionNodes = cluster.playerEndpoints().stream().map(SessionNode::of).toList();
         settings.players = players;
+        settings.queues = PlayerSimulation.KNOWN_GAMES;
         // Three in ten players play Connect Four.
         settings.games = new ArrayList<>(List.of("connect-four", "arena", "arena", "connect-four", "arena",
             "arena", "connect-four", "arena", "arena", "arena"));

@@ -17,7 +17,7 @@ public final class TargetFinder
 {
     private static final int SUGGESTIONS_FROM = 1_000;
 
-    private static final Pattern NODE = Pattern.compile("(?:(session|game)-)?(\\d{1,6})");
+    private static final Pattern NODE = Pattern.compile("(?:(session|game|match)-)?(\\d{1,6})");
 
     private final Records records;
 

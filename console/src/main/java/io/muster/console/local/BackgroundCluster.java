@@ -46,7 +46,8 @@ public final class BackgroundCluster
         final Path data, final Path logs, final int firstPort, final String games)
     {
         refuseSecond(data);
-        final ClusterPlan plan = new ClusterPlan(data, logs, PortBlock.at(firstPort)).capturing().games(games);
+        final ClusterPlan plan =
+            new ClusterPlan(data, logs, PortBlock.at(firstPort)).matching().capturing().games(games);
         IntStream.concat(plan.nodes().stream().flatMapToInt(NodeSpec::ports), IntStream.of(plan.hostPort()))
             .filter((port) -> !PortBlock.isFree(port)).findFirst()
             .ifPresent((port) ->
@@ -69,7 +70,7 @@ public final class BackgroundCluster
     public static void supervise(final Path data, final Map<String, List<String>> others)
     {
         final ClusterFile file = file(data);
-        final ClusterPlan plan = new ClusterPlan(data, Path.of(file.logs()), PortBlock.at(file.firstPort()));
+        final ClusterPlan plan = planOf(data, file);
         file.withSupervisor(ProcessEntry.of("supervisor", startHost(find(data), plan, others))).write(data);
     }
 
@@ -204,10 +205,18 @@ public final class BackgroundCluster
     {
         return ClusterFile.read(data).map((file) ->
         {
-            final ClusterPlan plan = new ClusterPlan(data, Path.of(file.logs()), PortBlock.at(file.firstPort()));
+            final ClusterPlan plan = planOf(data, file);
             return new LocalCluster(plan, false, plan.nodes().stream()
                 .map((spec) -> new LocalNode(spec, () -> process(data, spec.name())))
                 .toList());
         });
+    }
+
+    /** A cluster that an earlier build started has no match nodes. */
+    private static ClusterPlan planOf(final Path data, final ClusterFile file)
+    {
+        final ClusterPlan plan = new ClusterPlan(data, Path.of(file.logs()), PortBlock.at(file.firstPort()));
+        return file.nodes().stream().anyMatch((node) -> node.name().startsWith(ProcessKind.MATCH.word())) ?
+            plan.matching() : plan;
     }
 }

@@ -50,8 +50,9 @@ public final class ClusterPlan
     private static final int MASTERS = 3;
     private static final int SESSIONS = 2;
     private static final int GAMES = 2;
+    private static final int MATCHES = 2;
     private static final int PORTS_PER_NODE = 10;
-    private static final int HOST_PORT = 80;
+    private static final int HOST_PORT = 95;
     private static final Path MEMORY_DISK = Path.of("/dev/shm");
     private static final long MEMORY_DISK_MIN = 1L << 30;
 
@@ -143,7 +144,7 @@ public final class ClusterPlan
 
     /**
      * Returns the folder for the buffers of the media drivers: the given one, or the folder for temporary files if it
-     * is too small. A container has 64 MiB of shared memory by default, which is not enough for seven processes.
+     * is too small. A container has 64 MiB of shared memory by default, which is not enough for a whole cluster.
      */
     static Path bufferFolder(final Path memoryDisk)
     {
@@ -178,6 +179,16 @@ public final class ClusterPlan
     public ClusterPlan capturing()
     {
         isCapturing = true;
+        return this;
+    }
+
+    /** Adds two match nodes, with a queue for Connect Four and one for the arena. */
+    public ClusterPlan matching()
+    {
+        for (int i = 1; i <= MATCHES; i++)
+        {
+            add(ProcessKind.MATCH, i);
+        }
         return this;
     }
 
@@ -226,6 +237,11 @@ public final class ClusterPlan
     Path keyFile()
     {
         return data.resolve("conf").resolve("session.key");
+    }
+
+    Path queueFolder()
+    {
+        return data.resolve("conf").resolve("queues");
     }
 
     /** Returns the file with the secret that all processes of the cluster share. */

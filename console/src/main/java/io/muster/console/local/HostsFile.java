@@ -28,7 +28,7 @@ public record HostsFile(String statusTokenFile, String hostTokenFile, List<Liste
     private static final ObjectMapper MAPPER = JsonMapper.builder().enable(JsonReadFeature.ALLOW_JAVA_COMMENTS)
         .enable(DeserializationFeature.FAIL_ON_MISSING_CREATOR_PROPERTIES)
         .enable(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES).build();
-    private static final Pattern NAME = Pattern.compile("(master|session|game)-(0|[1-9]\\d{0,5})");
+    private static final Pattern NAME = Pattern.compile("(master|session|game|match)-(0|[1-9]\\d{0,5})");
     private static final Pattern HOST = Pattern.compile("[A-Za-z0-9][A-Za-z0-9.-]*|[0-9A-Fa-f]*:[0-9A-Fa-f:]+");
     private static final int PORT_MAX = 65_535;
 

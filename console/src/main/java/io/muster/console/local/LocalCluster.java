@@ -219,9 +219,9 @@ public final class LocalCluster implements AutoCloseable
      *
      * @param path of the command on the status page, with its parameters.
      */
-    public Optional<String> command(final LocalNode node, final String path)
+    public Optional<String> command(final LocalNode node, final String path, final byte... body)
     {
-        return node.isAlive() ? statusClient.command(node.spec(), path) : Optional.empty();
+        return node.isAlive() ? statusClient.command(node.spec(), path, body) : Optional.empty();
     }
 
     /** True if the process runs and reports that it is healthy: a master follows the log, others are registered. */
@@ -317,6 +317,7 @@ public final class LocalCluster implements AutoCloseable
     {
         final List<LocalNode> outer = new ArrayList<>(nodes(ProcessKind.SESSION));
         outer.addAll(nodes(ProcessKind.GAME));
+        outer.addAll(nodes(ProcessKind.MATCH));
         outer.forEach(LocalNode::requestStop);
         outer.forEach(LocalNode::awaitStopped);
         nodes(ProcessKind.MASTER).forEach(LocalNode::requestStop);

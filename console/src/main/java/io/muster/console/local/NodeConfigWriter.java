@@ -1,12 +1,14 @@
 package io.muster.console.local;
 
+import io.muster.client.simulation.PlayerSimulation;
 import io.muster.node.NodeSettings;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
-import io.muster.node.thread.ThreadMode;
 import io.muster.node.machine.Endpoint;
+import io.muster.node.thread.ThreadMode;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -50,6 +52,7 @@ final class NodeConfigWriter
             writeSecret(plan.clusterKeyFile());
             writeSecret(plan.statusTokenFile());
             writeSecret(plan.hostTokenFile());
+            writeSampleQueues();
             for (final NodeSpec spec : plan.nodes())
             {
                 Files.writeString(spec.config(), text(spec));
@@ -72,6 +75,22 @@ final class NodeConfigWriter
         }
     }
 
+    private void writeSampleQueues() throws IOException
+    {
+        if (Files.exists(plan.queueFolder()) || plan.nodes(ProcessKind.MATCH).isEmpty())
+        {
+            return;
+        }
+        Files.createDirectories(plan.queueFolder());
+        for (final String game : PlayerSimulation.KNOWN_GAMES)
+        {
+            try (InputStream sample = NodeConfigWriter.class.getResourceAsStream(game + ".json"))
+            {
+                Files.copy(sample, plan.queueFolder().resolve(game + ".json"));
+            }
+        }
+    }
+
     private String text(final NodeSpec spec)
     {
         final Map<String, String> lines = new LinkedHashMap<>();
@@ -90,6 +109,7 @@ final class NodeConfigWriter
             case MASTER -> masterLines(spec);
             case SESSION -> sessionLines(spec);
             case GAME -> nodeLines(spec);
+            case MATCH -> matchLines(spec);
         });
         lines.putAll(plan.settings(spec.kind()));
         return "# " + spec.name() + ". To describe the settings: ./muster node " + spec.kind().word() +
@@ -123,6 +143,14 @@ final class NodeConfigWriter
         lines.put("session.drainSettle", "500ms");
         lines.put("session.connectionsMax", PLAYERS_MAX);
         lines.put("session.addressConnectionsMax", PLAYERS_MAX);
+        return lines;
+    }
+
+    private Map<String, String> matchLines(final NodeSpec spec)
+    {
+        final Map<String, String> lines = nodeLines(spec);
+        lines.put("match.queueDir", quoted(plan.queueFolder().toString()));
+        lines.put("match.ratingFile", quoted(plan.data().resolve("ratings").resolve(spec.name() + ".txt").toString()));
         return lines;
     }
 

@@ -23,6 +23,7 @@ public record NodeSpec(
     private static final int WEB_SOCKET = 4;
     private static final int SESSION_IDS = 10;
     private static final int GAME_IDS = 20;
+    private static final int MATCH_IDS = 30;
 
     /** Returns a node whose files are on another machine. Of a session or game node only the status port is known. */
     static NodeSpec elsewhere(
@@ -50,6 +51,7 @@ public record NodeSpec(
             case MASTER -> number;
             case SESSION -> SESSION_IDS + number;
             case GAME -> GAME_IDS + number;
+            case MATCH -> MATCH_IDS + number;
         };
     }
 

@@ -3,15 +3,16 @@ package io.muster.console.local;
 import java.util.List;
 import java.util.Locale;
 
-/** The kinds of processes of a cluster, with memory limits for a machine that runs seven of them. */
+/** The kinds of processes of a cluster, with memory limits for a machine that runs all of them. */
 public enum ProcessKind
 {
     /** A replica of the master. */
-    MASTER(384, 512),
+    MASTER(384, 640),
     /** Connects players. */
     SESSION(256, 256),
     /** Runs instances. */
-    GAME(256, 256);
+    GAME(256, 256),
+    MATCH(256, 128);
 
     private final int heapMb;
     private final int directMb;

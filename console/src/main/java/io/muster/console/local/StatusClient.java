@@ -85,10 +85,10 @@ final class StatusClient
      * @param path with parameters.
      * @throws CodedException OPTION_INVALID if the master refuses a parameter, such as a text that is too long.
      */
-    Optional<String> command(final NodeSpec spec, final String path)
+    Optional<String> command(final NodeSpec spec, final String path, final byte[] body)
     {
         final Optional<HttpResponse<byte[]>> reply = reply(
-            request(spec, path).timeout(COMMAND_TIMEOUT).POST(HttpRequest.BodyPublishers.noBody()).build());
+            request(spec, path).timeout(COMMAND_TIMEOUT).POST(HttpRequest.BodyPublishers.ofByteArray(body)).build());
         final String text = reply.map((it) -> new String(it.body(), StandardCharsets.UTF_8).trim()).orElse("");
         if (reply.filter((it) -> it.statusCode() == BAD_REQUEST).isPresent())
         {

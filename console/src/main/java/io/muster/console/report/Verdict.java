@@ -3,6 +3,7 @@ package io.muster.console.report;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.client.simulation.PlayerSimulationResult;
+import io.muster.client.simulation.match.TicketCounts;
 import io.muster.console.local.LocalNode;
 
 import java.util.ArrayList;
@@ -56,6 +57,10 @@ public final class Verdict
             .put("playGapMs", result.playGapMs())
             .put("inputP50Us", result.inputP50Us())
             .put("inputP99Us", result.inputP99Us())
+            .put("ticketsSubmitted", result.tickets().submitted)
+            .put("ticketsMatched", result.tickets().matched)
+            .put("ticketsLost", result.tickets().lost)
+            .put("ticketsTwice", result.tickets().twice)
             .put("verdict", text());
     }
 
@@ -71,7 +76,7 @@ public final class Verdict
         return String.format(Locale.ROOT,
             "%n%d players finished %,d games; in %d of them the players reported different results.%n" +
             "Acknowledged requests: %,d, lost: %d. Events delivered twice: %d.%n" +
-            "Inputs: %,d, lost: %d, applied twice: %d.%n" +
+            "Inputs: %,d, lost: %d, applied twice: %d.%n" + tickets() +
             "Time from an input to its output: %.1f ms (median), %.1f ms (p99).%n" +
             "Longest wait for a reply of the master" + condition + ": %,d ms.%n" + promotion +
             "Longest gap in a running arena: %,d ms.%n" +
@@ -82,5 +87,15 @@ public final class Verdict
             result.inputP50Us() / US_PER_MS, result.inputP99Us() / US_PER_MS,
             result.controlGapMs(), result.playGapMs(),
             text());
+    }
+
+    private String tickets()
+    {
+        final TicketCounts tickets = result.tickets();
+        return tickets.submitted == 0 ? "" : String.format(Locale.ROOT,
+            "Tickets: %,d, matched: %,d, cancelled: %,d, timed out: %d, lost: %d, matched twice: %d.%n" +
+            "Time from a ticket to its seat: %,d ms (median), %,d ms (p99).%n", tickets.submitted, tickets.matched,
+            tickets.cancelled, tickets.timedOut, tickets.lost, tickets.twice, tickets.waitsMs.getValueAtPercentile(50),
+            tickets.waitsMs.getValueAtPercentile(99));
     }
 }

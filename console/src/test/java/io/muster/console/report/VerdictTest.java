@@ -1,6 +1,7 @@
 package io.muster.console.report;
 
 import io.muster.client.simulation.PlayerSimulationResult;
+import io.muster.client.simulation.match.TicketCounts;
 import io.muster.console.command.JsonFileOption;
 import org.junit.jupiter.api.Test;
 
@@ -14,7 +15,8 @@ class VerdictTest
 {
     private static PlayerSimulationResult resultOf(final String verdict)
     {
-        return new PlayerSimulationResult(200, 143, 0, 1_234, 0, 0, 56_789, 0, 0, 912, 96, 1_100, 9_000, verdict);
+        return new PlayerSimulationResult(200, 143, 0, 1_234, 0, 0, 56_789, 0, 0, 912, 96, 1_100, 9_000,
+            new TicketCounts(), verdict);
     }
 
     @Test
@@ -54,6 +56,10 @@ class VerdictTest
               "playGapMs" : 96,
               "inputP50Us" : 1100,
               "inputP99Us" : 9000,
+              "ticketsSubmitted" : 0,
+              "ticketsMatched" : 0,
+              "ticketsLost" : 0,
+              "ticketsTwice" : 0,
               "verdict" : "ok"
             }""", JsonFileOption.pretty(new Verdict(resultOf("ok"), List.of()).json()));
     }

@@ -12,8 +12,8 @@ import java.util.Locale;
 /** Prints the results of a drill as a table, and as JSON. */
 final class DrillReport
 {
-    private static final String HEAD = "%-22s %8s %15s %14s %13s %12s %6s %10s  %s%n";
-    private static final String LINE = "%-22s %8d %,12d ms %,11d ms %,10d ms %,12d %6d %10d  %s%n";
+    private static final String HEAD = "%-25s %8s %15s %14s %13s %12s %6s %10s  %s%n";
+    private static final String LINE = "%-25s %8d %,12d ms %,11d ms %,10d ms %,12d %6d %10d  %s%n";
 
     private final ObjectMapper mapper = new ObjectMapper();
     private final List<DrillResult> rows;

@@ -31,6 +31,7 @@ import io.muster.failover.fault.process.KillDuringSnapshot;
 import io.muster.failover.fault.process.KillMasters;
 import io.muster.failover.fault.process.KillNode;
 import io.muster.failover.fault.process.KillPromotedMaster;
+import io.muster.failover.fault.process.MatchFault;
 import io.muster.failover.fault.process.PauseLeader;
 import io.muster.failover.fault.process.PauseNode;
 import io.muster.failover.fault.process.RestoreMasters;
@@ -62,6 +63,12 @@ final class FaultCatalog
         new KillPromotedMaster(),
         new DrainNode(ProcessKind.SESSION),
         new DrainNode(ProcessKind.GAME),
+        MatchFault.kill(),
+        MatchFault.pause(),
+        MatchFault.split(),
+        MatchFault.replace(),
+        MatchFault.killLeader(),
+        MatchFault.killSession(),
         RollNodes.uninterrupted(),
         RollNodes.withLostConsole(),
         NetworkPartition.leader(),

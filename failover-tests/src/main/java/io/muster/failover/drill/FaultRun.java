@@ -1,19 +1,20 @@
 package io.muster.failover.drill;
 
 import io.muster.client.SessionNode;
+import io.muster.client.simulation.PlayerSimulation;
 import io.muster.client.simulation.PlayerSimulationResult;
 import io.muster.client.simulation.PlayerSimulationSettings;
 import io.muster.client.simulation.phase.FaultPhase;
 import io.muster.console.PlayerSimulationThread;
+import io.muster.console.local.BackgroundCluster;
 import io.muster.console.local.ClusterPlan;
 import io.muster.console.local.ProcessKind;
-import io.muster.console.local.BackgroundCluster;
 import io.muster.failover.fault.Fault;
 import io.muster.failover.fault.IneffectiveFaultException;
-import io.muster.failover.fault.environment.ReplicaAgreementCheck;
 import io.muster.failover.fault.environment.ErrorLogCheck;
-import io.muster.failover.fault.environment.FaultyCluster;
 import io.muster.failover.fault.environment.FaultEnvironment;
+import io.muster.failover.fault.environment.FaultyCluster;
+import io.muster.failover.fault.environment.ReplicaAgreementCheck;
 import io.muster.failover.fault.environment.SystemToolException;
 import io.muster.node.Await;
 import io.muster.node.error.CodedException;
@@ -85,7 +86,7 @@ final class FaultRun
         try (FaultyCluster cluster = new FaultyCluster(
             plan, environment, this::notifyPlayers, (phase) -> players.startPhase(phase)))
         {
-            progress.begin(fault.name(), "starting seven processes");
+            progress.begin(fault.name(), "starting " + plan.nodes().size() + " processes");
             cluster.start();
             return run(cluster);
         }
@@ -214,6 +215,8 @@ final class FaultRun
         playerSettings.sessionNodes =
             fault.playerEndpoints(cluster.processes().playerEndpoints()).stream().map(SessionNode::of).toList();
         playerSettings.players = settings.players();
+        playerSettings.queues = cluster.processes().nodes(ProcessKind.MATCH).isEmpty() ? List.of() :
+            PlayerSimulation.KNOWN_GAMES;
         playerSettings.requestLoadPlayers = settings.players() / PLAYERS_PER_REQUEST_LOAD;
         if (fault.isCompared())
         {
@@ -248,8 +251,8 @@ final class FaultRun
             gaps.length == 0 ? 0 : gaps[gaps.length - 1],
             result.playGapMs(),
             result.commandsAcknowledged(),
-            result.commandsAcknowledgedLost() + result.inputsLost(),
-            result.eventsDuplicated() + result.inputsDuplicated(),
+            result.commandsAcknowledgedLost() + result.inputsLost() + result.tickets().lost,
+            result.eventsDuplicated() + result.inputsDuplicated() + result.tickets().twice,
             slowdown,
             violations.isEmpty() ? PlayerSimulationResult.OK : String.join("; ", violations));
     }

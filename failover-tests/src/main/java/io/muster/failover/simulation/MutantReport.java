@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.console.command.JsonFileOption;
 import io.muster.console.local.JvmCommandLine;
+import io.muster.failover.simulation.match.MatchSimulation;
 import io.muster.failover.simulation.mutant.Mutant;
 import io.muster.failover.simulation.mutant.MutantRunner;
 import io.muster.node.error.CodedException;
@@ -36,9 +37,9 @@ final class MutantReport
     }
 
     /** @return 0 if every defect was found, else 1. */
-    int run(final JsonFileOption json)
+    int run(final JsonFileOption json, final String prefix)
     {
-        final List<Mutant> mutants = Mutant.all();
+        final List<Mutant> mutants = Mutant.all().stream().filter((it) -> it.name().startsWith(prefix)).toList();
         final ArrayNode rows = new ObjectMapper().createArrayNode();
         out.printf(Locale.ROOT, "%-66s %-26s %8s %6s %6s%n", "defect", "found by", "seconds", "seed", "steps");
         int found = 0;
@@ -67,12 +68,13 @@ final class MutantReport
         // Most defects are found before the optimizing compiler would save time.
         final List<String> jvm = new ArrayList<>(JvmCommandLine.command(
             MutantSearch.class, List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1")));
+        final Class<?> search = mutant.name().startsWith("match: ") ? MatchSimulation.class : MutantSearch.class;
         final String classPath =
             System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"));
         try
         {
             return new MutantRunner(root, jvm.subList(0, jvm.indexOf("-cp")), classPath)
-                .run(mutant, MutantSearch.class.getName(), SECONDS_MAX);
+                .run(mutant, search.getName(), SECONDS_MAX);
         }
         catch (final IllegalStateException ex)
         {

@@ -6,6 +6,7 @@ import io.muster.console.local.ProcessKind;
 import io.muster.failover.MusterProcess;
 import io.muster.game.host.GameNode;
 import io.muster.master.MasterNode;
+import io.muster.match.MatchNode;
 import io.muster.node.Await;
 import io.muster.node.Node;
 import io.muster.node.error.CodedException;
@@ -51,6 +52,7 @@ class StartAtBoundsTest
     private static final Map<ProcessKind, Map<String, String>> FIXED = Map.of(
         ProcessKind.MASTER, Map.of("master.witness", "false"),
         ProcessKind.SESSION, Map.of("capture.dir", "capture", "session.keyFile", "keys"),
+        ProcessKind.MATCH, Map.of("capture.dir", "capture"),
         ProcessKind.GAME, Map.of("capture.dir", "capture"));
 
     @TempDir
@@ -146,6 +148,7 @@ class StartAtBoundsTest
             case MASTER -> MasterNode::new;
             case SESSION -> SessionNode::new;
             case GAME -> GameNode::new;
+            case MATCH -> MatchNode::new;
         };
         declaration.apply(settings);
         return settings;

@@ -92,7 +92,7 @@ final class NodeOperationsCheck
         final Map<String, Long> before = processes();
 
         final String error = operator.expectError(6, "M0325 ", "roll --all --build broken --yes");
-        assertTrue(error.contains("(0 of 7 done): ") && error.contains("M0106"), error);
+        assertTrue(error.contains("(0 of 9 done): ") && error.contains("M0106"), error);
         operator.expectError(4, ErrorCode.ROLL_UNFINISHED.code(), "roll --all --build broken --yes");
         assertEquals(6, before.entrySet().stream().filter(processes().entrySet()::contains).count(), "one has changed");
 
@@ -115,7 +115,7 @@ final class NodeOperationsCheck
 
         final String resumed = operator.run("roll --data none --hosts data/conf/hosts.json --resume " + id + QUICKLY);
 
-        assertTrue(resumed.contains("7 of 7 nodes restarted (roll op-" + id + ")"), resumed);
+        assertTrue(resumed.contains("9 of 9 nodes restarted (roll op-" + id + ")"), resumed);
         final Map<String, Long> after = processes();
         before.forEach((name, pid) -> assertNotEquals(pid, after.get(name), name));
         new OperationClient(cluster()).find("kind=drain", 4)

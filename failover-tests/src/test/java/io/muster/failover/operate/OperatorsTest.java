@@ -65,20 +65,29 @@ class OperatorsTest
 
     @Test
     @Order(3)
+    void shouldOperateMatchmaking() throws IOException
+    {
+        final MatchCommandsCheck matches = new MatchCommandsCheck(operator);
+        matches.shouldChangeQueues();
+        matches.shouldMoveRangesUnderLoadAndExplainAMatch();
+    }
+
+    @Test
+    @Order(4)
     void shouldStopARollAtABuildThatDoesNotStart() throws IOException
     {
         nodes.shouldStopARollAtABuildThatDoesNotStart();
     }
 
     @Test
-    @Order(4)
+    @Order(5)
     void shouldContinueARollUnderLoadAfterTheConsoleWasKilled()
     {
         operator.whilePlayersPlay(nodes::shouldContinueARollAfterTheConsoleWasKilled);
     }
 
     @Test
-    @Order(5)
+    @Order(6)
     void shouldRunMixedBuildsUnderLoadUntilTheUpgradeIsFinal()
     {
         operator.whilePlayersPlay(nodes::shouldGoBackAndFinalizeAnUpgrade);

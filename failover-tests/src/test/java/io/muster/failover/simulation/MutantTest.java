@@ -41,6 +41,7 @@ class MutantTest
         "events are sent before a second replica confirms the state",
         "a batch that was applied is applied again",
         "a freed seat is not found",
+        "match: a ticket that has ended is placed",
         "a node processes an event twice",
         "a seat is not freed when its player leaves" })
     void shouldFind(final String name)

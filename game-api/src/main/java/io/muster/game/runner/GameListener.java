@@ -31,4 +31,9 @@ public interface GameListener
 
     /** A method of the game has thrown. The game is not called any more. */
     void onFailed(Throwable thrown);
+
+    /** The game has reported its result; called at most once. */
+    default void onResult(final int[] ranks)
+    {
+    }
 }

@@ -1,11 +1,14 @@
 package io.muster.game.runner;
 
-import io.muster.game.InstanceDescription;
-import io.muster.game.GameRandom;
 import io.muster.game.GameParameters;
+import io.muster.game.GameRandom;
+import io.muster.game.GameType;
+import io.muster.game.InstanceDescription;
 import io.muster.game.Player;
 import io.muster.game.Stage;
 import org.agrona.DirectBuffer;
+
+import java.util.Arrays;
 
 /**
  * The stage of a game, the same for every host. It stores the state that the host keeps for the game, and validates all
@@ -29,6 +32,7 @@ final class GameStage implements Stage
     private final Removal[] removals;
     private boolean hasRemovals;
     private boolean isEnding;
+    private boolean hasResult;
     private long tick;
 
     GameStage(final GameSetup setup, final GameListener listener)
@@ -212,6 +216,21 @@ final class GameStage implements Stage
         checkSeat(seat);
         scheduleRemoval(seat, Removal.BY_GAME);
         listener.onSeatReleased(seat);
+    }
+
+    @Override
+    public void result(final int... ranks)
+    {
+        if (ranks.length > players.length ||
+            Arrays.stream(ranks).anyMatch((rank) -> rank < 0 || rank > GameType.SEATS_MAX))
+        {
+            throw new IllegalArgumentException("a result has at most one rank from 0 to 200 for each seat");
+        }
+        if (!hasResult)
+        {
+            hasResult = true;
+            listener.onResult(ranks);
+        }
     }
 
     @Override

@@ -258,7 +258,7 @@ public final class Instance implements GameListener
     @Override
     public void onEventSent(final int seat, final DirectBuffer payload, final int offset, final int length)
     {
-        for (int i = first(seat); i <= last(seat); i++)
+        for (int i = Seats.first(seat); i <= seats.last(seat); i++)
         {
             if (runner.canReceive(i))
             {
@@ -274,7 +274,7 @@ public final class Instance implements GameListener
         final int seat, final int key, final DirectBuffer payload, final int offset, final int length)
     {
         stateView.wrap(payload, offset, length);
-        for (int i = first(seat); i <= last(seat); i++)
+        for (int i = Seats.first(seat); i <= seats.last(seat); i++)
         {
             if (runner.canReceive(i))
             {
@@ -298,6 +298,12 @@ public final class Instance implements GameListener
     }
 
     @Override
+    public void onResult(final int[] ranks)
+    {
+        host.master().reportResult(id, ranks);
+    }
+
+    @Override
     public void onFailed(final Throwable thrown)
     {
         game.recordFailure(thrown);
@@ -314,16 +320,6 @@ public final class Instance implements GameListener
         }
         host.master().seatReleased(id, seat.userId);
         vacate(seat);
-    }
-
-    private static int first(final int seat)
-    {
-        return seat == ALL_SEATS ? 0 : seat;
-    }
-
-    private int last(final int seat)
-    {
-        return seat == ALL_SEATS ? seats.count() - 1 : seat;
     }
 
     private void evictIfOverrun(final Seat seat)

@@ -7,11 +7,12 @@ import io.muster.codecs.InstanceStartedEncoder;
 import io.muster.codecs.Keyword;
 import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.codecs.RefusalCode;
+import io.muster.codecs.ReportResultEncoder;
 import io.muster.codecs.SeatAcceptedEncoder;
 import io.muster.codecs.SeatDeclinedEncoder;
 import io.muster.codecs.SeatReleasedEncoder;
-import io.muster.game.InstanceDescription;
 import io.muster.game.AttributeSchema;
+import io.muster.game.InstanceDescription;
 import io.muster.game.journal.MessageConverter;
 import org.agrona.ExpandableRingBuffer;
 import org.agrona.MutableDirectBuffer;
@@ -43,6 +44,7 @@ public final class MasterPublisher
     private final SeatDeclinedEncoder seatDeclined = new SeatDeclinedEncoder();
     private final SeatReleasedEncoder seatReleased = new SeatReleasedEncoder();
     private final InstanceEndedEncoder instanceEnded = new InstanceEndedEncoder();
+    private final ReportResultEncoder reportResult = new ReportResultEncoder();
     private final DescribeInstanceEncoder describeInstance = new DescribeInstanceEncoder();
     private final UnsafeBuffer message = new UnsafeBuffer(new byte[MESSAGE_OFFSET + MESSAGE_BYTES_MAX]);
     private final ExpandableRingBuffer waiting = new ExpandableRingBuffer(0, WAITING_BYTES_MAX, false);
@@ -118,6 +120,17 @@ public final class MasterPublisher
     {
         instanceEnded.wrapAndApplyHeader(message, MESSAGE_OFFSET, header).instanceId(instanceId);
         send(instanceEnded.encodedLength());
+    }
+
+    void reportResult(final long instanceId, final int[] ranks)
+    {
+        final ReportResultEncoder.SeatsEncoder seats = reportResult.wrapAndApplyHeader(message, MESSAGE_OFFSET, header)
+            .instanceId(instanceId).seatsCount(ranks.length);
+        for (final int rank : ranks)
+        {
+            seats.next().rank((short)rank);
+        }
+        send(reportResult.encodedLength());
     }
 
     /**

@@ -2,6 +2,7 @@ package io.muster.game.instance;
 
 import io.muster.game.output.BufferPool;
 import io.muster.game.output.OutputLimits;
+import io.muster.game.runner.GameListener;
 import org.agrona.DirectBuffer;
 
 /**
@@ -94,5 +95,16 @@ final class Seats
             }
         }
         return true;
+    }
+
+    /** Returns the first receiver of an output to one seat or to all. */
+    static int first(final int seat)
+    {
+        return seat == GameListener.ALL_SEATS ? 0 : seat;
+    }
+
+    int last(final int seat)
+    {
+        return seat == GameListener.ALL_SEATS ? count() - 1 : seat;
     }
 }

@@ -202,6 +202,7 @@ public final class ConnectFour implements Game
     {
         outcome = end;
         showBoth();
+        stage.result(end == WON_BY_SEAT_1 || !isTaken[0] ? 2 : 1, end == WON_BY_SEAT_0 || !isTaken[1] ? 2 : 1);
         stage.end();
     }
 

@@ -238,6 +238,15 @@ public enum ErrorCode
         "change the setting that the message names, and restart the admin API"),
     CHANGES_TOO_MANY(376, ErrorCode.REFUSED, "too many changes were requested with one token of the admin API",
         "wait for the given time, or raise admin.changesPerMinute"),
+    JSON_MALFORMED(401, ErrorCode.REQUEST, "a file of rules or tickets is not JSON, or is too large or too deep", ""),
+    RULES_INVALID(402, ErrorCode.REQUEST, "a property of rules or tickets is missing, unknown or invalid",
+        "docs/match-rules.md lists the properties"),
+    RULES_UNSATISFIABLE(403, ErrorCode.REQUEST, "no match can ever satisfy a rule set", ""),
+    MATCH_TARGET_UNKNOWN(404, ErrorCode.REQUEST, "there is no such queue, ticket, match or match node", ""),
+    MATCH_CHANGE_REFUSED(405, ErrorCode.REFUSED, "the master refused a change of a queue or of its ranges", ""),
+    MATCH_NODES_SILENT(406, ErrorCode.NO_RESULT, "no match node replies", "./muster status shows the nodes"),
+    RATINGS_UNUSABLE(407, ErrorCode.SYSTEM, "the file of ratings is damaged or cannot be written",
+        "check the disk, or copy the file from another match node"),
     COMMAND_BUG(299, ErrorCode.DEFECT, "an unexpected error occurred in the muster command; this is a bug of Muster",
         "please report it with the stack trace");
 

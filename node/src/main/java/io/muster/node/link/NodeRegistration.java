@@ -106,6 +106,16 @@ public record NodeRegistration(int capacity, String eventEndpoint, String playEn
         }
     }
 
+    /** The part of a match node, which has no fields. */
+    public record MatchPart() implements RolePart
+    {
+        @Override
+        public NodeKind kind()
+        {
+            return NodeKind.MATCH;
+        }
+    }
+
     /**
      * A game that the node runs.
      *

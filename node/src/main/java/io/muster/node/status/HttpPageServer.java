@@ -127,7 +127,13 @@ public final class HttpPageServer implements AutoCloseable
     /** Adds a page for POST requests without a body that change something. They always need a token. */
     public HttpPageServer command(final String path, final PageHandler handler)
     {
-        pages.put(path, new Page("POST", 0, Access.TOKEN, handler));
+        return command(path, 0, handler);
+    }
+
+    /** Adds a command with a body of up to so many bytes. */
+    public HttpPageServer command(final String path, final int bodyMax, final PageHandler handler)
+    {
+        pages.put(path, new Page("POST", bodyMax, Access.TOKEN, handler));
         return this;
     }
 

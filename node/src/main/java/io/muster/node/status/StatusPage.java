@@ -6,11 +6,13 @@ import io.muster.node.settings.SettingDescription;
 import io.muster.node.status.HttpPageServer.PageHandler;
 import io.muster.node.status.HttpPageServer.PageReply;
 
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Semaphore;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
@@ -39,7 +41,7 @@ public final class StatusPage implements AutoCloseable
     private final Map<String, Supplier<String>> texts = new LinkedHashMap<>();
     private Supplier<String> problem = () -> null;
     private Supplier<String> furtherMetrics = () -> "";
-    private final Map<String, PageHandler> commands = new LinkedHashMap<>();
+    private final List<Consumer<HttpPageServer>> commands = new ArrayList<>();
     private Supplier<List<SettingDescription>> descriptions = List::of;
     private UnaryOperator<byte[]> queries;
     private final Semaphore queryPermits = new Semaphore(QUERIES_MAX);
@@ -110,7 +112,13 @@ public final class StatusPage implements AutoCloseable
     /** Adds a page for a command, which is a POST request with a token. Call this before {@link #start}. */
     public StatusPage command(final String path, final PageHandler handler)
     {
-        commands.put(path, handler);
+        return command(path, 0, handler);
+    }
+
+    /** Adds a command with a body of up to so many bytes. */
+    public StatusPage command(final String path, final int bodyMax, final PageHandler handler)
+    {
+        commands.add((server) -> server.command(path, bodyMax, handler));
         return this;
     }
 
@@ -156,7 +164,7 @@ public final class StatusPage implements AutoCloseable
         {
             pages.post("/query", QUERY_BYTES_MAX, (request) -> result(request.body()));
         }
-        commands.forEach((path, handler) -> pages.command(path, handler));
+        commands.forEach((command) -> command.accept(pages));
         if (!replicaCounters.isEmpty())
         {
             pages.getPublic("/replica", (request) -> PageReply.of(200, JSON_TYPE, replica()));

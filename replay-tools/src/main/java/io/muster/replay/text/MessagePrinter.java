@@ -189,6 +189,20 @@ public final class MessagePrinter implements MessageVisitor
     }
 
     @Override
+    public void onDecimal(final String field, final double value)
+    {
+        begin(field);
+        if (Double.isFinite(value))
+        {
+            text.append(value);
+        }
+        else
+        {
+            printQuoted(Double.toString(value));
+        }
+    }
+
+    @Override
     public void onKeyword(final String field, final long value)
     {
         if (value == Keyword.NONE || Keyword.isKeyword(value))

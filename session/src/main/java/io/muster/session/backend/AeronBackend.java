@@ -85,13 +85,13 @@ public final class AeronBackend implements Backend
     }
 
     @Override
-    public void onGameNodeUp(final int nodeId, final String playEndpoint)
+    public void onPeerUp(final int nodeId, final String playEndpoint)
     {
         peers.onNodeUp(nodeId, playEndpoint);
     }
 
     @Override
-    public void onGameNodeDown(final int nodeId)
+    public void onPeerDown(final int nodeId)
     {
         peers.onNodeDown(nodeId);
     }

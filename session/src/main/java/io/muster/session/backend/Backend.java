@@ -32,11 +32,11 @@ public interface Backend extends AutoCloseable
     /** Sends a packet to a game node. Returns false if the packet was dropped. */
     boolean sendPacket(int nodeId, DirectBuffer buffer, int offset, int length);
 
-    /** A game node is up, or its endpoint has changed. */
-    void onGameNodeUp(int nodeId, String playEndpoint);
+    /** A game node or a match node is up, or its endpoint has changed. */
+    void onPeerUp(int nodeId, String playEndpoint);
 
-    /** A game node is down. */
-    void onGameNodeDown(int nodeId);
+    /** A game node or a match node is down. */
+    void onPeerDown(int nodeId);
 
     /** Deregisters the node, and closes. */
     @Override

@@ -1,5 +1,7 @@
 package io.muster.session.frame;
 
+import io.muster.codecs.AnswerMatchDecoder;
+import io.muster.codecs.CancelTicketDecoder;
 import io.muster.codecs.CheckInDecoder;
 import io.muster.codecs.DescribeUserDecoder;
 import io.muster.codecs.FindDecoder;
@@ -7,6 +9,7 @@ import io.muster.codecs.LoginDecoder;
 import io.muster.codecs.LogoutDecoder;
 import io.muster.codecs.PlayerHeartbeatDecoder;
 import io.muster.codecs.ResumeDecoder;
+import io.muster.codecs.SubmitTicketDecoder;
 import io.muster.codecs.frame.Flow;
 
 import static io.muster.codecs.frame.MusterFrames.FRAMES;
@@ -24,6 +27,8 @@ public enum FrameKind
     REQUEST,
     /** Queries, which any replica answers outside the log. */
     QUERY,
+    /** Messages about tickets, which have the rate of requests. */
+    TICKET,
     /** Inputs and acknowledgements. */
     PLAY;
 
@@ -38,6 +43,8 @@ public enum FrameKind
             case LoginDecoder.TEMPLATE_ID, ResumeDecoder.TEMPLATE_ID, LogoutDecoder.TEMPLATE_ID -> LOGIN;
             case PlayerHeartbeatDecoder.TEMPLATE_ID -> HEARTBEAT;
             case FindDecoder.TEMPLATE_ID, DescribeUserDecoder.TEMPLATE_ID -> QUERY;
+            case SubmitTicketDecoder.TEMPLATE_ID, CancelTicketDecoder.TEMPLATE_ID,
+                AnswerMatchDecoder.TEMPLATE_ID -> TICKET;
             default -> TO_MASTER.admits(FRAMES.flowOf(templateId)) ? REQUEST : PLAY;
         };
     }

@@ -170,6 +170,13 @@ public final class UserKeys
         return new UnsafeBuffer(sign(clientId, connectionId, 0, nowMs)).getLong(MAC_OFFSET, ByteOrder.LITTLE_ENDIAN);
     }
 
+    /** Returns a signature of the creation time of a ticket. The negative user id keeps it apart from all keys. */
+    public long ticketProof(final long userId, final long eventSeq, final long content, final long createdMs)
+    {
+        sign(-userId, eventSeq, content, createdMs);
+        return fields.getLong(MAC_OFFSET, ByteOrder.LITTLE_ENDIAN);
+    }
+
     private void seal(final Mac mac, final byte[] destination, final int offset)
     {
         try

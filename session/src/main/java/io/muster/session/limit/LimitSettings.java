@@ -54,6 +54,7 @@ public final class LimitSettings
         rates.put(FrameKind.HEARTBEAT, rate(settings, "session.heartbeatRate", 20));
         rates.put(FrameKind.REQUEST, rate(settings, "session.requestRate", 20));
         rates.put(FrameKind.QUERY, rate(settings, "session.queryRate", 20));
+        rates.put(FrameKind.TICKET, rates.get(FrameKind.REQUEST));
         rates.put(FrameKind.PLAY, rate(settings, "session.playRate", 200));
         return rates;
     }

@@ -11,6 +11,7 @@ public final class Player
 {
     public final EventAckState ack = new EventAckState();
     public final Seat seat = new Seat();
+    public final TicketFacts ticket = new TicketFacts();
     /** The name of a login until the master has replied; null if the user is proven. */
     public CheckedName name;
     public long clientId;
@@ -104,6 +105,7 @@ public final class Player
         state = PlayerState.CONNECTED;
         ack.reset(0);
         seat.clear();
+        ticket.clear();
         return this;
     }
 }

@@ -20,6 +20,7 @@ import io.muster.codecs.UserMessageDecoder;
 import io.muster.codecs.WelcomeEncoder;
 import io.muster.session.frame.RefusalPublisher;
 import io.muster.session.ring.OutboundRings;
+import org.agrona.DirectBuffer;
 import org.agrona.concurrent.status.AtomicCounter;
 
 import static io.muster.codecs.MessageHeaderEncoder.ENCODED_LENGTH;
@@ -101,6 +102,17 @@ public final class PlayerPublisher
         {
             outbound.buffer().putBytes(
                 index, event.buffer(), event.limit() + UserMessageDecoder.messageHeaderLength(), length);
+            outbound.commit();
+        }
+    }
+
+    /** Sends a message that is already encoded. */
+    public void send(final Player player, final DirectBuffer message, final int length)
+    {
+        final int index = claim(player, length);
+        if (index > 0)
+        {
+            outbound.buffer().putBytes(index, message, 0, length);
             outbound.commit();
         }
     }

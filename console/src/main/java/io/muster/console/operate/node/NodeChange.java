@@ -111,6 +111,7 @@ public final class NodeChange
         {
             case MASTER -> "Until it is back, the loss of another master stops logins and joins.";
             case SESSION -> "Its " + users + " players connect to other session nodes and keep their seats.";
+            case MATCH -> "Its tickets move to other match nodes and keep their age.";
             case GAME -> "Its " + instances + " instances end, at the latest after the time of --grace.";
         };
     }

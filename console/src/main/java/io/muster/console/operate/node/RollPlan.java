@@ -31,7 +31,7 @@ record RollPlan(String nodes, String build, String previous, Duration settle, Du
 
     /** The order of the kinds of nodes. Masters accept the messages of earlier builds, but not the other way round. */
     private static final List<ProcessKind> ORDER =
-        List.of(ProcessKind.MASTER, ProcessKind.GAME, ProcessKind.SESSION);
+        List.of(ProcessKind.MASTER, ProcessKind.GAME, ProcessKind.MATCH, ProcessKind.SESSION);
 
     /**
      * Returns the plan of a roll that begins now. Only its own nodes must have the same build, so that a cluster can be

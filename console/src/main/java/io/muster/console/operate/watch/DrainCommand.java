@@ -36,7 +36,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** Drains a session node or a game node. */
+/** Drains a node. */
 @Command(
     name = "drain",
     abbreviateSynopsis = true,
@@ -44,7 +44,7 @@ import java.util.concurrent.TimeUnit;
     description = {
         "A session node moves its players to the others, evenly over the time of --spread. They keep their seats, and" +
             " are disconnected for a moment only. A game node takes no new instances or players, and waits until its" +
-            " instances end; their games are notified.",
+            " instances end; their games are notified. A match node hands over its ranges.",
         "",
         "The drain continues when this command is ended. Afterwards the node takes nobody until it restarts, or until" +
             " the drain is cancelled."
@@ -203,6 +203,7 @@ public final class DrainCommand implements MusterCommand
     {
         return node.isSession() ?
             "Move all players of " + node + " to other session nodes? They keep their seats." :
+            node.kind() == ProcessKind.MATCH ? "Move the tickets of " + node + " to other match nodes?" :
             "Let the instances of " + node + " end? It takes no new ones.";
     }
 
@@ -215,7 +216,8 @@ public final class DrainCommand implements MusterCommand
     private void print(final Operation operation, final DrainedNode node)
     {
         out().println(options.isJson() ? JsonFileOption.pretty(operation.row()) : DrainText.result(operation, node));
-        if (!options.isJson() && !node.isSession() && (operation.isActive() || operation.state().equals("failed")))
+        if (!options.isJson() && node.kind() == ProcessKind.GAME &&
+            (operation.isActive() || operation.state().equals("failed")))
         {
             out().println(DrainText.left(instancesOf(node)));
         }

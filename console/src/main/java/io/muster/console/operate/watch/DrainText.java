@@ -24,7 +24,7 @@ final class DrainText
     static String progress(final Operation drain, final DrainedNode node)
     {
         return "op-" + drain.id() + "  " + node + "  " + OperationText.parts(drain) + (node.isSession() ?
-            " players moved, " + drain.number("away") + " reconnecting" : " instances ended");
+            " players moved, " + drain.number("away") + " reconnecting" : " " + node.parts());
     }
 
     /** Returns the result, and the next command. */
@@ -60,6 +60,6 @@ final class DrainText
             " The longest was without a connection for %.2f s.", seconds, drain.number("moved"),
             Math.max(0, drain.number("total") - drain.number("moved") - drain.number("lost")),
             drain.number("lost"), drain.number("awayMaxMs") / MS_PER_S) :
-            String.format(Locale.ROOT, "Drained in %.1f s: %d instances ended.", seconds, drain.number("total"));
+            String.format(Locale.ROOT, "Drained in %.1f s: %d %s.", seconds, drain.number("total"), node.parts());
     }
 }

@@ -7,10 +7,11 @@ import io.muster.console.remote.AdminClient;
 import io.muster.node.error.ErrorCode;
 
 import java.util.List;
+import java.util.Locale;
 import java.util.stream.Collectors;
 
 /** The target of a drain. @param name such as {@code session-1} or {@code node-11}. */
-record DrainedNode(String name, long id, boolean isSession)
+record DrainedNode(String name, long id, ProcessKind kind)
 {
     private static final int NODES_MAX = 10_000;
 
@@ -19,7 +20,7 @@ record DrainedNode(String name, long id, boolean isSession)
     {
         return find(name, cluster.nodes().stream().map(LocalNode::spec)
             .filter((spec) -> spec.kind() != ProcessKind.MASTER)
-            .map((spec) -> new DrainedNode(spec.name(), spec.nodeId(), spec.kind() == ProcessKind.SESSION)).toList());
+            .map((spec) -> new DrainedNode(spec.name(), spec.nodeId(), spec.kind())).toList());
     }
 
     /** Finds a node of a cluster elsewhere by its id. @throws io.muster.node.error.CodedException NODE_UNKNOWN. */
@@ -27,14 +28,15 @@ record DrainedNode(String name, long id, boolean isSession)
     {
         return find(name, api.read("nodes", "", null, NODES_MAX).rows().stream()
             .map((row) -> new DrainedNode(
-                "node-" + row.path("id"), row.path("id").asLong(), row.path("kind").asText().equals("session")))
+                "node-" + row.path("id"), row.path("id").asLong(),
+                ProcessKind.valueOf(row.path("kind").asText().toUpperCase(Locale.ROOT))))
             .toList());
     }
 
     private static DrainedNode find(final String name, final List<DrainedNode> nodes)
     {
         return nodes.stream().filter((node) -> name.equals(node.name) || name.equals(String.valueOf(node.id)))
-            .findFirst().orElseThrow(() -> ErrorCode.NODE_UNKNOWN.exception("there is no session or game node " +
+            .findFirst().orElseThrow(() -> ErrorCode.NODE_UNKNOWN.exception("there is no node to drain named " +
                 name + "; there are " + nodes.stream().map(DrainedNode::name).collect(Collectors.joining(", "))));
     }
 
@@ -42,5 +44,16 @@ record DrainedNode(String name, long id, boolean isSession)
     public String toString()
     {
         return name;
+    }
+
+    boolean isSession()
+    {
+        return kind == ProcessKind.SESSION;
+    }
+
+    /** Returns the words for the progress of a game node or a match node. */
+    String parts()
+    {
+        return kind == ProcessKind.MATCH ? "tickets and ranges moved" : "instances ended";
     }
 }

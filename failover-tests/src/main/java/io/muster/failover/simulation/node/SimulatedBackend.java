@@ -124,13 +124,13 @@ final class SimulatedBackend implements Backend
     }
 
     @Override
-    public void onGameNodeUp(final int nodeId, final String playEndpoint)
+    public void onPeerUp(final int nodeId, final String playEndpoint)
     {
         gameNodes.add(nodeId);
     }
 
     @Override
-    public void onGameNodeDown(final int nodeId)
+    public void onPeerDown(final int nodeId)
     {
         gameNodes.remove(nodeId);
     }

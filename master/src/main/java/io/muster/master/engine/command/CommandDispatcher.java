@@ -21,6 +21,7 @@ import io.muster.codecs.UserLeaveDecoder;
 import io.muster.codecs.UserRequestDecoder;
 import io.muster.codecs.frame.FrameSchema;
 import io.muster.master.engine.directory.Node;
+import io.muster.master.engine.seat.MatchDispatcher;
 import org.agrona.DirectBuffer;
 
 /** Dispatches each command to its handler. */
@@ -48,19 +49,22 @@ final class CommandDispatcher
     private final RequestCommands requests;
     private final GameCommands games;
     private final DescriptionCommands descriptions;
+    private final MatchDispatcher matches;
 
     CommandDispatcher(
         final NodeCommands nodes,
         final UserCommands users,
         final RequestCommands requests,
         final GameCommands games,
-        final DescriptionCommands descriptions)
+        final DescriptionCommands descriptions,
+        final MatchDispatcher matches)
     {
         this.nodes = nodes;
         this.users = users;
         this.requests = requests;
         this.games = games;
         this.descriptions = descriptions;
+        this.matches = matches;
     }
 
     /** Applies a command that {@link CommandBatchReader} has checked, from a node that is up and may send it. */
@@ -108,10 +112,7 @@ final class CommandDispatcher
                 nodes.on(from, reportDrain.wrapAndApplyHeader(buffer, offset, header));
             case RegisterNodeDecoder.TEMPLATE_ID -> nodes.announce(from);
             case DeregisterNodeDecoder.TEMPLATE_ID -> nodes.declareDown(from, RefusalCode.NODE_STOPPED);
-            default ->
-            {
-                // Nothing changes: an exception here would crash every replica.
-            }
+            default -> matches.apply(from, buffer, offset);
         }
     }
 }

@@ -8,6 +8,7 @@ import io.muster.master.engine.directory.Node;
 import io.muster.master.engine.directory.NodeDirectory;
 import io.muster.master.engine.event.GameEvents;
 import io.muster.master.engine.event.OutboxWriter;
+import io.muster.master.engine.seat.SeatAssigner;
 import io.muster.master.engine.settings.ClusterSettings;
 import io.muster.master.engine.settings.EngineSettings;
 

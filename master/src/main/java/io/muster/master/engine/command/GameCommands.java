@@ -12,6 +12,7 @@ import io.muster.master.engine.directory.InstanceDirectory;
 import io.muster.master.engine.directory.Node;
 import io.muster.master.engine.directory.UserDirectory;
 import io.muster.master.engine.log.RefusalCounts;
+import io.muster.master.engine.seat.SeatAssigner;
 
 /**
  * Handles the commands of game nodes about their instances and seats. Commands about an instance or a seat that no

@@ -141,6 +141,7 @@ final class NodeCommands
             }
         }
         drains.onRegistered(node);
+        roles.of(node.kind()).onRegistered(node);
     }
 
     /** Changes how many instances a game node accepts. */

@@ -20,6 +20,8 @@ import io.muster.master.engine.event.GameEvents;
 import io.muster.master.engine.event.MailboxEvents;
 import io.muster.master.engine.event.UserEvents;
 import io.muster.master.engine.log.LogClock;
+import io.muster.master.engine.seat.Placement;
+import io.muster.master.engine.seat.SeatAssigner;
 import org.agrona.concurrent.UnsafeBuffer;
 
 import static io.muster.codecs.frame.MusterFrames.FRAMES;
@@ -214,6 +216,10 @@ final class RequestCommands
         if (instance == InstanceDirectory.NONE)
         {
             return instances.hasExisted(instanceId) ? RefusalCode.INSTANCE_ENDED : RefusalCode.INSTANCE_UNKNOWN;
+        }
+        if (instances.matchId(instance) != 0)
+        {
+            return RefusalCode.INSTANCE_MATCHED;
         }
         if (instances.isFull(instance))
         {

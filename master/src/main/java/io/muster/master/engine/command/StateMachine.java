@@ -16,9 +16,15 @@ import io.muster.master.engine.mailbox.Mailboxes;
 import io.muster.master.engine.operation.MovedUsers;
 import io.muster.master.engine.operation.NodeDrains;
 import io.muster.master.engine.operation.OperationDirectory;
+import io.muster.master.engine.queue.Matchmaking;
 import io.muster.master.engine.role.GameRole;
+import io.muster.master.engine.role.MatchRole;
 import io.muster.master.engine.role.NodeRoles;
 import io.muster.master.engine.role.SessionRole;
+import io.muster.master.engine.seat.MatchDispatcher;
+import io.muster.master.engine.seat.MatchPlacer;
+import io.muster.master.engine.seat.Placement;
+import io.muster.master.engine.seat.SeatAssigner;
 import io.muster.master.engine.settings.ClusterSettings;
 import org.agrona.DirectBuffer;
 
@@ -37,6 +43,7 @@ public final class StateMachine
     private final GameCommands games;
     private final NodeCommands nodes;
     private final NodeDrains drains;
+    private final Matchmaking matchmaking;
 
     /**
      * @param directories the state to change.
@@ -60,22 +67,24 @@ public final class StateMachine
         final UserEvents userEvents = new UserEvents(
             directories, new PlayerMessages(mailboxEvents, directories), mailboxEvents, outboxes, refusals);
         final GameEvents gameEvents = new GameEvents(directories, outboxes);
-        final SeatAssigner seats = new SeatAssigner(directories.users(), directories.instances(), userEvents,
-            gameEvents);
+        matchmaking = new Matchmaking(directories, mailboxEvents, outboxes, clock);
+        final Placement placement = new Placement(directories, operations);
+        final SeatAssigner seats =
+            new SeatAssigner(directories.users(), directories.instances(), userEvents, gameEvents, matchmaking);
 
         users = new UserCommands(directories, seats, userEvents, mailboxEvents,
             new MovedUsers(directories, operations, clock), clock);
         final RequestCommands requests = new RequestCommands(
-            directories, new Placement(directories, operations), seats, userEvents, gameEvents, mailboxEvents, clock);
+            directories, placement, seats, userEvents, gameEvents, mailboxEvents, clock);
         games = new GameCommands(directories.users(), directories.instances(), seats);
-        final NodeRoles roles = new NodeRoles(
-            new SessionRole(directories.users(), users::detach),
-            new GameRole(directories.instances(), seats::closeLost));
+        final NodeRoles roles = new NodeRoles(new SessionRole(directories.users(), users::detach, matchmaking.queues),
+            new GameRole(directories.instances(), seats::closeLost), new MatchRole(matchmaking));
         drains = new NodeDrains(directories, operations, nodeEvents, clock, seats::stop);
         nodes = new NodeCommands(directories, roles, nodeEvents, drains, clock);
-        final DescriptionCommands descriptions = new DescriptionCommands(directories, nodes);
+        final MatchPlacer placer = new MatchPlacer(directories, matchmaking, placement, seats, gameEvents, clock);
 
-        final CommandDispatcher commands = new CommandDispatcher(nodes, users, requests, games, descriptions);
+        final CommandDispatcher commands = new CommandDispatcher(nodes, users, requests, games,
+            new DescriptionCommands(directories, nodes), new MatchDispatcher(matchmaking, placer, outboxes, refusals));
         links = new LinkReceiver(
             directories, new Incarnations(clock, settings), roles, commands, nodes, nodeEvents, outboxes);
         deadlines = new Deadlines(directories, nodes, users, seats, gameEvents, outboxes, settings);
@@ -99,6 +108,7 @@ public final class StateMachine
     {
         beginEntry(timestampMs, position);
         deadlines.enforce(clock.nowMs());
+        matchmaking.tick();
     }
 
     /** True if there is a user with this id, attached or detached. */
@@ -155,6 +165,7 @@ public final class StateMachine
     public void applyLimits()
     {
         mailboxes.limit(settings.inForce().mailboxRecordsMax());
+        matchmaking.matches.applyLimits();
     }
 
     /** Adapts to another feature level, in which replies may have other lengths. */

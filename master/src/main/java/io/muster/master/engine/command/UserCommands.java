@@ -15,6 +15,7 @@ import io.muster.master.engine.event.MailboxEvents;
 import io.muster.master.engine.event.UserEvents;
 import io.muster.master.engine.log.LogClock;
 import io.muster.master.engine.operation.MovedUsers;
+import io.muster.master.engine.seat.SeatAssigner;
 import io.muster.master.engine.settings.ClusterSettings;
 import io.muster.master.engine.slab.Slab;
 import org.agrona.concurrent.UnsafeBuffer;

@@ -71,6 +71,18 @@ public final class InstanceDirectory
         return instance;
     }
 
+    /** Gives a new instance to a match. Players can neither find it nor join it. */
+    public void reserveForMatch(final int instance, final long matchId)
+    {
+        slab.put(instance, InstanceFields.MATCH, matchId);
+    }
+
+    /** Returns the match for which an instance was created, or 0. */
+    public long matchId(final int instance)
+    {
+        return slab.get(instance, InstanceFields.MATCH);
+    }
+
     /** Counts the instances that each node is starting, after the table was restored. */
     public void finishRestore()
     {
@@ -89,7 +101,8 @@ public final class InstanceDirectory
 
     private void updateOpenType(final int instance)
     {
-        final boolean isOpen = isRunning(instance) && !isFull(instance) && nodes.byId(nodeId(instance)).isOpen();
+        final boolean isOpen = isRunning(instance) && !isFull(instance) && nodes.byId(nodeId(instance)).isOpen() &&
+            matchId(instance) == 0;
         table.put(instance, InstanceFields.OPEN_TYPE, isOpen ? type(instance) : 0);
     }
 

@@ -58,6 +58,7 @@ public final class InstanceFields
         INSTANCES.internal("seats-taken1", InstanceRecordDecoder.seatsTaken1EncodingOffset(), Long.BYTES),
         INSTANCES.internal("seats-taken2", InstanceRecordDecoder.seatsTaken2EncodingOffset(), Long.BYTES),
         INSTANCES.internal("seats-taken3", InstanceRecordDecoder.seatsTaken3EncodingOffset(), Long.BYTES));
+    static final Field MATCH = INSTANCES.internal("match", InstanceRecordDecoder.matchIdEncodingOffset(), Long.BYTES);
 
     private InstanceFields()
     {

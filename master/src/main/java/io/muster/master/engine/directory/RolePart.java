@@ -74,6 +74,16 @@ public sealed interface RolePart
         }
     }
 
+    /** The part of a match node, which has no fields. */
+    record MatchPart() implements RolePart
+    {
+        @Override
+        public NodeKind kind()
+        {
+            return NodeKind.MATCH;
+        }
+    }
+
     /** Returns the part of a node of a kind, or null if the kind is unknown or fields of another kind are set. */
     static RolePart of(final NodeKind kind, final SessionPart address, final List<GameOffer> games)
     {
@@ -81,6 +91,7 @@ public sealed interface RolePart
         {
             case SESSION -> games.isEmpty() ? address : null;
             case GAME -> address.isEmpty() ? new GamePart(games) : null;
+            case MATCH -> address.isEmpty() && games.isEmpty() ? new MatchPart() : null;
             case SBE_UNKNOWN, NULL_VAL -> null;
         };
     }

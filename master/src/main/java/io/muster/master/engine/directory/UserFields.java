@@ -91,8 +91,16 @@ public final class UserFields
     /** The request to which the reply belongs. */
     public static final Field REPLY_REQUEST =
         USERS.internal("reply-req", UserRecordDecoder.replyRequestSeqEncodingOffset(), Long.BYTES);
+    public static final Field TICKET_EPOCH =
+        USERS.internal("ticket-epoch", UserRecordDecoder.ticketEpochEncodingOffset(), Long.BYTES);
 
     private UserFields()
     {
+    }
+
+    /** Returns the key of a player's ratings: that of its name, which unlike its user id outlasts a logout. */
+    public static long ratingKey(final UserDirectory users, final int user)
+    {
+        return users.table().slab().get(user, NAME_KEY_HIGH);
     }
 }

@@ -63,12 +63,12 @@ public final class GameEvents
         outboxes.send(gameNodeOf(instance), HEADER_BYTES + startInstance.encodedLength());
     }
 
-    /** Sends a request to start an instance without parameters. */
-    public void startInstance(final int instance, final long seed)
+    /** Starts the instance of a match. */
+    public void startInstance(final int instance, final long seed, final DirectBuffer parameters)
     {
         writeStart(instance, seed);
         startInstance.attributesCount(0);
-        startInstance.putParameters(data, 0, 0);
+        startInstance.putParameters(parameters, 0, parameters.capacity());
         outboxes.send(gameNodeOf(instance), HEADER_BYTES + startInstance.encodedLength());
     }
 
@@ -92,14 +92,15 @@ public final class GameEvents
     }
 
     /** @param joinData of the player, the whole buffer. */
-    public void offerSeat(final int user, final int instance, final DirectBuffer joinData)
+    public void offerSeat(
+        final int user, final int instance, final DirectBuffer joinData, final short team, final long partyId)
     {
         offerSeat.wrapAndApplyHeader(outboxes.scratch(), 0, outboxes.header())
             .instanceId(instances.id(instance))
             .userId(users.id(user))
             .seat((short)users.seat(user))
-            .team((short)0)
-            .partyId(0)
+            .team(team)
+            .partyId(partyId)
             .eventSeq(users.eventSeq(user))
             .putName(users.nameBuffer(user), users.nameOffset(user), users.nameLength(user))
             .putJoinData(joinData, 0, joinData.capacity());

@@ -1,7 +1,9 @@
 package io.muster.master.engine.event;
 
 import io.muster.codecs.MessageHeaderEncoder;
+import io.muster.codecs.NodeKind;
 import io.muster.master.engine.directory.Node;
+import io.muster.master.engine.directory.NodeDirectory;
 import io.muster.master.engine.outbox.Outbox;
 import io.muster.master.engine.settings.FeatureLevel;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -34,13 +36,13 @@ public final class OutboxWriter
     }
 
     /** Returns the buffer for the next event. */
-    UnsafeBuffer scratch()
+    public UnsafeBuffer scratch()
     {
         return scratch;
     }
 
     /** Returns the header encoder for the next event. */
-    MessageHeaderEncoder header()
+    public MessageHeaderEncoder header()
     {
         return header;
     }
@@ -51,6 +53,18 @@ public final class OutboxWriter
         if (node != null && node.isUp() && !node.isOverflowed())
         {
             isAnyOverrun |= !node.send(position, message(), 0, convert(length));
+        }
+    }
+
+    /** Sends the event in the scratch buffer to all nodes of a kind. */
+    public void sendToAll(final NodeDirectory nodes, final NodeKind kind, final int length)
+    {
+        for (Node node = nodes.first(); node != null; node = nodes.next(node))
+        {
+            if (node.kind() == kind)
+            {
+                send(node, length);
+            }
         }
     }
 

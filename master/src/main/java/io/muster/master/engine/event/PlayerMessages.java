@@ -39,7 +39,11 @@ public final class PlayerMessages
         final int seatsMax = instances.seatsMax(instance);
         begin(requestSeq, eventSeq);
         writer.seatGranted(message, instances.id(instance), type, users.seat(user), seatsMax);
-        if (mailboxes.deliverReply(user, message))
+        if (requestSeq == 0)
+        {
+            mailboxes.deliver(user, message);
+        }
+        else if (mailboxes.deliverReply(user, message))
         {
             latestReply.setSeated(user, requestSeq, eventSeq, type, seatsMax);
         }

@@ -82,7 +82,10 @@ public final class UserEvents
             .seatsMax((short)(isSeated ? instances.seatsMax(instance) : 0))
             .resumed(isResumed ? BooleanType.TRUE : BooleanType.FALSE)
             .clusterId(settings.clusterId())
-            .keyGeneration(users.table().slab().get(user, UserFields.KEY_GENERATION));
+            .keyGeneration(users.table().slab().get(user, UserFields.KEY_GENERATION))
+            .ticketEpoch(users.table().slab().get(user, UserFields.TICKET_EPOCH))
+            .ratingKey(UserFields.ratingKey(users, user))
+            .matchId(users.isPending(user) ? instances.matchId(instances.byId(users.instanceId(user))) : 0);
         putType(UserEnteredEncoder.gameTypeEncodingOffset(), isSeated ? instances.type(instance) : 0);
         sendToSession(user, HEADER_BYTES + userEntered.encodedLength());
     }

@@ -19,4 +19,9 @@ public interface NodeRole
 
     /** Cleans up the users or instances of a lost node. */
     void onNodeLost(Node lost);
+
+    /** Sends a node what it needs besides the other nodes. */
+    default void onRegistered(final Node node)
+    {
+    }
 }

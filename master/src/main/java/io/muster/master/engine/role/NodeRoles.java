@@ -9,12 +9,14 @@ public final class NodeRoles
 {
     private final NodeRole session;
     private final NodeRole game;
+    private final NodeRole match;
 
     /** Creates the set of roles. */
-    public NodeRoles(final SessionRole session, final GameRole game)
+    public NodeRoles(final SessionRole session, final GameRole game, final MatchRole match)
     {
         this.session = session;
         this.game = game;
+        this.match = match;
     }
 
     /** Returns the role of a kind, or null for a kind that is unknown to this build. */
@@ -24,6 +26,7 @@ public final class NodeRoles
         {
             case SESSION -> session;
             case GAME -> game;
+            case MATCH -> match;
             case SBE_UNKNOWN, NULL_VAL -> null;
         };
     }

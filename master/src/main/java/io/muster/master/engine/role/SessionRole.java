@@ -6,6 +6,7 @@ import io.muster.master.engine.directory.Node;
 import io.muster.master.engine.directory.Registration;
 import io.muster.master.engine.directory.RolePart;
 import io.muster.master.engine.directory.UserDirectory;
+import io.muster.master.engine.queue.QueueDirectory;
 
 import java.util.function.IntConsumer;
 
@@ -16,12 +17,14 @@ public final class SessionRole implements NodeRole
 
     private final UserDirectory users;
     private final IntConsumer detach;
+    private final QueueDirectory queues;
 
     /** @param detach receives each user of a lost node. */
-    public SessionRole(final UserDirectory users, final IntConsumer detach)
+    public SessionRole(final UserDirectory users, final IntConsumer detach, final QueueDirectory queues)
     {
         this.users = users;
         this.detach = detach;
+        this.queues = queues;
     }
 
     @Override
@@ -45,7 +48,7 @@ public final class SessionRole implements NodeRole
     {
         return switch (kind)
         {
-            case SESSION, GAME -> true;
+            case SESSION, GAME, MATCH -> true;
             case SBE_UNKNOWN, NULL_VAL -> false;
         };
     }
@@ -54,5 +57,11 @@ public final class SessionRole implements NodeRole
     public void onNodeLost(final Node lost)
     {
         users.visitAttachedTo(lost, detach);
+    }
+
+    @Override
+    public void onRegistered(final Node node)
+    {
+        queues.announceTo(node);
     }
 }

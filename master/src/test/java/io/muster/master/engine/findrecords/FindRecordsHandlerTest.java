@@ -131,7 +131,7 @@ class FindRecordsHandlerTest
         assertEquals(RefusalCode.FIELD_UNKNOWN, refusalOf(users().columns("id", "age")));
         assertEquals(RefusalCode.FIELD_UNKNOWN, refusalOf(users().columns("id", "id")), "each column once");
         assertEquals(RefusalCode.LIMIT_OUT_OF_RANGE, refusalOf(nodes().limit(0)));
-        assertEquals(RefusalCode.KEYWORD_MALFORMED, refusalOf(nodes().equal("kind", "match")));
+        assertEquals(RefusalCode.KEYWORD_MALFORMED, refusalOf(nodes().equal("kind", "referee")));
         assertEquals(RefusalCode.RANGE_IMPOSSIBLE, refusalOf(nodes().range("load", 2, 1)));
         assertEquals(RefusalCode.TEXT_TOO_LONG, refusalOf(users().text("name", "n".repeat(33))));
         assertEquals(RefusalCode.CONTINUATION_FOREIGN, refusalOf(users().after(1, 2, 3, 4)));

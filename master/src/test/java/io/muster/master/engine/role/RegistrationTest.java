@@ -27,7 +27,9 @@ class RegistrationTest
 
     private final Directories directories = new Directories(EngineSettings.DEFAULT);
     private final NodeRoles roles = new NodeRoles(
-        new SessionRole(directories.users(), (user) -> {}), new GameRole(directories.instances(), (instance) -> {}));
+        new SessionRole(directories.users(), (user) -> {}, null),
+        new GameRole(directories.instances(), (instance) -> {}),
+        new MatchRole(null));
 
     @Test
     void shouldAcceptValidRegistrations()

@@ -1,4 +1,4 @@
-package io.muster.master.engine.command;
+package io.muster.master.engine.seat;
 
 import io.muster.codecs.RefusalCode;
 import io.muster.master.engine.directory.Directories;
@@ -15,7 +15,7 @@ import io.muster.master.engine.slab.Slab;
  * Selects the game node for a new instance: among those that run the game and have capacity, the least loaded one.
  * During a roll those that have restarted come first, because the others would soon end the instance.
  */
-final class Placement
+public final class Placement
 {
     private final NodeDirectory nodes;
     private final InstanceDirectory instances;
@@ -26,7 +26,7 @@ final class Placement
     private int type;
     private int seats;
 
-    Placement(final Directories directories, final OperationDirectory operations)
+    public Placement(final Directories directories, final OperationDirectory operations)
     {
         this.operations = operations;
         nodes = directories.nodes();
@@ -40,7 +40,7 @@ final class Placement
      * @param seatsAsked requested number of seats; 0: the game's default.
      * @return NONE, or the refusal of the node that came closest.
      */
-    RefusalCode find(final long typeHead, final long typeTail, final int seatsAsked)
+    public RefusalCode find(final long typeHead, final long typeTail, final int seatsAsked)
     {
         final long rollBeganMs = operations.rollBeganMs();
         final boolean isFound =
@@ -105,19 +105,19 @@ final class Placement
     }
 
     /** Returns the selected node. */
-    Node node()
+    public Node node()
     {
         return node;
     }
 
     /** Returns the number of the game type. */
-    int type()
+    public int type()
     {
         return type;
     }
 
     /** Returns the number of seats for the instance. */
-    int seats()
+    public int seats()
     {
         return seats;
     }

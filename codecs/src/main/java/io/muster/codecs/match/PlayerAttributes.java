@@ -1,0 +1,129 @@
+package io.muster.codecs.match;
+
+import io.muster.codecs.AttributesMessageEncoder;
+import io.muster.codecs.MessageHeaderEncoder;
+import io.muster.codecs.TicketAttributesEncoder;
+import io.muster.codecs.ValueKind;
+import org.agrona.DirectBuffer;
+import org.agrona.ExpandableArrayBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * The attributes of one player in a ticket. Together they may take {@link #BYTES_MAX} bytes: about 8 for each attribute
+ * and 10 for each value, plus their texts. The match node checks them against the rules of the queue.
+ */
+public final class PlayerAttributes
+{
+    public static final int BYTES_MAX = AttributesMessageEncoder.lengthMaxValue();
+
+    private final Map<AttributeName, Map<String, Double>> attributes = new LinkedHashMap<>();
+
+    private record AttributeName(ValueKind kind, String name)
+    {
+    }
+
+    /** Sets a number, which must be finite. */
+    public PlayerAttributes number(final String name, final double value)
+    {
+        return put(ValueKind.NUMBER, name, Map.of("", value));
+    }
+
+    /** Sets a string. Case matters. */
+    public PlayerAttributes string(final String name, final String value)
+    {
+        return put(ValueKind.STRING, name, Map.of(value, 0.0));
+    }
+
+    /** Sets a list of strings. Their order and repetitions do not matter. */
+    public PlayerAttributes strings(final String name, final List<String> values)
+    {
+        final Map<String, Double> entries = new LinkedHashMap<>();
+        values.forEach((value) -> entries.put(value, 0.0));
+        return put(ValueKind.STRING_LIST, name, entries);
+    }
+
+    /** Sets a map from strings to numbers, such as preferences for maps. */
+    public PlayerAttributes numbers(final String name, final Map<String, Double> values)
+    {
+        return put(ValueKind.STRING_NUMBER_MAP, name, new TreeMap<>(values));
+    }
+
+    /** Adds a region, of up to 32 bytes. With a latency rule the player plays only in regions that it has added. */
+    public PlayerAttributes latency(final String region, final double latencyMs)
+    {
+        return add(ValueKind.LATENCIES, region, latencyMs);
+    }
+
+    /**
+     * Adds a player that must not be in the same match.
+     *
+     * @param playerId its user id in decimal digits.
+     */
+    public PlayerAttributes block(final String playerId)
+    {
+        return add(ValueKind.BLOCKED_PLAYERS, playerId, 0);
+    }
+
+    private PlayerAttributes add(final ValueKind kind, final String text, final double number)
+    {
+        attributes.computeIfAbsent(new AttributeName(kind, ""), (key) -> new LinkedHashMap<>()).put(text, number);
+        return this;
+    }
+
+    private PlayerAttributes put(final ValueKind kind, final String name, final Map<String, Double> values)
+    {
+        attributes.put(new AttributeName(kind, name), values);
+        return this;
+    }
+
+    /**
+     * Returns the message {@code TicketAttributes}, header first.
+     *
+     * @throws IllegalArgumentException if there are more than 32 attributes, or they are too long.
+     */
+    public DirectBuffer encode()
+    {
+        return encode(new TicketAttributesEncoder());
+    }
+
+    /** Like {@link #encode()}, with an encoder of the caller. */
+    public DirectBuffer encode(final TicketAttributesEncoder encoder)
+    {
+        if (attributes.size() > TicketAttributesEncoder.AttributesEncoder.countMaxValue())
+        {
+            throw new IllegalArgumentException("a player has at most 32 attributes, not " + attributes.size());
+        }
+        final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();
+        final TicketAttributesEncoder.AttributesEncoder group = encoder.wrapAndApplyHeader(buffer, 0,
+            new MessageHeaderEncoder()).attributesCount(attributes.size());
+        attributes.forEach((key, values) ->
+        {
+            final TicketAttributesEncoder.AttributesEncoder.ValuesEncoder entries = group.next().kind(key.kind)
+                .valuesCount(values.size());
+            values.forEach((text, number) -> entries.next().number(number).text(requireShort(text)));
+            group.name(requireShort(key.name));
+        });
+        requireFits(encoder.limit());
+        return new UnsafeBuffer(Arrays.copyOf(buffer.byteArray(), encoder.limit()));
+    }
+
+    private static String requireShort(final String text)
+    {
+        requireFits(text.length());
+        return text;
+    }
+
+    private static void requireFits(final int bytes)
+    {
+        if (bytes > BYTES_MAX)
+        {
+            throw new IllegalArgumentException("the attributes of a player take at most " + BYTES_MAX + " bytes");
+        }
+    }
+}

@@ -1,0 +1,57 @@
+package io.muster.console.match;
+
+import io.muster.console.command.MusterCommand;
+import io.muster.console.rules.RuleFiles;
+import io.muster.node.error.ErrorCode;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+import java.nio.file.Path;
+import java.util.List;
+
+/** Explains a ticket or a match. */
+@Command(
+    name = "explain",
+    header = "Explain a match, or why a ticket waits.",
+    description = {
+        "For a match it shows each rule with its value and limit, and why nearby tickets were left out. For a" +
+            " ticket it shows what would have to relax. A user has one ticket, so the user id names it."
+    },
+    footer = {
+        "  ./muster match explain 17",
+        "  ./muster match explain 17 --capture data"
+    })
+public final class ExplainMatchCommand implements MusterCommand
+{
+    @Spec
+    private CommandSpec spec;
+
+    @Mixin
+    private MatchClusterOptions options;
+
+    @Parameters(paramLabel = "ID", description = "a match, or the user of a ticket")
+    private long id;
+
+    @Option(names = "--capture", paramLabel = "DIRECTORY",
+        description = "the capture of a match node, or a directory with several")
+    private Path capture;
+
+    @Override
+    public Integer call()
+    {
+        final List<List<String>> explanations = capture == null ? options.nodes().explain(id) :
+            RuleFiles.readCaptures(capture, id, spec).explanations;
+        if (explanations.isEmpty())
+        {
+            throw ErrorCode.MATCH_TARGET_UNKNOWN.exception("there is no ticket or match " + id +
+                (capture == null ? "; older ones are in the captures, see --capture" : " in " + capture));
+        }
+        explanations.forEach(
+            (lines) -> spec.commandLine().getOut().println(String.join(System.lineSeparator() + "  ", lines)));
+        return 0;
+    }
+}

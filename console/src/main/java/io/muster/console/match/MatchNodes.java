@@ -1,0 +1,220 @@
+package io.muster.console.match;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.muster.codecs.Keyword;
+import io.muster.codecs.OperationKind;
+import io.muster.codecs.QueueState;
+import io.muster.codecs.RefusalCode;
+import io.muster.codecs.frame.RefusalSentences;
+import io.muster.console.command.JsonFileOption;
+import io.muster.console.find.TextTable;
+import io.muster.console.local.LocalCluster;
+import io.muster.console.local.LocalNode;
+import io.muster.console.local.ProcessKind;
+import io.muster.console.operate.OperationClient;
+import io.muster.console.operate.OperationRequest;
+import io.muster.console.operate.OperationTarget;
+import io.muster.match.language.QueueDefinition;
+import io.muster.match.queue.QueueRegistry;
+import io.muster.node.Await;
+import io.muster.node.error.ErrorCode;
+
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** The match nodes of a cluster. Each knows all queues, and its own tickets. */
+public record MatchNodes(LocalCluster cluster)
+{
+    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final long MOVE_MS = 30_000;
+    private static final long POLL_MS = 200;
+
+    /** Returns a row for each queue on each node that replies, by queue and newest table first. */
+    public List<ObjectNode> queues()
+    {
+        final List<ObjectNode> rows = new ArrayList<>();
+        askAll("/match/queues")
+            .forEach((node, queues) -> queues.forEach((queue) -> rows.add(((ObjectNode)queue).put("node", node))));
+        rows.sort(Comparator.comparing((ObjectNode row) -> row.get("queue").asText())
+            .thenComparing((row) -> -row.get("version").asLong()).thenComparing((row) -> -row.get("epoch").asLong()));
+        return rows;
+    }
+
+    /** Returns one row for each queue. */
+    public List<ObjectNode> distinctQueues()
+    {
+        final Set<JsonNode> seen = new HashSet<>();
+        return queues().stream().filter((row) -> seen.add(row.get("queue"))).toList();
+    }
+
+    public ObjectNode queue(final String name)
+    {
+        return queues().stream().filter((row) -> row.get("queue").asText().equals(name)).findFirst()
+            .orElseThrow(() -> ErrorCode.MATCH_TARGET_UNKNOWN.exception("there is no queue " + name));
+    }
+
+    /** Returns the explanations of a user or a match, each with its heading first. */
+    public List<List<String>> explain(final long id)
+    {
+        final List<List<String>> all = new ArrayList<>();
+        askAll("/match/explain?id=" + id).forEach((node, explanations) ->
+            explanations.forEach((lines) -> all.add(IntStream.range(0, lines.size())
+            .mapToObj((i) -> (i == 0 ? node + ": " : "") + lines.get(i).asText()).toList())));
+        return all;
+    }
+
+    /**
+     * Creates or changes a queue.
+     *
+     * @return its version.
+     */
+    public int put(final String name, final QueueDefinition definition)
+    {
+        return change("put", name, "", definition.bytes()).asInt();
+    }
+
+    public void setState(final String name, final QueueState state)
+    {
+        change("state", name, "&state=" + state);
+    }
+
+    /** Gives the keys from one on to another node, and waits until their tickets have moved. */
+    public void split(final String name, final double key)
+    {
+        awaitSettled();
+        change("split", name, "&at=" + key);
+        awaitSettled();
+    }
+
+    /** Gives all ranges of a node to another, and waits until their tickets have moved. */
+    public void replace(final LocalNode node, final LocalNode by)
+    {
+        awaitSettled();
+        distinctQueues().forEach((row) -> change("replace", row.get("queue").asText(),
+            "&node=" + node.spec().nodeId() + "&by=" + by.spec().nodeId()));
+        awaitSettled();
+    }
+
+    private void awaitSettled()
+    {
+        if (!Await.within(MOVE_MS, this::isSettled))
+        {
+            throw ErrorCode.RESULT_UNKNOWN.exception(
+                "tickets are still moving between ranges; see ./muster match ranges");
+        }
+    }
+
+    private boolean isSettled()
+    {
+        Await.delay(POLL_MS);
+        return queues().stream().allMatch((row) -> row.get("previousPercent").asInt() == 0);
+    }
+
+    /**
+     * Runs a change as an operation, which the audit shows.
+     *
+     * @return the sentence of the change.
+     */
+    String record(final String parameters, final String reason, final Supplier<String> change)
+    {
+        final String[] sentence = new String[1];
+        new OperationClient(cluster).run(OperationRequest.of(OperationKind.CHANGE_SETTING, OperationTarget.CLUSTER,
+            reason).withParameters(parameters), (operation, progress) ->
+            {
+                sentence[0] = change.get();
+                return sentence[0];
+            });
+        return sentence[0];
+    }
+
+    LocalNode node(final String name)
+    {
+        return cluster.nodes(ProcessKind.MATCH).stream().filter((node) -> node.name().equals(name)).findFirst()
+            .orElseThrow(() -> ErrorCode.MATCH_TARGET_UNKNOWN.exception("there is no match node " + name));
+    }
+
+    String nameOf(final int nodeId)
+    {
+        return cluster.nodes(ProcessKind.MATCH).stream().filter((node) -> node.spec().nodeId() == nodeId)
+            .map(LocalNode::name).findFirst().orElse(nodeId == 0 ? "none" : "node-" + nodeId);
+    }
+
+    private JsonNode change(final String page, final String name, final String parameters, final byte... body)
+    {
+        final String path = "/match/" + page + "?queue=" + Keyword.text(QueueRegistry.nameOf(name)) + parameters;
+        final JsonNode reply = cluster.nodes(ProcessKind.MATCH).stream().flatMap((node) -> cluster.command(node, path,
+            body).stream()).findFirst().map(MatchNodes::parse).orElseThrow(() -> ErrorCode.MATCH_NODES_SILENT.exception(
+            "no match node has confirmed the change; repeat it, which is harmless"));
+        final RefusalCode code = reply.isTextual() ? RefusalCode.valueOf(reply.asText()) : RefusalCode.NONE;
+        if (code != RefusalCode.NONE)
+        {
+            throw (code == RefusalCode.MASTER_UNAVAILABLE ? ErrorCode.RESULT_UNKNOWN :
+                code == RefusalCode.QUEUE_UNKNOWN ? ErrorCode.MATCH_TARGET_UNKNOWN : ErrorCode.MATCH_CHANGE_REFUSED)
+                .exception(name + ": " + RefusalSentences.of(code));
+        }
+        return reply;
+    }
+
+    private Map<String, JsonNode> askAll(final String path)
+    {
+        final Map<String, JsonNode> replies = new LinkedHashMap<>();
+        cluster.nodes(ProcessKind.MATCH)
+            .forEach((node) -> cluster.command(node, path).ifPresent((text) -> replies.put(node.name(), parse(text))));
+        if (replies.isEmpty())
+        {
+            throw ErrorCode.MATCH_NODES_SILENT.exception("no match node replies");
+        }
+        return replies;
+    }
+
+    private static JsonNode parse(final String text)
+    {
+        try
+        {
+            final JsonNode reply = JSON.readTree(text);
+            if (reply.has("error"))
+            {
+                throw ErrorCode.valueOf(reply.get("error").asText()).exception(reply.get("sentence").asText());
+            }
+            return reply;
+        }
+        catch (final IOException ex)
+        {
+            throw new UncheckedIOException(ex);
+        }
+    }
+
+    /**
+     * Prints some properties of rows as a table.
+     *
+     * @param columns names, separated by spaces; {@code heading=name} gives a column another heading.
+     */
+    static void print(final PrintWriter out, final List<ObjectNode> rows, final String columns)
+    {
+        new TextTable(rows.stream().map((row) ->
+        {
+            final ObjectNode shown = row.objectNode();
+            Stream.of(columns.split(" ")).forEach(
+                (column) -> shown.set(column.replaceFirst("=.*", ""), row.get(column.replaceFirst(".*=", ""))));
+            return shown;
+        }).toList()).print(out);
+    }
+
+    static String json(final Object value)
+    {
+        return JsonFileOption.pretty(JSON.valueToTree(value));
+    }
+}

@@ -1,0 +1,69 @@
+package io.muster.console.rules;
+
+import io.muster.console.command.ProgressLine;
+import io.muster.match.json.JsonDocument;
+import io.muster.match.language.QueueDefinition;
+import io.muster.match.offline.CapturedQueues;
+import io.muster.match.offline.OfflineRun;
+import io.muster.match.offline.RecordedTicket;
+import io.muster.node.capture.CaptureReader;
+import io.muster.node.error.ErrorCode;
+import picocli.CommandLine.Model.CommandSpec;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Reads the inputs of commands, and prints their notes to standard error. */
+public final class RuleFiles
+{
+    private RuleFiles()
+    {
+    }
+
+    public static QueueDefinition read(final Path file, final CommandSpec spec)
+    {
+        final QueueDefinition definition = new QueueDefinition(JsonDocument.of(file));
+        note(definition.notes, spec);
+        return definition;
+    }
+
+    /** Reads the capture of a match node, or those in the subdirectories {@code match-*}. */
+    public static CapturedQueues readCaptures(final Path directory, final long explainedId, final CommandSpec spec)
+    {
+        final CapturedQueues captured = new CapturedQueues(explainedId);
+        try (Stream<Path> children = Files.list(directory))
+        {
+            Stream.concat(Stream.of(directory), children.filter((it) -> it.getFileName().toString().startsWith("match"))
+                .sorted()).filter(CaptureReader::isCapture).forEach(captured::read);
+        }
+        catch (final IOException ex)
+        {
+            throw ErrorCode.OPTION_INVALID.exception("cannot read the directory " + directory);
+        }
+        if (captured.queues.isEmpty())
+        {
+            throw ErrorCode.MATCH_TARGET_UNKNOWN.exception(directory + " has no capture with tickets");
+        }
+        note(captured.dropped() == 0 ? List.of() : List.of("the capture lacks " + captured.dropped() + " messages"),
+            spec);
+        return captured;
+    }
+
+    static void note(final List<String> notes, final CommandSpec spec)
+    {
+        notes.stream().distinct().forEach((note) -> spec.commandLine().getErr().println("note: " + note));
+    }
+
+    static OfflineRun run(final QueueDefinition definition, final List<RecordedTicket> tickets, final int explainedMax,
+        final CommandSpec spec)
+    {
+        final ProgressLine progress = new ProgressLine(spec.commandLine().getErr());
+        final OfflineRun run = new OfflineRun(definition, explainedMax).run(tickets,
+            (done) -> progress.update(() -> done + " of " + tickets.size() + " tickets"));
+        progress.clear();
+        return run;
+    }
+}

@@ -1,0 +1,112 @@
+package io.muster.failover.simulation.match;
+
+import io.muster.game.Game;
+import io.muster.game.GameType;
+import io.muster.game.Player;
+import io.muster.game.Stage;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.IntStream;
+
+/**
+ * A game that checks its players against the rules of {@link MatchWorld#put}, and ends with a win of the first team.
+ */
+final class RosterGame implements Game
+{
+    private final Type type;
+    private Stage stage;
+
+    /** Its type, with the faults that it has. */
+    static final class Type implements GameType
+    {
+        final List<QueuedPlayer> players;
+        long bannedUserId;
+        int failingPercent;
+        int ticks = 15;
+
+        Type(final List<QueuedPlayer> players)
+        {
+            this.players = players;
+        }
+
+        @Override
+        public String name()
+        {
+            return "roster";
+        }
+
+        @Override
+        public int ticksPerSecond()
+        {
+            return 10;
+        }
+
+        @Override
+        public int seatsMin()
+        {
+            return 2;
+        }
+
+        @Override
+        public int seatsMax()
+        {
+            return SEATS_MAX;
+        }
+
+        @Override
+        public Game newGame()
+        {
+            return new RosterGame(this);
+        }
+    }
+
+    private RosterGame(final Type type)
+    {
+        this.type = type;
+    }
+
+    @Override
+    public void init(final Stage newStage)
+    {
+        stage = newStage;
+        stage.setTimer(0, type.ticks);
+        if (stage.random().nextInt(100) < type.failingPercent)
+        {
+            throw new IllegalStateException("a simulated failure of the start");
+        }
+    }
+
+    @Override
+    public boolean joinAttempt(final int seat, final Player player)
+    {
+        return player.userId() != type.bannedUserId;
+    }
+
+    @Override
+    public void join(final int seat, final Player player)
+    {
+        final List<Player> present = IntStream.range(0, stage.seatsMax()).mapToObj(stage::player)
+            .filter(Objects::nonNull).toList();
+        MatchWorld.check(present.stream().filter((other) -> other.team() == player.team())
+            .count() <= stage.seatsMax() / 2, "RosterFitsRules", "a team is too large");
+        for (final Player other : present)
+        {
+            MatchWorld.check(Math.abs(skillOf(other) - skillOf(player)) <= MatchWorld.SKILL_SPREAD_MAX,
+                "RosterFitsRules", player.name() + " meets " + other.name() + ", whose skill is too far");
+        }
+    }
+
+    private int skillOf(final Player player)
+    {
+        return type.players.get(Integer.parseInt(player.name().substring(QueuedPlayer.NAME.length()))).skill;
+    }
+
+    @Override
+    public void timer(final int timer)
+    {
+        stage.result(IntStream.range(0, stage.seatsMax()).map((seat) -> stage.player(seat) == null ? 2 :
+            stage.player(seat).team()).toArray());
+        stage.end();
+    }
+}

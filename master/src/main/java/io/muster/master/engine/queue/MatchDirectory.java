@@ -1,0 +1,312 @@
+package io.muster.master.engine.queue;
+
+import io.muster.codecs.BackfillSeatEncoder;
+import io.muster.codecs.BooleanType;
+import io.muster.codecs.MatchRecordDecoder;
+import io.muster.codecs.NodeKind;
+import io.muster.codecs.PlaceMatchDecoder;
+import io.muster.codecs.ReportResultDecoder;
+import io.muster.master.engine.directory.Directories;
+import io.muster.master.engine.directory.InstanceDirectory;
+import io.muster.master.engine.directory.Node;
+import io.muster.master.engine.directory.UserDirectory;
+import io.muster.master.engine.directory.UserFields;
+import io.muster.master.engine.event.OutboxWriter;
+import io.muster.master.engine.index.GroupIndex;
+import io.muster.master.engine.index.IndexDefinition;
+import io.muster.master.engine.log.LogClock;
+import io.muster.master.engine.outbox.Outbox;
+import io.muster.master.engine.queue.StoredBytes.BytesPurpose;
+import io.muster.master.engine.settings.EngineSettings;
+import io.muster.master.engine.slab.Field;
+import io.muster.master.engine.slab.Slab;
+import io.muster.master.engine.table.Table;
+import io.muster.master.engine.table.TableDefinition;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/**
+ * The instances that were created for matches, with their rosters. For backfill it sends the players of an instance
+ * with free seats to all match nodes. Its generation lets only one of them fill it.
+ */
+public final class MatchDirectory
+{
+    private static final TableDefinition MATCHES = new TableDefinition("matches", MatchRecordDecoder.TEMPLATE_ID,
+        MatchRecordDecoder.BLOCK_LENGTH);
+    private static final Field ID = MATCHES.id("id", MatchRecordDecoder.instanceIdEncodingOffset(), Long.BYTES);
+    private static final Field QUEUE = MATCHES.keyword("queue", MatchRecordDecoder.queueEncodingOffset());
+    private static final Field GENERATION =
+        MATCHES.internal("generation", MatchRecordDecoder.generationEncodingOffset(), Long.BYTES);
+    private static final Field SINCE_MS = MATCHES.internal("since-ms", MatchRecordDecoder.sinceMsEncodingOffset(),
+        Long.BYTES);
+    private static final Field IS_CHANGED = MATCHES.internal("changed", MatchRecordDecoder.isChangedEncodingOffset(),
+        Byte.BYTES, IndexDefinition.Kind.GROUP);
+    private static final Field IS_BACKFILLED =
+        MATCHES.flag("backfill", MatchRecordDecoder.isBackfilledEncodingOffset());
+    private static final Field HAS_RESULT = MATCHES.flag("result", MatchRecordDecoder.hasResultEncodingOffset());
+    private static final Field IS_OPEN = MATCHES.flag("open", MatchRecordDecoder.isOpenEncodingOffset());
+
+    private final BackfillSeatEncoder backfill = new BackfillSeatEncoder();
+    private final UnsafeBuffer attributes = new UnsafeBuffer(0, 0);
+    private final Directories directories;
+    private final StoredBytes bytes;
+    private final OutboxWriter outboxes;
+    private final LogClock clock;
+    private final Table table;
+    private final Table rosterTable;
+    private final Slab matches;
+    private final Slab rosters;
+    private final GroupIndex byChanged;
+    private final GroupIndex byInstance;
+
+    public MatchDirectory(final Directories directories, final StoredBytes bytes, final OutboxWriter outboxes,
+        final LogClock clock)
+    {
+        this.directories = directories;
+        this.bytes = bytes;
+        this.outboxes = outboxes;
+        this.clock = clock;
+        final EngineSettings limits = directories.settings().inForce();
+        table = directories.tables().add(MATCHES, limits.instancesMax());
+        rosterTable = directories.tables().add(RosterFields.ROSTERS, limits.usersMax());
+        matches = table.slab();
+        rosters = rosterTable.slab();
+        byChanged = (GroupIndex)table.index(IndexDefinition.Kind.GROUP, IS_CHANGED);
+        byInstance = (GroupIndex)rosterTable.index(IndexDefinition.Kind.GROUP, RosterFields.INSTANCE);
+    }
+
+    public void applyLimits()
+    {
+        matches.limit(directories.settings().inForce().instancesMax());
+        rosters.limit(directories.settings().inForce().usersMax());
+    }
+
+    public boolean hasRoomFor(final int players)
+    {
+        return rosters.count() + players <= rosters.recordsMax();
+    }
+
+    /** True if an instance wants players, and has not changed since a generation. */
+    public boolean mayFill(final long instanceId, final long generation)
+    {
+        final int match = table.find(instanceId);
+        return match != Slab.NONE && matches.get(match, IS_BACKFILLED) != 0 &&
+            matches.get(match, GENERATION) == generation;
+    }
+
+    public void open(final long instanceId, final PlaceMatchDecoder command, final DirectBuffer region)
+    {
+        final int match = table.allocate();
+        final boolean isBackfilled = command.isBackfilled() == BooleanType.TRUE &&
+            bytes.append(BytesPurpose.REGION, instanceId, region, region.capacity());
+        matches.put(match, ID, instanceId);
+        matches.put(match, QUEUE, command.queue());
+        matches.put(match, IS_BACKFILLED, isBackfilled ? 1 : 0);
+        table.link(match);
+    }
+
+    /** Adds a user that has been offered its seat, in place of a player that has left this seat. */
+    public void addPlayer(final int user, final PlaceMatchDecoder.PlayersDecoder player)
+    {
+        final UserDirectory users = directories.users();
+        final long instanceId = users.instanceId(user);
+        final int match = table.find(instanceId);
+        removePlayer(playerAt(instanceId, users.seat(user)));
+        final int row = rosterTable.allocate();
+        final long rowId = rosterTable.takeId();
+        rosters.put(row, RosterFields.ID, rowId);
+        rosters.put(row, RosterFields.INSTANCE, instanceId);
+        rosters.put(row, RosterFields.USER, users.id(user));
+        rosters.put(row, RosterFields.RATING_KEY, UserFields.ratingKey(users, user));
+        rosters.put(row, RosterFields.SEAT, users.seat(user));
+        rosters.put(row, RosterFields.TEAM, player.team());
+        rosters.put(row, RosterFields.RULE_TEAM, player.ruleTeam());
+        rosterTable.link(row);
+        player.wrapAttributes(attributes);
+        if (matches.get(match, IS_BACKFILLED) != 0 && !bytes.append(BytesPurpose.ATTRIBUTES, rowId, attributes,
+            attributes.capacity()))
+        {
+            matches.put(match, IS_BACKFILLED, 0);
+        }
+        onChanged(match);
+    }
+
+    private int playerAt(final long instanceId, final int seat)
+    {
+        int row = byInstance.first(instanceId);
+        while (row != Slab.NONE && rosters.get(row, RosterFields.SEAT) != seat)
+        {
+            row = byInstance.next(row);
+        }
+        return row;
+    }
+
+    private void removePlayer(final int row)
+    {
+        if (row != Slab.NONE)
+        {
+            bytes.remove(BytesPurpose.ATTRIBUTES, rosters.get(row, RosterFields.ID));
+            rosterTable.remove(row);
+        }
+    }
+
+    /** A user of a matched instance is about to lose its seat. Only those that had it are rated. */
+    public void onLeave(final int user)
+    {
+        final UserDirectory users = directories.users();
+        final int row = playerAt(users.instanceId(user), users.seat(user));
+        if (users.isSeated(user))
+        {
+            rosters.put(row, RosterFields.HAS_LEFT, 1);
+        }
+        else
+        {
+            removePlayer(row);
+        }
+        onChanged(table.find(users.instanceId(user)));
+    }
+
+    /** Ends the backfill of an instance, since its game takes no more players. */
+    public void endBackfill(final long instanceId)
+    {
+        final int match = table.find(instanceId);
+        matches.put(match, IS_BACKFILLED, 0);
+        for (int row = byInstance.first(instanceId); row != Slab.NONE; row = byInstance.next(row))
+        {
+            bytes.remove(BytesPurpose.ATTRIBUTES, rosters.get(row, RosterFields.ID));
+        }
+        onChanged(match);
+    }
+
+    /** True if an instance has ever asked for further players. */
+    public boolean wasOpen(final long instanceId)
+    {
+        return matches.get(table.find(instanceId), SINCE_MS) != 0;
+    }
+
+    private void onChanged(final int match)
+    {
+        matches.put(match, GENERATION, matches.get(match, GENERATION) + 1);
+        table.put(match, IS_CHANGED, matches.get(match, IS_BACKFILLED) | matches.get(match, IS_OPEN));
+    }
+
+    public void close(final long instanceId)
+    {
+        final int match = table.find(instanceId);
+        publishClosed(match);
+        while (byInstance.first(instanceId) != Slab.NONE)
+        {
+            removePlayer(byInstance.first(instanceId));
+        }
+        bytes.remove(BytesPurpose.REGION, instanceId);
+        table.remove(match);
+    }
+
+    /** Records the first result of a matched instance. */
+    public void on(final Node from, final ReportResultDecoder command, final ResultLog results)
+    {
+        final long instanceId = command.instanceId();
+        final int match = table.find(instanceId);
+        final InstanceDirectory instances = directories.instances();
+        if (match != Slab.NONE && matches.get(match, HAS_RESULT) == 0 &&
+            instances.nodeId(instances.byId(instanceId)) == from.nodeId())
+        {
+            matches.put(match, HAS_RESULT, 1);
+            endBackfill(instanceId);
+            results.add(matches.get(match, QUEUE), command, rosters, byInstance);
+        }
+    }
+
+    /** Sends the open instances of a queue again, since a match node has loaded it. */
+    public void republish(final long queue)
+    {
+        for (int match = matches.next(0); match != Slab.NONE; match = matches.next(match + 1))
+        {
+            if (matches.get(match, QUEUE) == queue && matches.get(match, IS_OPEN) != 0)
+            {
+                table.put(match, IS_CHANGED, 1);
+            }
+        }
+    }
+
+    /** Publishes changed instances while the outboxes of the match nodes have room. */
+    public void tick()
+    {
+        for (int match = byChanged.first(1); match != Slab.NONE && areMatchNodesResponsive();
+            match = byChanged.first(1))
+        {
+            table.put(match, IS_CHANGED, 0);
+            final int instance = directories.instances().byId(matches.get(match, ID));
+            if (matches.get(match, IS_BACKFILLED) == 0 || directories.instances().isFull(instance) ||
+                !fitsOutboxes(instance))
+            {
+                publishClosed(match);
+            }
+            else
+            {
+                publishOpen(match, instance);
+            }
+        }
+    }
+
+    /** All players are sent at once, into outboxes that may be half full. */
+    private boolean fitsOutboxes(final int instance)
+    {
+        return directories.instances().seatsTakenCount(instance) * Outbox.MESSAGE_BYTES_MAX < directories.settings()
+            .inForce().outboxBytesMax() / 3;
+    }
+
+    private boolean areMatchNodesResponsive()
+    {
+        for (Node node = directories.nodes().first(); node != null; node = directories.nodes().next(node))
+        {
+            if (node.kind() == NodeKind.MATCH && node.isUp() && !node.isResponsive())
+            {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private void publishClosed(final int match)
+    {
+        if (matches.get(match, IS_OPEN) != 0)
+        {
+            matches.put(match, IS_OPEN, 0);
+            encode(match).userId(0).ratingKey(0).players((short)0).seatsFree((short)0).ruleTeam((short)0)
+                .putAttributes(attributes, 0, 0);
+            outboxes.sendToAll(directories.nodes(), NodeKind.MATCH, backfill.limit());
+        }
+    }
+
+    private void publishOpen(final int match, final int instance)
+    {
+        final int players = directories.instances().seatsTakenCount(instance);
+        if (matches.get(match, IS_OPEN) == 0)
+        {
+            matches.put(match, IS_OPEN, 1);
+            matches.put(match, SINCE_MS, clock.nowMs());
+        }
+        for (int row = byInstance.first(matches.get(match, ID)); row != Slab.NONE; row = byInstance.next(row))
+        {
+            if (rosters.get(row, RosterFields.HAS_LEFT) == 0)
+            {
+                encode(match).userId(rosters.get(row, RosterFields.USER))
+                    .ratingKey(rosters.get(row, RosterFields.RATING_KEY)).players((short)players)
+                    .seatsFree((short)(directories.instances().seatsMax(instance) - players))
+                    .ruleTeam((short)rosters.get(row, RosterFields.RULE_TEAM));
+                final DirectBuffer stored = bytes.read(BytesPurpose.ATTRIBUTES, rosters.get(row, RosterFields.ID));
+                outboxes.sendToAll(directories.nodes(), NodeKind.MATCH,
+                    backfill.putAttributes(stored, 0, stored.capacity()).limit());
+            }
+        }
+    }
+
+    private BackfillSeatEncoder encode(final int match)
+    {
+        final DirectBuffer region = bytes.read(BytesPurpose.REGION, matches.get(match, ID));
+        return backfill.wrapAndApplyHeader(outboxes.scratch(), 0, outboxes.header()).instanceId(matches.get(match, ID))
+            .generation(matches.get(match, GENERATION)).queue(matches.get(match, QUEUE))
+            .sinceMs(matches.get(match, SINCE_MS)).putRegion(region, 0, region.capacity());
+    }
+}

@@ -1,0 +1,119 @@
+package io.muster.master.engine.queue;
+
+import io.muster.codecs.NodeKind;
+import io.muster.codecs.ReadResultsDecoder;
+import io.muster.codecs.ReportResultDecoder;
+import io.muster.codecs.ResultRecordDecoder;
+import io.muster.codecs.ResultsEncoder;
+import io.muster.master.engine.directory.Directories;
+import io.muster.master.engine.directory.GameOffer;
+import io.muster.master.engine.directory.Node;
+import io.muster.master.engine.directory.NodeDirectory;
+import io.muster.master.engine.event.OutboxWriter;
+import io.muster.master.engine.index.GroupIndex;
+import io.muster.master.engine.settings.EngineSettings;
+import io.muster.master.engine.slab.Field;
+import io.muster.master.engine.slab.Slab;
+import io.muster.master.engine.table.Table;
+import io.muster.master.engine.table.TableDefinition;
+
+/**
+ * The latest ranks of players, numbered without gaps. Every match node applies them in this order, so all have the same
+ * ratings, and one that was down catches up.
+ */
+public final class ResultLog
+{
+    private static final TableDefinition RESULTS = new TableDefinition("results", ResultRecordDecoder.TEMPLATE_ID,
+        ResultRecordDecoder.BLOCK_LENGTH);
+    private static final Field ID = RESULTS.id("id", ResultRecordDecoder.resultSeqEncodingOffset(), Long.BYTES);
+    private static final Field QUEUE = RESULTS.keyword("queue", ResultRecordDecoder.queueEncodingOffset());
+    private static final Field RATING_KEY =
+        RESULTS.internal("rating-key", ResultRecordDecoder.ratingKeyEncodingOffset(), Long.BYTES);
+    private static final Field TEAM = RESULTS.number("team", ResultRecordDecoder.teamEncodingOffset(), Byte.BYTES);
+    private static final Field RANK = RESULTS.number("rank", ResultRecordDecoder.rankEncodingOffset(), Byte.BYTES);
+    private static final Field PLAYERS_LEFT =
+        RESULTS.internal("players-left", ResultRecordDecoder.playersLeftEncodingOffset(), Byte.BYTES);
+    private static final Field PLAYERS = RESULTS.number("players", ResultRecordDecoder.playersEncodingOffset(),
+        Byte.BYTES);
+
+    private final ResultsEncoder results = new ResultsEncoder();
+    private final short[] ranks = new short[GameOffer.SEATS_MAX];
+    private final Table table;
+    private final Slab slab;
+    private final NodeDirectory nodes;
+    private final OutboxWriter outboxes;
+
+    public ResultLog(final Directories directories, final OutboxWriter outboxes)
+    {
+        this.outboxes = outboxes;
+        table = directories.tables().add(RESULTS, EngineSettings.RESULT_RECORDS_MAX);
+        slab = table.slab();
+        nodes = directories.nodes();
+    }
+
+    void add(final long queue, final ReportResultDecoder command, final Slab rosters, final GroupIndex byInstance)
+    {
+        final ReportResultDecoder.SeatsDecoder seats = command.seats();
+        for (int seat = 0; seat < ranks.length; seat++)
+        {
+            ranks[seat] = seats.hasNext() ? seats.next().rank() : 0;
+        }
+        int players = 0;
+        for (int row = byInstance.first(command.instanceId()); row != Slab.NONE; row = byInstance.next(row))
+        {
+            players += ranks[(int)rosters.get(row, RosterFields.SEAT)] == 0 ? 0 : 1;
+        }
+        final long firstSeq = table.nextId();
+        for (int row = byInstance.first(command.instanceId()); row != Slab.NONE; row = byInstance.next(row))
+        {
+            if (ranks[(int)rosters.get(row, RosterFields.SEAT)] != 0)
+            {
+                final int slot = append(rosters, row);
+                slab.put(slot, QUEUE, queue);
+                slab.put(slot, PLAYERS, players);
+                slab.put(slot, PLAYERS_LEFT, firstSeq + players - table.nextId());
+            }
+        }
+        outboxes.sendToAll(nodes, NodeKind.MATCH, encode(firstSeq));
+    }
+
+    private int append(final Slab rosters, final int row)
+    {
+        if (slab.isFull())
+        {
+            table.remove(table.find(oldestSeq()));
+        }
+        final int slot = table.allocate();
+        slab.put(slot, ID, table.takeId());
+        slab.put(slot, RATING_KEY, rosters.get(row, RosterFields.RATING_KEY));
+        slab.put(slot, TEAM, rosters.get(row, RosterFields.TEAM));
+        slab.put(slot, RANK, ranks[(int)rosters.get(row, RosterFields.SEAT)]);
+        table.link(slot);
+        return slot;
+    }
+
+    public void on(final Node from, final ReadResultsDecoder command)
+    {
+        outboxes.send(from, encode(Math.max(oldestSeq(), Math.min(command.afterSeq(), table.nextId() - 1) + 1)));
+    }
+
+    private long oldestSeq()
+    {
+        return table.nextId() - slab.count();
+    }
+
+    private int encode(final long firstSeq)
+    {
+        final int count = (int)Math.min(ResultsEncoder.RowsEncoder.countMaxValue(), table.nextId() - firstSeq);
+        final ResultsEncoder.RowsEncoder rows = results.wrapAndApplyHeader(outboxes.scratch(), 0, outboxes.header())
+            .firstSeq(firstSeq).oldestSeq(oldestSeq()).latestSeq(table.nextId() - 1).rowsCount(count);
+        for (int i = 0; i < count; i++)
+        {
+            final int slot = table.find(firstSeq + i);
+            rows.next().queue(slab.get(slot, QUEUE)).ratingKey(slab.get(slot, RATING_KEY))
+                .team((short)slab.get(slot, TEAM)).rank((short)slab.get(slot, RANK))
+                .playersLeft((short)slab.get(slot, PLAYERS_LEFT)).players((short)slab.get(slot, PLAYERS));
+        }
+        return results.limit();
+    }
+}

@@ -1,0 +1,28 @@
+package io.muster.master.engine.queue;
+
+import io.muster.codecs.RosterRecordDecoder;
+import io.muster.master.engine.index.IndexDefinition;
+import io.muster.master.engine.slab.Field;
+import io.muster.master.engine.table.TableDefinition;
+
+/** The fields of the players of matches. */
+final class RosterFields
+{
+    static final TableDefinition ROSTERS = new TableDefinition("rosters", RosterRecordDecoder.TEMPLATE_ID,
+        RosterRecordDecoder.BLOCK_LENGTH);
+    static final Field ID = ROSTERS.id("id", RosterRecordDecoder.recordIdEncodingOffset(), Long.BYTES);
+    static final Field INSTANCE = ROSTERS.number("instance", RosterRecordDecoder.instanceIdEncodingOffset(), Long.BYTES,
+        IndexDefinition.Kind.GROUP);
+    static final Field USER = ROSTERS.number("user", RosterRecordDecoder.userIdEncodingOffset(), Long.BYTES);
+    static final Field RATING_KEY = ROSTERS.internal("rating-key", RosterRecordDecoder.ratingKeyEncodingOffset(),
+        Long.BYTES);
+    static final Field SEAT = ROSTERS.number("seat", RosterRecordDecoder.seatEncodingOffset(), Byte.BYTES);
+    static final Field TEAM = ROSTERS.number("team", RosterRecordDecoder.teamEncodingOffset(), Byte.BYTES);
+    static final Field RULE_TEAM = ROSTERS.internal("rule-team", RosterRecordDecoder.ruleTeamEncodingOffset(),
+        Byte.BYTES);
+    static final Field HAS_LEFT = ROSTERS.flag("left", RosterRecordDecoder.hasLeftEncodingOffset());
+
+    private RosterFields()
+    {
+    }
+}

@@ -1,0 +1,5 @@
+/**
+ * The master's part of matchmaking: queues, their range tables, the rosters of matches and their results. Tickets and
+ * rules are not here; a definition is stored as bytes. The engine's thread owns everything.
+ */
+package io.muster.master.engine.queue;

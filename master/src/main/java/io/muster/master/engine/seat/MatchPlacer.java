@@ -1,0 +1,141 @@
+package io.muster.master.engine.seat;
+
+import io.muster.codecs.GameTypes;
+import io.muster.codecs.PlaceMatchDecoder;
+import io.muster.codecs.QueueState;
+import io.muster.codecs.RefusalCode;
+import io.muster.master.engine.directory.Directories;
+import io.muster.master.engine.directory.GameOffer;
+import io.muster.master.engine.directory.InstanceDirectory;
+import io.muster.master.engine.directory.Node;
+import io.muster.master.engine.event.GameEvents;
+import io.muster.master.engine.log.LogClock;
+import io.muster.master.engine.queue.Matchmaking;
+import io.muster.master.engine.slab.Hash64;
+import org.agrona.collections.LongArrayList;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/** Applies PlaceMatch: all players of a match get their seats, or nothing changes. */
+public final class MatchPlacer
+{
+    private final LongArrayList refused = new LongArrayList();
+    private final int[] roster = new int[GameOffer.SEATS_MAX];
+    private final UnsafeBuffer region = new UnsafeBuffer(0, 0);
+    private final UnsafeBuffer parameters = new UnsafeBuffer(0, 0);
+    private final Directories directories;
+    private final Matchmaking matchmaking;
+    private final Placement placement;
+    private final SeatAssigner seats;
+    private final GameEvents gameEvents;
+    private final LogClock clock;
+    private int players;
+
+    public MatchPlacer(final Directories directories, final Matchmaking matchmaking, final Placement placement,
+        final SeatAssigner seats, final GameEvents gameEvents, final LogClock clock)
+    {
+        this.directories = directories;
+        this.matchmaking = matchmaking;
+        this.placement = placement;
+        this.seats = seats;
+        this.gameEvents = gameEvents;
+        this.clock = clock;
+    }
+
+    /** Returns the users because of which the last match was refused. */
+    LongArrayList refused()
+    {
+        return refused;
+    }
+
+    RefusalCode on(final PlaceMatchDecoder command)
+    {
+        RefusalCode refusal = refusalOf(command.players());
+        command.wrapRegion(region);
+        command.wrapParameters(parameters);
+        refusal = refusal != RefusalCode.NONE ? refusal : refusalOf(command);
+        if (refusal != RefusalCode.NONE)
+        {
+            return refusal;
+        }
+        final int instance = command.instanceId() == 0 ? open(command) :
+            directories.instances().byId(command.instanceId());
+        final PlaceMatchDecoder.PlayersDecoder player = command.sbeRewind().players();
+        for (int i = 0; i < players; i++)
+        {
+            matchmaking.tickets.onPlaced(roster[i], command, directories.instances().id(instance), player.next().team(),
+                region);
+            seats.offerToMatched(roster[i], instance, player);
+        }
+        return RefusalCode.NONE;
+    }
+
+    private RefusalCode refusalOf(final PlaceMatchDecoder.PlayersDecoder player)
+    {
+        RefusalCode first = RefusalCode.NONE;
+        for (players = 0; player.hasNext(); players++)
+        {
+            final int user = directories.users().byId(player.next().userId());
+            RefusalCode refusal = matchmaking.tickets.refusalOf(user, player.eventSeq());
+            for (int other = 0; other < players && refusal == RefusalCode.NONE; other++)
+            {
+                refusal = roster[other] == user ? RefusalCode.ALREADY_SEATED : refusal;
+            }
+            if (refusal != RefusalCode.NONE)
+            {
+                refused.addLong(player.userId());
+                first = first == RefusalCode.NONE ? refusal : first;
+            }
+            roster[players] = user;
+            player.skipAttributes();
+        }
+        return first;
+    }
+
+    private RefusalCode refusalOf(final PlaceMatchDecoder command)
+    {
+        final QueueState state = matchmaking.queues.stateOf(command.queue());
+        if (players == 0 || command.matchId() <= 0 || command.seatsMax() < players)
+        {
+            return RefusalCode.FRAME_MALFORMED;
+        }
+        if (state != QueueState.OPEN)
+        {
+            return state == QueueState.PAUSED ? RefusalCode.QUEUE_PAUSED : RefusalCode.QUEUE_UNKNOWN;
+        }
+        if (!matchmaking.matches.hasRoomFor(players))
+        {
+            return RefusalCode.INSTANCES_FULL;
+        }
+        final int typeIndex = command.offset() + PlaceMatchDecoder.gameTypeEncodingOffset();
+        return command.instanceId() != 0 ? refusalOfBackfill(command) : placement.find(GameTypes.head(command.buffer(),
+            typeIndex), GameTypes.tail(command.buffer(), typeIndex), command.seatsMax());
+    }
+
+    private RefusalCode refusalOfBackfill(final PlaceMatchDecoder command)
+    {
+        if (!matchmaking.matches.mayFill(command.instanceId(), command.generation()))
+        {
+            return RefusalCode.BACKFILL_STALE;
+        }
+        final InstanceDirectory instances = directories.instances();
+        final int instance = instances.byId(command.instanceId());
+        final Node gameNode = directories.nodes().byId(instances.nodeId(instance));
+        final int typeIndex = command.offset() + PlaceMatchDecoder.gameTypeEncodingOffset();
+        final int type = directories.gameTypes().numberOf(GameTypes.head(command.buffer(), typeIndex),
+            GameTypes.tail(command.buffer(), typeIndex));
+        // A new version of the queue may have another game.
+        return type != instances.type(instance) || !gameNode.isOpen() ||
+            instances.seatsTakenCount(instance) + players > instances.seatsMax(instance) ?
+            RefusalCode.BACKFILL_STALE : gameNode.isResponsive() ? RefusalCode.NONE : RefusalCode.GAME_NODES_FULL;
+    }
+
+    private int open(final PlaceMatchDecoder command)
+    {
+        final InstanceDirectory instances = directories.instances();
+        final int instance = instances.open(placement.node(), placement.type(), placement.seats(), clock.nowMs());
+        instances.reserveForMatch(instance, command.matchId());
+        matchmaking.matches.open(instances.id(instance), command, region);
+        gameEvents.startInstance(instance, Hash64.of(instances.id(instance), clock.timestampMs()), parameters);
+        return instance;
+    }
+}

@@ -1,0 +1,117 @@
+package io.muster.match.expression;
+
+import io.muster.codecs.ValueKind;
+import io.muster.match.expression.Aggregate.AggregateFunction;
+import io.muster.match.expression.Expression.ItemType;
+import io.muster.match.json.JsonValue;
+import io.muster.match.ticket.Attribute;
+import io.muster.match.ticket.AttributeReader;
+import io.muster.match.ticket.PartyFold;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Compiles the expressions of one rule set, and checks their names and types. */
+public final class ExpressionParser
+{
+    private static final int LENGTH_MAX = 512;
+    private static final Pattern CALL = Pattern.compile("(\\w+)\\s*\\((.*)\\)", Pattern.DOTALL);
+    private static final Pattern PATH = Pattern.compile(
+        "(teams?)\\[([^\\]]*)](?:\\.players(?:(\\[player[Ii]d])|\\.(?:playerA|a)ttributes\\[([^\\]]*)])?)?");
+
+    private final List<Team> teams;
+    private final List<Attribute> attributes;
+    private final BooleanSupplier hasNegativeNumbers;
+    private boolean namesSomeTeams;
+
+    public ExpressionParser(final List<Team> teams, final List<Attribute> attributes,
+        final BooleanSupplier hasNegativeNumbers)
+    {
+        this.teams = teams;
+        this.attributes = attributes;
+        this.hasNegativeNumbers = hasNegativeNumbers;
+    }
+
+    /** True if a value is an expression, and no constant. */
+    public static boolean isExpression(final JsonValue value)
+    {
+        return value.node().isTextual() && (value.text().contains("teams[") || value.text().contains("team["));
+    }
+
+    public Expression parse(final JsonValue source, final PartyFold fold)
+    {
+        source.require(source.text().length() <= LENGTH_MAX, "is longer than " + LENGTH_MAX + " characters");
+        return parse(source, source.text().strip(), fold);
+    }
+
+    private Expression parse(final JsonValue source, final String text, final PartyFold fold)
+    {
+        final Matcher call = CALL.matcher(text);
+        if (!call.matches())
+        {
+            return path(source, text, fold);
+        }
+        final AggregateFunction function = Stream.of(AggregateFunction.values())
+            .filter((it) -> it.name().equalsIgnoreCase(call.group(1))).findFirst()
+            .orElseThrow(() -> source.error("there is no function " + call.group(1)));
+        final Expression argument = parse(source, call.group(2).strip(), fold);
+        if (function == AggregateFunction.FLATTEN && argument instanceof PlayerPath players)
+        {
+            return players.flattened();
+        }
+        final boolean isOfLists = function == AggregateFunction.SET_INTERSECTION;
+        source.require(function == AggregateFunction.COUNT || function == AggregateFunction.FLATTEN ||
+            argument.type() == (isOfLists ? ItemType.STRING_LIST : ItemType.NUMBER),
+            call.group(1) + " needs " + (isOfLists ? "lists of strings" : "numbers"));
+        return function == AggregateFunction.FLATTEN && argument.depth() < 2 ? argument :
+            new Aggregate(function, argument, hasNegativeNumbers);
+    }
+
+    private Expression path(final JsonValue source, final String text, final PartyFold fold)
+    {
+        final Matcher path = PATH.matcher(text);
+        source.require(path.matches(), "'" + text +
+            "' is no function and no path like teams[*].players.attributes[skill]; the language has no arithmetic");
+        source.require(text.contains(".players"), "a team has no value of its own; use " + text + ".players");
+        if (path.group(1).equals("team"))
+        {
+            source.note("team[...] is read as teams[...]");
+        }
+        final int[] selected = teamsOf(source, path.group(2));
+        namesSomeTeams |= selected.length < teams.size();
+        final Attribute attribute = path.group(3) != null ? attributes.get(AttributeReader.PLAYER_ID_SLOT) :
+            path.group(4) == null ? null : attributeOf(source, path.group(4).strip());
+        source.require(attribute == null || attribute.kind() != ValueKind.STRING_NUMBER_MAP,
+            "only sort rules can read a string_number_map");
+        return new PlayerPath(teams, selected, attribute, fold, selected.length > 1);
+    }
+
+    /** Returns the teams of a selection such as {@code *} or {@code red,blue}. */
+    public int[] teamsOf(final JsonValue source, final String selection)
+    {
+        return Stream.of(selection.split(",", -1)).map(String::strip).flatMapToInt((name) ->
+        {
+            final int[] named = IntStream.range(0, teams.size()).filter((i) -> name.equals("*") ||
+                name.equals(teams.get(i).name()) || name.equals(teams.get(i).kind())).toArray();
+            source.require(named.length > 0, "there is no team " + name);
+            return Arrays.stream(named);
+        }).distinct().toArray();
+    }
+
+    public Attribute attributeOf(final JsonValue source, final String name)
+    {
+        return attributes.stream().filter((it) -> !name.isEmpty() && it.name().equals(name)).findFirst()
+            .orElseThrow(() -> source.error("the attribute " + name + " is not declared in playerAttributes"));
+    }
+
+    /** True if an expression treats some teams differently from others. */
+    public boolean namesSomeTeams()
+    {
+        return namesSomeTeams;
+    }
+}

@@ -1,0 +1,225 @@
+package io.muster.match.language;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.muster.match.json.JsonValue;
+import io.muster.match.rule.MatchShape;
+
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * Translates one PlayFab matchmaking queue. Rules may be in one list with a {@code Type}, as in the documentation, or
+ * in a list for each type, as in the API.
+ */
+final class PlayFabImport
+{
+    private static final String TYPES =
+        "StringEqualityRule DifferenceRule SetIntersectionRule MatchTotalRule RegionSelectionRule" +
+        " TeamDifferenceRule TeamSizeBalanceRule TeamTicketSizeSimilarityRule";
+    private static final String COMMON =
+        "Type Name Weight SecondsUntilOptional Expansion LinearExpansion CustomExpansion ";
+    private static final String WITH_ATTRIBUTE = COMMON +
+        "Attribute AttributeNotSpecifiedBehavior DefaultAttributeValue ";
+    private static final String HOSTING =
+        "ServerAllocationEnabled BuildId BuildAliasParams StatisticsVisibilityToPlayers";
+    private static final int SECONDS_MAX = 86_400;
+    private static final int STEPS_MAX = 255;
+
+    private final RuleSetWriter out = new RuleSetWriter();
+    private final List<JsonValue> differences = new ArrayList<>();
+
+    static boolean reads(final JsonValue json)
+    {
+        return json.has("MatchmakingQueue") || json.has("MinMatchSize");
+    }
+
+    JsonNode translate(final JsonValue source)
+    {
+        final JsonValue queue = source.has("MatchmakingQueue") ?
+            source.allow("MatchmakingQueue").get("MatchmakingQueue") : source;
+        queue.allow("Name MinMatchSize MaxMatchSize MaxTicketSize Teams Rules " + HOSTING + " " + TYPES + " " +
+            TYPES.replace("Rule", "Rules"));
+        Stream.of(HOSTING.split(" ")).filter((name) -> queue.has(name) && queue.node().get(name).asBoolean(true))
+            .forEach((name) -> queue.get(name).note("not used; matches run on the game nodes of the cluster"));
+        final int min = queue.get("MinMatchSize").integer(1, MatchShape.PLAYERS_MAX);
+        final int max = queue.get("MaxMatchSize").integer(1, MatchShape.PLAYERS_MAX);
+        final ObjectNode size = out.json.put("name", queue.get("Name").text("")).putObject("matchSize")
+            .put("minPlayers", min).put("maxPlayers", max).put("minTickets", 2);
+        if (queue.has("MaxTicketSize"))
+        {
+            size.put("maxPartySize", queue.get("MaxTicketSize").integer(1, max));
+        }
+        for (final JsonValue team : queue.get("Teams").list())
+        {
+            out.team(team.allow("Name MinTeamSize MaxTeamSize").get("Name").text(),
+                team.get("MinTeamSize").integer(0, max), team.get("MaxTeamSize").integer(1, max));
+        }
+        if (!out.json.has("teams"))
+        {
+            out.team("players", min, max);
+        }
+        queue.get("Rules").list().forEach((rule) -> add(rule, rule.get("Type").word(TYPES)));
+        for (final String type : TYPES.split(" "))
+        {
+            Stream.of(type, type + "s").flatMap((name) -> queue.get(name).list().stream())
+                .forEach((rule) -> add(rule, type));
+        }
+        addOrders();
+        return out.json;
+    }
+
+    private void add(final JsonValue rule, final String type)
+    {
+        final String name = rule.get("Name").text();
+        if (rule.get("Weight").number(1) != 1)
+        {
+            rule.get("Weight")
+                .note("weights are not added up; partners are ordered by the difference rules, heaviest first");
+        }
+        switch (type)
+        {
+            case "StringEqualityRule" -> expand(rule.allow(WITH_ATTRIBUTE),
+                out.comparison(name, allValues(rule, "string"), "="), "Enabled", "enabled");
+            case "DifferenceRule" -> difference(rule.allow(WITH_ATTRIBUTE + "Difference MergeFunction"), name);
+            case "SetIntersectionRule" -> expand(rule.allow(WITH_ATTRIBUTE + "MinIntersectionSize"),
+                out.rule(name, "collection").put("operation", "intersection").put("measurements",
+                allValues(rule, "string_list")), "MinIntersectionSize", "minCount");
+            case "MatchTotalRule" -> total(rule.allow(WITH_ATTRIBUTE + "Min Max"), name);
+            case "RegionSelectionRule" -> expand(rule.allow(COMMON + "Path MaxLatency"),
+                out.rule(name, "latency").put("partyAggregation", "max"), "MaxLatency", "maxLatency");
+            case "TeamDifferenceRule" -> spread(rule.allow(WITH_ATTRIBUTE + "Difference"),
+                "avg(" + RuleSetWriter.valuesOf("*", attribute(rule, "number")) + ")");
+            case "TeamSizeBalanceRule" -> spread(rule.allow(COMMON + "Difference"), "count(teams[*].players)");
+            default -> expand(rule.allow(COMMON), out.rule(name, "similarParties"), "Enabled", "enabled");
+        }
+    }
+
+    private void difference(final JsonValue rule, final String name)
+    {
+        final String fold = rule.get("MergeFunction").wordOrFirst("Average Min Max").replace("Average", "avg")
+            .toLowerCase(Locale.ROOT);
+        expand(rule, out.rule(name, "batchDistance").put("batchAttribute", attribute(rule, "number"))
+            .put("partyAggregation", fold).put("ageSelection", "pair"), "Difference", "maxDistance");
+        differences.add(rule);
+    }
+
+    private void addOrders()
+    {
+        differences.stream().filter((rule) -> rule.get("Weight").number(1) > 0)
+            .sorted(Comparator.comparingDouble((rule) -> -rule.get("Weight").number(1))).forEach((rule) ->
+            out.rule(rule.get("Name").text() + "-order", "distanceSort").put("sortDirection", "ascending")
+            .put("sortAttribute", attribute(rule, "number")));
+    }
+
+    private void total(final JsonValue rule, final String name)
+    {
+        final String sum = "sum(" + allValues(rule, "number") + ")";
+        expand(rule, out.comparison(name + "-min", sum, ">="), "Min", "referenceValue");
+        expand(rule, out.comparison(name + "-max", sum, "<="), "Max", "referenceValue");
+    }
+
+    private void spread(final JsonValue rule, final String byTeam)
+    {
+        expand(rule, out.rule(rule.get("Name").text(), "distance").put("measurements", "max(" + byTeam + ")")
+            .put("referenceValue", "min(" + byTeam + ")"), "Difference", "maxDistance");
+    }
+
+    private String allValues(final JsonValue rule, final String type)
+    {
+        return "flatten(" + RuleSetWriter.valuesOf("*", attribute(rule, type)) + ")";
+    }
+
+    private String attribute(final JsonValue rule, final String type)
+    {
+        final JsonValue source = rule.get("Attribute").allow("Path Source");
+        final String name = source.get("Path").text();
+        if (source.get("Source").wordOrFirst("User PlayerEntity").equals("PlayerEntity"))
+        {
+            source.note("there are no stored player entities; the value is read from the ticket");
+        }
+        final ObjectNode attribute = out.attribute(rule, name, type);
+        if (rule.get("AttributeNotSpecifiedBehavior").wordOrFirst("UseDefault MatchAny").equals("MatchAny") ||
+            !rule.has("DefaultAttributeValue") && rule.has("Min"))
+        {
+            attribute.put("optional", true);
+        }
+        else if (rule.has("DefaultAttributeValue"))
+        {
+            final JsonNode earlier = attribute.replace("default", rule.get("DefaultAttributeValue").node());
+            rule.require(earlier == null || earlier.equals(attribute.get("default")),
+                name + " has two different defaults");
+        }
+        return name;
+    }
+
+    /** Translates a limit with its expansion, and the time after which the rule is optional. */
+    private void expand(final JsonValue source, final ObjectNode rule, final String limit, final String property)
+    {
+        final boolean hasValue = !property.equals("enabled");
+        final TreeMap<Integer, Double> steps = stepsOf(source, limit, hasValue ? source.get(limit).number() : 1);
+        if (source.has("SecondsUntilOptional"))
+        {
+            final int seconds = source.get("SecondsUntilOptional").integer(0, SECONDS_MAX);
+            steps.tailMap(seconds).clear();
+            steps.put(seconds, Double.NaN);
+        }
+        if (hasValue)
+        {
+            rule.put(property, steps.get(0).isNaN() ? source.get(limit).number() : steps.get(0));
+        }
+        boolean wasOff = false;
+        for (final Map.Entry<Integer, Double> step : steps.entrySet())
+        {
+            final boolean isOff = step.getValue().isNaN();
+            if (isOff != wasOff)
+            {
+                out.step(rule, "enabled", step.getKey(), isOff ? 0 : 1);
+            }
+            if (hasValue && !isOff && step.getKey() > 0)
+            {
+                out.step(rule, property, step.getKey(), step.getValue());
+            }
+            wasOff = isOff;
+        }
+    }
+
+    /** Returns the values of a limit by the second; NaN while the rule is off. */
+    private static TreeMap<Integer, Double> stepsOf(final JsonValue rule, final String limit, final double initial)
+    {
+        final TreeMap<Integer, Double> steps = new TreeMap<>(Map.of(0, initial));
+        final JsonValue expansion =
+            rule.get(Stream.of("LinearExpansion", "CustomExpansion").filter(rule::has).findFirst().orElse("Expansion"));
+        expansion.allow("Type SecondsBetweenExpansions Delta Limit " + (rule.has("Min") ? "MinOverrides MaxOverrides" :
+            limit + "Overrides"));
+        final int interval = expansion.isPresent() ? expansion.get("SecondsBetweenExpansions").integer(1, SECONDS_MAX) :
+            0;
+        final List<JsonValue> overrides = expansion.get(limit + "Overrides").list();
+        for (int i = 0; i < overrides.size(); i++)
+        {
+            final JsonValue value = overrides.get(i).node().isObject() ? overrides.get(i).allow("Value").get("Value") :
+                overrides.get(i);
+            steps.put(i * interval, value.node().isBoolean() ? value.flag() ? 1 : Double.NaN :
+                value.number(Double.NaN));
+        }
+        if (expansion.has("Delta"))
+        {
+            final boolean falls = limit.startsWith("Min");
+            final double end = expansion.get("Limit").number(falls ? 0 : Double.MAX_VALUE);
+            final BigDecimal delta = BigDecimal.valueOf(Math.abs(expansion.get("Delta").number()));
+            for (int i = 1; i < STEPS_MAX && i * interval <= SECONDS_MAX && steps.lastEntry().getValue() != end; i++)
+            {
+                final double value = BigDecimal.valueOf(initial).add(delta.multiply(BigDecimal.valueOf(falls ? -i : i)))
+                    .doubleValue();
+                steps.put(i * interval, falls ? Math.max(end, value) : Math.min(end, value));
+            }
+        }
+        return steps;
+    }
+}

@@ -1,0 +1,82 @@
+package io.muster.match.language;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.muster.match.json.JsonDocument;
+import io.muster.match.json.JsonValue;
+import io.muster.match.rule.MatchShape;
+import io.muster.match.rule.RuleSet;
+import io.muster.node.error.CodedException;
+
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+
+/** A queue: a rule set, and the game that its matches play. */
+public final class QueueDefinition
+{
+    /** Maximum length of {@link #json} without spaces. */
+    public static final int BYTES_MAX = 32_000;
+    private static final int PARAMETER_BYTES_MAX = 512;
+    private static final int TIMEOUT_AFTER_LAST_STEP_MS = 60_000;
+
+    public final RuleSet rules;
+    /** The game type; empty for a bare rule set. */
+    public final String game;
+    public final byte[] parameters;
+    public final int timeoutMs;
+    /** The time in which all players must accept a match; 0 if they are not asked. */
+    public final int acceptanceMs;
+    public final boolean isBackfilled;
+    /** The seats of an instance; 0 for as many as the match has players. */
+    public final int seats;
+    /** The definition with its rule set in the FlexMatch language. */
+    public final ObjectNode json;
+    public final List<String> notes;
+
+    /**
+     * Reads a definition, or a bare rule set, PlayFab queue or Open Match profile.
+     *
+     * @throws CodedException with the place of the first error.
+     */
+    public QueueDefinition(final JsonDocument document)
+    {
+        final JsonValue root = document.root();
+        final boolean isBare = !root.has("ruleSet");
+        final JsonValue queue = isBare ? root.get("ruleSet") :
+            root.allow("game parameters timeoutSeconds acceptanceSeconds backfill seats ruleSet");
+        final JsonValue ruleSet = translated(isBare ? root : root.get("ruleSet"));
+        final int givenTimeoutMs = queue.has("timeoutSeconds") ? queue.get("timeoutSeconds").secondsAsMs() :
+            Integer.MAX_VALUE;
+        queue.get("timeoutSeconds").require(givenTimeoutMs > 0, "must be above 0");
+        rules = new RuleSetReader().read(ruleSet, givenTimeoutMs);
+        timeoutMs = queue.has("timeoutSeconds") ? givenTimeoutMs :
+            (int)rules.stageMs(rules.stages() - 1) + TIMEOUT_AFTER_LAST_STEP_MS;
+        game = queue.get("game").text("");
+        queue.get("game").require(game.matches("[a-z0-9-]{0,16}"), "a game type has up to 16 of a-z, 0-9 and -");
+        parameters = queue.get("parameters").text("").getBytes(StandardCharsets.UTF_8);
+        queue.get("parameters").require(parameters.length <= PARAMETER_BYTES_MAX, "has more than 512 bytes");
+        acceptanceMs = queue.has("acceptanceSeconds") ? queue.get("acceptanceSeconds").secondsAsMs() : 0;
+        isBackfilled = queue.get("backfill").flag();
+        seats = queue.get("seats").integer(isBackfilled ? rules.playersMax() : 0, rules.playersMax(),
+            MatchShape.PLAYERS_MAX);
+        json = isBare ? JsonNodeFactory.instance.objectNode() : root.node().deepCopy();
+        json.set("ruleSet", ruleSet.node());
+        root.require(bytes().length <= BYTES_MAX, "a queue has at most " + BYTES_MAX + " bytes without spaces");
+        notes = document.notes().stream().distinct().toList();
+    }
+
+    private static JsonValue translated(final JsonValue source)
+    {
+        source.require(source.node().isObject(), "a rule set is a JSON object");
+        final JsonNode result = PlayFabImport.reads(source) ? new PlayFabImport().translate(source) :
+            OpenMatchImport.reads(source) ? new OpenMatchImport().translate(source) : null;
+        return result == null ? source : new JsonValue(source.document(), "translation", result);
+    }
+
+    /** Returns {@link #json} in UTF-8, as the master stores it. */
+    public byte[] bytes()
+    {
+        return json.toString().getBytes(StandardCharsets.UTF_8);
+    }
+}

@@ -1,0 +1,225 @@
+package io.muster.match.language;
+
+import io.muster.codecs.ValueKind;
+import io.muster.match.expression.Constant;
+import io.muster.match.expression.Expression;
+import io.muster.match.expression.Expression.ItemType;
+import io.muster.match.expression.ExpressionParser;
+import io.muster.match.expression.Limit;
+import io.muster.match.json.JsonValue;
+import io.muster.match.rule.BatchDistance;
+import io.muster.match.rule.CollectionCount;
+import io.muster.match.rule.CollectionCount.CollectionOperation;
+import io.muster.match.rule.Comparison;
+import io.muster.match.rule.Compound;
+import io.muster.match.rule.Condition;
+import io.muster.match.rule.Distance;
+import io.muster.match.rule.Latency;
+import io.muster.match.rule.NoRematch;
+import io.muster.match.rule.PartnerOrder;
+import io.muster.match.rule.Rule;
+import io.muster.match.rule.SimilarParties;
+import io.muster.match.rule.Uniformity;
+import io.muster.match.ticket.Attribute;
+import io.muster.match.ticket.PartyFold;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+
+/** Compiles the rules of a FlexMatch rule set. */
+final class RuleReader
+{
+    private static final String COMMON = "name description type ";
+    private static final String NUMBER_FOLDS = "avg min max";
+
+    final List<PartnerOrder> orders = new ArrayList<>();
+    /** The numbers by which rules limit distances, in the order of the rules. */
+    final List<Attribute> measured = new ArrayList<>();
+    private final Map<String, Rule> rules = new LinkedHashMap<>();
+    private final Set<String> names = new HashSet<>();
+    private final Declarations declared;
+    private final StatementParser statements;
+    private final Limit always;
+
+    RuleReader(final Declarations declared)
+    {
+        this.declared = declared;
+        always = declared.limit("", 1);
+        statements = new StatementParser(rules, always);
+    }
+
+    /** Returns the rules that no compound names. */
+    List<Rule> enforced()
+    {
+        return rules.values().stream().filter((rule) -> !statements.names(rule)).toList();
+    }
+
+    void add(final JsonValue json)
+    {
+        final String name = json.get("name").text();
+        json.require(names.add(name), "the name " + name + " is used twice");
+        final String type = json.get("type")
+            .word(
+            "comparison distance batchDistance collection latency compound absoluteSort distanceSort similarParties" +
+            " noRematch");
+        if (type.endsWith("Sort"))
+        {
+            orders.add(order(json, type.equals("distanceSort")));
+            return;
+        }
+        final Condition condition = switch (type)
+        {
+            case "comparison" -> comparison(json);
+            case "distance" -> distance(json);
+            case "batchDistance" -> batchDistance(json);
+            case "collection" -> collection(json);
+            case "latency" -> latency(json);
+            case "compound" -> statements.parse(json.allow(COMMON + "statement").get("statement"));
+            default -> withoutProperties(json, type);
+        };
+        rules.put(name, new Rule(name, condition, limit(json, "enabled", 1)));
+    }
+
+    private Condition withoutProperties(final JsonValue json, final String type)
+    {
+        json.allow(COMMON);
+        return type.equals("similarParties") ? new SimilarParties(declared.teams) : new NoRematch(declared.builtIn(
+            ValueKind.NUMBER, Attribute.AttributeSource.LAST_MATCH, new double[]{ Double.NaN }).slot());
+    }
+
+    private Condition comparison(final JsonValue json)
+    {
+        json.allow(COMMON + "measurements referenceValue operation partyAggregation");
+        final PartyFold fold = foldIfGiven(json, NUMBER_FOLDS);
+        final List<Expression> measurements = measurements(json, fold);
+        final ItemType type = measurements.get(0).type();
+        json.require(type == ItemType.NUMBER || type == ItemType.STRING,
+            "compares numbers or strings; lists need a collection rule");
+        final String operation = json.get("operation").word(type == ItemType.NUMBER && json.has("referenceValue") ?
+            "< <= = != > >=" : "= !=");
+        if (!json.has("referenceValue"))
+        {
+            return new Uniformity(measurements, operation.equals("="));
+        }
+        final Expression reference = reference(json, type, fold);
+        json.require(reference.type() == type, "the measurements and the referenceValue have different types");
+        return new Comparison(measurements, Comparison.Operator.of(operation), reference);
+    }
+
+    private Condition distance(final JsonValue json)
+    {
+        json.allow(COMMON + "measurements referenceValue minDistance maxDistance partyAggregation");
+        final PartyFold fold = foldIfGiven(json, NUMBER_FOLDS);
+        final List<Expression> measurements = measurements(json, fold);
+        final Expression reference = reference(json, ItemType.NUMBER, fold);
+        json.require(measurements.get(0).type() == ItemType.NUMBER && reference.type() == ItemType.NUMBER,
+            "a distance is between numbers");
+        json.require(json.has("minDistance") || json.has("maxDistance"), "needs minDistance or maxDistance");
+        measured.add(measurements.get(0).path().attribute());
+        return new Distance(measurements, reference, limit(json, "minDistance", 0),
+            limit(json, "maxDistance", Double.POSITIVE_INFINITY));
+    }
+
+    private Condition batchDistance(final JsonValue json)
+    {
+        json.allow(COMMON + "batchAttribute maxDistance partyAggregation ageSelection");
+        final Attribute attribute = attribute(json.get("batchAttribute"));
+        final boolean isNumber = attribute.kind() == ValueKind.NUMBER;
+        json.require(attribute.isScalar(), "batchAttribute must be a number or a string");
+        json.require(isNumber == json.has("maxDistance"), "needs maxDistance for a number, and none for a string");
+        measured.add(attribute);
+        return new BatchDistance(attribute, isNumber ? fold(json, NUMBER_FOLDS) : PartyFold.NONE, limit(json,
+            "maxDistance", 0), json.get("ageSelection").wordOrFirst(isNumber ? "match pair" : "match").equals("pair"));
+    }
+
+    private Condition collection(final JsonValue json)
+    {
+        json.allow(COMMON + "measurements referenceValue operation minCount maxCount partyAggregation");
+        final PartyFold fold = foldIfGiven(json, "union intersection");
+        final List<Expression> measurements = measurements(json, fold);
+        final CollectionOperation operation = CollectionOperation.valueOf(json.get("operation")
+            .word("intersection contains reference_intersection_count").toUpperCase(Locale.ROOT));
+        final boolean isShared = operation == CollectionOperation.INTERSECTION;
+        json.require(!isShared || !json.has("referenceValue"), "intersection has no referenceValue");
+        final Expression reference = isShared ? null : reference(json, ItemType.STRING, fold);
+        json.require(isText(measurements.get(0)) && (isShared || isText(reference)),
+            "counts strings or lists of strings");
+        final Limit min = limit(json, "minCount", json.has("maxCount") ? 0 : 1);
+        final Limit max = limit(json, "maxCount", Double.POSITIVE_INFINITY);
+        final List<Rule> parts = measurements.stream()
+            .map((it) -> new Rule("", new CollectionCount(operation, it, reference, min, max), always)).toList();
+        return parts.size() == 1 ? parts.get(0).condition() : new Compound(Compound.Connective.AND, parts);
+    }
+
+    private static boolean isText(final Expression expression)
+    {
+        return expression.type() == ItemType.STRING || expression.type() == ItemType.STRING_LIST;
+    }
+
+    private Condition latency(final JsonValue json)
+    {
+        json.allow(COMMON + "maxLatency maxDistance distanceReference partyAggregation");
+        json.require(json.has("maxLatency") || json.has("maxDistance"), "needs maxLatency or maxDistance");
+        return new Latency(declared.builtIn(ValueKind.LATENCIES, Attribute.AttributeSource.PLAYER, null).slot(),
+            fold(json, NUMBER_FOLDS), limit(json, "maxLatency", Double.POSITIVE_INFINITY), limit(json, "maxDistance",
+            Double.POSITIVE_INFINITY), json.get("distanceReference").wordOrFirst("min avg").equals("avg"));
+    }
+
+    private PartnerOrder order(final JsonValue json, final boolean isByDistance)
+    {
+        json.allow(COMMON + "sortDirection sortAttribute mapKey partyAggregation");
+        final Attribute attribute = attribute(json.get("sortAttribute"));
+        final boolean isMap = attribute.kind() == ValueKind.STRING_NUMBER_MAP;
+        json.require(isMap || attribute.kind() == ValueKind.NUMBER && !json.has("mapKey"),
+            "sorts by a number, or by a string_number_map with a mapKey");
+        return new PartnerOrder(attribute, fold(json, NUMBER_FOLDS), isByDistance, json.get("sortDirection")
+            .word("ascending descending").equals("descending"),
+            isMap && json.get("mapKey").word("minValue maxValue").equals("maxValue"));
+    }
+
+    Attribute attribute(final JsonValue name)
+    {
+        return declared.expressions.attributeOf(name, name.text());
+    }
+
+    private List<Expression> measurements(final JsonValue json, final PartyFold fold)
+    {
+        final List<Expression> all = new ArrayList<>();
+        json.get("measurements").list().forEach((it) -> all.add(declared.expressions.parse(it, fold)));
+        json.get("measurements").require(all.stream().map(Expression::type).distinct().count() == 1,
+            "needs one or more expressions of the same type");
+        return all;
+    }
+
+    private Expression reference(final JsonValue json, final ItemType type, final PartyFold fold)
+    {
+        final JsonValue value = json.get("referenceValue");
+        value.require(!value.list().isEmpty(), "is missing");
+        if (value.list().size() == 1 && ExpressionParser.isExpression(value.list().get(0)))
+        {
+            return declared.expressions.parse(value.list().get(0), fold);
+        }
+        return type == ItemType.NUMBER ? new Constant(limit(json, "referenceValue", 0)) :
+            new Constant(value.list().stream().map(JsonValue::text).toList());
+    }
+
+    private Limit limit(final JsonValue json, final String property, final double absent)
+    {
+        return declared.limit("rules[" + json.get("name").text() + "]." + property, json.get(property).number(absent));
+    }
+
+    private static PartyFold foldIfGiven(final JsonValue json, final String words)
+    {
+        return json.has("partyAggregation") ? fold(json, words) : PartyFold.NONE;
+    }
+
+    private static PartyFold fold(final JsonValue json, final String words)
+    {
+        return PartyFold.valueOf(json.get("partyAggregation").wordOrFirst(words).toUpperCase(Locale.ROOT));
+    }
+}

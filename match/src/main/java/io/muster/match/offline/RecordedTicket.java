@@ -1,0 +1,54 @@
+package io.muster.match.offline;
+
+import io.muster.codecs.match.TextHash;
+import io.muster.match.rule.RuleSet;
+import io.muster.match.ticket.AttributeReader;
+import io.muster.match.ticket.Member;
+import org.agrona.DirectBuffer;
+
+import java.util.List;
+
+/**
+ * A ticket from a file or a capture.
+ *
+ * @param cancelledMs the time at which its players gave up, or {@link #NEVER}.
+ */
+public record RecordedTicket(String name, long createdMs, long cancelledMs, List<RecordedPlayer> players)
+{
+    public static final long NEVER = Long.MAX_VALUE;
+
+    /**
+     * A player.
+     *
+     * @param playerId the text by which block lists and rules name it.
+     */
+    public record RecordedPlayer(long userId, String playerId, DirectBuffer attributes, double rating, long lastMatchId)
+    {
+    }
+
+    /**
+     * Returns its linked members.
+     *
+     * @throws IllegalArgumentException if the rules refuse their attributes.
+     */
+    public Member membersFor(final RuleSet rules)
+    {
+        Member first = null;
+        for (int i = players.size() - 1; i >= 0; i--)
+        {
+            final RecordedPlayer player = players.get(i);
+            final Member member = new Member();
+            member.userId = player.userId;
+            member.createdMs = createdMs;
+            member.next = first;
+            first = member;
+            final String problem = rules.reader.read(member, player.attributes, player.rating, player.lastMatchId);
+            if (problem != null)
+            {
+                throw new IllegalArgumentException(problem);
+            }
+            member.values[AttributeReader.PLAYER_ID_SLOT] = TextHash.of(player.playerId);
+        }
+        return first;
+    }
+}

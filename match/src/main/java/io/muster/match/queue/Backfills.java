@@ -1,0 +1,109 @@
+package io.muster.match.queue;
+
+import io.muster.codecs.BackfillSeatDecoder;
+import io.muster.codecs.match.TextHash;
+import io.muster.match.ticket.Member;
+import io.muster.match.ticket.Ticket;
+import org.agrona.collections.Long2ObjectHashMap;
+import org.agrona.concurrent.UnsafeBuffer;
+
+import java.util.IdentityHashMap;
+import java.util.Map;
+
+/** The running instances of a queue that want players. Each is a ticket whose players keep their teams. */
+final class Backfills
+{
+    private final Long2ObjectHashMap<Ticket> byInstance = new Long2ObjectHashMap<>();
+    private final Map<Ticket, Long> instanceIds = new IdentityHashMap<>();
+    private final UnsafeBuffer region = new UnsafeBuffer(0, 0);
+    private final UnsafeBuffer attributes = new UnsafeBuffer(0, 0);
+    private final MatchQueue queue;
+    /** The players of the instance whose events are arriving. They follow each other. */
+    private Member first;
+    private int received;
+    private boolean isValid = true;
+
+    Backfills(final MatchQueue queue)
+    {
+        this.queue = queue;
+    }
+
+    /** An instance whose players do not fit a new version of the rules is not filled. */
+    void on(final BackfillSeatDecoder event)
+    {
+        remove(event.instanceId());
+        if (event.players() == 0)
+        {
+            return;
+        }
+        final Member member = new Member();
+        member.userId = event.userId();
+        member.eventSeq = event.generation();
+        member.createdMs = event.sinceMs();
+        member.team = event.ruleTeam();
+        member.next = first;
+        first = member;
+        isValid &= read(member, event);
+        if (++received == event.players())
+        {
+            if (isValid && queue.definition.isBackfilled && received < queue.rules.playersMax())
+            {
+                final Ticket ticket = queue.pool.add(first, event.seatsFree());
+                byInstance.put(event.instanceId(), ticket);
+                instanceIds.put(ticket, event.instanceId());
+            }
+            first = null;
+            received = 0;
+            isValid = true;
+        }
+    }
+
+    private boolean read(final Member member, final BackfillSeatDecoder event)
+    {
+        final double rating = queue.host.ratings.of(event.queue(), event.ratingKey()).mean();
+        event.wrapRegion(region);
+        event.wrapAttributes(attributes);
+        if (member.team >= queue.rules.shape.teams().size() ||
+            queue.rules.reader.read(member, attributes, rating, 0) != null)
+        {
+            return false;
+        }
+        queue.journal.beginArrival(member, rating, queue.host.nowMs).instanceId(event.instanceId())
+            .players(event.players());
+        queue.journal.arrived(attributes);
+        if (queue.rules.latency() != null && region.capacity() > 0)
+        {
+            keepOnlyRegion(member, queue.rules.latency().slot());
+        }
+        return true;
+    }
+
+    private void keepOnlyRegion(final Member member, final int slot)
+    {
+        for (int i = member.from(slot); i < member.to(slot); i += 2)
+        {
+            member.values[i + 1] = member.values[i] == TextHash.of(region) ? member.values[i + 1] : Double.NaN;
+        }
+    }
+
+    /** Returns the instance of a ticket, or 0. */
+    long instanceOf(final Ticket ticket)
+    {
+        return ticket.isBackfill() ? instanceIds.get(ticket) : 0;
+    }
+
+    void remove(final long instanceId)
+    {
+        final Ticket ticket = byInstance.remove(instanceId);
+        if (ticket != null)
+        {
+            instanceIds.remove(ticket);
+            queue.discard(ticket);
+        }
+    }
+
+    int count()
+    {
+        return byInstance.size();
+    }
+}

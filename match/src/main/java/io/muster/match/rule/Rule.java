@@ -1,0 +1,22 @@
+package io.muster.match.rule;
+
+import io.muster.match.expression.Limit;
+import io.muster.match.ticket.Lineup;
+
+/**
+ * A named condition.
+ *
+ * @param enabled 0 at the ages at which the rule is optional.
+ */
+public record Rule(String name, Condition condition, Limit enabled)
+{
+    public boolean isEnabled(final int stage)
+    {
+        return enabled.at(stage) != 0;
+    }
+
+    public boolean test(final Lineup lineup, final int stage, final boolean isComplete)
+    {
+        return !isEnabled(stage) || condition.test(lineup, stage, isComplete);
+    }
+}

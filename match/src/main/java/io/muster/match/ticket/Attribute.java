@@ -1,0 +1,29 @@
+package io.muster.match.ticket;
+
+import io.muster.codecs.ValueKind;
+
+/**
+ * An attribute that a rule set declares.
+ *
+ * @param slot its index in {@link Member#values}.
+ * @param absent the values that a player without it gets; null if it is required.
+ */
+public record Attribute(String name, ValueKind kind, int slot, AttributeSource source, double[] absent)
+{
+    /** The origin of the value. A player cannot set any but its own. */
+    public enum AttributeSource
+    {
+        PLAYER, RATING, PLAYER_ID, LAST_MATCH
+    }
+
+    /** True if a player may have no value, which then satisfies every rule. */
+    public boolean isOptional()
+    {
+        return absent != null && absent.length == 1 && Double.isNaN(absent[0]);
+    }
+
+    public boolean isScalar()
+    {
+        return kind == ValueKind.NUMBER || kind == ValueKind.STRING;
+    }
+}

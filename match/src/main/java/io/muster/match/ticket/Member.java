@@ -1,0 +1,72 @@
+package io.muster.match.ticket;
+
+/**
+ * One player in one queue.
+ * <p>
+ * {@link #values} has a slot for each attribute: a number, the hash of a string, or NaN for no value. The slot of a
+ * list has the index of its length, which its elements follow. A map is a list of keys and numbers in turn.
+ */
+public final class Member
+{
+    private static final double[] NO_VALUES = {};
+
+    public long userId;
+    /** The last event that the player had received when it created the ticket. */
+    public long eventSeq;
+    public long createdMs;
+    /** The lower bits of the time of the last offer. */
+    public int offeredMs;
+    public int sessionNodeId;
+    /** The team of a player of a running instance. */
+    public short team;
+    /** The wait that was announced to it, in tenths of a second, or -1. */
+    public short expectedWait;
+    public boolean isGuest;
+    public boolean isProvisional;
+    public boolean hasAccepted;
+    public double[] values = NO_VALUES;
+    /** Its ticket, or null while its party is not complete. */
+    public Ticket ticket;
+    /** The next player of the same ticket. */
+    public Member next;
+    /** The index of the list of blocked players in the values, or 0. */
+    public short blocked;
+
+    /** Returns the index of the first element of a list or a map. */
+    public int from(final int slot)
+    {
+        return (int)values[slot] + 1;
+    }
+
+    /** Returns the index after the last element of a list or a map. */
+    public int to(final int slot)
+    {
+        return Double.isNaN(values[slot]) ? 0 : from(slot) + (int)values[from(slot) - 1];
+    }
+
+    /** Returns the number of a key in a map, or NaN. */
+    public double lookUp(final int slot, final double key)
+    {
+        for (int i = from(slot), to = to(slot); i < to; i += 2)
+        {
+            if (values[i] == key)
+            {
+                return values[i + 1];
+            }
+        }
+        return Double.NaN;
+    }
+
+    /** True if this player has blocked another. */
+    public boolean blocks(final Member other)
+    {
+        for (int i = blocked + 1; blocked != 0 && i <= blocked + values[blocked]; i++)
+        {
+            if (values[i] == other.values[AttributeReader.PLAYER_ID_SLOT])
+            {
+                return true;
+            }
+        }
+        return false;
+    }
+}

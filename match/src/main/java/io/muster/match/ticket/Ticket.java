@@ -1,0 +1,70 @@
+package io.muster.match.ticket;
+
+/** Players that are matched together: one player, a party, or the players of a running instance with free seats. */
+public final class Ticket
+{
+    /** The place of a ticket in its life. */
+    public enum TicketPhase
+    {
+        WAITING, MATCHED, REMOVED
+    }
+
+    public Member first;
+    public long createdMs;
+    /** The value by which tickets are sorted, such as the mean rating of its players. */
+    public double key;
+    public short players;
+    /** The free seats of a running instance; 0 for other tickets. */
+    public short seatsFree;
+    /** The number of expansion times that its age has reached. */
+    public short stage;
+    public TicketPhase phase;
+    /** Its index among the sorted tickets of the pool. */
+    public int index;
+    /** A bit for the hash of each region in which it can play at its stage. */
+    public int regions;
+    public boolean isListed;
+    /** True if it is new or its rules have relaxed, so that its neighbours must search again. */
+    public boolean isChanged;
+    public boolean mustSearch;
+    public boolean hasBlocks;
+
+    /** Makes this the ticket of linked members. It is as old as the newest of them. */
+    public Ticket of(final Member firstMember)
+    {
+        first = firstMember;
+        createdMs = 0;
+        players = 0;
+        seatsFree = 0;
+        hasBlocks = false;
+        for (Member member = first; member != null; member = member.next)
+        {
+            member.ticket = this;
+            createdMs = Math.max(createdMs, member.createdMs);
+            hasBlocks |= member.blocked != 0;
+            players++;
+        }
+        return this;
+    }
+
+    public boolean isBackfill()
+    {
+        return seatsFree > 0;
+    }
+
+    /** True if a player of one ticket has blocked a player of the other. */
+    public boolean conflictsWith(final Ticket other)
+    {
+        for (Member one = first; one != null && (hasBlocks || other.hasBlocks); one = one.next)
+        {
+            for (Member two = other.first; two != null; two = two.next)
+            {
+                if (one.blocks(two) || two.blocks(one))
+                {
+                    return true;
+                }
+            }
+        }
+        return false;
+    }
+}

@@ -1,0 +1,102 @@
+package io.muster.match;
+
+import io.muster.codecs.MessageHeaderDecoder;
+import io.muster.codecs.MessageHeaderEncoder;
+import io.muster.codecs.ResultsDecoder;
+import io.muster.codecs.ResultsEncoder;
+import io.muster.match.json.JsonDocument;
+import io.muster.match.json.JsonValue;
+import io.muster.match.rating.Glicko2;
+import io.muster.match.rating.Rating;
+import io.muster.match.rating.RatingBook;
+import io.muster.match.rating.RatingFile;
+import io.muster.match.rating.WengLin;
+import io.muster.node.error.CodedException;
+import io.muster.node.error.ErrorCode;
+import org.agrona.ExpandableArrayBuffer;
+import org.junit.jupiter.api.Assertions;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+class RatingTest
+{
+    @Test
+    void shouldReproduceGlickmansExample()
+    {
+        final Rating after = Glicko2.update(new Rating(1_500, 200, 0.06),
+            List.of(new Rating(1_400, 30, 0), new Rating(1_550, 100, 0), new Rating(1_700, 300, 0)), 1, 0, 0);
+        assertEquals(1_464.0507, after.mean(), 1e-4);
+        assertEquals(151.5165, after.deviation(), 1e-4);
+        assertEquals(0.059996, after.volatility(), 1e-6);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"PLACKETT_LUCE, plackettluce", "BRADLEY_TERRY, bradleyterryfull",
+        "THURSTONE_MOSTELLER, thurstonemostellerfull"})
+    void shouldReproduceTheVectorsOfOpenSkill(final WengLin.RankingModel model, final String file)
+    {
+        final JsonValue json = JsonDocument.of(MatchFixture.SAMPLES.resolve("rating/" + file + ".json")).root();
+        final Rating start = new Rating(json.get("model").get("mu").number(), json.get("model").get("sigma").number(),
+            0);
+        Map.of("normal", "12", "ranks", "2143", "scores", "21", "limit_sigma", "213", "ties", "121")
+            .forEach((name, ranks) ->
+            {
+                final List<List<JsonValue>> expected =
+                    json.get(name).names().stream().map((team) -> json.get(name).get(team).list()).toList();
+                final List<List<Rating>> after = new WengLin(model, 25.0 / 6, 25.0 / 300).update(expected.stream()
+                    .map((team) -> Collections.nCopies(team.size(), start)).toList(), ranks.chars().toArray());
+                for (int team = 0; team < after.size(); team++)
+                {
+                    assertEquals(1, after.get(team).get(0).mean() / expected.get(team).get(0).get("mu").number(), 1e-4,
+                        name);
+                    assertEquals(1,
+                        after.get(team).get(0).deviation() / expected.get(team).get(0).get("sigma").number(),
+                        1e-4, name);
+                }
+            });
+    }
+
+    @Test
+    void shouldApplyAResultOnceAcrossARestartWithATornLine(@TempDir final Path folder) throws IOException
+    {
+        final Path file = folder.resolve("ratings");
+        final Rating winner = applyWin(file);
+        Files.writeString(file, "123 4 5", StandardOpenOption.APPEND);
+        assertEquals(1_662.3, winner.mean(), 0.1);
+        assertTrue(winner.isProvisional());
+        assertEquals(winner, applyWin(file));
+        Files.writeString(file, "x" + Files.readString(file));
+        assertEquals(ErrorCode.RATINGS_UNUSABLE, assertThrows(CodedException.class, () -> applyWin(file)).error());
+    }
+
+    private static Rating applyWin(final Path file)
+    {
+        final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();
+        final ResultsEncoder.RowsEncoder rows = new ResultsEncoder().wrapAndApplyHeader(buffer, 0,
+            new MessageHeaderEncoder()).firstSeq(1).oldestSeq(1).latestSeq(2).rowsCount(2);
+        for (short i = 1; i <= 2; i++)
+        {
+            rows.next().queue(1).ratingKey(i).team(i).rank(i).playersLeft((short)(2 - i)).players((short)2);
+        }
+        try (RatingFile store = new RatingFile(file, Assertions::fail))
+        {
+            final RatingBook book = new RatingBook(store, WengLin.RankingModel.PLACKETT_LUCE);
+            book.on(new ResultsDecoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderDecoder()));
+            return book.of(1, 1);
+        }
+    }
+}

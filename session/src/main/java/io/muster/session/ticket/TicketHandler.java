@@ -1,0 +1,399 @@
+package io.muster.session.ticket;
+
+import io.muster.codecs.AnswerMatchDecoder;
+import io.muster.codecs.BooleanType;
+import io.muster.codecs.CancelTicketDecoder;
+import io.muster.codecs.LogTimeDecoder;
+import io.muster.codecs.RefusalCode;
+import io.muster.codecs.SubmitTicketDecoder;
+import io.muster.codecs.TicketState;
+import io.muster.codecs.TicketUpdateDecoder;
+import io.muster.codecs.frame.Flow;
+import io.muster.codecs.match.TextHash;
+import io.muster.codecs.match.TicketClock;
+import io.muster.session.key.UserKeys;
+import io.muster.session.player.Player;
+import io.muster.session.player.PlayerState;
+import io.muster.session.player.Players;
+import io.muster.session.ticket.OpenTicket.QueueEntry;
+import org.agrona.collections.Long2ObjectHashMap;
+import org.agrona.concurrent.NanoClock;
+import org.agrona.concurrent.UnsafeBuffer;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+import static io.muster.codecs.frame.MusterFrames.FRAMES;
+
+/**
+ * Handles the life of tickets. A user has at most one. It ends only in the log, by a seat or by EndTicket, so its
+ * player gets exactly one outcome.
+ */
+public final class TicketHandler
+{
+    private static final Flow ATTRIBUTES = Flow.of("player>match");
+    /** Each ticket is visited once in so many sweeps. */
+    private static final int SWEEP_STEPS = 10;
+    private static final long JITTER_NS = TimeUnit.MILLISECONDS.toNanos(300);
+
+    private final Long2ObjectHashMap<OpenTicket> byUser = new Long2ObjectHashMap<>();
+    private final List<OpenTicket> open = new ArrayList<>();
+    private final ArrayDeque<OpenTicket> spare = new ArrayDeque<>();
+    private final UnsafeBuffer attributes = new UnsafeBuffer(0, 0);
+    private final TicketClock logClock = new TicketClock();
+    private final NanoClock clock;
+    private final Players players;
+    private final UserKeys keys;
+    private final TicketPublisher publisher;
+    private final TicketRouter router;
+    private int cursor;
+
+    public TicketHandler(final NanoClock clock, final Players players, final UserKeys keys,
+        final TicketPublisher publisher)
+    {
+        this.clock = clock;
+        this.players = players;
+        this.keys = keys;
+        this.publisher = publisher;
+        router = new TicketRouter(publisher);
+    }
+
+    public int count()
+    {
+        return open.size();
+    }
+
+    void on(final Player player, final SubmitTicketDecoder message)
+    {
+        final boolean isNew = ticketOf(player) == null;
+        final OpenTicket ticket = admit(player, message.ticketId(), message.eventSeq());
+        if (ticket != null)
+        {
+            if (isNew)
+            {
+                read(ticket, message);
+            }
+            update(ticket);
+            sendStatus(ticket);
+        }
+    }
+
+    /** Returns the ticket that a message names, which is opened if necessary, or null after a refusal. */
+    private OpenTicket admit(final Player player, final long ticketId, final long eventSeq)
+    {
+        final OpenTicket known = ticketOf(player);
+        final RefusalCode refusal = !player.state().isLoggedIn() ? RefusalCode.NOT_LOGGED_IN : ticketId <= 0 ||
+            eventSeq > Math.max(player.eventSeq, player.seat.eventSeq) ? RefusalCode.FRAME_MALFORMED :
+            eventSeq < player.ticket.epoch ? RefusalCode.TICKET_STALE : known != null && known.ticketId != ticketId ?
+            RefusalCode.TICKET_OPEN : RefusalCode.NONE;
+        if (refusal != RefusalCode.NONE)
+        {
+            publisher.refuse(player, ticketId, refusal, "");
+            return null;
+        }
+        if (known != null)
+        {
+            return known;
+        }
+        final OpenTicket ticket = (spare.isEmpty() ? new OpenTicket() : spare.pop()).open(player, ticketId, eventSeq,
+            clock.nanoTime());
+        ticket.index = open.size();
+        open.add(ticket);
+        byUser.put(ticket.userId, ticket);
+        return ticket;
+    }
+
+    private void read(final OpenTicket ticket, final SubmitTicketDecoder message)
+    {
+        long content = ticket.ticketId;
+        boolean areQueuesKnown = true;
+        for (final SubmitTicketDecoder.QueuesDecoder entry : message.queues())
+        {
+            content = TextHash.mix(content) + entry.queue();
+            areQueuesKnown &= router.hasQueue(entry.queue());
+            if (ticket.entryOf(entry.queue()) == null)
+            {
+                ticket.addQueue(entry.queue());
+            }
+        }
+        final boolean isPartyValid = ticket.readParty(message.party());
+        message.wrapAttributes(attributes);
+        ticket.attributeBytes = attributes.capacity();
+        ticket.attributes.putBytes(0, attributes, 0, ticket.attributeBytes);
+        content = TextHash.mix(content + TextHash.of(attributes)) + ticket.party.hashCode();
+        final boolean isResumed = message.proof() != 0 && message.proof() == keys.ticketProof(ticket.userId,
+            ticket.eventSeq, content, message.createdMs());
+        ticket.createdMs = isResumed ? message.createdMs() : nowMs();
+        ticket.proof = keys.ticketProof(ticket.userId, ticket.eventSeq, content, ticket.createdMs);
+        if (!isPartyValid || FRAMES.check(ATTRIBUTES, attributes, 0, ticket.attributeBytes) != RefusalCode.NONE)
+        {
+            refuse(ticket, RefusalCode.TICKET_INVALID, isPartyValid ? "the attributes are malformed" :
+                "a party names each of its members once, this player too");
+        }
+        else if (ticket.player.seat.isTaken())
+        {
+            refuse(ticket, RefusalCode.ALREADY_SEATED, "");
+        }
+        else if (!areQueuesKnown && !isResumed && ticket.player.state() == PlayerState.LOGGED_IN)
+        {
+            refuse(ticket, RefusalCode.QUEUE_UNKNOWN, "");
+        }
+    }
+
+    void on(final Player player, final CancelTicketDecoder message)
+    {
+        final OpenTicket ticket = admit(player, message.ticketId(), message.eventSeq());
+        if (ticket != null)
+        {
+            end(ticket, RefusalCode.TICKET_CANCELLED);
+        }
+    }
+
+    void on(final Player player, final AnswerMatchDecoder message)
+    {
+        final OpenTicket ticket = ticketOf(player);
+        if (ticket == null || ticket.proposal == null || ticket.proposedMatchId != message.matchId())
+        {
+            return;
+        }
+        if (message.isAccepted() != BooleanType.TRUE)
+        {
+            end(ticket, RefusalCode.MATCH_DECLINED);
+        }
+        else if (!ticket.isAccepted)
+        {
+            ticket.isAccepted = true;
+            ticket.proposal.refreshNs = clock.nanoTime();
+            update(ticket);
+        }
+    }
+
+    void on(final TicketUpdateDecoder packet)
+    {
+        final OpenTicket ticket = ticketOf(players.byUser(packet.userId()));
+        final QueueEntry entry = ticket == null || ticket.eventSeq != packet.eventSeq() ? null :
+            ticket.entryOf(packet.queue());
+        if (entry == null || !entry.holders.containsInt(packet.nodeId()))
+        {
+            // The withdrawal may have been lost.
+            publisher.withdraw(packet.nodeId(), packet.userId(), packet.eventSeq(), packet.queue(), RefusalCode.NONE);
+            return;
+        }
+        final TicketState before = ticket.state();
+        final long proposedBefore = ticket.proposedMatchId;
+        entry.awaited.fastUnorderedRemoveInt(packet.nodeId());
+        switch (packet.state())
+        {
+            case REFUSED -> onRefused(ticket, entry, packet);
+            case SENT -> onDropped(ticket, entry, packet);
+            case PROPOSED -> onProposed(ticket, entry, packet);
+            default -> onWaiting(ticket, entry, packet);
+        }
+        if (ticket.state() != before || ticket.proposedMatchId != proposedBefore || ticket.proposal == null &&
+            packet.nodeId() == entry.homeNodeId)
+        {
+            sendStatus(ticket);
+        }
+    }
+
+    /** A node that is too full for a guest copy does not end the ticket. */
+    private void onRefused(final OpenTicket ticket, final QueueEntry entry, final TicketUpdateDecoder packet)
+    {
+        if (packet.code() != RefusalCode.QUEUE_FULL || packet.nodeId() == entry.homeNodeId)
+        {
+            refuse(ticket, packet.code(), packet.detail());
+        }
+    }
+
+    /** A ticket that went to the wrong range moves at once. One that the master refused waits for the next sweep. */
+    private void onDropped(final OpenTicket ticket, final QueueEntry entry, final TicketUpdateDecoder packet)
+    {
+        TicketRouter.forget(ticket, entry, packet.nodeId());
+        if (packet.code() == RefusalCode.NONE)
+        {
+            entry.setPoints(packet);
+            update(ticket);
+        }
+    }
+
+    /** The first proposal wins. The ticket is withdrawn from all other nodes, which dissolves theirs. */
+    private void onProposed(final OpenTicket ticket, final QueueEntry entry, final TicketUpdateDecoder packet)
+    {
+        if (ticket.proposal == null || ticket.proposedMatchId != packet.matchId())
+        {
+            ticket.proposal = entry;
+            ticket.proposalNodeId = packet.nodeId();
+            ticket.proposedMatchId = packet.matchId();
+            ticket.isAccepted = false;
+            ticket.answerUntilNs = clock.nanoTime() + TimeUnit.MILLISECONDS.toNanos(packet.dueInMs());
+            entry.refreshNs = clock.nanoTime() + TicketRouter.RETRY_NS;
+            update(ticket);
+        }
+    }
+
+    private void onWaiting(final OpenTicket ticket, final QueueEntry entry, final TicketUpdateDecoder packet)
+    {
+        if (ticket.proposal != null)
+        {
+            ticket.proposal = null;
+            // Two nodes that have dissolved each other's proposals must not get the same tickets at the same time
+            // again.
+            ticket.dueNs = clock.nanoTime() + Math.floorMod(TextHash.mix(ticket.proposedMatchId + ticket.userId),
+                JITTER_NS);
+        }
+        if (packet.nodeId() == entry.homeNodeId || entry.state == TicketState.SENT)
+        {
+            entry.state = packet.state() == TicketState.WAITING ? TicketState.WAITING : TicketState.WAITING_FOR_PARTY;
+            entry.expectedWaitMs = packet.expectedWaitMs();
+        }
+        if (packet.nodeId() == entry.homeNodeId && packet.state() == TicketState.WAITING)
+        {
+            entry.setPoints(packet);
+            final long dueNs = clock.nanoTime() + TimeUnit.MILLISECONDS.toNanos(packet.dueInMs());
+            entry.refreshNs = dueNs - entry.refreshNs < 0 ? dueNs : entry.refreshNs;
+        }
+    }
+
+    /** The master has changed the ticket of a user, or has attached the user. */
+    void onChanged(final long userId, final long ticketEpoch, final long matchId)
+    {
+        final Player player = players.byUser(userId);
+        if (player == null)
+        {
+            return;
+        }
+        final boolean isReturned = player.ticket.matchId != 0 && matchId == 0;
+        player.ticket.change(ticketEpoch, matchId);
+        final OpenTicket ticket = ticketOf(player);
+        if (ticket != null && ticket.eventSeq < player.ticket.epoch)
+        {
+            close(ticket);
+        }
+        else if (ticket != null)
+        {
+            // A game that never starts must not be tried in every pass.
+            ticket.dueNs = clock.nanoTime() + (isReturned && ticket.hasReturned ? TicketRouter.RETRY_NS : 0);
+            ticket.hasReturned |= isReturned;
+            update(ticket);
+            sendStatus(ticket);
+        }
+    }
+
+    void onNodeGone(final int nodeId)
+    {
+        for (int i = 0; i < open.size(); i++)
+        {
+            for (int k = 0; k < open.get(i).entryCount; k++)
+            {
+                TicketRouter.forget(open.get(i), open.get(i).entries[k], nodeId);
+            }
+        }
+    }
+
+    void on(final LogTimeDecoder event)
+    {
+        logClock.onLogTime(event.nowMs(), clock.nanoTime());
+    }
+
+    TicketRouter router()
+    {
+        return router;
+    }
+
+    /** Visits a tenth of the tickets. */
+    public void sweep()
+    {
+        publisher.retry();
+        for (int left = (open.size() + SWEEP_STEPS - 1) / SWEEP_STEPS; left > 0 && !open.isEmpty(); left--)
+        {
+            cursor = cursor <= 0 || cursor > open.size() ? open.size() - 1 : cursor - 1;
+            final OpenTicket ticket = open.get(cursor);
+            if (players.byUser(ticket.userId) == ticket.player && ticket.player.connectionId() == ticket.connectionId)
+            {
+                update(ticket);
+            }
+            else
+            {
+                close(ticket);
+            }
+        }
+    }
+
+    private void update(final OpenTicket ticket)
+    {
+        final long nowNs = clock.nanoTime();
+        if (ticket.player.ticket.matchId != 0 || ticket.player.state() != PlayerState.LOGGED_IN)
+        {
+            router.withdraw(ticket);
+        }
+        else if (ticket.endCode != RefusalCode.NONE)
+        {
+            if (nowNs - ticket.dueNs >= 0)
+            {
+                ticket.dueNs = nowNs + 2 * TicketRouter.RETRY_NS;
+                publisher.end(ticket);
+            }
+        }
+        else if (nowNs - ticket.dueNs >= 0 || ticket.proposal != null)
+        {
+            end(ticket, router.route(ticket, Math.max(0, nowMs() - ticket.createdMs), nowNs));
+        }
+    }
+
+    private void refuse(final OpenTicket ticket, final RefusalCode code, final String detail)
+    {
+        publisher.refuse(ticket.player, ticket.ticketId, code, detail);
+        end(ticket, code);
+    }
+
+    private void end(final OpenTicket ticket, final RefusalCode code)
+    {
+        if (code != RefusalCode.NONE && ticket.endCode == RefusalCode.NONE)
+        {
+            ticket.endCode = code;
+            ticket.dueNs = clock.nanoTime();
+            router.withdraw(ticket);
+            update(ticket);
+        }
+    }
+
+    private void sendStatus(final OpenTicket ticket)
+    {
+        if (ticket.endCode == RefusalCode.NONE)
+        {
+            publisher.status(ticket, nowMs(), clock.nanoTime());
+        }
+    }
+
+    /** The ticket of an earlier connection is closed. Its player submits it again. */
+    private OpenTicket ticketOf(final Player player)
+    {
+        final OpenTicket ticket = player == null ? null : byUser.get(player.userId());
+        if (ticket != null && ticket.connectionId != player.connectionId())
+        {
+            close(ticket);
+            return null;
+        }
+        return ticket;
+    }
+
+    private void close(final OpenTicket ticket)
+    {
+        router.withdraw(ticket);
+        byUser.remove(ticket.userId);
+        final OpenTicket last = open.remove(open.size() - 1);
+        if (last != ticket)
+        {
+            last.index = ticket.index;
+            open.set(last.index, last);
+        }
+        spare.push(ticket);
+    }
+
+    private long nowMs()
+    {
+        return logClock.nowMs(clock.nanoTime());
+    }
+}
