@@ -12,6 +12,7 @@ const PRIMITIVES =
     uint16: { size: 2, read: (b, at) => b.readUInt16LE(at), write: (b, at, v) => b.writeUInt16LE(v, at) },
     int32: { size: 4, read: (b, at) => b.readInt32LE(at), write: (b, at, v) => b.writeInt32LE(v, at) },
     uint32: { size: 4, read: (b, at) => b.readUInt32LE(at), write: (b, at, v) => b.writeUInt32LE(v, at) },
+    double: { size: 8, read: (b, at) => b.readDoubleLE(at), write: (b, at, v) => b.writeDoubleLE(v, at) },
     int64: { size: 8, read: (b, at) => b.readBigInt64LE(at), write: (b, at, v) => b.writeBigInt64LE(BigInt(v), at) },
     uint64: { size: 8, read: (b, at) => b.readBigUInt64LE(at), write: (b, at, v) => b.writeBigUInt64LE(BigInt(v), at) }
 };

@@ -30,7 +30,7 @@ class LaunchScriptTest
     {
         assumeTrue(Files.exists(ROOT.resolve(LIBRARIES)), "the class path of ./muster is made by `package`");
         copy = Files.createDirectory(folder.resolve("a path with spaces"));
-        for (final String module : List.of("codecs", "game-api", "node", "master", "session", "game", "client",
+        for (final String module : List.of("codecs", "game-api", "node", "master", "session", "game", "match", "client",
             "benchmarks", "console", "admin", "replay-tools", "failover-tests"))
         {
             Files.createDirectory(copy.resolve(module));

@@ -12,6 +12,7 @@ public enum ProcessKind
     SESSION(256, 256),
     /** Runs instances. */
     GAME(256, 256),
+    /** Makes matches. */
     MATCH(256, 128);
 
     private final int heapMb;
@@ -36,7 +37,7 @@ public enum ProcessKind
     }
 
     /**
-     * Returns JVM flags for a node that shares two cores with six others.
+     * Returns JVM flags for a node that shares two cores with eight others.
      * <ul>
      * <li>Direct memory of a master: the size of its directories at their default limits.</li>
      * <li>Serial collector: nodes allocate almost nothing in steady state, and other collectors start threads.</li>

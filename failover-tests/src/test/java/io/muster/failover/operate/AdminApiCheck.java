@@ -127,7 +127,7 @@ final class AdminApiCheck
 
     private void shouldReadAllPages(final TestPlayer... players)
     {
-        assertEquals(Set.of(11L, 12L, 21L, 22L), idsOnPages("nodes", 3));
+        assertEquals(Set.of(11L, 12L, 21L, 22L, 31L, 32L), idsOnPages("nodes", 3));
         final Set<Long> users = idsOnPages("users", 1);
         for (final TestPlayer player : players)
         {

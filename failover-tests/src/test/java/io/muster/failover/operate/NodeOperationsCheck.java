@@ -94,7 +94,7 @@ final class NodeOperationsCheck
         final String error = operator.expectError(6, "M0325 ", "roll --all --build broken --yes");
         assertTrue(error.contains("(0 of 9 done): ") && error.contains("M0106"), error);
         operator.expectError(4, ErrorCode.ROLL_UNFINISHED.code(), "roll --all --build broken --yes");
-        assertEquals(6, before.entrySet().stream().filter(processes().entrySet()::contains).count(), "one has changed");
+        assertEquals(8, before.entrySet().stream().filter(processes().entrySet()::contains).count(), "one has changed");
 
         operator.run("roll --abort op-" + lastRoll().id() + QUICKLY);
         cluster().nodes().forEach((node) -> assertTrue(cluster().probe(node, "/readyz"), node::name));

@@ -104,7 +104,8 @@ public final class NextRelease
     /** Creates a directory with the command {@code muster} of the release, for host agents and operators. */
     public static void install(final Path directory) throws IOException
     {
-        final List<String> flags = List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xmx512m");
+        final List<String> flags =
+            List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xmx512m", "-XX:MaxDirectMemorySize=640m");
         final StringBuilder script = new StringBuilder("#!/bin/sh\n");
         for (final ProcessKind kind : ProcessKind.values())
         {

@@ -26,7 +26,7 @@ public final class MasterProcess implements AutoCloseable
     private static final List<String> JVM = List.of(
         "--add-opens", "java.base/jdk.internal.misc=ALL-UNNAMED",
         "--add-opens", "java.base/java.util.zip=ALL-UNNAMED",
-        "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xmx384m", "-XX:MaxDirectMemorySize=512m");
+        "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xmx384m", "-XX:MaxDirectMemorySize=640m");
 
     private static final AtomicInteger TWINS = new AtomicInteger();
 
