@@ -38,7 +38,7 @@ class DemoTest
         assertTrue(Pattern.compile("<- leader (\\d) killed").matcher(out).find(), out);
         assertTrue(Pattern.compile("leader is \\d now").matcher(out).find(), out);
         assertTrue(Pattern.compile("master \\d is back as follower").matcher(out).find(), out);
-        assertTrue(Pattern.compile("after master-\\d was promoted: \\d+ ms").matcher(out).find(), out);
+        assertTrue(Pattern.compile("after master-\\d was promoted: [\\d,]+ ms").matcher(out).find(), out);
         assertTrue(out.endsWith("Verdict: ok\n"), out);
 
         final JsonNode json = new ObjectMapper().readTree(folder.resolve("demo.json").toFile());

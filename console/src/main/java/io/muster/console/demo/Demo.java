@@ -113,7 +113,8 @@ final class Demo
             promotion = DemoPromotion.begin(cluster, simulation);
             tracker.onPromoted(promotion.target());
         }
-        if (elapsedS >= seconds)
+        // On a slow machine the killed master returns late, and the promotion waits for it.
+        if (elapsedS >= seconds && (promoteAt == 0 || promotion != null || elapsedS >= seconds + SETTLE_S))
         {
             simulation.stopPlaying();
         }

@@ -56,7 +56,7 @@ class IncidentTest
      * Replaying an old log must give the same state with every later build. If a change must break that, note it here.
      * The digest was recorded again when OfferSeat got eventSeq, UserEntered the content of the key and NodeUp the URL,
      * since it includes the outboxes; when the latest reply moved from the mailbox into the user's record; when that
-     * record got createsUntilMs; and when users and nodes got the fields of drains.
+     * record got createsUntilMs; when users and nodes got the fields of drains; and when UserEntered got ratingKey.
      */
     @Test
     void shouldReachTheRecordedState() throws IOException
