@@ -255,7 +255,7 @@ final class AdminApiCheck
             PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
         Files.writeString(file, token);
         final AdminClient viewer = new AdminClient(api.toString(), file, null);
-        assertEquals(4, viewer.get("/v1/nodes").path("items").size());
+        assertEquals(6, viewer.get("/v1/nodes").path("items").size());
 
         final String id = token.split("_")[1];
         assertEquals("Token " + id + " is revoked.\n", operator.run("token revoke " + id));
