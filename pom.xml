@@ -51,6 +51,8 @@
         <!-- The admin API: routes and checks requests by its OpenAPI document, on the Netty that is here already.
              5.2 needs a later Netty than the session nodes have. -->
         <vertx.version>5.1.6</vertx.version>
+        <!-- Charts of the web console: 50 KB, and fast enough to redraw every second. The npm package, from Central. -->
+        <uplot.version>1.6.30</uplot.version>
         <!-- Settings files: units, includes, environment substitution, and errors that name file and line. -->
         <typesafe-config.version>1.4.9</typesafe-config.version>
         <!-- Command line: help pages, completion, no dependencies. -->
@@ -73,6 +75,8 @@
         <slf4j.version>2.0.18</slf4j.version>
         <!-- Tests. Playwright controls the Chromium of the operating system. -->
         <playwright.version>1.62.0</playwright.version>
+        <!-- Checks the accessibility of the web console. -->
+        <axe.version>4.11.3</axe.version>
         <junit.version>5.14.4</junit.version>
         <archunit.version>1.5.0</archunit.version>
         <!-- Checkstyle 13 and later need JDK 21; the build must run on 17. -->

@@ -25,6 +25,14 @@
             <artifactId>muster-console</artifactId>
         </dependency>
         <dependency>
+            <groupId>io.muster</groupId>
+            <artifactId>muster-master</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.muster</groupId>
+            <artifactId>muster-replay-tools</artifactId>
+        </dependency>
+        <dependency>
             <groupId>info.picocli</groupId>
             <artifactId>picocli</artifactId>
         </dependency>
@@ -50,6 +58,20 @@
     </dependencies>
 
     <build>
+        <resources>
+            <resource>
+                <directory>src/main/resources</directory>
+            </resource>
+            <!-- The page Play uses the JavaScript client, which reads the schemas. -->
+            <resource>
+                <directory>../client/src/main/js</directory>
+                <targetPath>io/muster/admin/web/sdk</targetPath>
+            </resource>
+            <resource>
+                <directory>../codecs/src/main/sbe</directory>
+                <targetPath>io/muster/admin/web/sdk</targetPath>
+            </resource>
+        </resources>
         <plugins>
             <plugin>
                 <!-- In the directory of its libraries, which ./muster adds to its class path. -->
@@ -72,6 +94,21 @@
                             <includeGroupIds>io.vertx,io.netty,org.yaml</includeGroupIds>
                             <includeScope>runtime</includeScope>
                             <outputDirectory>${project.build.directory}/lib</outputDirectory>
+                        </configuration>
+                    </execution>
+                    <execution>
+                        <id>charts</id>
+                        <phase>generate-resources</phase>
+                        <goals>
+                            <goal>unpack</goal>
+                        </goals>
+                        <configuration>
+                            <artifact>org.webjars.npm:uplot:${uplot.version}</artifact>
+                            <includes>**/uPlot.iife.min.js,**/uPlot.min.css,**/LICENSE</includes>
+                            <fileMappers>
+                                <org.codehaus.plexus.components.io.filemappers.FlattenFileMapper/>
+                            </fileMappers>
+                            <outputDirectory>${project.build.outputDirectory}/io/muster/admin/web/uplot</outputDirectory>
                         </configuration>
                     </execution>
                 </executions>

@@ -7,14 +7,15 @@
 // WebSocket needs Node.js 22, or 20 with --experimental-websocket.
 
 import path from 'node:path';
+import { readFileSync } from 'node:fs';
 import { randomBytes } from 'node:crypto';
 import { Connection, ConnectionLost } from './connection.mjs';
-import { SessionNodes, pause, pauseAfterFailure, pauseAfterLoss } from './session-nodes.mjs';
-import { Schema } from './sbe.mjs';
+import { SessionNodes, pause, pauseAfterFailure, pauseAfterLoss } from '../../../../client/src/main/js/session-nodes.mjs';
+import { Schema } from '../../../../client/src/main/js/sbe.mjs';
 
 const [schemas, firstUrl, moveMs = '0'] = process.argv.slice(2);
-const muster = new Schema(path.join(schemas, 'muster.xml'));
-const samples = new Schema(path.join(schemas, 'samples.xml'));
+const muster = new Schema(readFileSync(path.join(schemas, 'muster.xml'), 'utf8'));
+const samples = new Schema(readFileSync(path.join(schemas, 'samples.xml'), 'utf8'));
 
 const GAME = 'connect-four';
 const COLUMNS = 7;

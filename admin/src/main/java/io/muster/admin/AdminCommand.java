@@ -19,7 +19,7 @@ import java.util.concurrent.TimeUnit;
 /** Runs the admin API in the foreground, as in production. */
 @Command(
     name = "admin",
-    header = "Run the admin API, through which operators read and change a cluster.",
+    header = "Run the admin API and the web console, for operators of a cluster.",
     description = {
         "./muster up starts one for its own cluster. Elsewhere it runs on any machine that reaches the status pages" +
             " of the masters. It stores only tokens, so there can be several. It prints a line that begins with" +
@@ -53,7 +53,8 @@ public final class AdminCommand implements MusterCommand
     @Override
     public Optional<List<String>> ownJvm()
     {
-        return Optional.of(List.of("-Xms16m", "-Xmx128m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
+        return Optional.of(List.of("-Xms16m", "-Xmx128m", "-XX:MaxDirectMemorySize=640m", "-XX:+UseSerialGC",
+            "-XX:TieredStopAtLevel=1"));
     }
 
     @Override

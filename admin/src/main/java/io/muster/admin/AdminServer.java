@@ -1,7 +1,10 @@
 package io.muster.admin;
 
 import io.muster.admin.access.Authenticator;
+import io.muster.admin.access.RequestCredentials;
 import io.muster.admin.access.TokenFile;
+import io.muster.admin.monitor.ClusterMonitor;
+import io.muster.admin.web.ConsoleFiles;
 import io.muster.console.local.LocalCluster;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
@@ -34,11 +37,13 @@ final class AdminServer implements AutoCloseable
 
     private final Vertx vertx;
     private final HttpServer server;
+    private final ClusterMonitor monitor;
 
-    private AdminServer(final Vertx vertx, final HttpServer server)
+    private AdminServer(final Vertx vertx, final HttpServer server, final ClusterMonitor monitor)
     {
         this.vertx = vertx;
         this.server = server;
+        this.monitor = monitor;
     }
 
     /**
@@ -50,19 +55,30 @@ final class AdminServer implements AutoCloseable
     {
         final Vertx vertx = Vertx.vertx(new VertxOptions().setEventLoopPoolSize(1).setWorkerPoolSize(WORKERS));
         final LocalCluster cluster = LocalCluster.ofMasters(settings.masters(), Path.of(settings.statusTokenFile()));
+        final ClusterMonitor monitor = new ClusterMonitor(cluster, settings.hostsFile());
         try
         {
             final OpenAPIContract contract = await(OpenAPIContract.builder(vertx)
                 .setContractPath(CONTRACT).mediaTypeRegistry(mediaTypes()).build());
             final TokenFile tokens = new TokenFile(Path.of(settings.tokensFile()));
-            final Authenticator authenticator = new Authenticator(settings.tokenFile(), tokens);
-            final Router router = new ApiRouter(vertx, contract, authenticator,
-                new ApiHandlers(cluster, tokens, settings), new EventStreams(vertx, authenticator, cluster)).router();
-            return new AdminServer(vertx, await(vertx.createHttpServer(options(settings)).requestHandler(router)
-                .listen(settings.port(), settings.host())));
+            final RequestCredentials credentials =
+                new RequestCredentials(new Authenticator(settings.tokenFile(), tokens));
+            final Router router = new ApiRouter(vertx, contract, credentials,
+                new ApiHandlers(cluster, tokens, settings, monitor), new EventStreams(vertx, cluster, monitor))
+                .router();
+            final ConsoleFiles files = new ConsoleFiles();
+            final HttpServer server = vertx.createHttpServer(options(settings)).requestHandler((request) ->
+            {
+                if (!files.serve(request))
+                {
+                    router.handle(request);
+                }
+            });
+            return new AdminServer(vertx, await(server.listen(settings.port(), settings.host())), monitor);
         }
         catch (final RuntimeException ex)
         {
+            monitor.close();
             vertx.close();
             throw ex;
         }
@@ -107,6 +123,7 @@ final class AdminServer implements AutoCloseable
     @Override
     public void close()
     {
+        monitor.close();
         await(vertx.close());
     }
 }

@@ -20,7 +20,9 @@ import java.net.UnknownHostException;
  */
 record AdminSettings(
     String host, int port, String tokenFile, String tokensFile, String tlsCertFile, String tlsKeyFile,
-    int changesPerMinute, MasterMembers masters, String statusTokenFile, String hostsFile, boolean areDrillsAllowed)
+    int changesPerMinute, MasterMembers masters, String statusTokenFile, String hostsFile, boolean areDrillsAllowed,
+    String dataDir,
+    String backupDir)
 {
     private static final int PORT_DEFAULT = 20_090;
     private static final int PORT_MAX = 65_535;
@@ -44,7 +46,10 @@ record AdminSettings(
             MasterMembers.parse(settings.text("master.members", MasterMembers.DEFAULT, MasterMembers.SENTENCE)),
             StatusSettings.tokenFileOf(settings),
             settings.text("admin.hostsFile", "", "lists the nodes and their host agents; empty: none"),
-            settings.flag("admin.drillsAllowed", false, "admins may kill nodes in drills; for test clusters"));
+            settings.flag("admin.drillsAllowed", false, "admins may kill nodes in drills; for test clusters"),
+            settings.text("admin.dataDir", "",
+                "has logs and captures for the web console, in master-0, session-1, game-1 and so on; empty: none"),
+            settings.text("admin.backupDir", "backups", "has the backups that the web console lists"));
         settings.require(read.tlsCertFile.isEmpty() == read.tlsKeyFile.isEmpty(),
             "admin.tlsCertFile and admin.tlsKeyFile are given together or not at all");
         if (!read.isEncrypted() && !isLoopback(read.host))

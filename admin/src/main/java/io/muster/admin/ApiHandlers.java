@@ -1,39 +1,56 @@
 package io.muster.admin;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.admin.access.ChangeLimit;
 import io.muster.admin.access.Role;
 import io.muster.admin.access.TokenFile;
+import io.muster.admin.monitor.ClusterMonitor;
+import io.muster.admin.recorded.Recordings;
 import io.muster.console.local.LocalCluster;
+import io.muster.console.local.LocalNode;
+import io.muster.console.match.MatchNodes;
 import io.muster.console.operate.OperationClient;
 import io.muster.console.report.ClusterReport;
 import io.muster.console.settings.KnownSettings;
+import io.muster.node.error.ErrorCode;
+import io.muster.replay.backup.BackupText;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import org.yaml.snakeyaml.Yaml;
 
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.HttpURLConnection;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
 
 /** Finds the code that handles an operation of the contract. */
 final class ApiHandlers
 {
+    private static final ObjectMapper JSON = new ObjectMapper();
+
     private final ApiReply contract = readContract();
-    private final LocalCluster cluster;
+    private final AdminSettings settings;
+    private final ClusterMonitor monitor;
+    private final Recordings recordings;
     private final ChangeLimit changes;
     private final ClusterReport report;
     private final RecordReads records;
     private final OperationCalls operations;
     private final TokenCalls tokens;
 
-    ApiHandlers(final LocalCluster cluster, final TokenFile tokenFile, final AdminSettings settings)
+    ApiHandlers(final LocalCluster cluster, final TokenFile tokenFile, final AdminSettings settings,
+        final ClusterMonitor monitor)
     {
-        this.cluster = cluster;
+        this.settings = settings;
+        this.monitor = monitor;
+        recordings = new Recordings(settings.dataDir());
         changes = new ChangeLimit(settings.changesPerMinute());
         final OperationClient client = new OperationClient(cluster);
         report = new ClusterReport(cluster);
@@ -87,22 +104,55 @@ final class ApiHandlers
                 OperationRules.of(model).check(request);
                 return operations.begin(request);
             };
-            case "listSettings" -> this::settings;
             case "getOperation" -> (request) -> operations.show(request, hiddenFrom(request, hidden));
             case "cancelOperation" -> operations::cancel;
             case "listTokens" -> (request) -> tokens.list();
             case "createToken" -> tokens::create;
             case "revokeToken" -> tokens::revoke;
+            case "getCaller" -> this::caller;
+            case "checkOperation" -> operations::check;
+            default -> readerOf(id).andThen(ApiReply::of);
+        };
+    }
+
+    private Function<ApiRequest, JsonNode> readerOf(final String id)
+    {
+        return switch (id)
+        {
+            case "getContractAsJson" -> (request) -> JSON.valueToTree(new Yaml().load(contract.body()));
+            case "getMonitor" -> (request) -> monitor.state();
+            case "getRates" -> (request) -> monitor.rates(Long.parseLong(request.parameter("spanMs", "600000")));
+            case "listTimeline" -> (request) -> items(monitor.events());
+            case "getProcess" -> (request) -> statusOf(request.parameter("name", ""));
+            case "listSettings" -> (request) -> items(KnownSettings.read(monitor.cluster()).rows(request.flag("all")));
+            case "listBackups" -> (request) -> items(BackupText.list(Path.of(settings.backupDir())));
+            case "listQueues" -> (request) -> items(new MatchNodes(monitor.cluster()).queues());
+            case "explainMatch" -> (request) -> JSON.valueToTree(
+                Map.of("explanations", new MatchNodes(monitor.cluster()).explain(request.id())));
+            case "replayLog" -> (request) -> recordings.replay(request.parameters());
+            case "getUserMessages" -> (request) -> recordings.messagesOfUser(request.id());
+            case "getInstanceMessages" -> (request) -> recordings.messagesOfInstance(request.id());
             default -> throw new IllegalStateException("the operation " + id + " has no handler");
         };
     }
 
-    private ApiReply settings(final ApiRequest request)
+    ApiReply caller(final ApiRequest request)
     {
-        final ObjectNode page = JsonNodeFactory.instance.objectNode();
-        page.putArray("items").addAll(
-            KnownSettings.read(cluster).rows(Boolean.parseBoolean(request.parameter("all", "false"))));
-        return ApiReply.of(page);
+        return ApiReply.of(JSON.createObjectNode().put("name", request.caller().name())
+            .put("role", request.caller().role().word()).put("drillsAllowed", settings.areDrillsAllowed()));
+    }
+
+    private JsonNode statusOf(final String name)
+    {
+        final LocalCluster cluster = monitor.cluster();
+        final LocalNode node = cluster.nodes().stream().filter((listed) -> listed.name().equals(name)).findFirst()
+            .orElseThrow(() -> ErrorCode.NODE_UNKNOWN.exception("admin.hostsFile does not list " + name));
+        return cluster.page(node, "/status").orElseThrow(() -> ErrorCode.NOT_UP.exception(name + " does not reply"));
+    }
+
+    private static JsonNode items(final List<ObjectNode> rows)
+    {
+        return JSON.createObjectNode().set("items", JSON.createArrayNode().addAll(rows));
     }
 
     private static List<String> hiddenFrom(final ApiRequest request, final List<String> columns)

@@ -19,4 +19,15 @@ record ApiRequest(Caller caller, Map<String, String> parameters, String key, Jso
     {
         return parameters.getOrDefault(name, otherwise);
     }
+
+    boolean flag(final String name)
+    {
+        return Boolean.parseBoolean(parameters.get(name));
+    }
+
+    /** Returns the id in the path. */
+    long id()
+    {
+        return Long.parseLong(parameters.get("id"));
+    }
 }

@@ -4,12 +4,13 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
-import io.muster.admin.access.Authenticator;
 import io.muster.admin.access.Caller;
+import io.muster.admin.access.RequestCredentials;
 import io.muster.admin.access.Role;
 import io.muster.node.error.ErrorCode;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpMethod;
+import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;
@@ -24,6 +25,7 @@ import io.vertx.openapi.contract.OpenAPIContract;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
@@ -41,7 +43,7 @@ final class ApiRouter
 
     private final Vertx vertx;
     private final OpenAPIContract contract;
-    private final Authenticator authenticator;
+    private final RequestCredentials credentials;
     private final AuditLog audit = new AuditLog(System.out);
     private final ApiHandlers handlers;
     private final EventStreams events;
@@ -49,13 +51,13 @@ final class ApiRouter
     ApiRouter(
         final Vertx vertx,
         final OpenAPIContract contract,
-        final Authenticator authenticator,
+        final RequestCredentials credentials,
         final ApiHandlers handlers,
         final EventStreams events)
     {
         this.vertx = vertx;
         this.contract = contract;
-        this.authenticator = authenticator;
+        this.credentials = credentials;
         this.handlers = handlers;
         this.events = events;
     }
@@ -80,30 +82,36 @@ final class ApiRouter
             context.<Caller>get(CALLER).require(required);
             context.next();
         });
-        if (model.getString("operationId").equals("streamEvents"))
+        switch (model.getString("operationId"))
         {
-            route.addHandler((context) ->
+            case "streamEvents" -> route.addHandler(this::stream);
+            case "beginSession" -> route.addHandler((context) -> changeSession(context, credentials::beginSession));
+            case "endSession" -> route.addHandler((context) -> changeSession(context, credentials::endSession));
+            default ->
             {
-                secured(context);
-                events.open(context);
-            });
-            return;
+                final Function<ApiRequest, ApiReply> handler = route.getOperation().getHttpMethod() == HttpMethod.POST ?
+                    handlers.changeHandlerOf(model) : handlers.handlerOf(model);
+                route.addHandler((context) -> serve(context, handler));
+            }
         }
-        final Function<ApiRequest, ApiReply> handler = route.getOperation().getHttpMethod() == HttpMethod.POST ?
-            handlers.changeHandlerOf(model) : handlers.handlerOf(model);
-        route.addHandler((context) -> serve(context, handler));
+    }
+
+    private void stream(final RoutingContext context)
+    {
+        secured(context);
+        events.open(context, credentials.of(context.request()));
+    }
+
+    private void changeSession(final RoutingContext context, final Consumer<HttpServerRequest> change)
+    {
+        change.accept(context.request());
+        serve(context, handlers::caller);
     }
 
     private void authenticate(final RoutingContext context)
     {
-        final String address = context.request().remoteAddress().hostAddress();
-        vertx.executeBlocking(() ->
-            authenticator.authenticate(context.request().getHeader("Authorization"), address), false)
-            .onSuccess((caller) ->
-            {
-                context.put(CALLER, caller);
-                context.next();
-            })
+        vertx.executeBlocking(credentials.of(context.request())::get, false)
+            .onSuccess((caller) -> context.put(CALLER, caller).next())
             .onFailure(context::fail);
     }
 

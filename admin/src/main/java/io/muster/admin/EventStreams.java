@@ -4,8 +4,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.muster.admin.access.Authenticator;
+import io.muster.admin.access.Caller;
 import io.muster.admin.access.RetryLaterException;
+import io.muster.admin.monitor.ClusterMonitor;
 import io.muster.console.find.Records;
 import io.muster.console.find.Replicas;
 import io.muster.console.local.LocalCluster;
@@ -23,6 +24,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /**
  * Server-sent events. Once a second the state of each topic is read, and sent as a whole if it has changed. The id of
@@ -36,11 +38,12 @@ final class EventStreams
     private static final int INTERVAL_MS = 1_000;
     private static final int COMMENT_INTERVAL = 15;
     private static final int OPERATIONS = 20;
+    private static final String MONITOR = "monitor";
 
     private final Map<String, Event> latest = new LinkedHashMap<>();
     private final List<Stream> streams = new ArrayList<>();
     private final Vertx vertx;
-    private final Authenticator authenticator;
+    private final ClusterMonitor monitor;
     private final LocalCluster cluster;
     private final ClusterReport report;
     private long lastId;
@@ -55,7 +58,7 @@ final class EventStreams
         }
     }
 
-    private record Stream(HttpServerResponse response, Set<String> topics, String authorization, String address)
+    private record Stream(HttpServerResponse response, Set<String> topics, Supplier<Caller> caller)
     {
         /** A client that reads too slowly is disconnected. It reconnects, and gets the present state. */
         void send(final String text)
@@ -71,25 +74,26 @@ final class EventStreams
         }
     }
 
-    EventStreams(final Vertx vertx, final Authenticator authenticator, final LocalCluster cluster)
+    EventStreams(final Vertx vertx, final LocalCluster cluster, final ClusterMonitor monitor)
     {
         this.vertx = vertx;
-        this.authenticator = authenticator;
+        this.monitor = monitor;
         this.cluster = cluster;
         report = new ClusterReport(cluster);
         vertx.setPeriodic(INTERVAL_MS, (timer) -> tick());
     }
 
     /** Begins a stream. The response has its headers. */
-    void open(final RoutingContext context)
+    void open(final RoutingContext context, final Supplier<Caller> caller)
     {
         if (streams.size() >= STREAMS_MAX)
         {
             throw ErrorCode.LOGINS_TOO_MANY.exception("there are " + STREAMS_MAX + " event streams, the maximum");
         }
         final String topics = context.request().getParam("topics", "cluster,masters,nodes,operations");
-        final Stream stream = new Stream(context.response(), new HashSet<>(List.of(topics.split(","))),
-            context.request().getHeader("Authorization"), context.request().remoteAddress().hostAddress());
+        final Stream stream = new Stream(context.response(), new HashSet<>(List.of(topics.split(","))), caller);
+        // It is only read while a stream has the topic, so it may be old. The next one comes within a second.
+        latest.remove(MONITOR);
         streams.add(stream);
         context.response().closeHandler((closed) -> streams.remove(stream));
         context.response().setChunked(true).putHeader("Content-Type", "text/event-stream").write("retry: 2000\n\n");
@@ -136,22 +140,41 @@ final class EventStreams
     {
         present.stream().filter((stream) -> !isPermitted(stream)).forEach((stream) -> stream.response.reset());
         final ObjectNode state = JsonNodeFactory.instance.objectNode();
-        state.set("cluster", report.summary());
-        state.set("masters", report.masters().path("items"));
-        final Records records = new Records(new Replicas(cluster, cluster.nodes(ProcessKind.MASTER)));
-        state.set("nodes", array(records.all("nodes", "")));
-        final List<ObjectNode> operations = records.find("operations", "", "newest", OPERATIONS);
-        operations.forEach((row) -> row.remove(List.of("by", "reason", "parameters", "cancelledBy", "key")));
-        state.set("operations", array(operations));
+        if (present.stream().anyMatch((stream) -> stream.topics.contains(MONITOR)))
+        {
+            state.set(MONITOR, monitor.state());
+        }
+        if (present.stream().anyMatch((stream) -> !stream.topics.equals(Set.of(MONITOR))))
+        {
+            readMasters(state);
+        }
         return state;
     }
 
+    private void readMasters(final ObjectNode state)
+    {
+        state.set("cluster", report.summary());
+        state.set("masters", report.masters().path("items"));
+        try
+        {
+            final Records records = new Records(new Replicas(cluster, cluster.nodes(ProcessKind.MASTER)));
+            state.set("nodes", array(records.all("nodes", "")));
+            final List<ObjectNode> operations = records.find("operations", "", "newest", OPERATIONS);
+            operations.forEach((row) -> row.remove(List.of("by", "reason", "parameters", "cancelledBy", "key")));
+            state.set("operations", array(operations));
+        }
+        catch (final CodedException ignore)
+        {
+            // No master replies, as the first two topics show.
+        }
+    }
+
     /** A revoked token ends its streams. */
-    private boolean isPermitted(final Stream stream)
+    private static boolean isPermitted(final Stream stream)
     {
         try
         {
-            authenticator.authenticate(stream.authorization, stream.address);
+            stream.caller.get();
             return true;
         }
         catch (final CodedException | RetryLaterException ex)

@@ -1,6 +1,7 @@
 package io.muster.admin;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.codecs.OperationKind;
 import io.muster.codecs.TargetKind;
@@ -35,6 +36,7 @@ import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
@@ -134,8 +136,7 @@ final class OperationCalls
         final JsonNode body = request.body();
         final String target = body.path("target").asText();
         final String reason = body.path("reason").asText();
-        final OperationKind kind =
-            OperationKind.valueOf(body.path("kind").asText().toUpperCase(Locale.ROOT).replace('-', '_'));
+        final OperationKind kind = kindOf(body);
         return switch (kind)
         {
             case CHANGE_SETTING ->
@@ -149,7 +150,7 @@ final class OperationCalls
                     .withTimeout(Duration.ofMillis(SNAPSHOT_MS)))),
                 (operation, progress) -> ClusterSnapshot.take(
                     MasterPages.of(settings.masters(), settings.statusTokenFile()), SNAPSHOT_MS).result());
-            case START, STOP, RESTART, ROLL, DRILL ->
+            case START, STOP, RESTART, REPLACE, ROLL, DRILL ->
             {
                 final NodeOperation change = nodeOperation(kind, request);
                 yield runInBackground(operations.begin(completion.apply(change.request())), change.steps());
@@ -159,6 +160,32 @@ final class OperationCalls
             default -> operations.begin(completion.apply(
                 OperationRequest.of(kind, targetOf(kind, target, body), reason).withTimeout(TIMEOUT)));
         };
+    }
+
+    /** Checks the preconditions of an operation, and changes nothing. The log makes further checks when it begins. */
+    ApiReply check(final ApiRequest request)
+    {
+        final ObjectNode body = JsonNodeFactory.instance.objectNode();
+        request.parameters().forEach(body::put);
+        final OperationKind kind = kindOf(body);
+        try
+        {
+            switch (kind)
+            {
+                case PROMOTE, DEMOTE, KICK, CLOSE_INSTANCE -> targetOf(kind, body.path("target").asText(), body);
+                default -> nodeOperation(kind, new ApiRequest(request.caller(), Map.of(), null, body));
+            }
+            return ApiReply.of(body.objectNode().put("possible", true));
+        }
+        catch (final CodedException refusal)
+        {
+            return ApiReply.of(ApiProblem.of(0, refusal).toJson().retain("code", "detail").put("possible", false));
+        }
+    }
+
+    private static OperationKind kindOf(final JsonNode body)
+    {
+        return OperationKind.valueOf(body.path("kind").asText().toUpperCase(Locale.ROOT).replace('-', '_'));
     }
 
     /** Reads the hosts file each time, so that new machines need no restart. */
@@ -178,6 +205,8 @@ final class OperationCalls
         {
             case START -> NodeOperation.start(nodes, nodes.node(target), build);
             case ROLL -> NodeOperation.roll(nodes, target, grace, build);
+            case REPLACE -> NodeOperation.replace(
+                nodes, nodes.node(target), nodes.node(body.path("by").asText()), DrainOptions.beforeStop(grace));
             case DRILL -> NodeOperation.drill(nodes, nodes.node(target));
             default -> NodeOperation.stop(kind, nodes, nodes.node(target), DrainOptions.beforeStop(grace), build);
         };

@@ -42,15 +42,21 @@ final class RecordReads
             {
                 throw ErrorCode.ROLE_MISSING.exception("the role viewer cannot search by " + column);
             });
-        final RecordQuery query = new RecordQuery(table, where, order, false);
+        final RecordQuery query = new RecordQuery(table, where, order, request.flag("explain"));
         final String after = request.parameter("after", null);
         if (after != null)
         {
             query.continueAfter(Continuation.parse(after));
         }
-        final RecordFinder found = new RecordFinder(new Replicas(cluster, cluster.nodes(ProcessKind.MASTER)))
+        final Replicas replicas = new Replicas(cluster, cluster.nodes(ProcessKind.MASTER));
+        final RecordFinder found = new RecordFinder(replicas)
             .find(query, Integer.parseInt(request.parameter("limit", ROWS)));
-        final ObjectNode page = JsonNodeFactory.instance.objectNode().put("position", found.position());
+        final ObjectNode page = JsonNodeFactory.instance.objectNode().put("position", found.position())
+            .put("replica", replicas.respondingReplica().name());
+        if (request.flag("explain"))
+        {
+            page.put("explanation", found.explanation());
+        }
         found.rows().forEach((row) -> hidden.forEach((column) -> row.remove(jsonName(column))));
         page.putArray("items").addAll(found.rows());
         return ApiReply.of(found.hasMore() ? page.put("next", Continuation.textOf(found.last())) : page);

@@ -35,7 +35,7 @@ paths:
   /v1/nodes:
     get:
       operationId: listNodes
-      summary: Session and game nodes.
+      summary: Session, game and match nodes.
       x-role: viewer
       x-table: nodes
       parameters: &query
@@ -43,6 +43,7 @@ paths:
         - {$ref: "#/components/parameters/order"}
         - {$ref: "#/components/parameters/limit"}
         - {$ref: "#/components/parameters/after"}
+        - {$ref: "#/components/parameters/explain"}
       responses: &records
         "200": {$ref: "#/components/responses/Records"}
         default: {$ref: "#/components/responses/Problem"}
@@ -61,6 +62,14 @@ paths:
       summary: Starting and running game instances.
       x-role: viewer
       x-table: instances
+      parameters: *query
+      responses: *records
+  /v1/mailboxes:
+    get:
+      operationId: listMailboxes
+      summary: Messages of the master that users have not acknowledged yet.
+      x-role: viewer
+      x-table: mailboxes
       parameters: *query
       responses: *records
   /v1/operations:
@@ -89,6 +98,7 @@ paths:
         start: operator
         stop: operator
         restart: operator
+        replace: operator
         roll: operator
         drill: admin
         change-setting: admin
@@ -99,6 +109,7 @@ paths:
         start: [build]
         stop: [graceMs]
         restart: [graceMs, build]
+        replace: [graceMs, by]
         roll: [graceMs, build]
         change-setting: [value]
       x-option-roles: {force: admin}
@@ -116,7 +127,7 @@ paths:
                 kind:
                   type: string
                   enum: [promote, demote, drain, snapshot, kick, close-instance, start, stop, restart, roll, drill,
-                         change-setting]
+                         replace, change-setting]
                 target:
                   type: string
                   maxLength: 64
@@ -124,6 +135,7 @@ paths:
                     Name of a master; id or name of a node; id or name of a user; id of an instance; name of a setting.
                     Missing for snapshot. For a roll: all, or names and kinds of nodes, separated by commas.
                 reason: {type: string, maxLength: 160, pattern: "^[^\\x00-\\x1f]*$"}
+                by: {type: string, maxLength: 64, description: The node that replaces the target.}
                 expectTerm: {type: integer, minimum: 0, description: Refuse if another term has begun.}
                 value: {type: string, minLength: 1, maxLength: 64, description: "New value of a setting, such as 20s."}
                 deadlineMs:
@@ -156,6 +168,7 @@ paths:
               start: {value: {kind: start, target: game-2}}
               stop: {value: {kind: stop, target: game-2, graceMs: 600000}}
               restart: {value: {kind: restart, target: master-1}}
+              replace: {value: {kind: replace, target: game-1, by: game-2}}
               roll: {value: {kind: roll, target: all, build: 0.4.0}}
               drill: {value: {kind: drill, target: master-1}}
               promote: {value: {kind: promote, target: master-0, expectTerm: 4}}
@@ -215,6 +228,8 @@ paths:
                 role: {type: string, enum: [viewer, operator, admin]}
                 expiresDays: {type: integer, minimum: 1, maximum: 3650, default: 90}
                 reason: {type: string, maxLength: 160, pattern: "^[^\\x00-\\x1f]*$"}
+            examples:
+              viewer: {value: {name: dashboard, role: viewer}}
       responses:
         "201": {$ref: "#/components/responses/Record"}
         default: {$ref: "#/components/responses/Problem"}
@@ -242,7 +257,7 @@ paths:
       parameters:
         - name: topics
           in: query
-          description: Some of cluster, masters, nodes and operations, separated by commas.
+          description: Some of cluster, masters, nodes, operations and monitor, with commas. By default the first four.
           schema: {type: string, pattern: "^[a-z]+(,[a-z]+)*$", maxLength: 40}
       responses:
         "200":
@@ -262,16 +277,159 @@ paths:
   /v1/settings:
     get:
       operationId: listSettings
-      summary: Settings of the cluster and of its masters, with ranges and purposes.
+      summary: Settings of the cluster and of its processes, with ranges and purposes.
       x-role: operator
       parameters:
         - name: all
           in: query
-          description: Also settings of masters that have their default value.
+          description: Also settings of processes that have their default value.
           schema: {type: boolean, default: false}
       responses: *records
+  /v1/checks/{kind}:
+    get:
+      operationId: checkOperation
+      summary: Checks the preconditions of an operation, and changes nothing.
+      x-role: operator
+      parameters:
+        - name: kind
+          in: path
+          required: true
+          description: The kind of the operation.
+          schema: {type: string, enum: [promote, demote, kick, close-instance, start, stop, restart, replace, drill]}
+          example: demote
+        - name: target
+          in: query
+          description: As for the operation.
+          schema: {type: string, maxLength: 64}
+        - name: by
+          in: query
+          description: As for the operation replace.
+          schema: {type: string, maxLength: 64}
+      responses: *record
+  /v1/monitor:
+    get:
+      operationId: getMonitor
+      summary: All processes with their states, the present rates, alerts and the latest operations.
+      x-role: viewer
+      responses: *record
+  /v1/rates:
+    get:
+      operationId: getRates
+      summary: Rates and latency percentiles over time. A point has the highest values of its interval.
+      x-role: viewer
+      parameters:
+        - name: spanMs
+          in: query
+          description: Length of the time span, which ends now.
+          schema: {type: integer, minimum: 10000, maximum: 86400000, default: 600000}
+      responses: *record
+  /v1/timeline:
+    get:
+      operationId: listTimeline
+      summary: Elections, faults, alerts, new builds and snapshots since this process started, newest first.
+      x-role: viewer
+      responses: *records
+  /v1/processes/{name}:
+    get:
+      operationId: getProcess
+      summary: All counters of a master or node.
+      x-role: viewer
+      parameters:
+        - name: name
+          in: path
+          required: true
+          description: Its name in the hosts file.
+          schema: {type: string, maxLength: 64}
+          example: master-0
+      responses: *record
+  /v1/backups:
+    get:
+      operationId: listBackups
+      summary: The backups in admin.backupDir, oldest first.
+      x-role: operator
+      responses: *records
+  /v1/queues:
+    get:
+      operationId: listQueues
+      summary: Each queue on each match node, with its ranges and waiting times.
+      x-role: viewer
+      responses: *records
+  /v1/matches/{id}:
+    get:
+      operationId: explainMatch
+      summary: Explains the ticket of a user, or a recent match, by the id of either.
+      x-role: operator
+      parameters:
+        - {$ref: "#/components/parameters/id"}
+      responses: *record
+  /v1/users/{id}/messages:
+    get:
+      operationId: getUserMessages
+      summary: The latest messages of a user, from the captures in admin.dataDir.
+      x-role: operator
+      parameters:
+        - {$ref: "#/components/parameters/id"}
+      responses: *record
+  /v1/instances/{id}/messages:
+    get:
+      operationId: getInstanceMessages
+      summary: The latest entries in the journal of an instance, from the captures in admin.dataDir.
+      x-role: operator
+      parameters:
+        - {$ref: "#/components/parameters/id"}
+      responses: *record
+  /v1/replay:
+    get:
+      operationId: replayLog
+      summary: The records and the next entries at a position of the log in admin.dataDir.
+      x-role: operator
+      parameters:
+        - name: position
+          in: query
+          description: By default the end of the log.
+          schema: {type: string, pattern: "^[0-9]{1,18}$"}
+        - name: table
+          in: query
+          description: By default users.
+          schema: {type: string, enum: [users, instances, nodes, operations]}
+        - {$ref: "#/components/parameters/where"}
+      responses: *record
+  /v1/session:
+    get:
+      operationId: getCaller
+      summary: The name and the role of the caller.
+      x-role: viewer
+      responses: *record
+    post:
+      operationId: beginSession
+      summary: Exchanges a token for the cookie of a browser session.
+      x-role: viewer
+      responses: *record
+  /v1/session/end:
+    post:
+      operationId: endSession
+      summary: Ends the session of the cookie.
+      x-role: viewer
+      responses: *record
+  /v1/openapi.json:
+    get:
+      operationId: getContractAsJson
+      summary: This document as JSON.
+      x-role: viewer
+      responses: *record
 components:
   parameters:
+    id:
+      name: id
+      in: path
+      required: true
+      schema: {type: string, pattern: "^[1-9][0-9]{0,17}$"}
+      example: "1"
+    explain:
+      name: explain
+      in: query
+      description: Adds the plan of the query as `explanation`.
+      schema: {type: boolean, default: false}
     key:
       name: Idempotency-Key
       in: header
@@ -321,6 +479,8 @@ components:
             required: [items]
             properties:
               position: {type: integer, description: Log position at which the page is valid.}
+              replica: {type: string, description: The master that replied.}
+              explanation: {type: string, description: "The plan of the query, if it was requested."}
               items: {type: array, items: {type: object}}
               next: {type: string, description: "Pass it as `after` to get the next page. Missing on the last page."}
     Problem:

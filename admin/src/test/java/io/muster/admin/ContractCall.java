@@ -35,7 +35,7 @@ record ContractCall(String method, String path, String body, Role role)
     private static void add(
         final List<ContractCall> calls, final String path, final String method, final Map<String, Object> operation)
     {
-        final String concrete = path.replaceAll("\\{\\w+}", "999");
+        final String concrete = path.replace("{kind}", "demote").replaceAll("\\{\\w+}", "999");
         final Role role = Role.of(operation.get("x-role").toString());
         final String body = BODIES.getOrDefault(operation.get("operationId").toString(), "");
         if (operation.containsKey("x-kind-roles"))

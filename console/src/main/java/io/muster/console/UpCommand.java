@@ -3,10 +3,10 @@ package io.muster.console;
 import io.muster.console.command.GameJarsOption;
 import io.muster.console.command.MusterCommand;
 import io.muster.console.command.OptionRange;
-import io.muster.console.local.ProcessKind;
+import io.muster.console.local.BackgroundCluster;
 import io.muster.console.local.LocalCluster;
 import io.muster.console.local.LocalNode;
-import io.muster.console.local.BackgroundCluster;
+import io.muster.console.local.ProcessKind;
 import io.muster.console.remote.LocalAdminApi;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -93,7 +93,7 @@ public final class UpCommand implements MusterCommand
         out.printf(Locale.ROOT, "Ready after %d.%d s; %s leads.%n", tenths / 10, tenths % 10, cluster.awaitLeader());
         if (!admin.isEmpty())
         {
-            out.println("Admin API: " + LocalAdminApi.url(dataOption.data) + "/v1/cluster, with the token in " +
+            out.println("Web console and admin API: " + LocalAdminApi.url(dataOption.data) + ", with the token in " +
                 dataOption.data.resolve("conf").resolve("admin.token"));
         }
         out.println("Next: ./muster status, ./muster bots --players 50, ./muster down");

@@ -6,6 +6,7 @@ import io.muster.client.PlayerState;
 import io.muster.client.SessionNode;
 import io.muster.console.Muster;
 import io.muster.console.local.ClusterPlan;
+import io.muster.console.local.FileTrees;
 import io.muster.console.local.LocalCluster;
 import io.muster.console.local.LocalNode;
 import io.muster.console.local.NodeStatus;
@@ -159,7 +160,7 @@ class RestoreTest
             .filter((node) -> !node.equals(cluster.awaitLeader())).findFirst().orElseThrow();
         cluster.stop(master);
         final Path dir = plan.data().resolve(master.name());
-        LocalCluster.deleteTree(dir);
+        FileTrees.delete(dir);
         try (Stream<Path> entries = Files.list(plan.data()))
         {
             Files.move(entries.filter((it) -> it.getFileName().toString().startsWith(master.name() + ".before-"))

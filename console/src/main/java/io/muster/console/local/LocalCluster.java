@@ -8,9 +8,6 @@ import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.machine.Endpoint;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -208,6 +205,12 @@ public final class LocalCluster implements AutoCloseable
         return node.isAlive() ? statusClient.page(node.spec(), path) : Optional.empty();
     }
 
+    /** Returns a page as text, such as {@code /metrics}; empty if the node does not reply. */
+    public Optional<String> text(final LocalNode node, final String path)
+    {
+        return node.isAlive() ? statusClient.text(node.spec(), path) : Optional.empty();
+    }
+
     /** Sends an encoded query to a master. Returns the encoded reply, or empty if there is none. */
     public Optional<byte[]> query(final LocalNode node, final byte[] query)
     {
@@ -322,7 +325,7 @@ public final class LocalCluster implements AutoCloseable
         outer.forEach(LocalNode::awaitStopped);
         nodes(ProcessKind.MASTER).forEach(LocalNode::requestStop);
         nodes(ProcessKind.MASTER).forEach(LocalNode::awaitStopped);
-        nodes.forEach((node) -> deleteTree(node.spec().aeron()));
+        nodes.forEach((node) -> FileTrees.delete(node.spec().aeron()));
     }
 
     /** Sends SIGKILL to all running processes. */
@@ -330,7 +333,7 @@ public final class LocalCluster implements AutoCloseable
     {
         nodes.forEach((node) -> node.process().ifPresent(ProcessHandle::destroyForcibly));
         nodes.forEach(LocalNode::awaitStopped);
-        nodes.forEach((node) -> deleteTree(node.spec().aeron()));
+        nodes.forEach((node) -> FileTrees.delete(node.spec().aeron()));
     }
 
     /** Cleans up when this process ends without {@link #close}. */
@@ -351,7 +354,7 @@ public final class LocalCluster implements AutoCloseable
     {
         if (!retainsFiles)
         {
-            plan.folder().ifPresent(LocalCluster::deleteTree);
+            plan.folder().ifPresent(FileTrees::delete);
         }
     }
 
@@ -364,26 +367,6 @@ public final class LocalCluster implements AutoCloseable
         catch (final IllegalStateException ex)
         {
             // The JVM is shutting down, so the hook runs or has run.
-        }
-    }
-
-    /** Deletes a directory with its content, if it exists. */
-    public static void deleteTree(final Path folder)
-    {
-        if (!Files.exists(folder))
-        {
-            return;
-        }
-        try (Stream<Path> paths = Files.walk(folder))
-        {
-            for (final Path path : paths.sorted(Comparator.reverseOrder()).toList())
-            {
-                Files.deleteIfExists(path);
-            }
-        }
-        catch (final IOException ex)
-        {
-            throw new UncheckedIOException(ex);
         }
     }
 

@@ -61,6 +61,12 @@ final class StatusClient
         }
     }
 
+    /** Returns a page as text, or empty when the node does not reply. */
+    Optional<String> text(final NodeSpec spec, final String path)
+    {
+        return get(spec, path).map((body) -> new String(body, StandardCharsets.UTF_8));
+    }
+
     /** True if the node reports that it is healthy. */
     boolean isHealthy(final NodeSpec spec)
     {

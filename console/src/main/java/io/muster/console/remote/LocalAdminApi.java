@@ -116,6 +116,7 @@ public final class LocalAdminApi
             "admin.tokensFile = \"" + conf(data).resolve("admin.tokens") + "\"\n" +
             "admin.hostsFile = \"" + HostsFile.in(data) + "\"\n" +
             "admin.drillsAllowed = true\n" +
+            "admin.dataDir = \"" + data.toAbsolutePath() + "\"\n" +
             "master.members = \"" + members + "\"\n" +
             "node.statusTokenFile = \"" + conf(data).resolve("status.token") + "\"\n");
     }

@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Iterator;
+import java.util.List;
 import java.util.Locale;
 
 /**
@@ -42,8 +43,20 @@ public final class CaptureReader implements AutoCloseable
      */
     public CaptureReader(final Path dir, final boolean isSalvaged)
     {
-        files = CaptureFileReader.list(dir).iterator();
+        this(CaptureFileReader.list(dir), isSalvaged);
+    }
+
+    private CaptureReader(final List<Path> paths, final boolean isSalvaged)
+    {
+        files = paths.iterator();
         this.isSalvaged = isSalvaged;
+    }
+
+    /** Returns a reader of the newest files of a capture. It continues after corrupt data. */
+    public static CaptureReader ofNewest(final Path dir, final int filesMax)
+    {
+        final List<Path> all = CaptureFileReader.list(dir);
+        return new CaptureReader(all.subList(Math.max(0, all.size() - filesMax), all.size()), true);
     }
 
     /** True if a directory contains files of a capture. */

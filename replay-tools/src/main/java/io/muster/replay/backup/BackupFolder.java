@@ -1,6 +1,6 @@
 package io.muster.replay.backup;
 
-import io.muster.console.local.LocalCluster;
+import io.muster.console.local.FileTrees;
 import io.muster.node.error.ErrorCode;
 
 import java.io.IOException;
@@ -126,7 +126,7 @@ final class BackupFolder
     /** Deletes what interrupted runs have left, and creates the directory of a new backup. Lock the folder first. */
     Path begin()
     {
-        list((name) -> name.endsWith(PARTIAL)).forEach(LocalCluster::deleteTree);
+        list((name) -> name.endsWith(PARTIAL)).forEach(FileTrees::delete);
         final String time = NAME.format(Instant.now());
         String name = time;
         for (int i = 1; Files.exists(dir.resolve(name)); i++)
@@ -163,7 +163,7 @@ final class BackupFolder
     {
         try
         {
-            LocalCluster.deleteTree(Files.move(
+            FileTrees.delete(Files.move(
                 backup, dir.resolve(backup.getFileName() + PARTIAL), StandardCopyOption.ATOMIC_MOVE));
         }
         catch (final IOException ex)

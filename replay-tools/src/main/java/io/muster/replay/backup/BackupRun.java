@@ -1,7 +1,7 @@
 package io.muster.replay.backup;
 
 import io.muster.codecs.MessageHeaderDecoder;
-import io.muster.console.local.LocalCluster;
+import io.muster.console.local.FileTrees;
 import io.muster.console.master.MasterPage;
 import io.muster.console.master.MasterPages;
 import io.muster.master.ReplicaCopier;
@@ -81,13 +81,13 @@ public final class BackupRun
             }
             catch (final RuntimeException | IOException ex)
             {
-                LocalCluster.deleteTree(partial);
+                FileTrees.delete(partial);
                 throw ex;
             }
             catch (final InternalError ex)
             {
                 // The archive maps its files into memory, and the system reports a full disk in this way.
-                LocalCluster.deleteTree(partial);
+                FileTrees.delete(partial);
                 throw ErrorCode.DISK_FULL.exception(
                     "the disk of " + folder.dir().toAbsolutePath() + " became full during the backup", ex);
             }

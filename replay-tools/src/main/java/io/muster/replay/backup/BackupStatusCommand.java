@@ -2,7 +2,6 @@ package io.muster.replay.backup;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.console.command.JsonFileOption;
 import io.muster.node.error.CodedException;
 import picocli.CommandLine.Command;
@@ -54,27 +53,13 @@ final class BackupStatusCommand implements Callable<Integer>
         }
         if (isJson)
         {
-            final ArrayNode all = new ObjectMapper().createArrayNode();
-            folder.backups().forEach((backup) -> all.add(json(backup)));
+            final ArrayNode all = new ObjectMapper().createArrayNode().addAll(BackupText.list(folder.dir()));
             out.println(JsonFileOption.pretty(all));
             return 0;
         }
         out.printf(Locale.ROOT, "%-20s %-25s %-25s %14s%n", "backup", "from", "to", "bytes");
         folder.backups().forEach((backup) -> out.println(line(backup)));
         return 0;
-    }
-
-    private static ObjectNode json(final Path backup)
-    {
-        try
-        {
-            return BackupText.json(backup, BackupManifest.read(backup));
-        }
-        catch (final CodedException damaged)
-        {
-            return new ObjectMapper().createObjectNode()
-                .put("directory", backup.toString()).put("problem", damaged.getMessage());
-        }
     }
 
     private static String line(final Path backup)

@@ -2,11 +2,13 @@ package io.muster.replay.backup;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.muster.node.error.CodedException;
 
 import java.nio.file.Path;
+import java.util.List;
 
 /** The keys of a backup in JSON. */
-final class BackupText
+public final class BackupText
 {
     private BackupText()
     {
@@ -18,5 +20,24 @@ final class BackupText
         final ObjectNode root = new ObjectMapper().valueToTree(manifest);
         root.remove("files");
         return root.put("directory", backup.toString());
+    }
+
+    /** Describes each backup in a directory, oldest first. A damaged one has a {@code problem}. */
+    public static List<ObjectNode> list(final Path dir)
+    {
+        return new BackupFolder(dir).backups().stream().map(BackupText::json).toList();
+    }
+
+    private static ObjectNode json(final Path backup)
+    {
+        try
+        {
+            return json(backup, BackupManifest.read(backup));
+        }
+        catch (final CodedException damaged)
+        {
+            return new ObjectMapper().createObjectNode()
+                .put("directory", backup.toString()).put("problem", damaged.getMessage());
+        }
     }
 }

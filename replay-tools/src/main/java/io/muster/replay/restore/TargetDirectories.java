@@ -1,6 +1,6 @@
 package io.muster.replay.restore;
 
-import io.muster.console.local.LocalCluster;
+import io.muster.console.local.FileTrees;
 import io.muster.console.master.MasterPage;
 import io.muster.console.master.MasterPages;
 import io.muster.node.MasterMembers;
@@ -110,7 +110,7 @@ final class TargetDirectories
             .toList();
         try
         {
-            partials.forEach(LocalCluster::deleteTree);
+            partials.forEach(FileTrees::delete);
             Files.createDirectories(partials.get(0));
             writer.accept(partials.get(0));
             Files.deleteIfExists(partials.get(0).resolve("archive").resolve("archive-mark.dat"));
@@ -126,7 +126,7 @@ final class TargetDirectories
         }
         finally
         {
-            partials.forEach(LocalCluster::deleteTree);
+            partials.forEach(FileTrees::delete);
         }
     }
 

@@ -1,23 +1,13 @@
 package io.muster.replay.serve;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.muster.console.find.Records;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.status.AccessToken;
 import io.muster.node.status.HttpPageServer;
 import io.muster.node.status.HttpPageServer.PageReply;
-import io.muster.replay.log.EntrySearch;
-import io.muster.replay.log.LogEntryKind;
-import io.muster.replay.log.LogReader;
-import io.muster.replay.stat.CommandRates;
-import io.muster.replay.stat.LogStatistics;
 import io.muster.replay.state.ReplayedMaster;
-import io.muster.replay.text.BatchedMessages;
-import io.muster.replay.text.MessagePrinter;
-import io.muster.replay.text.SignificantEntries;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -30,30 +20,22 @@ final class ReplayServer implements AutoCloseable
 {
     private static final String PAGE = "replay.html";
     private static final String JSON = "application/json";
-    private static final int ROWS_MAX = 200;
-    private static final int ENTRIES_MAX = 30;
     private static final ObjectMapper MAPPER = new ObjectMapper();
 
-    private final ReplayedMaster master;
-    private final LogStatistics statistics = new LogStatistics();
-    private final String ending;
     private final AccessToken token = AccessToken.random();
     private final HttpPageServer pages;
 
     /** @throws CodedException PAGE_PORT_TAKEN. */
     ReplayServer(final ReplayedMaster master, final int port)
     {
-        this.master = master;
-        final LogReader reader = new LogReader(master.files()).salvage();
-        statistics.read(reader);
-        ending = reader.corruption() == null ? reader.tornWrite() : reader.corruption();
+        final ReplayQueries queries = new ReplayQueries(master);
         pages = bound(port, token)
             .getPublic("/", (request) -> PageReply.of(200, "text/html; charset=utf-8", page()))
-            .get("/log", (request) -> answer(request, (parameters) -> log()))
-            .get("/at", (request) -> answer(request, this::at))
-            .get("/find", (request) -> answer(request, this::find))
-            .get("/next", (request) -> answer(request, this::next))
-            .get("/before", (request) -> answer(request, this::before))
+            .get("/log", (request) -> answer(request, (parameters) -> queries.log()))
+            .get("/at", (request) -> answer(request, queries::at))
+            .get("/find", (request) -> answer(request, queries::find))
+            .get("/next", (request) -> answer(request, queries::next))
+            .get("/before", (request) -> answer(request, queries::before))
             .start(() ->
             {
             });
@@ -98,106 +80,6 @@ final class ReplayServer implements AutoCloseable
             return new PageReply(400, JSON, MAPPER.writeValueAsBytes(
                 MAPPER.createObjectNode().put("error", ex.getMessage())));
         }
-    }
-
-    /** Returns the statistics of the whole log, for the timeline. */
-    private ObjectNode log()
-    {
-        final ObjectNode root = MAPPER.createObjectNode()
-            .put("dir", master.files().dir().toString())
-            .put("ending", ending)
-            .put("first", master.firstPosition())
-            .put("last", master.lastPosition())
-            .put("beginMs", statistics.rates().beginMs())
-            .put("intervalMs", statistics.rates().intervalMs());
-        final CommandRates rates = statistics.rates();
-        final ArrayNode intervals = root.putArray("rates");
-        for (int i = 0; i < rates.size(); i++)
-        {
-            intervals.addObject().put("perSecond", rates.perSecond(i)).put("position", rates.lastPosition(i));
-        }
-        statistics.terms().forEach((term) -> root.withArray("terms").addObject().put("term", term.termId())
-            .put("leader", term.leaderId()).put("position", term.position()).put("timeMs", term.timeMs()));
-        master.files().snapshots().forEach((taken) -> root.withArray("snapshots").addObject()
-            .put("position", taken.position()).put("timeMs", taken.consensusModule().timestamp()));
-        statistics.gaps().forEach((it) -> root.withArray("gaps").addObject()
-            .put("position", it.position()).put("timeMs", it.timeMs()).put("lengthMs", it.lengthMs()));
-        return root;
-    }
-
-    private ObjectNode at(final Map<String, String> parameters)
-    {
-        final Records records = seek(parameters);
-        final ObjectNode root = MAPPER.createObjectNode()
-            .put("position", master.position())
-            .put("users", master.engine().users())
-            .put("detached", master.engine().usersDetached())
-            .put("instances", master.engine().instances())
-            .put("digest", Long.toHexString(master.engine().digest()));
-        root.putArray("nodes").addAll(records.all("nodes", ""));
-        return root;
-    }
-
-    private ObjectNode find(final Map<String, String> parameters)
-    {
-        final Records records = seek(parameters);
-        final ObjectNode root = MAPPER.createObjectNode().put("position", master.position());
-        final String table = parameters.getOrDefault("table", "users");
-        root.putArray("rows").addAll(records.find(table, parameters.getOrDefault("where", ""), null, ROWS_MAX));
-        return root;
-    }
-
-    private Records seek(final Map<String, String> parameters)
-    {
-        final long position = Long.parseLong(parameters.getOrDefault("position", Long.toString(master.lastPosition())));
-        if (position != master.position())
-        {
-            master.seek(position);
-        }
-        return master.records();
-    }
-
-    /** Returns the messages after a position, without moving the replayed master. */
-    private ObjectNode next(final Map<String, String> parameters)
-    {
-        final LogReader reader = new LogReader(master.files()).salvage();
-        reader.seek(Long.parseLong(parameters.getOrDefault("position", Long.toString(master.firstPosition()))));
-        final ObjectNode root = MAPPER.createObjectNode();
-        final ArrayNode entries = root.putArray("entries");
-        final BatchedMessages batch = new BatchedMessages();
-        final StringBuilder text = new StringBuilder();
-        final MessagePrinter message = new MessagePrinter(text, false);
-        while (entries.size() < ENTRIES_MAX && reader.next())
-        {
-            final boolean isBatch = reader.entry().kind() == LogEntryKind.BATCH &&
-                batch.wrapCommands(reader.entry().buffer(), reader.entry().offset(), reader.entry().length());
-            while (isBatch && batch.next())
-            {
-                text.setLength(0);
-                message.print(batch.buffer(), batch.offset(), batch.length());
-                add(entries, reader, "node " + batch.nodeId() + " #" + batch.seq(), text.toString());
-            }
-            if (!isBatch && reader.entry().kind() != LogEntryKind.TICK)
-            {
-                add(entries, reader, reader.entry().kind().label(), reader.entry().description());
-            }
-        }
-        return root;
-    }
-
-    /** Returns the end of the previous entry that is neither a tick nor a heartbeat. */
-    private ObjectNode before(final Map<String, String> parameters)
-    {
-        final long position = Long.parseLong(parameters.getOrDefault("position", Long.toString(master.lastPosition())));
-        return MAPPER.createObjectNode().put("position", EntrySearch.before(
-            master.files(), master.firstPosition(), position, 1, new SignificantEntries()));
-    }
-
-    private static void add(
-        final ArrayNode entries, final LogReader reader, final String from, final String text)
-    {
-        entries.addObject().put("position", reader.entry().position()).put("timeMs", reader.entry().timestampMs())
-            .put("from", from).put("text", text);
     }
 
     @Override

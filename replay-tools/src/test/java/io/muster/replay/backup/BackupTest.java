@@ -1,7 +1,7 @@
 package io.muster.replay.backup;
 
 import io.muster.console.Muster;
-import io.muster.console.local.LocalCluster;
+import io.muster.console.local.FileTrees;
 import io.muster.master.engine.Engine;
 import io.muster.master.recording.ReplicaFiles;
 import io.muster.node.error.CodedException;
@@ -202,7 +202,7 @@ class BackupTest
         assertEquals(List.of(complete), backups.backups());
         assertFalse(Files.exists(interrupted.resolve("half")));
         assertEquals(ErrorCode.BACKUP_RUNNING, backups.locked(() -> refusalOf(backups)));
-        LocalCluster.deleteTree(complete);
+        FileTrees.delete(complete);
     }
 
     private static ErrorCode refusalOf(final BackupFolder backups)

@@ -87,6 +87,23 @@ public record NodeOperation(OperationRequest request, OperationSteps steps)
         });
     }
 
+    /** Returns the stop of a session, game or match node, after the start of another one that takes over its work. */
+    public static NodeOperation replace(final HostedNodes control, final LocalNode node, final LocalNode successor,
+        final DrainOptions drain)
+    {
+        final ProcessKind kind = node.spec().kind();
+        if (kind == ProcessKind.MASTER || kind != successor.spec().kind() || node.name().equals(successor.name()))
+        {
+            throw new CodedException(ErrorCode.OPTION_INVALID, successor + " cannot do the work of " + node);
+        }
+        final OperationSteps start = start(control, successor, null).steps;
+        return of(OperationKind.REPLACE, control, node, (operation, progress) ->
+        {
+            start.run(operation, progress);
+            return stop(OperationKind.REPLACE, control, node, drain, null).steps.run(operation, progress);
+        });
+    }
+
     /** Returns a drill that kills a node while simulated players play. Its result is their verdict. */
     public static NodeOperation drill(final HostedNodes control, final LocalNode node)
     {

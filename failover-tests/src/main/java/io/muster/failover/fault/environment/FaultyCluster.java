@@ -2,10 +2,11 @@ package io.muster.failover.fault.environment;
 
 import io.muster.client.simulation.phase.FaultPhase;
 import io.muster.console.local.ClusterPlan;
-import io.muster.console.local.ProcessKind;
+import io.muster.console.local.FileTrees;
 import io.muster.console.local.LocalCluster;
 import io.muster.console.local.LocalNode;
 import io.muster.console.local.NodeStatus;
+import io.muster.console.local.ProcessKind;
 import io.muster.node.Await;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
@@ -85,7 +86,7 @@ public final class FaultyCluster implements AutoCloseable
         {
             lostBytes += environment.disks().powerOn(directory(node));
             // Shared memory does not survive a power cut.
-            LocalCluster.deleteTree(node.spec().aeron());
+            FileTrees.delete(node.spec().aeron());
         }
         return lostBytes;
     }

@@ -1,6 +1,6 @@
 package io.muster.failover.fault.environment;
 
-import io.muster.console.local.LocalCluster;
+import io.muster.console.local.FileTrees;
 import io.muster.console.local.LocalNode;
 
 import java.io.IOException;
@@ -110,6 +110,6 @@ public final class Interposer implements AutoCloseable
     @Override
     public void close()
     {
-        LocalCluster.deleteTree(folder);
+        FileTrees.delete(folder);
     }
 }

@@ -1,21 +1,29 @@
 // A small SBE codec: it reads an XML schema, and writes and reads the messages of it. It supports what Muster's schemas
 // use: fixed fields, arrays of characters, enums, groups and data, little endian.
 
-import { readFileSync } from 'node:fs';
+const primitive = (size, type, convert = Number) => ({
+    size,
+    read: (view, at) => view['get' + type](at, true),
+    write: (view, at, value) => view['set' + type](at, convert(value), true)
+});
 
 const PRIMITIVES =
 {
-    char: { size: 1, read: (b, at) => b.readUInt8(at), write: (b, at, v) => b.writeUInt8(v, at) },
-    int8: { size: 1, read: (b, at) => b.readInt8(at), write: (b, at, v) => b.writeInt8(v, at) },
-    uint8: { size: 1, read: (b, at) => b.readUInt8(at), write: (b, at, v) => b.writeUInt8(v, at) },
-    int16: { size: 2, read: (b, at) => b.readInt16LE(at), write: (b, at, v) => b.writeInt16LE(v, at) },
-    uint16: { size: 2, read: (b, at) => b.readUInt16LE(at), write: (b, at, v) => b.writeUInt16LE(v, at) },
-    int32: { size: 4, read: (b, at) => b.readInt32LE(at), write: (b, at, v) => b.writeInt32LE(v, at) },
-    uint32: { size: 4, read: (b, at) => b.readUInt32LE(at), write: (b, at, v) => b.writeUInt32LE(v, at) },
-    double: { size: 8, read: (b, at) => b.readDoubleLE(at), write: (b, at, v) => b.writeDoubleLE(v, at) },
-    int64: { size: 8, read: (b, at) => b.readBigInt64LE(at), write: (b, at, v) => b.writeBigInt64LE(BigInt(v), at) },
-    uint64: { size: 8, read: (b, at) => b.readBigUInt64LE(at), write: (b, at, v) => b.writeBigUInt64LE(BigInt(v), at) }
+    char: primitive(1, 'Uint8'),
+    int8: primitive(1, 'Int8'),
+    uint8: primitive(1, 'Uint8'),
+    int16: primitive(2, 'Int16'),
+    uint16: primitive(2, 'Uint16'),
+    int32: primitive(4, 'Int32'),
+    uint32: primitive(4, 'Uint32'),
+    int64: primitive(8, 'BigInt64', BigInt),
+    uint64: primitive(8, 'BigUint64', BigInt),
+    double: primitive(8, 'Float64')
 };
+
+const bytesOf = (view, at, length) => new Uint8Array(view.buffer, view.byteOffset + at, length);
+const toBytes = value => typeof value === 'string' ? new TextEncoder().encode(value) : value;
+const toText = bytes => new TextDecoder().decode(bytes);
 
 const MESSAGE_BYTES_MAX = 65536;
 
@@ -82,15 +90,14 @@ function enumCodec(type, types)
 function arrayCodec(type)
 {
     const length = Number(type.attributes.length ?? 1);
-    const primitive = PRIMITIVES[type.attributes.primitiveType];
     if (length === 1)
     {
-        return primitive;
+        return PRIMITIVES[type.attributes.primitiveType];
     }
     return {
         size: length,
-        read: (b, at) => b.toString('ascii', at, at + length).replace(/\0+$/, ''),
-        write: (b, at, v) => b.fill(0, at, at + length).write(v, at, length, 'ascii')
+        read: (b, at) => toText(bytesOf(b, at, length)).replace(/\0+$/, ''),
+        write: (b, at, v) => bytesOf(b, at, length).set(toBytes(v || ''))
     };
 }
 
@@ -113,7 +120,7 @@ function layoutOf(element, types)
         }
         else if (child.name === 'data')
         {
-            layout.data.push({ name, isText: type === 'varString' });
+            layout.data.push({ name, isText: type.endsWith('String') });
         }
     }
     return layout;
@@ -129,8 +136,8 @@ function write(buffer, begin, layout, values)
     for (const group of layout.groups)
     {
         const entries = values[group.name] ?? [];
-        buffer.writeUInt16LE(group.layout.blockLength, at);
-        buffer.writeUInt16LE(entries.length, at + 2);
+        buffer.setUint16(at, group.layout.blockLength, true);
+        buffer.setUint16(at + 2, entries.length, true);
         at += 4;
         for (const entry of entries)
         {
@@ -139,9 +146,9 @@ function write(buffer, begin, layout, values)
     }
     for (const { name } of layout.data)
     {
-        const bytes = Buffer.from(values[name] ?? '');
-        buffer.writeUInt16LE(bytes.length, at);
-        bytes.copy(buffer, at + 2);
+        const bytes = toBytes(values[name] ?? '');
+        buffer.setUint16(at, bytes.length, true);
+        bytesOf(buffer, at + 2, bytes.length).set(bytes);
         at += 2 + bytes.length;
     }
     return at;
@@ -157,8 +164,8 @@ function read(buffer, begin, layout, blockLength, values)
     let at = begin + blockLength;
     for (const group of layout.groups)
     {
-        const entryLength = buffer.readUInt16LE(at);
-        const count = buffer.readUInt16LE(at + 2);
+        const entryLength = buffer.getUint16(at, true);
+        const count = buffer.getUint16(at + 2, true);
         at += 4;
         values[group.name] = [];
         for (let i = 0; i < count; i++)
@@ -170,9 +177,9 @@ function read(buffer, begin, layout, blockLength, values)
     }
     for (const { name, isText } of layout.data)
     {
-        const length = buffer.readUInt16LE(at);
-        const bytes = buffer.subarray(at + 2, at + 2 + length);
-        values[name] = isText ? bytes.toString('utf8') : Buffer.from(bytes);
+        const length = buffer.getUint16(at, true);
+        const bytes = bytesOf(buffer, at + 2, length);
+        values[name] = isText ? toText(bytes) : bytes.slice();
         at += 2 + length;
     }
     return at;
@@ -186,9 +193,10 @@ export class Schema
     #byName = new Map();
     #byTemplate = new Map();
 
-    constructor(file)
+    /** @param {string} xml the text of the schema. */
+    constructor(xml)
     {
-        const root = parseXml(readFileSync(file, 'utf8'));
+        const root = parseXml(xml);
         this.#id = Number(root.attributes.id);
         this.#version = Number(root.attributes.version);
         const types = new Map(root.children.filter(child => child.name === 'types')
@@ -207,19 +215,20 @@ export class Schema
     encode(name, values = {})
     {
         const { template, layout } = this.#byName.get(name);
-        const buffer = Buffer.alloc(MESSAGE_BYTES_MAX);
-        [layout.blockLength, template, this.#id, this.#version].forEach((v, i) => buffer.writeUInt16LE(v, 2 * i));
-        return buffer.subarray(0, write(buffer, 8, layout, values));
+        const buffer = new DataView(new ArrayBuffer(MESSAGE_BYTES_MAX));
+        [layout.blockLength, template, this.#id, this.#version].forEach((v, i) => buffer.setUint16(2 * i, v, true));
+        return bytesOf(buffer, 0, write(buffer, 8, layout, values)).slice();
     }
 
-    /** Decodes a message: returns the values of its fields, and its name as `message`. */
-    decode(buffer)
+    /** Decodes a message: returns the values of its fields, and its name as `message`; nothing if it is unknown. */
+    decode(bytes)
     {
-        const [blockLength, template, schemaId] = [0, 2, 4].map(at => buffer.readUInt16LE(at));
+        const buffer = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
+        const [blockLength, template, schemaId] = [0, 2, 4].map(at => buffer.getUint16(at, true));
         const message = this.#byTemplate.get(template);
         if (schemaId !== this.#id || !message)
         {
-            throw new Error(`message ${template} of schema ${schemaId} is not in schema ${this.#id}`);
+            return {};
         }
         const values = { message: message.name };
         read(buffer, 8, message.layout, blockLength, values);

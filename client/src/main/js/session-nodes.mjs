@@ -7,12 +7,14 @@ const STOP_SPREAD_MS = 1_000;
 
 export class SessionNodes
 {
+    #ids;
     #urls;
 
     /** @param isWebSocket true for the addresses of browsers. */
     constructor({ nodes, webSocketUrls }, isWebSocket)
     {
         const advertised = new Map(webSocketUrls.map(({ nodeId, url }) => [nodeId, url]));
+        this.#ids = nodes.map(node => node.nodeId);
         this.#urls = nodes.map(({ nodeId, host, tcpPort, webSocketPort }) =>
         {
             const name = host.includes(':') ? `[${host}]` : host;
@@ -30,6 +32,12 @@ export class SessionNodes
     at(index)
     {
         return this.#urls.at(index);
+    }
+
+    /** Returns the URL of a node by its id, or undefined. */
+    urlOf(nodeId)
+    {
+        return this.#urls[this.#ids.indexOf(nodeId)];
     }
 
     /** Returns a random node, if possible not the failed one. */

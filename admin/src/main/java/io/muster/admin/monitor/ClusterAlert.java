@@ -1,0 +1,70 @@
+package io.muster.admin.monitor;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+
+/**
+ * A condition that needs the attention of an operator.
+ *
+ * @param target the name of a process, or empty for the cluster.
+ * @param isCritical true if players notice it.
+ * @param text the same for as long as the condition holds.
+ */
+record ClusterAlert(String target, boolean isCritical, String text, String advice)
+{
+    private static final long BEHIND_BYTES = 8 << 20;
+    private static final double FULL = 0.85;
+
+    /** Returns the alerts of a reading, the critical ones first. */
+    static List<ClusterAlert> of(final ClusterReading cluster)
+    {
+        final List<ClusterAlert> alerts = new ArrayList<>();
+        if (cluster.leader().isEmpty())
+        {
+            alerts.add(new ClusterAlert("", true, "No master leads", "Running games continue, but players cannot log" +
+                " in, create or join. A majority of the masters must be up: start those that are down."));
+        }
+        for (final String kind : List.of("session", "game"))
+        {
+            if (cluster.leader().isPresent() &&
+                cluster.processes().stream().noneMatch((node) -> node.kind().equals(kind) && node.state().equals("up")))
+            {
+                alerts.add(new ClusterAlert("", true, "No " + kind + " node is in service",
+                    "New players cannot play. Start a " + kind + " node, or cancel its drain."));
+            }
+        }
+        cluster.processes().stream().map((process) -> of(cluster, process)).filter(Objects::nonNull)
+            .forEach(alerts::add);
+        alerts.sort(Comparator.comparing((alert) -> !alert.isCritical));
+        return alerts;
+    }
+
+    private static ClusterAlert of(final ClusterReading cluster, final ProcessReading process)
+    {
+        final String name = process.name();
+        if (process.number("disagreements_total") > 0)
+        {
+            return new ClusterAlert(name, true, name + " has seen replicas with different data",
+                "Do not restart anything. Copy the directories, and compare them with ./muster replay diff.");
+        }
+        if (process.isDown())
+        {
+            return new ClusterAlert(name, false, name + " is down", process.isMaster() ?
+                "Start it before another master fails. It copies the missing log by itself." :
+                "Start it, unless it was stopped on purpose. Its log has the reason.");
+        }
+        if (process.isMaster() && cluster.lagBytes(process) > BEHIND_BYTES)
+        {
+            return new ClusterAlert(name, false, name + " is more than 8 MiB behind",
+                "Check its disk and processor if it does not catch up.");
+        }
+        if (process.status().has("problem") && !process.state().equals("starting"))
+        {
+            return new ClusterAlert(name, false, name + " is not healthy", process.status().path("problem").asText());
+        }
+        return process.row().path("load").asLong() > FULL * process.row().path("capacity").asLong() ?
+            new ClusterAlert(name, false, name + " is more than 85 % full", "Add a node, or raise its limit.") : null;
+    }
+}

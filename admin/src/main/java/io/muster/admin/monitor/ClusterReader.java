@@ -1,0 +1,97 @@
+package io.muster.admin.monitor;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.muster.console.find.Records;
+import io.muster.console.find.Replicas;
+import io.muster.console.local.LocalCluster;
+import io.muster.console.local.LocalNode;
+import io.muster.console.local.NodeStatus;
+import io.muster.console.local.ProcessKind;
+import io.muster.node.error.CodedException;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.stream.Stream;
+
+/** Reads all status pages at once, so that a silent process does not make the values of the others old. */
+final class ClusterReader implements AutoCloseable
+{
+    private static final int THREADS = 16;
+    private static final int OPERATIONS = 20;
+    private static final List<String> HIDDEN_FROM_VIEWER = List.of("by", "reason", "parameters", "cancelledBy", "key");
+
+    private final ExecutorService threads = Executors.newFixedThreadPool(THREADS);
+    private List<ObjectNode> rows = List.of();
+    private List<ObjectNode> operations = List.of();
+
+    ClusterReading read(final LocalCluster cluster)
+    {
+        final long nowMs = System.currentTimeMillis();
+        final Map<LocalNode, JsonNode> pages = new ConcurrentHashMap<>();
+        final Map<String, BucketCounts> latencies = new ConcurrentHashMap<>();
+        cluster.nodes().stream().map((node) -> CompletableFuture.runAsync(() ->
+        {
+            cluster.page(node, "/status").ifPresent((page) -> pages.put(node, page));
+            if (pages.containsKey(node) && node.spec().kind() == ProcessKind.SESSION)
+            {
+                cluster.text(node, "/metrics").ifPresent(
+                    (page) -> latencies.put(node.name(), BucketCounts.parse(page, "muster_control_seconds")));
+            }
+        }, threads)).toList().forEach(CompletableFuture::join);
+        readRecords(new Replicas(cluster, cluster.nodes(ProcessKind.MASTER).stream().filter(pages::containsKey)
+            .sorted(Comparator.comparingLong((master) -> -pages.get(master).path(NodeStatus.POSITION).asLong()))
+                .toList()));
+        return new ClusterReading(nowMs, processes(cluster, pages), latencies, operations);
+    }
+
+    private void readRecords(final Replicas replicas)
+    {
+        try
+        {
+            final Records records = new Records(replicas);
+            final Map<Long, ObjectNode> byId = new TreeMap<>(Comparator.reverseOrder());
+            Stream.of("state=running", "state=paused", "")
+                .flatMap((where) -> records.find("operations", where, "newest", OPERATIONS).stream())
+                .forEach((row) -> byId.put(row.path("id").asLong(), row.remove(HIDDEN_FROM_VIEWER)));
+            operations = List.copyOf(byId.values());
+            rows = records.all("nodes", "");
+        }
+        catch (final CodedException ignore)
+        {
+            // No master replies, which is an alert. The records stay as they were last.
+        }
+    }
+
+    private List<ProcessReading> processes(final LocalCluster cluster, final Map<LocalNode, JsonNode> pages)
+    {
+        final JsonNode missing = MissingNode.getInstance();
+        final Map<Integer, JsonNode> unlisted = new TreeMap<>();
+        rows.forEach((row) -> unlisted.put(row.path("id").asInt(), row));
+        final List<ProcessReading> all = new ArrayList<>();
+        for (final LocalNode node : cluster.nodes())
+        {
+            final JsonNode row = node.spec().kind() == ProcessKind.MASTER ? null : unlisted.remove(node.spec()
+                .nodeId());
+            all.add(new ProcessReading(node.name(), node.spec().kind().word(), pages.getOrDefault(node, missing),
+                row == null ? missing : row, true));
+        }
+        unlisted.forEach((id, row) -> all.add(new ProcessReading("node-" + id, row.path("kind").asText(), missing, row,
+            false)));
+        return all;
+    }
+
+    @Override
+    public void close()
+    {
+        threads.shutdownNow();
+    }
+}

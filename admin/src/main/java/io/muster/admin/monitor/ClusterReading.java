@@ -1,0 +1,61 @@
+package io.muster.admin.monitor;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.muster.console.local.NodeStatus;
+
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The cluster at one moment.
+ *
+ * @param latencies the histogram of control latency of each session node, by its name.
+ * @param operations the active and the latest ones, newest first.
+ */
+record ClusterReading(
+    long timeMs, List<ProcessReading> processes, Map<String, BucketCounts> latencies, List<ObjectNode> operations)
+{
+    List<ProcessReading> masters()
+    {
+        return processes.stream().filter(ProcessReading::isMaster).toList();
+    }
+
+    Optional<ProcessReading> process(final String name)
+    {
+        return processes.stream().filter((process) -> process.name().equals(name)).findFirst();
+    }
+
+    /** An isolated master may still claim to lead an earlier term. */
+    Optional<ProcessReading> leader()
+    {
+        return masters().stream().filter((master) -> master.state().equals("leader"))
+            .max(Comparator.comparingLong((master) -> master.number(NodeStatus.TERM)));
+    }
+
+    /** Returns the master that has applied most of the log. */
+    ProcessReading newest()
+    {
+        return Collections.max(masters(), Comparator.comparingLong((master) -> master.number(NodeStatus.POSITION)));
+    }
+
+    long position()
+    {
+        return newest().number(NodeStatus.POSITION);
+    }
+
+    long lagBytes(final ProcessReading master)
+    {
+        return position() - master.number(NodeStatus.POSITION);
+    }
+
+    /** Returns the number of masters that may fail now. */
+    long failureTolerance()
+    {
+        final long ready = masters().stream().filter((master) ->
+            master.status().path("healthy").asBoolean() && lagBytes(master) <= NodeStatus.BEHIND_BYTES_MAX).count();
+        return Math.max(0, ready - (masters().size() / 2 + 1));
+    }
+}

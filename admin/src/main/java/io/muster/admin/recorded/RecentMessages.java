@@ -1,0 +1,114 @@
+package io.muster.admin.recorded;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.util.RawValue;
+import io.muster.codecs.CaptureWay;
+import io.muster.codecs.CapturedDecoder;
+import io.muster.codecs.DescribeUserDecoder;
+import io.muster.codecs.GameInputDecoder;
+import io.muster.codecs.GameSaidDecoder;
+import io.muster.codecs.GameStateDecoder;
+import io.muster.codecs.GameStateSentDecoder;
+import io.muster.codecs.GameTickedDecoder;
+import io.muster.codecs.GameTimerDecoder;
+import io.muster.codecs.InputDecoder;
+import io.muster.codecs.MessageHeaderDecoder;
+import io.muster.codecs.OutputAckDecoder;
+import io.muster.codecs.OutputDecoder;
+import io.muster.codecs.PlayerHeartbeatDecoder;
+import io.muster.codecs.SessionHeartbeatDecoder;
+import io.muster.codecs.StateDecoder;
+import io.muster.codecs.UserDescribedDecoder;
+import io.muster.node.capture.CaptureReader;
+import io.muster.replay.text.MessagePrinter;
+import org.agrona.concurrent.UnsafeBuffer;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+
+/** The latest captured messages of one user or instance: the packets of play, and apart from them the rarer events. */
+final class RecentMessages
+{
+    /** The newest file may have just been started. */
+    private static final int FILES = 2;
+    private static final int MESSAGES_MAX = 30;
+    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final Set<Integer> PACKETS = Set.of(InputDecoder.TEMPLATE_ID, OutputDecoder.TEMPLATE_ID,
+        StateDecoder.TEMPLATE_ID, GameInputDecoder.TEMPLATE_ID, GameSaidDecoder.TEMPLATE_ID,
+        GameStateSentDecoder.TEMPLATE_ID);
+    private static final Set<Integer> OMITTED = Set.of(OutputAckDecoder.TEMPLATE_ID, GameTickedDecoder.TEMPLATE_ID,
+        PlayerHeartbeatDecoder.TEMPLATE_ID, SessionHeartbeatDecoder.TEMPLATE_ID, GameStateDecoder.TEMPLATE_ID,
+        GameTimerDecoder.TEMPLATE_ID, DescribeUserDecoder.TEMPLATE_ID, UserDescribedDecoder.TEMPLATE_ID);
+
+    private final MessageHeaderDecoder header = new MessageHeaderDecoder();
+    private final List<CopiedMessage> events = new ArrayList<>();
+    private final List<CopiedMessage> packets = new ArrayList<>();
+
+    private record CopiedMessage(long timeNs, long position, int nodeId, long peer, CaptureWay way, byte[] bytes)
+    {
+    }
+
+    /** Adds the selected messages of a capture. */
+    void read(final Path capture, final Predicate<CapturedDecoder> selection)
+    {
+        try (CaptureReader reader = CaptureReader.ofNewest(capture, FILES))
+        {
+            while (reader.next())
+            {
+                if (selection.test(reader.captured()))
+                {
+                    add(reader);
+                }
+            }
+        }
+    }
+
+    private void add(final CaptureReader reader)
+    {
+        final int template = reader.length() < MessageHeaderDecoder.ENCODED_LENGTH ?
+            0 : header.wrap(reader.buffer(), reader.offset()).templateId();
+        if (OMITTED.contains(template))
+        {
+            return;
+        }
+        final byte[] bytes = new byte[reader.length()];
+        reader.buffer().getBytes(reader.offset(), bytes);
+        final CapturedDecoder captured = reader.captured();
+        final List<CopiedMessage> list = PACKETS.contains(template) ? packets : events;
+        list.add(0, new CopiedMessage(captured.timeNs(), captured.position(), reader.nodeId(), captured.peer(),
+            captured.way(), bytes));
+        list.sort(Comparator.comparingLong(CopiedMessage::timeNs).reversed());
+        if (list.size() > MESSAGES_MAX)
+        {
+            list.remove(MESSAGES_MAX);
+        }
+    }
+
+    /** Returns the messages, newest first. The printer hides keys. */
+    ObjectNode toJson()
+    {
+        final ObjectNode json = JSON.createObjectNode();
+        json.putArray("events").addAll(events.stream().map(RecentMessages::toJson).toList());
+        json.putArray("packets").addAll(packets.stream().map(RecentMessages::toJson).toList());
+        return json;
+    }
+
+    private static ObjectNode toJson(final CopiedMessage message)
+    {
+        final StringBuilder text = new StringBuilder();
+        if (message.bytes.length > 0)
+        {
+            new MessagePrinter(text, true).print(new UnsafeBuffer(message.bytes), 0, message.bytes.length);
+        }
+        return JSON.createObjectNode().put("timeMs", TimeUnit.NANOSECONDS.toMillis(message.timeNs))
+            .put("position", message.position).put("node", message.nodeId).put("peer", message.peer)
+            .put("way", message.way.name()).putRawValue("message", new RawValue(text.isEmpty() ? "{}" :
+                text.toString()));
+    }
+}

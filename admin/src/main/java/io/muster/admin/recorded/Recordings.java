@@ -1,0 +1,133 @@
+package io.muster.admin.recorded;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.muster.codecs.CaptureWay;
+import io.muster.codecs.CapturedDecoder;
+import io.muster.master.recording.ReplicaFiles;
+import io.muster.node.error.ErrorCode;
+import io.muster.replay.log.LogDirectory;
+import io.muster.replay.serve.ReplayQueries;
+import io.muster.replay.state.ReplayedMaster;
+import org.agrona.CloseHelper;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Semaphore;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+/** Reads the logs and captures in the subdirectories of {@code admin.dataDir}, while their processes write them. */
+public final class Recordings
+{
+    /** Reading can take long. Further requests are refused, so that workers remain for operations. */
+    private static final int READERS_MAX = 3;
+
+    private final Semaphore readers = new Semaphore(READERS_MAX);
+    private final String dataDir;
+    private ReplayedMaster master;
+    private ReplayQueries queries;
+
+    /** @param dataDir empty if there is none; then all reads fail with API_NOT_CONFIGURED. */
+    public Recordings(final String dataDir)
+    {
+        this.dataDir = dataDir;
+    }
+
+    /** Returns the statistics of the log, and the state at a position; see {@link ReplayQueries}. */
+    public ObjectNode replay(final Map<String, String> parameters)
+    {
+        return limited(() -> seek(new HashMap<>(parameters)));
+    }
+
+    private synchronized ObjectNode seek(final Map<String, String> parameters)
+    {
+        final long position = Long.parseLong(parameters.getOrDefault("position", String.valueOf(Long.MAX_VALUE)));
+        // The log grows, and its oldest segments are purged.
+        final ReplicaFiles files = longestLog();
+        if (queries == null || position > master.lastPosition() ||
+            files.log().startPosition() != master.files().log().startPosition())
+        {
+            queries = null;
+            CloseHelper.close(master);
+            master = new ReplayedMaster(files, UnaryOperator.identity()).salvage();
+            queries = new ReplayQueries(master);
+        }
+        parameters.put("position", String.valueOf(Math.min(position, master.lastPosition())));
+        final ObjectNode state = queries.at(parameters);
+        parameters.put("position", state.path("position").asText());
+        state.setAll(queries.find(parameters));
+        state.setAll(queries.next(parameters));
+        state.set("before", queries.before(parameters).get("position"));
+        return state.set("log", queries.log());
+    }
+
+    private ReplicaFiles longestLog()
+    {
+        return directories("master-\\d+").stream().filter((dir) -> Files.isDirectory(dir.resolve("archive")))
+            .map(LogDirectory::open).max(Comparator.comparingLong((files) -> files.log().stopPosition()))
+            .orElseThrow(() -> ErrorCode.API_NOT_CONFIGURED.exception(
+                "admin.dataDir has no directory such as master-0"));
+    }
+
+    /** Returns the latest messages between a user and the session nodes. */
+    public ObjectNode messagesOfUser(final long userId)
+    {
+        return messages("session", (captured) -> captured.userId() == userId);
+    }
+
+    /** Returns the latest entries in the journal of an instance. */
+    public ObjectNode messagesOfInstance(final long instanceId)
+    {
+        return messages("game", (captured) -> captured.way() == CaptureWay.JOURNAL && captured.peer() == instanceId);
+    }
+
+    private ObjectNode messages(final String kind, final Predicate<CapturedDecoder> selection)
+    {
+        return limited(() ->
+        {
+            final RecentMessages messages = new RecentMessages();
+            directories(kind + "-\\d+").forEach((capture) -> messages.read(capture, selection));
+            return messages.toJson();
+        });
+    }
+
+    private List<Path> directories(final String name)
+    {
+        if (dataDir.isEmpty())
+        {
+            throw ErrorCode.API_NOT_CONFIGURED.exception("admin.dataDir is not set, so no log or capture is known");
+        }
+        try (Stream<Path> all = Files.list(Path.of(dataDir)))
+        {
+            return all.filter((dir) -> dir.getFileName().toString().matches(name) && Files.isDirectory(dir)).sorted()
+                .toList();
+        }
+        catch (final IOException ex)
+        {
+            throw ErrorCode.API_NOT_CONFIGURED.exception("cannot read admin.dataDir: " + ex, ex);
+        }
+    }
+
+    private ObjectNode limited(final Supplier<ObjectNode> read)
+    {
+        if (!readers.tryAcquire())
+        {
+            throw ErrorCode.OPERATION_RUNNING.exception(READERS_MAX + " requests read logs or captures; retry later");
+        }
+        try
+        {
+            return read.get();
+        }
+        finally
+        {
+            readers.release();
+        }
+    }
+}

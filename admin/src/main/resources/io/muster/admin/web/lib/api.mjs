@@ -1,0 +1,142 @@
+// The connection to the admin API: the session, the stream of the cluster's state, and cached reads.
+
+/** A silent process delays a reading by two seconds, which is no reason for alarm. */
+const STALE_MS = 6_000;
+const RETRY_MS = 2_000;
+const TIMEOUT_MS = 60_000;
+const ROLES = ['viewer', 'operator', 'admin'];
+
+/** `caller` is undefined until the API has replied, and null without a session. `cluster` is as in /v1/monitor. */
+export const world = { caller: undefined, cluster: null };
+
+const reads = new Map();
+let stream = null;
+let isBroken = false;
+let receivedAt = 0;
+let retryAt = 0;
+
+const silentMs = () => performance.now() - receivedAt;
+
+export const changed = () => dispatchEvent(new Event('changed'));
+export const hasRole = role => ROLES.indexOf(world.caller?.role) >= ROLES.indexOf(role);
+export const isLive = () => !isBroken && silentMs() < STALE_MS;
+
+/** Returns the time by the clock of the server, since that of the browser may be wrong. */
+export const nowMs = () => world.cluster.timeMs + silentMs();
+
+export function send(method, path, body, headers = {})
+{
+    return fetch(path, {
+        method,
+        body,
+        signal: AbortSignal.timeout(TIMEOUT_MS),
+        headers: {
+            'X-Muster-Console': '1',
+            ...method === 'POST' && { 'Idempotency-Key': crypto.getRandomValues(new Uint32Array(4)).join('-') },
+            ...body && { 'Content-Type': 'application/json' },
+            ...headers
+        }
+    });
+}
+
+/** Returns { data }, or { problem } with a code and a detail. */
+export async function call(method, path, body, headers)
+{
+    try
+    {
+        const response = await send(method, path, JSON.stringify(body), headers);
+        const json = await response.json();
+        if (response.status === 401)
+        {
+            forgetSession();
+        }
+        return response.ok ? { data: json } : { problem: json };
+    }
+    catch
+    {
+        return { problem: { code: 'M0373', detail: 'the admin API did not reply' } };
+    }
+}
+
+/** Returns the latest result of a GET at once, or an empty object, and requests a newer one if it is due. */
+export function read(path, intervalMs = RETRY_MS)
+{
+    const entry = reads.get(path) ?? { result: {}, dueAt: 0 };
+    const startedAt = performance.now();
+    reads.set(path, Object.assign(entry, { isUsed: true }));
+    if (startedAt >= entry.dueAt && isLive())
+    {
+        entry.dueAt = Infinity;
+        call('GET', path).then(result =>
+        {
+            entry.result = { ...result, tookMs: performance.now() - startedAt };
+            entry.dueAt = performance.now() + (result.problem && result.problem.status !== 400 ? RETRY_MS : intervalMs);
+            changed();
+        });
+    }
+    return entry.result;
+}
+
+/** Drops the results that no page has used since the last call. */
+export function dropUnusedReads()
+{
+    reads.forEach((entry, path) => entry.isUsed ? entry.isUsed = false : reads.delete(path));
+}
+
+/** Returns the problem if the token is refused. */
+export async function signIn(token)
+{
+    const { problem } = await call('POST', '/v1/session', undefined, { Authorization: 'Bearer ' + encodeURI(token) });
+    await connect();
+    return problem;
+}
+
+export async function signOut()
+{
+    await call('POST', '/v1/session/end');
+    location.reload();
+}
+
+function forgetSession()
+{
+    stream?.close();
+    reads.clear();
+    Object.assign(world, { caller: null, cluster: null });
+}
+
+export async function connect()
+{
+    retryAt = Infinity;
+    const { data } = await call('GET', '/v1/session');
+    if (data)
+    {
+        world.caller = data;
+        onState(!world.cluster && (await call('GET', '/v1/monitor')).data);
+        stream?.close();
+        stream = new EventSource('/v1/events?topics=monitor');
+        stream.addEventListener('monitor', event => onState(JSON.parse(event.data)));
+        stream.onerror = () => isBroken = true;
+    }
+    retryAt = performance.now() + RETRY_MS;
+    changed();
+}
+
+function onState(state)
+{
+    if (state?.timeMs && state.timeMs !== world.cluster?.timeMs)
+    {
+        world.cluster = state;
+        receivedAt = performance.now();
+        isBroken = false;
+        changed();
+    }
+}
+
+/** A browser neither notices a silent stream, nor retries one that was refused. */
+export function checkStream()
+{
+    if (world.caller !== null && !isLive())
+    {
+        (performance.now() < retryAt ? changed : connect)();
+    }
+}

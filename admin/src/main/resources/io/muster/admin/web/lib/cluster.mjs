@@ -1,0 +1,46 @@
+// Queries about the latest state of the cluster.
+
+import { hasRole, isLive, read, world } from './api.mjs';
+
+export const masters = () => world.cluster.processes.filter(process => process.kind === 'master');
+export const processOf = name => world.cluster.processes.find(process => process.name === name);
+export const isDown = process => ['down', 'unreachable'].includes(process.state);
+export const isInService = process => ['up', 'leader', 'follower'].includes(process.state);
+export const isActive = operation => ['running', 'paused'].includes(operation.state);
+export const activeOperations = () => world.cluster.operations.filter(isActive);
+export const nodeName = id => world.cluster.processes.find(node => node.id === id)?.name ?? `node-${id}`;
+export const lagOf = (master, key = 'applied_position') => Math.max(0, world.cluster.position - master.status[key]);
+
+/** The things that the load of a node counts. */
+export const UNITS = { session: 'player', game: 'instance', match: 'ticket' };
+
+/** Returns the session, game and match nodes. Those that need attention come first. */
+export const nodes = () => world.cluster.processes.filter(process => process.kind !== 'master')
+    .sort((a, b) => isDown(b) - isDown(a) || isInService(a) - isInService(b));
+
+/** The log knows nodes by their ids only. */
+export const targetOf = operation => operation.target.replace(/^node-(\d+)$/, (_, id) => nodeName(Number(id)));
+export const titleOf = operation => `${operation.kind} ${targetOf(operation)}`.trim();
+
+/** Returns the reason why an action that needs a role is not available, or null. */
+export function obstacle(role)
+{
+    if (role && !hasRole(role))
+    {
+        return `Your role is ${world.caller.role}; this needs ${role}.`;
+    }
+    return role && !isLive() ? 'This page is not live.' : null;
+}
+
+/** Returns the events that the admin process has observed together with operations, newest first. */
+export function events(operations = world.cluster.operations)
+{
+    const ofOperations = operations.map(operation => ({
+        kind: { drill: 'fault', roll: 'deploy' }[operation.kind] ?? 'operation',
+        text: titleOf(operation),
+        detail: `${operation.name}, ${operation.state}`,
+        timeMs: operation.beganMs,
+        position: operation.position
+    }));
+    return [...read('/v1/timeline').data?.items ?? [], ...ofOperations].sort((a, b) => b.timeMs - a.timeMs);
+}

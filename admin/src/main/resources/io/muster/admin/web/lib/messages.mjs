@@ -1,0 +1,43 @@
+// Captured messages of a user or an instance.
+
+import { clock, plain } from './format.mjs';
+import { html } from './html.mjs';
+import { link, quiet } from './parts.mjs';
+import { href } from './route.mjs';
+import { Schema } from '../sdk/sbe.mjs';
+
+const WAYS = { FROM_PLAYER: '→', TO_PLAYER: '←', PLAYER_CAME: 'connected', PLAYER_WENT: 'disconnected' };
+const TEXT_MAX = 110;
+
+/** Returns a promise of a schema of the protocol: muster or samples. */
+export const loadSchema = async name => new Schema(await (await fetch(`/sdk/${name}.xml`)).text());
+
+let samples = null;
+loadSchema('samples').then(schema => samples = schema);
+
+export function messageList(entries)
+{
+    return !entries.length ? html`<p class="quiet">The newest files of the captures have none.</p>` :
+        html`<ol class="passing">${entries.map(line)}</ol>`;
+}
+
+function line({ timeMs, position, way, message: { type, instanceId, step, payload, ...fields } })
+{
+    const text = `${plain(way === 'JOURNAL' || !instanceId ? fields : { instanceId, ...fields })} ${decoded(payload)}`;
+    return html`<li>${link(href('replay', { position }), clock(timeMs), 'more')}<span>${WAYS[way]} <b>${type}</b>
+        ${quiet(text.length > TEXT_MAX ? text.slice(0, TEXT_MAX) + '…' : text)}</span></li>`;
+}
+
+/** Only the payloads of the sample games can be decoded. Others remain hexadecimal. */
+function decoded(hex = '')
+{
+    try
+    {
+        const { message, ...fields } = samples.decode(Uint8Array.from(hex.match(/../g), pair => parseInt(pair, 16)));
+        return message ? `${message}(${plain(fields)})` : hex;
+    }
+    catch
+    {
+        return hex;
+    }
+}

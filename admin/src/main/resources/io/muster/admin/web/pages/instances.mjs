@@ -1,0 +1,64 @@
+// Finds game instances, and shows one with its seats and its journal.
+
+import { read, world } from '../lib/api.mjs';
+import { nodes } from '../lib/cluster.mjs';
+import { plural, span } from '../lib/format.mjs';
+import { html } from '../lib/html.mjs';
+import { messageList } from '../lib/messages.mjs';
+import {
+    button, copyable, detail, emptyState, facts, forOperators, head, link, loaded, meter, nodeLink, quiet, state,
+    withDetail
+} from '../lib/parts.mjs';
+import { here, href, opening } from '../lib/route.mjs';
+import { search, sortable, withRecord } from '../lib/search.mjs';
+import { userState } from './users.mjs';
+
+export const title = 'Instances';
+export const key = 'i';
+
+const PACKETS_SHOWN = 8;
+
+const descriptionOf = instance => [...Object.entries(instance.attributes).map(([name, value]) => `${name}=${value}`),
+    ...instance.tags.map(tag => 'tag=' + tag)];
+
+export const view = ({ open, params }) => html`${head(title,
+    `${plural(world.cluster.rates.instances, 'instance')} running. With type=… you can also search by attributes.`)}
+    ${withDetail(list(), open && detail(html`Instance ${copyable(open)}`, describe(open, params.watch)))}`;
+
+const list = () => search({
+    path: '/v1/instances',
+    noun: 'instance',
+    examples: ['type=arena free>0', 'state=starting', 'type=arena hall=small tag=fresh'],
+    terms: rows => ['id=', 'free>0', 'seats=', 'state=running', 'state=starting',
+        ...nodes().flatMap(node => node.status.game_types?.split(',') ?? []).map(type => 'type=' + type),
+        ...rows.flatMap(row => ['node=' + row.node, ...descriptionOf(row)])],
+    empty: emptyState('No instance runs', 'Simulated players create some:', './muster bots --players 20'),
+    columns: [
+        [sortable('Id', 'id'), row => link(opening(row.id), row.id, 'row-link')],
+        ['Game', row => row.type],
+        ['State', row => state(row.state), 'p2'],
+        ['Node', row => nodeLink(row.node), 'p2'],
+        [sortable('Seats', 'free'), row => meter(row.seatsTaken / row.seatsMax, `${row.seatsTaken}/${row.seatsMax}`)],
+        ['Attributes', row => quiet(descriptionOf(row).join(' ')), 'p3'],
+        ['Age', row => span(row.ageMs), 'num']
+    ]
+});
+
+function describe(id, isWatched)
+{
+    const journal = () => loaded(read(`/v1/instances/${id}/messages`, isWatched ? 500 : 3_000), messages => html`
+        ${isWatched && html`<h3>Inputs and outputs</h3>${messageList(messages.packets.slice(0, PACKETS_SHOWN))}`}
+        <h3>Story ${quiet('newest first')}</h3>${messageList(messages.events)}`);
+    return html`${withRecord('/v1/instances', id, instance => instance ? running(instance, isWatched) :
+        html`<p>This instance has ended, or has never existed.</p>`)}${forOperators(journal)}`;
+}
+
+const running = (instance, isWatched) => html`<p class="row-actions left">
+    ${link(here({ watch: isWatched ? '' : 'yes' }), isWatched ? 'Stop watching' : 'Watch live', 'btn small')}
+    ${button('Close…', 'closeInstance', instance.id, 'small danger')}</p>
+    ${facts([['Game', instance.type], ['State', state(instance.state)], ['Node', nodeLink(instance.node)],
+        ['Age', span(instance.ageMs)], ...descriptionOf(instance).map(term => term.split('='))])}
+    <h3>Seats ${quiet(`${instance.seatsFree} free`)}</h3>
+    ${loaded(read('/v1/users?limit=255&where=instance=' + instance.id), ({ items }) => html`<ol class="seat-list">
+        ${items.sort((a, b) => a.seat - b.seat).map(user => html`<li>${quiet(user.seat)}
+        ${link(href('users/' + user.id), user.name ?? 'user ' + user.id)}${userState(user)}</li>`)}</ol>`)}`;

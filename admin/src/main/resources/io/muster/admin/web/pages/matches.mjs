@@ -1,0 +1,44 @@
+// Shows the queues with their waiting times and ranges, and explains tickets and matches.
+
+import { read } from '../lib/api.mjs';
+import { number, plural, span } from '../lib/format.mjs';
+import { html } from '../lib/html.mjs';
+import { icon } from '../lib/icons.mjs';
+import {
+    box, emptyState, forOperators, head, link, loaded, nodeLink, panel, quiet, state, table
+} from '../lib/parts.mjs';
+import { here } from '../lib/route.mjs';
+
+export const title = 'Matches';
+export const key = 'x';
+
+export function view({ params: { id = '' } })
+{
+    const result = read('/v1/queues');
+    const waiting = result.data?.items.reduce((sum, queue) => sum + queue.playersWaiting, 0);
+    return html`${head(title, `${plural(waiting, 'player')} waiting for a match.`)}${box(loaded(result, queues))}
+        ${panel('Explanation', forOperators(() => explanation(id)), 'of a waiting ticket or a recent match')}`;
+}
+
+const rangesOf = queue => queue.ranges.filter(range => range.nodeId === queue.nodeId)
+    .map(({ from, to }) => `${from} to ${to}`.replaceAll('inf', '∞')).join(', ') || '–';
+
+const queues = ({ items }) => !items.length ?
+    emptyState('No queue yet', 'A queue has a rule set and a game:', './muster queue put --help') : table('Queues', [
+        ['Queue', queue => html`<b>${queue.queue}</b> ${quiet('version ' + queue.version)}`],
+        ['State', queue => queue.obstacle ? state(queue.obstacle, 'warn') : state(queue.state)],
+        ['Node', queue => nodeLink(queue.nodeId)],
+        ['Ranges', rangesOf, 'text'],
+        ['Waiting', queue => number(queue.playersWaiting), 'num'],
+        ['Matches', queue => number(queue.matches), 'num'],
+        ...[50, 95, 99].map(p => [`Wait p${p}`, queue => queue.matches ? span(queue[`waitP${p}Ms`]) : '–', 'num']),
+        ['Quality', queue => queue.matches ? queue.quality : '–', 'num'],
+        ['Last match', queue => queue.lastMatch && link(here({ id: queue.lastMatch }), 'Explain', 'more'), 'num']
+    ], items.filter(queue => queue.isOwner || queue.ticketsWaiting || !queue.ranges.some(range => range.nodeId)));
+
+const explanation = id => html`<form class="query"><label class="query-field">${icon('search')}
+    <input name="id" value="${id}" pattern="[0-9]+" aria-label="Id" placeholder="id of a user or match" data-key="/">
+    </label><button class="btn primary">Explain</button></form>
+    ${id && loaded(read('/v1/matches/' + encodeURIComponent(id)), ({ explanations }) => explanations.length ?
+        explanations.map(lines => html`<pre class="lines">${lines.join('\n')}</pre>`) :
+        emptyState('Not found', 'No match node has a ticket or a recent match with this id.'))}`;

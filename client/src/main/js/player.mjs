@@ -1,0 +1,246 @@
+// A player over WebSocket, for browsers. It follows "How to write a client" in docs/protocol.md: after a lost
+// connection it resumes, and no request, input or output is lost or applied twice.
+
+import { SessionNodes, pause, pauseAfterFailure, pauseAfterLoss } from './session-nodes.mjs';
+
+/** A reconnect would not help, or would disconnect another connection of the user. */
+const FINAL_CODES = /^(LOGGED_OUT|USER_MOVED|USERS_FULL|NAME_\w+)$/;
+const KEY_CODES = ['KEY_EXPIRED', 'KEY_FORGED', 'USER_UNKNOWN'];
+const WELCOME_MS = 10_000;
+const SILENT_HEARTBEATS_MAX = 3;
+
+export class Player
+{
+    /** One of connecting, attached, reconnecting and closed. */
+    state = 'connecting';
+    userId = 0n;
+    /** The present seat, with instanceId, gameType, seat, inputSeq, outputSeq and unacknowledged inputs; or null. */
+    seat = null;
+
+    #schema;
+    #listener;
+    #identity;
+    #url;
+    #nodes;
+    #socket;
+    #key;
+    #move;
+    #heartbeat;
+    #silence;
+    #silenceMaxMs;
+    #failures = 0;
+    #eventSeq = 0n;
+    #requestSeq = 0n;
+    /** Requests without a reply, as pairs of a name and values. */
+    #requests = [];
+
+    /**
+     * Connects and logs in as a guest.
+     *
+     * @param schema of muster.xml.
+     * @param url of any session node.
+     * @param listener receives each new message of the server, and `Disconnected` when a connection has ended.
+     */
+    constructor(schema, url, name, listener)
+    {
+        this.#schema = schema;
+        this.#url = url;
+        this.#listener = listener;
+        this.#identity = { name, clientId: crypto.getRandomValues(new BigInt64Array(1))[0] };
+        this.#connect();
+    }
+
+    /** Sends Create, Join or Leave, after the first Welcome. The reply is SeatGranted, SeatClosed or Refused. */
+    request(name, values)
+    {
+        this.#requests.push([name, { ...values, requestSeq: ++this.#requestSeq }]);
+        this.#sendIfAttached(...this.#requests.at(-1));
+    }
+
+    /** Sends bytes to the game. Without a connection they wait for the next one. */
+    input(payload)
+    {
+        const input = { instanceId: this.seat.instanceId, inputSeq: ++this.seat.inputSeq, payload };
+        this.seat.inputs.push(input);
+        this.#sendInput(input);
+    }
+
+    /** Closes the connection as a failing network would, and resumes after some time. */
+    interrupt(ms)
+    {
+        this.#reconnect(pause(ms));
+    }
+
+    logout()
+    {
+        this.#sendIfAttached('Logout', {});
+        this.#disconnect('closed');
+    }
+
+    #connect()
+    {
+        this.#socket = Object.assign(new WebSocket(this.#url), {
+            binaryType: 'arraybuffer',
+            onopen: () => this.#enter(),
+            onmessage: event => this.#receive(this.#schema.decode(new Uint8Array(event.data))),
+            onclose: () => this.#onLoss('NONE')
+        });
+        this.#expectMessage(WELCOME_MS);
+    }
+
+    #enter()
+    {
+        this.#send('CheckIn', { sdkVersion: 1 });
+        this.#send(this.#key ? 'Resume' : 'Login', { ...this.#identity, eventSeq: this.#eventSeq, key: this.#key });
+    }
+
+    #expectMessage(withinMs)
+    {
+        this.#silenceMaxMs = withinMs;
+        clearTimeout(this.#silence);
+        this.#silence = setTimeout(() => this.#onLoss('NONE'), withinMs);
+    }
+
+    #receive(message)
+    {
+        this.#expectMessage(this.#silenceMaxMs);
+        if (this.#accept(message))
+        {
+            this.#apply(message);
+            this.#listener(message);
+        }
+    }
+
+    /** Acknowledges events and outputs. Returns false for a repetition, which is possible after a reconnect. */
+    #accept(message)
+    {
+        if (['Output', 'State', 'Attached'].includes(message.message))
+        {
+            return message.instanceId === this.seat?.instanceId && this.#acceptPacket(message, this.seat);
+        }
+        if (message.message === 'Welcome' || !message.eventSeq)
+        {
+            return true;
+        }
+        const isNew = message.eventSeq > this.#eventSeq;
+        this.#eventSeq = isNew ? message.eventSeq : this.#eventSeq;
+        this.#send('EventAck', { eventSeq: this.#eventSeq });
+        return isNew;
+    }
+
+    #acceptPacket(packet, seat)
+    {
+        seat.inputs = seat.inputs.filter(input => input.inputSeq > packet.ackedInputSeq);
+        const isOutput = packet.outputSeq === seat.outputSeq + 1n;
+        const isState = packet.stateSeq > seat.ackedStateSeq && packet.previousStateSeq <= seat.ackedStateSeq;
+        seat.outputSeq = isOutput ? packet.outputSeq : seat.outputSeq;
+        seat.ackedStateSeq = isState ? packet.stateSeq : seat.ackedStateSeq;
+        this.#send('OutputAck', { ...seat, eventSeq: this.#eventSeq });
+        return isOutput || isState || packet.message === 'Attached';
+    }
+
+    #apply(message)
+    {
+        this.#requests = this.#requests.filter(([, values]) => values.requestSeq !== message.requestSeq);
+        const handlers = {
+            SessionNodes: () => this.#nodes = new SessionNodes(message, true),
+            MoveToNode: () => this.#move = message,
+            Welcome: () => this.#onWelcome(message),
+            SeatGranted: () => this.#sit(message),
+            SeatClosed: () => this.seat = null,
+            Attached: () => this.seat.inputs.forEach(input => this.#sendInput(input)),
+            Refused: () => this.state !== 'attached' && this.#onLoss(message.code),
+            Closing: () => this.#onLoss(message.code)
+        };
+        handlers[message.message]?.();
+    }
+
+    #onWelcome(welcome)
+    {
+        if (welcome.userId !== this.userId)
+        {
+            this.userId = welcome.userId;
+            this.#eventSeq = welcome.eventSeq;
+            this.#requestSeq = welcome.requestSeq;
+            this.#requests = [];
+            this.seat = null;
+        }
+        this.state = 'attached';
+        this.#key = welcome.key;
+        this.#failures = 0;
+        this.#expectMessage(SILENT_HEARTBEATS_MAX * welcome.heartbeatMs);
+        clearInterval(this.#heartbeat);
+        this.#heartbeat = setInterval(() => this.#send('PlayerHeartbeat', {}), welcome.heartbeatMs / 2);
+        this.#requests = this.#requests.filter(([, values]) => values.requestSeq > welcome.requestSeq);
+        this.#requests.forEach(request => this.#send(...request));
+    }
+
+    #sit({ instanceId, gameType, seat })
+    {
+        this.seat = { instanceId, gameType, seat, inputSeq: 0n, outputSeq: 0n, ackedStateSeq: 0n, inputs: [] };
+    }
+
+    #onLoss(code)
+    {
+        if (FINAL_CODES.test(code))
+        {
+            return this.#disconnect('closed');
+        }
+        const wasAttached = this.state === 'attached';
+        const move = this.#move;
+        this.#move = undefined;
+        this.#key = KEY_CODES.includes(code) ? undefined : this.#key;
+        if (this.#nodes && (code !== 'NONE' || !wasAttached))
+        {
+            this.#url = this.#nodes.urlOf(move?.nodeId) ?? this.#nodes.otherThan(this.#url);
+        }
+        return this.#reconnect(
+            move ? pause(move.delayMs) : wasAttached ? pauseAfterLoss(code) : pauseAfterFailure(++this.#failures));
+    }
+
+    async #reconnect(delay)
+    {
+        if (this.#socket)
+        {
+            this.#disconnect('reconnecting');
+            await delay;
+            if (this.state !== 'closed')
+            {
+                this.#connect();
+            }
+        }
+    }
+
+    #disconnect(state)
+    {
+        clearInterval(this.#heartbeat);
+        clearTimeout(this.#silence);
+        if (this.#socket)
+        {
+            Object.assign(this.#socket, { onopen: null, onmessage: null, onclose: null }).close();
+        }
+        this.#socket = null;
+        this.state = state;
+        this.seat = state === 'closed' ? null : this.seat;
+        this.#listener({ message: 'Disconnected' });
+    }
+
+    #sendInput(input)
+    {
+        const { outputSeq: ackedOutputSeq, ackedStateSeq } = this.seat;
+        this.#sendIfAttached('Input', { ...input, ackedOutputSeq, ackedStateSeq, eventSeq: this.#eventSeq });
+    }
+
+    #sendIfAttached(name, values)
+    {
+        if (this.state === 'attached')
+        {
+            this.#send(name, values);
+        }
+    }
+
+    #send(name, values)
+    {
+        this.#socket.send(this.#schema.encode(name, values));
+    }
+}
