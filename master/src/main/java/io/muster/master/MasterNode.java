@@ -87,7 +87,7 @@ public final class MasterNode implements Node
             .text("role", () -> masterCounters.isLeader.get() == 1 ? "leader" : "follower")
             .text("build", () -> BuildVersion.NAME)
             .text("digestHex", () -> Long.toHexString(masterCounters.digest.get()))
-            .queries(operatorQueries::execute).probes(probes)
+            .queries(operatorQueries::execute).probes(probes).threads(replica::threadWatch)
             .replicaCounters(MasterCounters.FOR_PEERS)
             .start();
         replica.join(new MasterService(settings, masterCounters, probes.onRecovered(startup.recover()),

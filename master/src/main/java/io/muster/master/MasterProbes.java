@@ -71,7 +71,7 @@ final class MasterProbes implements Probes
     @Override
     public String threadProblem()
     {
-        return replica.threadProblem();
+        return replica.threadWatch().problem();
     }
 
     @Override

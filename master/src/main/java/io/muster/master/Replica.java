@@ -11,9 +11,9 @@ import io.aeron.cluster.ClusterBackup;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.ConsensusModuleVersion;
 import io.aeron.cluster.ElectionState;
+import io.aeron.cluster.service.ClusterCounters;
 import io.aeron.cluster.service.ClusteredService;
 import io.aeron.cluster.service.ClusteredServiceContainer;
-import io.aeron.cluster.service.ClusterCounters;
 import io.aeron.driver.MediaDriver;
 import io.muster.master.disk.DiskErrorHandler;
 import io.muster.master.election.ElectionHooks;
@@ -23,9 +23,10 @@ import io.muster.node.MasterMembers.ReplicaPort;
 import io.muster.node.MonotonicEpochClock;
 import io.muster.node.machine.DriverMemory;
 import io.muster.node.machine.Endpoint;
-import io.muster.node.thread.NodeThreads;
-import org.agrona.BitUtil;
 import io.muster.node.peer.PeerAuthentication;
+import io.muster.node.thread.NodeThreads;
+import io.muster.node.watch.ThreadWatch;
+import org.agrona.BitUtil;
 import org.agrona.CloseHelper;
 import org.agrona.ErrorHandler;
 import org.agrona.ExpandableArrayBuffer;
@@ -212,11 +213,11 @@ public final class Replica implements AutoCloseable
             ElectionState.get(module.context().electionStateCounter()) == ElectionState.CLOSED;
     }
 
-    /** Returns a sentence about a thread that hangs, or null. Any thread may call this. */
-    String threadProblem()
+    /** Returns the watch over the threads that run at present. Any thread may call this. */
+    ThreadWatch threadWatch()
     {
         final NodeThreads launched = threads;
-        return launched == null ? null : launched.watch().problem();
+        return launched == null ? new ThreadWatch() : launched.watch();
     }
 
     /** The service also ends when {@link #close} closes the consensus module, which is no failure. */

@@ -87,7 +87,7 @@ public final class MatchNode implements Node
         initialQueues.forEach(agent::addInitialQueue);
         resources.add(threads.run(agent));
         new MatchPages(agent).addTo(resources.add(new StatusPage(node.status, counters, agent::isRegistered)))
-            .settings(node.all::describe).probes(new NodeProbes(threads.watch(), counters,
+            .settings(node.all::describe).threads(threads::watch).probes(new NodeProbes(threads.watch(), counters,
                 new NodeProbes.Load("tickets", match.ticketsMax), () -> null)).start();
         return "match " + node.nodeId + " play=" + playEndpoint;
     }

@@ -98,7 +98,7 @@ public final class SessionNode implements Node
     private StatusPage statusPage(final SessionAgent agent, final NodeThreads threads)
     {
         return new StatusPage(node.status, counters, agent::isHealthy)
-            .settings(node.all::describe)
+            .settings(node.all::describe).threads(threads::watch)
             .probes(new NodeProbes(
                 threads.watch(), counters, new Load("users", session.gateway.connectionsMax), () -> null));
     }

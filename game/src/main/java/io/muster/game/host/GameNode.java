@@ -88,7 +88,7 @@ public final class GameNode implements Node
         resources.add(threads.run(host.agent()));
         final TickReport ticks = new TickReport(host.workers().stream().map(WorkerAgent::slowest).toList());
         resources.add(new StatusPage(node.status, counters, host.agent()::isRegistered))
-            .settings(node.all::describe)
+            .settings(node.all::describe).threads(threads::watch)
             .problem(log::problem).probes(probes(threads, log))
             .text("game_types", gameTypes::names)
             .text("slowest_instances", ticks::status)

@@ -1,5 +1,6 @@
 package io.muster.game.worker;
 
+import io.muster.node.metrics.DurationHistogram;
 import io.muster.node.status.Counters;
 import org.HdrHistogram.Histogram;
 import org.agrona.concurrent.status.AtomicCounter;
@@ -17,6 +18,7 @@ final class TickLateness
     private final AtomicCounter p99Us;
     private final AtomicCounter maxUs;
     private final AtomicCounter worstUs;
+    private final DurationHistogram allWorkers;
     private long windowEndNs;
 
     TickLateness(final Counters counters, final int workerIndex, final long nowNs)
@@ -26,12 +28,14 @@ final class TickLateness
         p99Us = counters.counter(worker + "p99_us", "99th percentile of the delay of the ticks of the last second");
         maxUs = counters.counter(worker + "max_us", "maximum delay of the ticks of the last second");
         worstUs = counters.counter(worker + "worst_us", "maximum delay of a tick since the start");
+        allWorkers = counters.histogram("muster_game_tick_lateness_seconds", "delay of the ticks of instances");
         windowEndNs = nowNs + WINDOW_NS;
     }
 
     void record(final int ticks, final long lateNs)
     {
         lateUs.recordValueWithCount(Math.min(LATE_MAX_US, TimeUnit.NANOSECONDS.toMicros(lateNs)), ticks);
+        allWorkers.record(lateNs, ticks);
     }
 
     /** Publishes the percentiles once a second. */

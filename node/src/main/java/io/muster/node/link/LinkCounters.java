@@ -1,5 +1,6 @@
 package io.muster.node.link;
 
+import io.muster.node.metrics.DurationHistogram;
 import io.muster.node.status.Counters;
 import org.agrona.concurrent.status.AtomicCounter;
 
@@ -25,6 +26,7 @@ public final class LinkCounters
     final AtomicCounter sessionsFailed;
     final AtomicCounter position;
     final AtomicCounter registered;
+    final DurationHistogram latency;
 
     public LinkCounters(final Counters counters)
     {
@@ -49,5 +51,6 @@ public final class LinkCounters
         sessionsFailed = counters.counter("link_sessions_failed_total", "cluster sessions that failed");
         position = counters.counter("link_position", "highest log position seen in events");
         registered = counters.counter("link_registered", "1 while this node is registered");
+        latency = counters.histogram("muster_control_seconds", "time from sending a command to its acknowledgement");
     }
 }

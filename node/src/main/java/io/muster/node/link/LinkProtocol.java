@@ -56,6 +56,7 @@ public final class LinkProtocol
     private final LinkCounters counters;
     private final IncarnationScheduler incarnations;
     private final CommandSender commands;
+    private final CommandLatency latency;
     private final EventReceiver events;
     private final EventReceiver.EventConsumer consumer = new EventDispatcher();
 
@@ -88,6 +89,7 @@ public final class LinkProtocol
         this.counters = counters;
         incarnations = new IncarnationScheduler(startMs, settings.backOffMaxNs);
         commands = new CommandSender(settings, counters);
+        latency = new CommandLatency(counters.latency);
         events = new EventReceiver(nodeId);
     }
 
@@ -104,6 +106,7 @@ public final class LinkProtocol
         {
             register();
         }
+        latency.onSent(nowNs, commands.lastSeq());
         if (state == State.DOWN || state == State.DEREGISTERED || ingress.messageBytesMax() == 0)
         {
             return 0;
@@ -276,6 +279,7 @@ public final class LinkProtocol
         final long incarnation = incarnations.begin();
         events.reset(incarnation);
         commands.reset(incarnation);
+        latency.reset();
         counters.incarnations.incrementRelease();
 
         final ExpandableArrayBuffer command = new ExpandableArrayBuffer();
@@ -330,6 +334,7 @@ public final class LinkProtocol
         public void onApplied(final long appliedCommandSeq)
         {
             commands.onApplied(takenNs, appliedCommandSeq);
+            latency.onApplied(takenNs, appliedCommandSeq);
         }
 
         @Override

@@ -1,5 +1,6 @@
 package io.muster.node.status;
 
+import io.muster.node.metrics.DurationHistogram;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.status.AtomicCounter;
 import org.agrona.concurrent.status.CountersManager;
@@ -28,6 +29,7 @@ public final class Counters
         new UnsafeBuffer(ByteBuffer.allocateDirect(COUNTERS_MAX * COUNTER_LENGTH)),
         StandardCharsets.US_ASCII);
     private final Map<String, NamedCounter> byName = new TreeMap<>();
+    private final Map<String, DurationHistogram> histograms = new TreeMap<>();
 
     /** A counter with its name and description. */
     record NamedCounter(String name, String sentence, AtomicCounter counter)
@@ -53,6 +55,17 @@ public final class Counters
         final AtomicCounter counter = manager.newCounter(name);
         byName.put(name, new NamedCounter(name, sentence, counter));
         return counter;
+    }
+
+    /** Returns the histogram of a metric, which only {@code /metrics} shows. The first call creates it. */
+    public synchronized DurationHistogram histogram(final String metric, final String sentence)
+    {
+        return histograms.computeIfAbsent(metric, (name) -> new DurationHistogram(name, sentence));
+    }
+
+    synchronized Collection<DurationHistogram> histograms()
+    {
+        return histograms.values().stream().toList();
     }
 
     /** Returns the present value of a counter, which must exist. */

@@ -2,15 +2,19 @@ package io.muster.node.status;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.muster.node.metrics.MetricsText;
+import io.muster.node.metrics.ProcessMetrics;
 import io.muster.node.settings.SettingDescription;
 import io.muster.node.status.HttpPageServer.PageHandler;
 import io.muster.node.status.HttpPageServer.PageReply;
+import io.muster.node.watch.ThreadWatch;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -46,6 +50,7 @@ public final class StatusPage implements AutoCloseable
     private UnaryOperator<byte[]> queries;
     private final Semaphore queryPermits = new Semaphore(QUERIES_MAX);
     private List<String> replicaCounters = List.of();
+    private Supplier<ThreadWatch> threads = ThreadWatch::new;
     private Probes probes;
     private HttpPageServer pages;
 
@@ -141,6 +146,13 @@ public final class StatusPage implements AutoCloseable
         return this;
     }
 
+    /** Adds the durations of duty cycles. Call this before {@link #start}. */
+    public StatusPage threads(final Supplier<ThreadWatch> watch)
+    {
+        threads = watch;
+        return this;
+    }
+
     /** Binds the port and accepts requests. */
     public StatusPage start()
     {
@@ -223,6 +235,9 @@ public final class StatusPage implements AutoCloseable
         {
             status.put(entry.name(), entry.counter().get());
         }
+        ProcessMetrics.addTo(status);
+        status.put("thread_cycle_max_us", threads.get().longestCyclesNs(1).values().stream()
+            .mapToLong(TimeUnit.NANOSECONDS::toMicros).max().orElse(0));
         return JSON.writeValueAsString(status) + "\n";
     }
 
@@ -243,6 +258,8 @@ public final class StatusPage implements AutoCloseable
                 .append("# TYPE ").append(name).append(entry.isTotal() ? " counter\n" : " gauge\n")
                 .append(name).append(' ').append(entry.counter().get()).append('\n');
         }
-        return metrics.append(furtherMetrics.get()).toString();
+        final MetricsText text = new MetricsText();
+        counters.histograms().forEach((histogram) -> histogram.writeTo(text));
+        return metrics.append(text).append(furtherMetrics.get()).toString();
     }
 }

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 
 /**
  * Finds agent threads that hang: those without a duty cycle for {@value #HANGING_S} seconds. A thread that waits for a
@@ -30,6 +31,14 @@ public final class ThreadWatch
         final WatchedThread watched = new WatchedThread(idleStrategy);
         threads.add(watched);
         return watched;
+    }
+
+    /** Returns the longest duty cycle of each running thread by its name, in the last seconds, up to a minute. */
+    public Map<String, Long> longestCyclesNs(final int windowS)
+    {
+        final long nowNs = System.nanoTime();
+        return threads.stream().filter((it) -> it.thread() != null && it.thread().isAlive()).collect(
+            Collectors.toMap((it) -> it.thread().getName(), (it) -> it.timer().longestNs(nowNs, windowS), Math::max));
     }
 
     /** Returns a sentence about a thread that hangs, or null. */

@@ -5,7 +5,12 @@ import org.agrona.concurrent.IdleStrategy;
 /** An idle strategy that records the time of each duty cycle of its thread. */
 public final class WatchedThread implements IdleStrategy
 {
+    /** A thread may use several idle strategies, and each of them ends its cycle. */
+    private static final ThreadLocal<CycleTimer> TIMERS =
+        ThreadLocal.withInitial(() -> new CycleTimer(System.nanoTime()));
+
     private final IdleStrategy idleStrategy;
+    private CycleTimer timer;
     private Thread thread;
     /** The thread sets it after {@link #thread}, and others read it before. */
     private volatile long cycledNs;
@@ -19,14 +24,18 @@ public final class WatchedThread implements IdleStrategy
     public void idle(final int workCount)
     {
         cycled();
+        timer.end(cycledNs);
         idleStrategy.idle(workCount);
+        timer.begin(workCount > 0 ? cycledNs : System.nanoTime());
     }
 
     @Override
     public void idle()
     {
         cycled();
+        timer.end(cycledNs);
         idleStrategy.idle();
+        timer.begin(System.nanoTime());
     }
 
     @Override
@@ -40,6 +49,7 @@ public final class WatchedThread implements IdleStrategy
     {
         if (thread == null)
         {
+            timer = TIMERS.get();
             thread = Thread.currentThread();
         }
         cycledNs = System.nanoTime();
@@ -49,6 +59,11 @@ public final class WatchedThread implements IdleStrategy
     Thread thread()
     {
         return cycledNs == 0 ? null : thread;
+    }
+
+    CycleTimer timer()
+    {
+        return timer;
     }
 
     long cycledNs()
