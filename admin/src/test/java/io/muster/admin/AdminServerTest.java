@@ -213,6 +213,43 @@ class AdminServerTest
         assertProblem(503, "M0222", get("/v1/users?where=node=11", viewer));
     }
 
+    @Test
+    void shouldAcceptTheCookieOfASessionForChangesOnlyFromTheConsole() throws Exception
+    {
+        final String cookie = send("POST", "/v1/session", "Authorization", "Bearer " + token).headers()
+            .firstValue("Set-Cookie").orElseThrow();
+        final String session = cookie.split(";")[0];
+        assertTrue(cookie.matches("(?i).*HttpOnly.*SameSite=Strict.*") && !cookie.contains(token), cookie);
+
+        assertEquals(200, send("GET", "/v1/tokens", "Cookie", session).statusCode());
+        assertProblem(401, "M0314", send("POST", "/v1/session/end", "Cookie", session));
+        assertProblem(401, "M0314", send("POST", "/v1/session", "Cookie", session, "X-Muster-Console", "1"));
+        assertEquals(200, send("POST", "/v1/session/end", "Cookie", session, "X-Muster-Console", "1").statusCode());
+        assertProblem(401, "M0314", send("GET", "/v1/tokens", "Cookie", session));
+    }
+
+    @Test
+    void shouldServeTheFilesOfTheConsoleAndNoOthers() throws Exception
+    {
+        final HttpResponse<String> page = send("GET", "/", "Accept", "text/html");
+
+        assertTrue(page.headers().firstValue("Content-Security-Policy").orElse("").contains("script-src 'self';"));
+        assertEquals(200, send("GET", "/uplot/uPlot.iife.min.js", "Accept", "*/*").statusCode());
+        for (final String path : List.of("/ConsoleFiles.class", "/../web/app.mjs", "/lib/../app.mjs", "/missing.mjs"))
+        {
+            assertProblem(404, "M0371", get(path));
+        }
+        assertProblem(409, "M0372", get("/v1/replay"));
+    }
+
+    private static HttpResponse<String> send(final String method, final String path,
+        final String... headers) throws Exception
+    {
+        return CLIENT.send(HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + server.port() + path))
+            .headers(headers)
+            .method(method, HttpRequest.BodyPublishers.noBody()).build(), HttpResponse.BodyHandlers.ofString());
+    }
+
     private static String newToken(final Role role)
     {
         return tokens.create(role.word(), role, "test", System.currentTimeMillis(), Long.MAX_VALUE);

@@ -50,7 +50,7 @@ final class AdminApiCheck
 
     private final Operator operator;
     private final Path data;
-    private final AdminClient api;
+    final AdminClient api;
 
     AdminApiCheck(final Operator operator)
     {

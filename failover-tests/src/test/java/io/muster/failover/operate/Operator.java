@@ -10,6 +10,7 @@ import io.muster.failover.MusterProcess;
 import io.muster.node.Await;
 
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -74,9 +75,16 @@ record Operator(Path folder)
     /** Carries out steps while simulated players play. They must lose nothing, and receive nothing twice. */
     void whilePlayersPlay(final Runnable steps)
     {
+        whilePlayersPlay(PLAYERS, List.of(), steps);
+    }
+
+    /** @param queues of the games that the players enter by tickets. */
+    void whilePlayersPlay(final int count, final List<String> queues, final Runnable steps)
+    {
         final PlayerSimulationSettings settings = new PlayerSimulationSettings();
         settings.sessionNodes = cluster().playerEndpoints().stream().map(SessionNode::of).toList();
-        settings.players = PLAYERS;
+        settings.players = count;
+        settings.queues = queues;
         settings.seed = System.nanoTime();
         settings.finishMaxNs = TimeUnit.SECONDS.toNanos(2);
         try (PlayerSimulationThread players = new PlayerSimulationThread(settings))

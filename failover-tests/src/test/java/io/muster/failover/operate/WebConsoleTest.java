@@ -1,0 +1,286 @@
+package io.muster.failover.operate;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.microsoft.playwright.Browser;
+import com.microsoft.playwright.BrowserType;
+import com.microsoft.playwright.Playwright;
+import com.microsoft.playwright.Route;
+import io.muster.admin.access.TokenFile;
+import io.muster.client.simulation.PlayerSimulation;
+import io.muster.console.local.LocalCluster;
+import io.muster.console.local.LocalNode;
+import io.muster.console.local.PortBlock;
+import io.muster.console.local.ProcessKind;
+import io.muster.console.remote.AdminClient;
+import io.muster.console.remote.LocalAdminApi;
+import io.muster.node.Await;
+import org.agrona.CloseHelper;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+/** The web console in Chromium, on a cluster of {@code up}. With {@code -Dscreenshots} it renews those in docs/img. */
+@Tag("alone")
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+class WebConsoleTest
+{
+    private static final Path CHROMIUM = Path.of("/usr/bin/chromium");
+    private static final String HOSTILE = "\"><img src=x onerror=alert(1)>";
+    /** More than one page of results. */
+    private static final int PLAYERS = 54;
+
+    private static PortBlock ports;
+    private static Operator operator;
+    private static Playwright playwright;
+    private static Browser browser;
+    private static AdminClient api;
+    private static String token;
+
+    private final LocalCluster cluster = operator.cluster();
+    private final ConsoleTab tab = newTab().signIn(token);
+
+    @BeforeAll
+    static void start(@TempDir(cleanup = CleanupMode.ON_SUCCESS) final Path folder) throws IOException
+    {
+        Assumptions.assumeTrue(Files.isExecutable(CHROMIUM), "there is no " + CHROMIUM);
+        ports = PortBlock.claim();
+        operator = new Operator(folder);
+        assertTrue(operator.run("up --first-port " + ports.port(0)).contains(LocalAdminApi.url(operator.data())));
+        playwright = Playwright.create(new Playwright.CreateOptions()
+            .setEnv(Map.of("PLAYWRIGHT_SKIP_BROWSER_DOWNLOAD", "1")));
+        browser = playwright.chromium().launch(new BrowserType.LaunchOptions()
+            .setExecutablePath(CHROMIUM).setArgs(List.of("--no-sandbox", "--disable-dev-shm-usage", "--disable-gpu")));
+        token = Files.readString(LocalAdminApi.tokenFile(operator.data())).strip();
+        api = new AdminApiCheck(operator).api;
+    }
+
+    @AfterAll
+    static void stop()
+    {
+        if (operator != null)
+        {
+            CloseHelper.closeAll(browser, playwright, () -> operator.run("down"), ports);
+        }
+    }
+
+    @AfterEach
+    void closeTab()
+    {
+        tab.close();
+    }
+
+    private static ConsoleTab newTab()
+    {
+        return new ConsoleTab(browser, LocalAdminApi.url(operator.data()));
+    }
+
+    private static void awaitRows(final String query, final int count)
+    {
+        Await.until(60, () -> query + ": " + api.get(query), () -> api.get(query).path("items").size() == count);
+    }
+
+    @Test
+    @Order(1)
+    void shouldPlayAcrossALostConnectionUntilAnOperatorIntervenes()
+    {
+        try (ConsoleTab ann = newTab().signIn(token); ConsoleTab bob = newTab().signIn(token))
+        {
+            ann.open("play").choose("game", "connect-four").enter("name", "<b>Ann").expect(".passing", "Refused");
+            ann.enter("name", "Ann O'Neil").expect(".board", "Waiting for a second");
+            bob.open("play").choose("game", "connect-four").enter("name", "Bob");
+            ann.expect(".board", "Your turn").press("cut", "").press("drop", "3").expect(".passing", "Welcome resumed");
+            bob.expect(".board", "Your turn").press("drop", "2");
+            ann.expect(".facts", "1 sent, 0 unacknowledged").page.locator(".board .other").waitFor();
+            assertEquals(1, ann.inspect("play").page.locator(".board .own").count());
+
+            tab.open("instances").click(".row-link").click("text=Watch live").expect(".seat-list", "Ann O'Neil")
+                .expect(".detail", "ConnectFourMove\\(column=3\\)").expect(".detail", "GameJoined");
+            shouldCancelTheDrainOf(tab.page.textContent(".detail a[href*=nodes]"));
+            tab.open("instances").click(".row-link").click("[data-do=closeInstance]").expect("dialog", "for 2 players")
+                .confirm();
+            bob.expect(".passing", "SeatClosed INSTANCE_ENDED").choose("game", "arena").click("button:text('Join')")
+                .press("move", "Left").expect(".board", "applied 1 move ");
+
+            tab.open("users").enter("where", "name=Bob").expect(".found", "1 user\\s").click(".row-link")
+                .expect(".detail", "SeatGranted").click("[data-do=kick]").confirm();
+            bob.expect(".facts", "closed");
+            ann.press("logout", "");
+            awaitRows("/v1/users", 0);
+        }
+    }
+
+    private void shouldCancelTheDrainOf(final String node)
+    {
+        tab.open("nodes").press("drain", node).expect("dialog", "runs 1 instance").choose("force", "yes");
+        assertTrue(tab.expect("dialog", "Type " + node).confirmation().isDisabled());
+        tab.choose("force", "").inspect("dialog").page.fill("[name=reason]", HOSTILE);
+        tab.confirmation().click();
+        tab.expect(".job", "0 of 1").click(".job [data-do=cancel]").expectToast("accepted");
+        awaitRows("/v1/operations?where=state=cancelled", 1);
+    }
+
+    @Test
+    @Order(2)
+    void shouldShowHostileTextsAsText()
+    {
+        tab.open("audit").expect("table", "onerror=alert");
+        assertEquals(0, tab.page.locator("img").count());
+
+        // Session nodes refuse such a name, so the reply is replaced.
+        tab.page.route("**/v1/users?*", (route) -> route.fulfill(new Route.FulfillOptions().setBody(
+            "{\"items\": [" + JsonNodeFactory.instance.objectNode().put("id", 7).put("name", HOSTILE) + "]}")));
+        tab.open("users/7").enter("where", HOSTILE).expect("table", "onerror").press("kick", "7")
+            .expect("dialog", "onerror");
+        assertEquals(0, tab.page.locator("img").count());
+    }
+
+    @Test
+    @Order(3)
+    void shouldLimitAViewerAndEndItsSessionWithItsToken()
+    {
+        tab.open("api/createToken").click("button:text('Send')").enter("typed", "POST").expect(".json", "mst_");
+        final String created = tab.page.textContent(".json").replaceAll("(?s).*\"(mst_[^\"]+)\".*", "$1");
+        try (ConsoleTab viewer = newTab())
+        {
+            viewer.enter("token", "wrong").expect("[role=alert]", "M0314").inspect("sign-in").signIn(created);
+            viewer.open("masters").page.press("[data-do=snapshot]", "Enter");
+            viewer.expectToast("this needs operator").open("audit").expect(".lead", "Your role is viewer");
+            viewer.open("api/listAudit").click("button:text('Send')").expect(".json", "M0313");
+
+            api.post("/v1/tokens/" + TokenFile.idOf(created) + "/revoke", JsonNodeFactory.instance.objectNode(),
+                "revocation");
+            viewer.expect("main", "Sign in");
+        }
+        tab.click("[data-do=signOut]").expect("main", "Sign in");
+    }
+
+    @Test
+    @Order(4)
+    void shouldOperateNodesAndSettings()
+    {
+        final LocalNode game = cluster.node(ProcessKind.GAME, 1);
+        tab.open("nodes/game-1").press("replace", "game-1").choose("graceS", "2").confirm().expect("nav", "1 down");
+        assertFalse(game.isAlive());
+        tab.open("nodes/game-2").press("stop", "game-2").expect("dialog .failed", "M0\\d{3}");
+        assertTrue(tab.confirmation().isDisabled());
+        tab.page.keyboard().press("Escape");
+        tab.press("start", "game-1").confirm();
+        assertTrue(cluster.isHealthy(game));
+
+        final long pid = game.process().orElseThrow().pid();
+        tab.open("nodes/game-1").press("restart", "game-1").confirm();
+        assertNotEquals(pid, game.process().orElseThrow().pid());
+        tab.press("drain", "game-1").confirm().press("undrain", "game-1").expectToast("accepted");
+        awaitRows("/v1/nodes?where=draining=yes", 0);
+
+        tab.press("changeSetting", "master.grace").enter("value", "soon").expectToast("M0\\d{3}.*soon");
+        tab.press("changeSetting", "master.grace").enter("value", "37s").expectToast(": done").expect("main", "37s");
+    }
+
+    @Test
+    @Order(5)
+    void shouldShowEveryPageWhilePlayersPlayAndLeadersChange()
+    {
+        operator.whilePlayersPlay(PLAYERS, PlayerSimulation.KNOWN_GAMES, () ->
+        {
+            shouldSearch();
+            shouldChangeTheLeader();
+            tab.open("nodes/game-1").expect(".detail", "Tick lateness").expect(".detail", "node.id = 21")
+                .inspect("nodes");
+            tab.open("matches").click("td >> text=Explain").expect(".lines", "match \\d+ in").inspect("matches");
+            tab.open("operations").expect("table", "replace game-1").inspect("operations");
+            tab.open("audit").expect("table", "cancelled by local").inspect("audit");
+            tab.open("api/listMasters").click("button:text('Send')").expect(".json", "follower").inspect("api");
+            tab.open("overview?span=2m").expect("h1", "Everything is up").expect(".figures", "Players\\s+" + PLAYERS)
+                .expect(".figures", "to players\\s+[1-9]").expect(".readout", "p99.9 \\d").inspect("overview");
+            shouldReplayAnElection();
+        });
+    }
+
+    private void shouldSearch()
+    {
+        tab.open("users").click("text=Next 50").expect(".found", "^4 users").click("text=First page")
+            .expect(".found", "^50")
+            .click(".row-link").expect(".detail", "Connection\\d").expect(".detail", "No messages|Event")
+                .inspect("users");
+        tab.page.keyboard().type("gi");
+        tab.expect("h1", "Instances").page.keyboard().type("/type=arena ");
+        tab.page.locator("option[value='type=arena tag=fresh']").textContent();
+        tab.enter("where", "stat=running").expect("mark", "^stat$").click(".problem .chip").click("text=Explain")
+            .expect(".explain", "\\w").open("instances?watch=yes").click("tr:has-text('fresh') .row-link")
+            .expect(".detail", "Inputs and outputs[\\s\\S]*GameSaid").inspect("instances");
+    }
+
+    private void shouldChangeTheLeader()
+    {
+        final LocalNode first = cluster.awaitLeader();
+        tab.open("masters").press("demote", first.name()).confirm().expect("[aria-label=Elections]", "demote op-");
+        assertNotEquals(first, cluster.awaitLeader());
+        tab.press("snapshot", "").expectToast(": done").expect(".compare", "KiB in").page.keyboard().press("Control+k");
+        tab.enter("text", "promote " + first).confirm().expect(".lead", first + " leads");
+        assertEquals(first, cluster.awaitLeader());
+
+        cluster.kill(first);
+        tab.expect(".lead", "^(?!" + first + ")master-\\d leads.*3 of").expect("[aria-label=Elections]", first +
+            " went down")
+            .inspect("masters");
+    }
+
+    private void shouldReplayAnElection()
+    {
+        tab.open("timeline?span=2m").expect(".events", "Resolved: master-\\d is down").inspect("timeline")
+            .click(".events li:has-text('went down') a").page.waitForURL(Pattern.compile("replay\\?position=\\d+$"));
+        tab.expect(".lead", "had\\s+" + PLAYERS + " users").expect("[aria-label=Records]", "seated").inspect("replay");
+        final String next = tab.page.locator("[aria-label=Entries] a").first().textContent();
+        tab.page.keyboard().press(".");
+        tab.expect(".lead", "At position " + next);
+    }
+
+    @Test
+    @Order(6)
+    void shouldRunADrill()
+    {
+        tab.open("drills").press("drill", "session-1");
+        assertTrue(tab.confirmation().isDisabled());
+        tab.page.fill("[name=typed]", "session-1");
+        tab.confirm().expect("[aria-label=Verdicts]", "session-1ok.*\\d+ ms").inspect("drills");
+    }
+
+    @Test
+    @Order(7)
+    void shouldLoadLittleAndRecoverFromABrokenStream()
+    {
+        final Number bytes = (Number)tab.page.evaluate(
+            "() => performance.getEntries().reduce((sum, entry) => sum + (entry.transferSize ?? 0), 0)");
+        assertTrue(bytes.intValue() > 50_000 && bytes.intValue() < 300_000, bytes::toString);
+
+        tab.page.route("**/v1/events?*", (route) -> route.fulfill(
+            new Route.FulfillOptions().setContentType("text/event-stream").setBody("event: monitor\ndata: {\"ti")));
+        tab.open("masters").page.reload();
+        tab.expect(".banner", "Not live").expect(".compare", "follower");
+        assertTrue(tab.page.isDisabled("[data-do=snapshot]"));
+
+        tab.page.unrouteAll();
+        assertTrue(tab.expect(".live", "^\\s*live").page.isEnabled("[data-do=snapshot]"));
+    }
+}
