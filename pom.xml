@@ -61,6 +61,9 @@
         <hdrhistogram.version>2.2.2</hdrhistogram.version>
         <!-- The error function, exact in its tails, for team ratings. -->
         <commons-numbers.version>1.2</commons-numbers.version>
+        <!-- Logs of nodes as text or JSON. The Disruptor is the queue that keeps a slow reader from blocking an agent. -->
+        <log4j.version>2.26.1</log4j.version>
+        <disruptor.version>4.0.0</disruptor.version>
         <!-- JSON reports and the nodes' status pages. -->
         <jackson.version>2.22.4</jackson.version>
         <!-- The next three are compared with the master by benchmarks, and not part of any node. An indexed Java collection. -->
@@ -187,6 +190,26 @@
                 <groupId>io.vertx</groupId>
                 <artifactId>vertx-codegen-json</artifactId>
                 <version>${vertx.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>org.apache.logging.log4j</groupId>
+                <artifactId>log4j-api</artifactId>
+                <version>${log4j.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>org.apache.logging.log4j</groupId>
+                <artifactId>log4j-core</artifactId>
+                <version>${log4j.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>org.apache.logging.log4j</groupId>
+                <artifactId>log4j-layout-template-json</artifactId>
+                <version>${log4j.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>com.lmax</groupId>
+                <artifactId>disruptor</artifactId>
+                <version>${disruptor.version}</version>
             </dependency>
             <dependency>
                 <groupId>com.typesafe</groupId>

@@ -10,6 +10,7 @@ import io.muster.console.local.LocalCluster;
 import io.muster.console.local.LocalNode;
 import io.muster.console.local.NodeStatus;
 import io.muster.console.local.ProcessKind;
+import io.muster.failover.monitoring.MonitoringFiles;
 import io.muster.failover.node.TestPlayer;
 import io.muster.node.Await;
 import org.junit.jupiter.api.Test;
@@ -76,6 +77,9 @@ class RestoreTest
         assertEquals(0, muster("snapshot", "--config", config), text::toString);
         assertEquals(0, muster("backup", "run", "--config", config, "--to", backups), text::toString);
         final Path backup = backups((name) -> !name.endsWith(".partial")).get(0);
+        assertEquals(0, muster("backup", "status", "--metrics", "--to", backups), text::toString);
+        MonitoringFiles.selectors(true).forEach((selector) ->
+            assertTrue(text.toString().contains("\n" + selector.split("\\{")[0] + " "), selector));
         killABackup(config, backups);
         assertEquals(0, muster("backup", "verify", "--to", backups), text::toString);
         assertEquals(List.of(backup), backups((name) -> !name.endsWith(".partial")));

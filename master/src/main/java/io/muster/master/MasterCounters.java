@@ -22,6 +22,7 @@ final class MasterCounters
         "snapshot_unfinished", "snapshot_position", "snapshot_bytes", "snapshot_ms", "applied_position", "digest",
         "digest_position", "history_id");
 
+    final Counters all;
     final AtomicCounter errors;
     final AtomicCounter isLeader;
     final AtomicCounter leaderId;
@@ -62,11 +63,12 @@ final class MasterCounters
 
     MasterCounters(final Counters counters)
     {
+        all = counters;
         errors = counters.counter("errors_total", "errors reported by Aeron's agents");
         isLeader = counters.counter("is_leader", "1 while this replica is the leader");
         leaderId = counters.counter("leader_id", "member id of the leader; -1 before the first election");
         term = counters.counter("leadership_term", "number of the current leadership term");
-        termMs = counters.counter("leadership_term_ms", "milliseconds since this replica entered the current term");
+        termMs = counters.counter("leadership_term_ms", "time since this replica entered the current term");
         commitPosition = counters.counter("commit_position", "log position that a quorum has synced, in bytes");
         hasLog = counters.counter("has_log", "1 if this replica's disk had a log at startup");
         recorded = counters.counter("recorded_position", "log position that this replica has recorded");
@@ -94,8 +96,7 @@ final class MasterCounters
         claimsMalformed = counters.counter("claims_malformed_total", "malformed frames from other replicas, dropped");
         snapshots = new SnapshotCounters(counters);
         snapshotsRefused = counters.counter("snapshots_refused_total", "corrupt snapshots skipped at startup");
-        serviceBytesAllocated = counters.counter(
-            "service_bytes_allocated_total", "bytes allocated by the service's thread");
+        serviceBytesAllocated = counters.counter("service_bytes_allocated_total", "bytes allocated by the service");
         serviceProcessorNs = counters.counter("service_processor_ns_total", "processor time of the service's thread");
         outbound = new OutboundCounters(counters);
         addRefusals(counters);

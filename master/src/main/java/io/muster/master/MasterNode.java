@@ -1,13 +1,13 @@
 package io.muster.master;
 
 import io.muster.master.disk.ThreadFailureHandler;
-import io.muster.master.recovery.PurgeAgent;
-import io.muster.master.recovery.PurgeCounters;
 import io.muster.master.operator.LogClient;
 import io.muster.master.operator.OperationRequests;
 import io.muster.master.operator.OperatorCommands;
 import io.muster.master.operator.SnapshotRequests;
 import io.muster.master.outbound.OperatorQueries;
+import io.muster.master.recovery.PurgeAgent;
+import io.muster.master.recovery.PurgeCounters;
 import io.muster.master.settings.EngineSettingsParser;
 import io.muster.master.settings.SettingRequests;
 import io.muster.node.AeronLauncher;
@@ -18,6 +18,7 @@ import io.muster.node.NodeProcess;
 import io.muster.node.NodeResources;
 import io.muster.node.Preflight;
 import io.muster.node.machine.Endpoint;
+import io.muster.node.metrics.NodeMetrics;
 import io.muster.node.peer.PeerAuthentication;
 import io.muster.node.settings.Settings;
 import io.muster.node.status.Counters;
@@ -87,9 +88,9 @@ public final class MasterNode implements Node
             .text("role", () -> masterCounters.isLeader.get() == 1 ? "leader" : "follower")
             .text("build", () -> BuildVersion.NAME)
             .text("digestHex", () -> Long.toHexString(masterCounters.digest.get()))
-            .queries(operatorQueries::execute).probes(probes).threads(replica::threadWatch)
-            .replicaCounters(MasterCounters.FOR_PEERS)
-            .start();
+            .queries(operatorQueries::execute).probes(probes).replicaCounters(MasterCounters.FOR_PEERS)
+            .node(new NodeMetrics("master", settings.member.memberId(), settings.aeronDir, replica::threadWatch))
+            .metrics(replica::writeTo).start();
         replica.join(new MasterService(settings, masterCounters, probes.onRecovered(startup.recover()),
             operatorQueries, replica.elections(), MasterNode::warn, onFailure));
         resources.run(purge, new SleepingMillisIdleStrategy(PURGE_INTERVAL_MS), errors);

@@ -17,12 +17,16 @@ import io.aeron.cluster.service.ClusteredServiceContainer;
 import io.aeron.driver.MediaDriver;
 import io.muster.master.disk.DiskErrorHandler;
 import io.muster.master.election.ElectionHooks;
+import io.muster.master.metrics.DiskSyncTimer;
 import io.muster.node.AeronLauncher;
 import io.muster.node.MasterMembers.Member;
 import io.muster.node.MasterMembers.ReplicaPort;
 import io.muster.node.MonotonicEpochClock;
 import io.muster.node.machine.DriverMemory;
 import io.muster.node.machine.Endpoint;
+import io.muster.node.metrics.DurationHistogram;
+import io.muster.node.metrics.MetricsText;
+import io.muster.node.metrics.NodeMetrics;
 import io.muster.node.peer.PeerAuthentication;
 import io.muster.node.thread.NodeThreads;
 import io.muster.node.watch.ThreadWatch;
@@ -78,6 +82,8 @@ public final class Replica implements AutoCloseable
     private final ErrorHandler onError;
     private final ErrorHandler onFailure;
     private final ElectionHooks elections = new ElectionHooks();
+    private final DurationHistogram diskSyncs =
+        new DurationHistogram("muster_disk_sync_seconds", "time of the writes and syncs of one cycle of the archive");
     private volatile NodeThreads threads;
     private Archive archive;
     private volatile ConsensusModule consensusModule;
@@ -220,6 +226,17 @@ public final class Replica implements AutoCloseable
         return launched == null ? new ThreadWatch() : launched.watch();
     }
 
+    /** Adds the metrics of the disk, and the settings that alerts compare with. Any thread may call this. */
+    void writeTo(final MetricsText text)
+    {
+        diskSyncs.writeTo(text);
+        NodeMetrics.writeSpace(text, "data", settings.dir);
+        text.metric("muster_disk_low_bytes", "free space that a master needs").add(settings.disk.lowBytes());
+        text.metric("muster_master_members", "replicas in master.members").add(settings.members.all().size());
+        text.metric("muster_master_snapshot_interval_seconds", "interval of snapshots; 0: never")
+            .add(settings.snapshotIntervalNs / 1e9);
+    }
+
     /** The service also ends when {@link #close} closes the consensus module, which is no failure. */
     private void onTermination(final String sentence)
     {
@@ -253,7 +270,8 @@ public final class Replica implements AutoCloseable
     private Archive.Context archiveContext()
     {
         final Checksum checksum = settings.checksum();
-        return new Archive.Context()
+        final Archive.Context context = new Archive.Context();
+        return context
             .aeronDirectoryName(settings.aeronDir.toString())
             .archiveDir(settings.archiveDir())
             .controlChannel(settings.channel(ReplicaPort.ARCHIVE))
@@ -263,7 +281,8 @@ public final class Replica implements AutoCloseable
             .replicationChannel(anyPort())
             .recordingEventsEnabled(false)
             .threadingMode(ArchiveThreadingMode.SHARED)
-            .idleStrategySupplier(() -> threads.watch().watch(threads.idleStrategy(NodeThreads.NO_TIMER)))
+            .idleStrategySupplier(() -> threads.watch().watch(new DiskSyncTimer(
+                threads.idleStrategy(NodeThreads.NO_TIMER), context::totalWriteTimeCounter, diskSyncs)))
             .fileSyncLevel(settings.fileSyncLevel)
             .catalogFileSyncLevel(settings.fileSyncLevel)
             .recordChecksum(checksum)

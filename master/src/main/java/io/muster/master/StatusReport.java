@@ -8,6 +8,7 @@ import io.aeron.cluster.service.ClusteredServiceContainer;
 import io.muster.master.engine.Engine;
 import io.muster.master.engine.NodeView;
 import io.muster.master.engine.settings.ClusterSettings;
+import io.muster.master.metrics.EngineMetrics;
 import io.muster.master.settings.SettingsInForce;
 import io.muster.master.witness.Witness;
 import org.agrona.concurrent.status.CountersReader;
@@ -25,6 +26,7 @@ final class StatusReport
     private final Engine engine;
     private final Witness witness;
     private final MasterCounters counters;
+    private final EngineMetrics metrics;
     private int commitCounterId = Aeron.NULL_VALUE;
     private long shownSecond;
     private long reportedNs;
@@ -39,10 +41,12 @@ final class StatusReport
         this.engine = engine;
         this.witness = witness;
         this.counters = counters;
+        metrics = new EngineMetrics(engine, counters.all);
     }
 
     void onTerm(final long leadershipTermId, final int leaderMemberId)
     {
+        metrics.onTerm();
         termNs = System.nanoTime();
         counters.termMs.setRelease(0);
         counters.term.setRelease(leadershipTermId);
@@ -94,6 +98,7 @@ final class StatusReport
         counters.instances.setRelease(engine.instances());
         counters.commandsApplied.setRelease(engine.commandsApplied());
         counters.updateRefusals(engine);
+        metrics.update();
         counters.serviceBytesAllocated.setRelease(threads.getCurrentThreadAllocatedBytes());
         counters.serviceProcessorNs.setRelease(threads.getCurrentThreadCpuTime());
         return 1;

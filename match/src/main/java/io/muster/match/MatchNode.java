@@ -24,11 +24,13 @@ import io.muster.node.link.LinkSettings;
 import io.muster.node.link.MasterLink;
 import io.muster.node.link.NodeRegistration;
 import io.muster.node.machine.Endpoint;
+import io.muster.node.metrics.NodeMetrics;
 import io.muster.node.peer.PeerAuthentication;
 import io.muster.node.play.PlayPeers;
 import io.muster.node.settings.Settings;
 import io.muster.node.status.Counters;
 import io.muster.node.status.NodeProbes;
+import io.muster.node.status.NodeProbes.Load;
 import io.muster.node.status.StatusPage;
 import io.muster.node.thread.NodeThreads;
 import org.agrona.ErrorHandler;
@@ -86,9 +88,12 @@ public final class MatchNode implements Node
             new QueueHost(node.nodeId, match, backend, ratings, capture, counters), counters, MatchNode::warn);
         initialQueues.forEach(agent::addInitialQueue);
         resources.add(threads.run(agent));
-        new MatchPages(agent).addTo(resources.add(new StatusPage(node.status, counters, agent::isRegistered)))
-            .settings(node.all::describe).threads(threads::watch).probes(new NodeProbes(threads.watch(), counters,
-                new NodeProbes.Load("tickets", match.ticketsMax), () -> null)).start();
+        new MatchPages(agent, threads::wake)
+            .addTo(resources.add(new StatusPage(node.status, counters, agent::isRegistered)))
+            .settings(node.all::describe).node(new NodeMetrics(node, threads.watch()))
+            .probes(new NodeProbes(threads.watch(), counters, new Load("tickets", match.ticketsMax), () -> null))
+            .metrics((text) -> text.metric("muster_match_tickets_limit", "match.ticketsMax").add(match.ticketsMax))
+            .start();
         return "match " + node.nodeId + " play=" + playEndpoint;
     }
 

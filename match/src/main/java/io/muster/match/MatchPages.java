@@ -15,6 +15,7 @@ import io.muster.match.queue.QueueInspector;
 import io.muster.match.queue.QueueRegistry;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
+import io.muster.node.metrics.MetricsText;
 import io.muster.node.status.HttpPageServer.PageHandler;
 import io.muster.node.status.HttpPageServer.PageReply;
 import io.muster.node.status.HttpPageServer.PageRequest;
@@ -43,10 +44,13 @@ final class MatchPages
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private final MatchAgent agent;
+    private final Runnable wake;
 
-    MatchPages(final MatchAgent agent)
+    /** @param wake ends the sleep of the agent's thread. */
+    MatchPages(final MatchAgent agent, final Runnable wake)
     {
         this.agent = agent;
+        this.wake = wake;
     }
 
     StatusPage addTo(final StatusPage page)
@@ -71,8 +75,9 @@ final class MatchPages
     private Object call(final Consumer<Consumer<Object>> task)
     {
         final CompletableFuture<Object> result = new CompletableFuture<>();
-        return agent.isRegistered() && agent.submit(() -> run(task, result::complete)) ?
-            result.completeOnTimeout(null, REPLY_S, TimeUnit.SECONDS).join() : null;
+        final boolean isSubmitted = agent.isRegistered() && agent.submit(() -> run(task, result::complete));
+        wake.run();
+        return isSubmitted ? result.completeOnTimeout(null, REPLY_S, TimeUnit.SECONDS).join() : null;
     }
 
     private static void run(final Consumer<Consumer<Object>> task, final Consumer<Object> reply)
@@ -156,17 +161,11 @@ final class MatchPages
         return value;
     }
 
-    private String metrics()
+    private void metrics(final MetricsText text)
     {
         final JsonNode queues = JSON.valueToTree(call((reply) -> reply.accept(status())));
-        final StringBuilder text = new StringBuilder();
-        GAUGES.forEach((name, key) ->
-        {
-            text.append("# HELP muster_queue_" + name + " " + name.replace('_', ' ') +
-                " of a queue on this node\n# TYPE muster_queue_" + name + " gauge\n");
-            queues.forEach((queue) -> text.append("muster_queue_" + name + "{queue=" + queue.get("queue") + "} " +
-                queue.get(key).asDouble() / (key.endsWith("Ms") ? 1_000 : 1) + "\n"));
-        });
-        return text.toString();
+        GAUGES.forEach((name, key) -> queues.forEach((queue) ->
+            text.metric("muster_queue_" + name, name.replace('_', ' ') + " of a queue on this node").add(
+                queue.get(key).asDouble() / (key.endsWith("Ms") ? 1_000 : 1), "queue", queue.get("queue").asText())));
     }
 }

@@ -2,6 +2,8 @@ package io.muster.node;
 
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
+import io.muster.node.log.LogFormat;
+import io.muster.node.log.NodeLog;
 import io.muster.node.settings.Settings;
 
 import java.io.IOException;
@@ -31,6 +33,7 @@ public final class NodeProcess
     private final CountDownLatch stop = new CountDownLatch(1);
     private final CountDownLatch closed = new CountDownLatch(1);
     private final AtomicReference<Throwable> failure = new AtomicReference<>();
+    private final NodeLog log = new NodeLog();
     private final SuspensionWatch suspensionWatch = new SuspensionWatch(System.nanoTime());
 
     private NodeProcess()
@@ -54,6 +57,8 @@ public final class NodeProcess
         {
             final NodeArguments arguments = NodeArguments.parse(args);
             final Settings settings = Settings.of(arguments.config(), arguments.overrides());
+            final LogFormat format = LogFormat.of(settings);
+            log.start(arguments.printsSettings() ? LogFormat.PLAIN : format);
             final Node node = nodeOf.apply(settings);
             settings.rejectUnknown();
             if (arguments.printsSettings())
@@ -66,9 +71,7 @@ public final class NodeProcess
                 Runtime.getRuntime().addShutdownHook(new Thread(this::onSignal, "shutdown"));
                 if (arguments.stopsWithParent())
                 {
-                    final Thread watch = new Thread(this::awaitParentExit, "parent-watch");
-                    watch.setDaemon(true);
-                    watch.start();
+                    startDaemon(this::awaitParentExit, "parent-watch");
                 }
                 runUntilStopped(node);
             }
@@ -78,7 +81,7 @@ public final class NodeProcess
             onFailure(thrown);
         }
         closed.countDown();
-        System.out.flush();
+        log.stop();
         System.exit(exitStatus());
     }
 
@@ -99,10 +102,15 @@ public final class NodeProcess
             onFailure(thrown);
         }
 
-        final Thread limit = new Thread(this::haltIfNotClosed, "close-limit");
-        limit.setDaemon(true);
-        limit.start();
+        startDaemon(this::haltIfNotClosed, "close-limit");
         node.close();
+    }
+
+    private static void startDaemon(final Runnable task, final String name)
+    {
+        final Thread thread = new Thread(task, name);
+        thread.setDaemon(true);
+        thread.start();
     }
 
     /**
@@ -116,14 +124,10 @@ public final class NodeProcess
         if (failure.compareAndSet(null, cause))
         {
             final CodedException reason = CodedException.of(cause);
-            System.err.println(reason.report());
-            if (reason.error() == ErrorCode.BUG)
-            {
-                cause.printStackTrace(System.err);
-            }
+            log.error(reason.error() == ErrorCode.BUG ? NodeLog.withTrace(reason.report(), cause) : reason.report());
             if (suspension != null)
             {
-                System.out.flush();
+                log.stop();
                 Runtime.getRuntime().halt(exitStatus());
             }
         }
@@ -164,7 +168,7 @@ public final class NodeProcess
         {
             Thread.currentThread().interrupt();
         }
-        System.out.flush();
+        log.stop();
         Runtime.getRuntime().halt(exitStatus());
     }
 

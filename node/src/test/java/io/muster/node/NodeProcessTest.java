@@ -1,8 +1,11 @@
 package io.muster.node;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.aeron.CommonContext;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
+import io.muster.node.log.LogFormat;
 import org.agrona.IoUtil;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -159,6 +162,34 @@ class NodeProcessTest
         assertTrue(errorsOf(process).startsWith("muster: M0199 java.lang.IllegalStateException: a bug in an agent\n"));
         assertEquals(1, exitStatus(process));
         assertTrue(reader(process).lines().toList().contains("closed"));
+    }
+
+    @Test
+    void shouldLogAFailureWithItsCodeAndStackTraceAsOneJsonObject() throws Exception
+    {
+        final Process process = start("--set", "node.log=json", "--set", "probe.fails=start");
+
+        final List<String> lines = errorsOf(process).lines().toList();
+
+        assertEquals(List.of("muster: M0199 java.lang.IllegalStateException: a bug at the start", "closed"),
+            lines.stream().map(LogFormat::toPlain).toList());
+        final JsonNode event = new ObjectMapper().readTree(lines.get(0));
+        assertEquals("ERROR M0199", event.get("level").asText() + " " + event.get("code").asText());
+        assertTrue(event.get("message").asText().contains("ProbeNode.start"), event::toString);
+        assertEquals(1, exitStatus(process));
+    }
+
+    @Test
+    void shouldNeitherBlockNorStayAliveWhenItsLogIsNotRead() throws Exception
+    {
+        final Process process =
+            start("--set", "node.log=text", "--set", "probe.lines=20000", "--set", "probe.fails=start");
+
+        assertEquals(1, exitStatus(process));
+
+        final String line = errorsOf(process).lines().findFirst().orElseThrow();
+        assertTrue(line.endsWith("Z WARN  [main] line 0\\nhint: none"), line);
+        assertEquals("muster: line 0", LogFormat.toPlain(line));
     }
 
     @Test

@@ -6,17 +6,21 @@ import io.muster.node.settings.Settings;
 import org.agrona.CloseHelper;
 import org.agrona.ErrorHandler;
 
+import java.util.stream.IntStream;
+
 /** A node that consists of a media driver only, for tests of its process. */
 public final class ProbeNode implements Node
 {
     private final NodeSettings node;
     private final String fails;
+    private final int lines;
     private MediaDriver driver;
 
     ProbeNode(final Settings settings)
     {
         node = new NodeSettings(settings, "probe");
         fails = settings.text("probe.fails", "never", "never, start or later");
+        lines = settings.count("probe.lines", 0, 0, 100_000, "warnings at the start");
     }
 
     public static void main(final String[] args)
@@ -30,6 +34,7 @@ public final class ProbeNode implements Node
         Preflight.checkUdpPort(node.host, node.playPort);
         Preflight.checkDiskSpace(node.aeronDir, node.diskBytesMin);
         driver = AeronLauncher.launchDriver(node, PeerAuthentication.DISABLED, onFailure);
+        IntStream.range(0, lines).forEach((i) -> System.err.println("muster: line " + i + "\nhint: none"));
         if ("start".equals(fails))
         {
             throw new IllegalStateException("a bug at the start");

@@ -1,5 +1,6 @@
 package io.muster.session;
 
+import io.muster.codecs.BooleanType;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.UserEnteredDecoder;
 import io.muster.codecs.UserLeftDecoder;
@@ -124,6 +125,7 @@ final class AttachedUsers
         player.become(LOGGED_IN);
         final long keyExpiresMs = keys.expiresMs(clock.time());
         final byte[] key = keys.sign(event.userId(), event.clusterId(), event.keyGeneration(), keyExpiresMs);
+        (event.resumed() == BooleanType.TRUE ? counters.resumes : counters.logins).incrementRelease();
         publisher.welcome(player, event, key, keyExpiresMs);
     }
 

@@ -11,6 +11,8 @@ public final class SessionCounters
     final RefusalCounters refusals;
     final AtomicCounter registered;
     final AtomicCounter users;
+    final AtomicCounter logins;
+    final AtomicCounter resumes;
     final AtomicCounter tickets;
     final AtomicCounter checkIns;
     final AtomicCounter sdkVersionMax;
@@ -32,6 +34,8 @@ public final class SessionCounters
         registered = counters.counter("registered", "1 while this node is registered with the master");
         tickets = counters.counter("tickets", "open tickets of the players");
         users = counters.counter("users", "users that are connected to this node");
+        logins = counters.counter("logins_total", "players welcomed as new users");
+        resumes = counters.counter("resumes_total", "players welcomed as users that the master still had");
         checkIns = counters.counter("check_ins_total", "requests for the list of session nodes");
         sdkVersionMax = counters.counter("sdk_version_max", "latest client version that has checked in");
         inputs = counters.counter("inputs_total", "inputs forwarded to game nodes");

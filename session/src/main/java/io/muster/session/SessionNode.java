@@ -15,17 +15,19 @@ import io.muster.node.link.LinkSettings;
 import io.muster.node.link.NodeRegistration;
 import io.muster.node.link.NodeRegistration.SessionPart;
 import io.muster.node.machine.Endpoint;
+import io.muster.node.metrics.NodeMetrics;
 import io.muster.node.peer.PeerAuthentication;
-import io.muster.node.status.NodeProbes;
-import io.muster.node.status.NodeProbes.Load;
 import io.muster.node.settings.Settings;
 import io.muster.node.status.Counters;
+import io.muster.node.status.NodeProbes;
+import io.muster.node.status.NodeProbes.Load;
 import io.muster.node.status.StatusPage;
 import io.muster.node.thread.NodeThreads;
 import io.muster.session.backend.AeronBackend;
 import io.muster.session.gateway.Gateway;
 import io.muster.session.key.UserKeys;
 import io.muster.session.player.SessionNodeList;
+import io.muster.session.tls.CertificateWatcher;
 import org.agrona.ErrorHandler;
 import org.agrona.concurrent.SystemEpochClock;
 import org.agrona.concurrent.SystemNanoClock;
@@ -69,11 +71,8 @@ public final class SessionNode implements Node
         final NodeThreads threads = resources.add(NodeThreads.launch(node, authentication, onFailure));
         final Aeron aeron = Aeron.connect(threads.clientContext());
         resources.add(threads.run(aeron.conductorAgentInvoker(), aeron));
-        final Gateway gateway = resources.add(new Gateway(session.gateway,
-            session.gateway.certificate(SessionNode::warn), counters, capture, onFailure,
-            (bug) -> warn("closed one connection because of a bug: " + bug)));
-        gateway.rings().inbound().onWritten(threads::wake);
-        gateway.start();
+        final CertificateWatcher certificate = session.gateway.certificate(SessionNode::warn);
+        final Gateway gateway = startGateway(certificate, threads, onFailure);
 
         final int tcpPort = gateway.tcpPort();
         final int webSocketPort = gateway.webSocketPort();
@@ -88,17 +87,29 @@ public final class SessionNode implements Node
             new SessionNodeList(node.nodeId, address),
             keys,
             new SessionCounters(counters, gateway.refusals()));
-        resources.add(statusPage(agent, threads)).start();
+        resources.add(statusPage(agent, threads)).metrics(certificate::writeTo).start();
         resources.add(threads.run(agent));
         // Closed first, so that no player connects while the agent notifies the connected ones that the node stops.
         resources.add(gateway::closePorts);
         return "session " + node.nodeId + " tcpPort=" + tcpPort + " webSocketPort=" + webSocketPort;
     }
 
+    private Gateway startGateway(
+        final CertificateWatcher certificate, final NodeThreads threads, final ErrorHandler onFailure)
+    {
+        final Gateway gateway = resources.add(new Gateway(session.gateway, certificate,
+            counters, capture, onFailure, (bug) -> warn("closed one connection because of a bug: " + bug)));
+        gateway.rings().inbound().onWritten(threads::wake);
+        gateway.start();
+        return gateway;
+    }
+
     private StatusPage statusPage(final SessionAgent agent, final NodeThreads threads)
     {
+        counters.sample("muster_session_connections_limit", "session.connectionsMax")
+            .set(session.gateway.connectionsMax);
         return new StatusPage(node.status, counters, agent::isHealthy)
-            .settings(node.all::describe).threads(threads::watch)
+            .settings(node.all::describe).node(new NodeMetrics(node, threads.watch()))
             .probes(new NodeProbes(
                 threads.watch(), counters, new Load("users", session.gateway.connectionsMax), () -> null));
     }

@@ -1,5 +1,7 @@
 package io.muster.console.host;
 
+import io.muster.node.log.LogFormat;
+
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
@@ -59,7 +61,7 @@ public final class ProcessFiles
     static String lastError(final String log)
     {
         String error = null;
-        for (final String line : log.lines().toList())
+        for (final String line : log.lines().map(LogFormat::toPlain).toList())
         {
             if (line.startsWith("ready "))
             {

@@ -251,7 +251,7 @@ public final class ClusterPlan
     }
 
     /** Returns the file with the token of all status pages. */
-    Path statusTokenFile()
+    public Path statusTokenFile()
     {
         return data.resolve("conf").resolve("status.token");
     }

@@ -4,6 +4,7 @@ import io.muster.console.host.ProcessFiles;
 import io.muster.node.Await;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
+import io.muster.node.log.LogFormat;
 
 import java.io.File;
 import java.io.IOException;
@@ -137,7 +138,7 @@ public final class LocalNode
     /** True if the node has printed its {@code ready} line. */
     boolean isReady()
     {
-        return logText().lines().anyMatch((line) -> line.startsWith("ready "));
+        return logText().lines().map(LogFormat::toPlain).anyMatch((line) -> line.startsWith("ready "));
     }
 
     /** @throws CodedException NODE_FAILED with the end of the node's log. */

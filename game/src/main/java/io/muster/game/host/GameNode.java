@@ -19,12 +19,13 @@ import io.muster.node.link.MasterLink;
 import io.muster.node.link.NodeRegistration;
 import io.muster.node.link.NodeRegistration.GamePart;
 import io.muster.node.machine.Endpoint;
-import io.muster.node.play.PlayPeers;
+import io.muster.node.metrics.NodeMetrics;
 import io.muster.node.peer.PeerAuthentication;
-import io.muster.node.status.NodeProbes;
-import io.muster.node.status.NodeProbes.Load;
+import io.muster.node.play.PlayPeers;
 import io.muster.node.settings.Settings;
 import io.muster.node.status.Counters;
+import io.muster.node.status.NodeProbes;
+import io.muster.node.status.NodeProbes.Load;
 import io.muster.node.status.StatusPage;
 import io.muster.node.thread.NodeThreads;
 import org.agrona.ErrorHandler;
@@ -88,11 +89,11 @@ public final class GameNode implements Node
         resources.add(threads.run(host.agent()));
         final TickReport ticks = new TickReport(host.workers().stream().map(WorkerAgent::slowest).toList());
         resources.add(new StatusPage(node.status, counters, host.agent()::isRegistered))
-            .settings(node.all::describe).threads(threads::watch)
+            .settings(node.all::describe).node(new NodeMetrics(node, threads.watch()))
             .problem(log::problem).probes(probes(threads, log))
             .text("game_types", gameTypes::names)
             .text("slowest_instances", ticks::status)
-            .metrics(ticks::metrics)
+            .metrics((text) -> text.metric("muster_game_instances_limit", "game.instancesMax").add(game.instancesMax))
             .start();
         return "game " + node.nodeId + " play=" + playEndpoint + " types=" + gameTypes.names();
     }

@@ -1,7 +1,10 @@
 package io.muster.game.instance;
 
+import io.muster.node.metrics.DurationHistogram;
 import io.muster.node.status.Counters;
 import org.agrona.concurrent.status.AtomicCounter;
+
+import java.util.concurrent.atomic.AtomicLong;
 
 /** The counters of all workers of one game node together. */
 public final class InstanceCounters
@@ -28,9 +31,13 @@ public final class InstanceCounters
     public final AtomicCounter packetsLate;
     public final AtomicCounter ticks;
     public final AtomicCounter ticksSkipped;
+    final DurationHistogram tickDurations;
+    private final Counters counters;
 
     public InstanceCounters(final Counters counters)
     {
+        this.counters = counters;
+        tickDurations = counters.histogram("muster_game_tick_seconds", "duration of the ticks of instances");
         instances = counters.counter("instances", "instances that run or wait for last acknowledgements");
         instancesStarted = counters.counter("instances_started_total", "instances started");
         instancesNotStarted = counters.counter("instances_not_started_total", "instances that failed to start");
@@ -54,5 +61,11 @@ public final class InstanceCounters
         packetsLate = counters.counter("packets_late_total", "packets dropped that belong to an earlier seat");
         ticks = counters.counter("ticks_total", "ticks of instances");
         ticksSkipped = counters.counter("ticks_skipped_total", "ticks of instances skipped because a worker was late");
+    }
+
+    /** Returns the number of instances of a game type on all workers. */
+    AtomicLong instancesOf(final String gameType)
+    {
+        return counters.sample("muster_game_type_instances", "instances by game type", "game", gameType);
     }
 }

@@ -1,14 +1,15 @@
 package io.muster.game.instance;
 
 import io.muster.codecs.GameTypes;
-import io.muster.game.GameType;
 import io.muster.game.AttributeSchema;
+import io.muster.game.GameType;
 import io.muster.game.progress.SlowestInstances;
 import io.muster.game.progress.WorkerProgress;
 import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.UnsafeBuffer;
 
 import java.util.Arrays;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * A timing wheel for the ticks of all instances of one game type. Each instance ticks once per round, in a fixed slot.
@@ -37,6 +38,7 @@ public final class TickWheel
     private final int[] counts = new int[SLOTS];
     private final NanoClock clock;
     private final InstanceCounters counters;
+    private final AtomicLong instancesOfType;
     private final WorkerProgress progress;
     private int count;
     private long position;
@@ -55,6 +57,7 @@ public final class TickWheel
         this.clock = clock;
         this.counters = counters;
         this.progress = progress;
+        instancesOfType = counters.instancesOf(type.name());
         final UnsafeBuffer name = new UnsafeBuffer(GameTypes.bytesOf(type.name()));
         nameHead = GameTypes.head(name, 0);
         nameTail = GameTypes.tail(name, 0);
@@ -101,6 +104,7 @@ public final class TickWheel
         instance.wheelRound = roundOf(position) + (slot >= slotOf(position) ? 0 : 1);
         slots[slot][counts[slot]++] = instance;
         count++;
+        instancesOfType.incrementAndGet();
     }
 
     public void remove(final Instance instance)
@@ -111,6 +115,7 @@ public final class TickWheel
         slot[instance.wheelIndex].wheelIndex = instance.wheelIndex;
         slot[last] = null;
         count--;
+        instancesOfType.decrementAndGet();
     }
 
     /**
@@ -192,6 +197,7 @@ public final class TickWheel
             instance.tick(roundOf(position) - instance.wheelRound + 1, nowNs);
             final long endedNs = clock.nanoTime();
             instance.tickTimes.record(endedNs - startedNs);
+            counters.tickDurations.record(endedNs - startedNs, 1);
             startedNs = endedNs;
             if (instance.isClosed())
             {

@@ -1,5 +1,6 @@
 package io.muster.game.report;
 
+import io.muster.node.log.NodeLog;
 import org.agrona.ErrorHandler;
 
 import java.io.PrintStream;
@@ -26,13 +27,10 @@ public final class FailureLog implements ErrorHandler
     @Override
     public synchronized void onError(final Throwable failure)
     {
-        out.println(failure.getMessage());
         final Throwable thrown = failure.getCause() == null ? failure : failure.getCause();
         final StackTraceElement[] stack = thrown.getStackTrace();
         final String location = thrown.getClass().getName() + (stack.length == 0 ? "" : stack[0].toString());
-        if (locations.size() < LOCATIONS_MAX && locations.add(location))
-        {
-            thrown.printStackTrace(out);
-        }
+        final boolean isFirst = locations.size() < LOCATIONS_MAX && locations.add(location);
+        out.println(isFirst ? NodeLog.withTrace(failure.getMessage(), thrown) : failure.getMessage());
     }
 }

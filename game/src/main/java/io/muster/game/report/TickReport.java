@@ -27,24 +27,6 @@ public final class TickReport
             .collect(Collectors.joining(", "));
     }
 
-    /** Returns a metric with labels, in the text format of Prometheus. */
-    public String metrics()
-    {
-        final StringBuilder lines = new StringBuilder(
-            "# HELP muster_instance_tick_us duration of ticks of the ten slowest instances\n" +
-            "# TYPE muster_instance_tick_us gauge\n");
-        for (final SlowInstance it : slowest())
-        {
-            final String labels =
-                "muster_instance_tick_us{instance=\"" + it.instanceId() + "\",type=\"" + it.gameType() +
-                "\",quantile=\"";
-            lines.append(labels).append("0.5\"} ").append(us(it.p50Ns())).append('\n')
-                .append(labels).append("0.99\"} ").append(us(it.p99Ns())).append('\n')
-                .append(labels).append("1\"} ").append(us(it.maxNs())).append('\n');
-        }
-        return lines.toString();
-    }
-
     private List<SlowInstance> slowest()
     {
         return workers.stream()

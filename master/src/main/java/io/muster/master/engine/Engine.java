@@ -19,6 +19,7 @@ import io.muster.master.engine.snapshot.SnapshotReader;
 import io.muster.master.engine.snapshot.SnapshotSink;
 import io.muster.master.engine.snapshot.SnapshotWriter;
 import io.muster.master.engine.table.Table;
+import io.muster.master.engine.table.Tables;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 
@@ -47,6 +48,7 @@ public final class Engine
     private final KeyCommands keyCommands;
     private final LevelCommands levelCommands;
     private final OperationCommands operationCommands;
+    private final OperationDirectory operations;
     private final LeaderChange leaderChange;
     private final StateMachine stateMachine;
     private final QueryHandler answers;
@@ -63,7 +65,7 @@ public final class Engine
     {
         clock = new LogClock(settings.silenceMaxMs());
         directories = new Directories(settings, supportedLevel);
-        final OperationDirectory operations = new OperationDirectory(directories.tables());
+        operations = new OperationDirectory(directories.tables());
         stateMachine = new StateMachine(directories, operations, clock, refusals);
         settingsCommands = new SettingsCommands(directories, stateMachine, clock);
         keyCommands = new KeyCommands(stateMachine);
@@ -215,6 +217,17 @@ public final class Engine
     public LeaderChange leaderChange()
     {
         return leaderChange;
+    }
+
+    public OperationDirectory operations()
+    {
+        return operations;
+    }
+
+    /** Returns the tables, to be read only. */
+    public Tables tables()
+    {
+        return directories.tables();
     }
 
     /** Returns the result of the last message about an operation, for its sender. */

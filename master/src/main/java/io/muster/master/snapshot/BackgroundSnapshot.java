@@ -140,9 +140,7 @@ public final class BackgroundSnapshot implements AutoCloseable
             return 0;
         }
         recorder = null;
-        counters.tookMs.setRelease(TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - beganNs));
-        counters.completed.increment();
-        counters.unfinished.setRelease(0);
+        counters.onCompleted(System.nanoTime() - beganNs);
         return 1;
     }
 

@@ -12,6 +12,7 @@ import io.muster.codecs.NodeRegisteredDecoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.frame.Flow;
 import io.muster.codecs.frame.FrameSchema;
+import io.muster.node.metrics.CommandLatency;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 

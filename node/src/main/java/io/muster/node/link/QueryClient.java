@@ -13,6 +13,7 @@ import io.muster.codecs.StreamIds;
 import io.muster.codecs.frame.Flow;
 import io.muster.node.MasterMembers;
 import io.muster.node.capture.CaptureRing;
+import io.muster.node.metrics.DurationHistogram;
 import io.muster.node.status.Counters;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
@@ -51,6 +52,7 @@ public final class QueryClient implements AutoCloseable
     private final AtomicCounter refused;
     private final AtomicCounter timedOut;
     private final AtomicCounter dropped;
+    private final DurationHistogram latency;
     private long nowNs;
     private long scannedNs;
     private int replicaIndex;
@@ -77,6 +79,7 @@ public final class QueryClient implements AutoCloseable
         refused = counters.counter("queries_refused_total", "queries refused by a replica");
         timedOut = counters.counter("queries_unanswered_total", "queries that timed out");
         dropped = counters.counter("answers_dropped_total", "query results dropped: late, duplicate or malformed");
+        latency = counters.histogram("muster_query_seconds", "time from sending a query to its result");
         results = aeron.addSubscription("aeron:udp?endpoint=" + resultEndpoint, StreamIds.QUERY_RESULTS);
         final List<MasterMembers.Member> members = settings.members.all();
         replicas = new ExclusivePublication[members.size()];
@@ -202,6 +205,7 @@ public final class QueryClient implements AutoCloseable
         else
         {
             completed.incrementRelease();
+            latency.record(nowNs - pending.startNs(slot), 1);
             pending.remove(slot);
             listener.onQueryResult(header.templateId(), buffer, offset, length);
         }

@@ -1,15 +1,19 @@
 package io.muster.node.status;
 
+import io.muster.node.metrics.CounterNames;
 import io.muster.node.metrics.DurationHistogram;
+import io.muster.node.metrics.MetricsText;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.status.AtomicCounter;
 import org.agrona.concurrent.status.CountersManager;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicLong;
 
 import static org.agrona.concurrent.status.CountersReader.COUNTER_LENGTH;
 import static org.agrona.concurrent.status.CountersReader.METADATA_LENGTH;
@@ -29,15 +33,16 @@ public final class Counters
         new UnsafeBuffer(ByteBuffer.allocateDirect(COUNTERS_MAX * COUNTER_LENGTH)),
         StandardCharsets.US_ASCII);
     private final Map<String, NamedCounter> byName = new TreeMap<>();
+    private final Map<String, Sample> samples = new TreeMap<>();
     private final Map<String, DurationHistogram> histograms = new TreeMap<>();
 
     /** A counter with its name and description. */
     record NamedCounter(String name, String sentence, AtomicCounter counter)
     {
-        boolean isTotal()
-        {
-            return name.endsWith("_total");
-        }
+    }
+
+    private record Sample(String metric, String sentence, String[] labels, AtomicLong value)
+    {
     }
 
     /**
@@ -63,9 +68,24 @@ public final class Counters
         return histograms.computeIfAbsent(metric, (name) -> new DurationHistogram(name, sentence));
     }
 
-    synchronized Collection<DurationHistogram> histograms()
+    /**
+     * Returns a value that only {@code /metrics} shows. The first call with a name and labels creates it.
+     *
+     * @param metric the whole name, with a base unit.
+     * @param labels names and values in turn.
+     */
+    public synchronized AtomicLong sample(final String metric, final String sentence, final String... labels)
     {
-        return histograms.values().stream().toList();
+        return samples.computeIfAbsent(metric + Arrays.toString(labels),
+            (key) -> new Sample(metric, sentence, labels, new AtomicLong())).value;
+    }
+
+    /** Adds the counters, samples and histograms. */
+    synchronized void writeTo(final MetricsText text, final CounterNames names)
+    {
+        byName.values().forEach((it) -> names.write(text, it.name, it.sentence, it.counter.get()));
+        samples.values().forEach((it) -> text.metric(it.metric, it.sentence).add(it.value.get(), it.labels));
+        histograms.values().forEach((histogram) -> histogram.writeTo(text));
     }
 
     /** Returns the present value of a counter, which must exist. */

@@ -2,19 +2,18 @@ package io.muster.node.status;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.muster.node.metrics.CounterNames;
 import io.muster.node.metrics.MetricsText;
-import io.muster.node.metrics.ProcessMetrics;
+import io.muster.node.metrics.NodeMetrics;
 import io.muster.node.settings.SettingDescription;
 import io.muster.node.status.HttpPageServer.PageHandler;
 import io.muster.node.status.HttpPageServer.PageReply;
-import io.muster.node.watch.ThreadWatch;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -44,13 +43,14 @@ public final class StatusPage implements AutoCloseable
     private final BooleanSupplier isHealthy;
     private final Map<String, Supplier<String>> texts = new LinkedHashMap<>();
     private Supplier<String> problem = () -> null;
-    private Supplier<String> furtherMetrics = () -> "";
+    private Consumer<MetricsText> furtherMetrics = (text) -> {};
     private final List<Consumer<HttpPageServer>> commands = new ArrayList<>();
     private Supplier<List<SettingDescription>> descriptions = List::of;
     private UnaryOperator<byte[]> queries;
     private final Semaphore queryPermits = new Semaphore(QUERIES_MAX);
     private List<String> replicaCounters = List.of();
-    private Supplier<ThreadWatch> threads = ThreadWatch::new;
+    private Consumer<Map<String, Object>> furtherStatus = (status) -> {};
+    private CounterNames names = new CounterNames("node");
     private Probes probes;
     private HttpPageServer pages;
 
@@ -83,11 +83,11 @@ public final class StatusPage implements AutoCloseable
     /**
      * Adds metrics that are not counters. Call this before {@link #start}.
      *
-     * @param lines called by the page's threads; returns complete lines in the format of Prometheus.
+     * @param writer called by the page's threads.
      */
-    public StatusPage metrics(final Supplier<String> lines)
+    public StatusPage metrics(final Consumer<MetricsText> writer)
     {
-        furtherMetrics = lines;
+        furtherMetrics = furtherMetrics.andThen(writer);
         return this;
     }
 
@@ -146,11 +146,12 @@ public final class StatusPage implements AutoCloseable
         return this;
     }
 
-    /** Adds the durations of duty cycles. Call this before {@link #start}. */
-    public StatusPage threads(final Supplier<ThreadWatch> watch)
+    /** Adds the values that every kind of node has. Call this before {@link #start}. */
+    public StatusPage node(final NodeMetrics node)
     {
-        threads = watch;
-        return this;
+        names = new CounterNames(node.kind());
+        furtherStatus = node::addTo;
+        return metrics(node::writeTo);
     }
 
     /** Binds the port and accepts requests. */
@@ -235,9 +236,7 @@ public final class StatusPage implements AutoCloseable
         {
             status.put(entry.name(), entry.counter().get());
         }
-        ProcessMetrics.addTo(status);
-        status.put("thread_cycle_max_us", threads.get().longestCyclesNs(1).values().stream()
-            .mapToLong(TimeUnit.NANOSECONDS::toMicros).max().orElse(0));
+        furtherStatus.accept(status);
         return JSON.writeValueAsString(status) + "\n";
     }
 
@@ -250,16 +249,14 @@ public final class StatusPage implements AutoCloseable
 
     private String metrics()
     {
-        final StringBuilder metrics = new StringBuilder();
-        for (final Counters.NamedCounter entry : counters.entries())
-        {
-            final String name = "muster_" + entry.name();
-            metrics.append("# HELP ").append(name).append(' ').append(entry.sentence()).append('\n')
-                .append("# TYPE ").append(name).append(entry.isTotal() ? " counter\n" : " gauge\n")
-                .append(name).append(' ').append(entry.counter().get()).append('\n');
-        }
         final MetricsText text = new MetricsText();
-        counters.histograms().forEach((histogram) -> histogram.writeTo(text));
-        return metrics.append(text).append(furtherMetrics.get()).toString();
+        counters.writeTo(text, names);
+        if (probes != null)
+        {
+            text.metric("muster_live", "0 while a thread hangs").add(probes.threadProblem() == null ? 1 : 0);
+            text.metric("muster_ready", "1 while /readyz is 200").add(probes.readinessProblem() == null ? 1 : 0);
+        }
+        furtherMetrics.accept(text);
+        return text.toString();
     }
 }

@@ -142,15 +142,21 @@ class StatusPageTest
         counters.counter("users", "users that are here").setRelease(-1);
 
         assertEquals("""
-            # HELP muster_commands_applied_total commands applied
-            # TYPE muster_commands_applied_total counter
-            muster_commands_applied_total 42
             # HELP muster_http_refused_total HTTP requests refused or not finished in time
             # TYPE muster_http_refused_total counter
             muster_http_refused_total 0
-            # HELP muster_users users that are here
-            # TYPE muster_users gauge
-            muster_users -1
+            # HELP muster_live 0 while a thread hangs
+            # TYPE muster_live gauge
+            muster_live 1
+            # HELP muster_node_commands_applied_total commands applied
+            # TYPE muster_node_commands_applied_total counter
+            muster_node_commands_applied_total 42
+            # HELP muster_node_users users that are here
+            # TYPE muster_node_users gauge
+            muster_node_users -1
+            # HELP muster_ready 1 while /readyz is 200
+            # TYPE muster_ready gauge
+            muster_ready 0
             """, get("/metrics").body());
     }
 

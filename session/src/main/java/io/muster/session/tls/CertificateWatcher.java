@@ -2,6 +2,7 @@ package io.muster.session.tls;
 
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
+import io.muster.node.metrics.MetricsText;
 import io.netty.handler.ssl.SslContext;
 
 import java.io.IOException;
@@ -42,6 +43,7 @@ public final class CertificateWatcher implements AutoCloseable
     private Contents seen;
     private Contents checked;
     private volatile SslContext context;
+    private volatile long expiryS;
 
     private CertificateWatcher()
     {
@@ -63,7 +65,7 @@ public final class CertificateWatcher implements AutoCloseable
         this.warnings = warnings;
         seen = read();
         checked = seen;
-        context = contextOf(seen);
+        use(seen);
     }
 
     /** Starts the thread. */
@@ -91,6 +93,13 @@ public final class CertificateWatcher implements AutoCloseable
         return context;
     }
 
+    /** Adds the expiry of the certificate in use. Any thread may call this method. */
+    public void writeTo(final MetricsText text)
+    {
+        text.metric("muster_certificate_expiry_timestamp_seconds", "end of the certificate for players; 0 without TLS")
+            .add(expiryS);
+    }
+
     /** Reads the files, and uses them if they are the same as last time but not as before. */
     void check()
     {
@@ -100,7 +109,7 @@ public final class CertificateWatcher implements AutoCloseable
             if (latest.isSame(seen) && !latest.isSame(checked))
             {
                 checked = latest;
-                context = contextOf(latest);
+                use(latest);
             }
             seen = latest;
         }
@@ -127,11 +136,12 @@ public final class CertificateWatcher implements AutoCloseable
         }
     }
 
-    private SslContext contextOf(final Contents contents)
+    private void use(final Contents contents)
     {
         try
         {
-            return TlsContextFactory.context(contents.cert, contents.key);
+            context = TlsContextFactory.context(contents.cert, contents.key);
+            expiryS = TlsContextFactory.chain(contents.cert)[0].getNotAfter().toInstant().getEpochSecond();
         }
         catch (final GeneralSecurityException | IOException | IllegalArgumentException ex)
         {

@@ -38,8 +38,7 @@ final class TlsContextFactory
      */
     static SslContext context(final byte[] cert, final byte[] key) throws GeneralSecurityException, IOException
     {
-        final X509Certificate[] chain = CertificateFactory.getInstance("X.509")
-            .generateCertificates(new ByteArrayInputStream(cert)).toArray(X509Certificate[]::new);
+        final X509Certificate[] chain = chain(cert);
         if (chain.length == 0)
         {
             throw new GeneralSecurityException("there is no certificate");
@@ -53,6 +52,13 @@ final class TlsContextFactory
             .sslProvider(SslProvider.JDK)
             .protocols("TLSv1.3", "TLSv1.2")
             .build();
+    }
+
+    /** Returns the certificates of a PEM file. */
+    static X509Certificate[] chain(final byte[] cert) throws GeneralSecurityException
+    {
+        return CertificateFactory.getInstance("X.509")
+            .generateCertificates(new ByteArrayInputStream(cert)).toArray(X509Certificate[]::new);
     }
 
     private static PrivateKey privateKey(final byte[] pem, final String algorithm) throws GeneralSecurityException

@@ -1,6 +1,7 @@
 package io.muster.session.tls;
 
 import io.muster.node.error.CodedException;
+import io.muster.node.metrics.MetricsText;
 import io.netty.handler.ssl.SslContext;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -11,6 +12,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -61,6 +63,16 @@ class CertificateWatcherTest
 
         assertNotSame(before, watcher.context());
         assertEquals(List.of(), warnings);
+    }
+
+    @Test
+    void shouldExportTheExpiryOfItsCertificate()
+    {
+        final MetricsText text = new MetricsText();
+        watcher.writeTo(text);
+
+        final long expiryS = Long.parseLong(text.toString().strip().replaceFirst("(?s).* ", ""));
+        assertEquals(90, (expiryS - Instant.now().getEpochSecond()) / 86_400.0, 1, "the days that keytool gives");
     }
 
     /** Kubernetes replaces a link to the directory that contains the files. */

@@ -174,6 +174,17 @@ public final class OperationDirectory
         return beganMs;
     }
 
+    /** Returns the number of running operations of a kind. */
+    public int running(final OperationKind kind)
+    {
+        int count = 0;
+        for (int operation = first(OperationState.RUNNING); operation != Slab.NONE; operation = next(operation))
+        {
+            count += kindOf(operation) == kind ? 1 : 0;
+        }
+        return count;
+    }
+
     /** Returns the number of operations in a state. */
     int count(final OperationState state)
     {

@@ -1,9 +1,7 @@
-package io.muster.node.link;
-
-import io.muster.node.metrics.DurationHistogram;
+package io.muster.node.metrics;
 
 /** Measures the time from the duty cycle in which a node sends a command to the master's acknowledgement. */
-final class CommandLatency
+public final class CommandLatency
 {
     /** Maximum number of duty cycles with open commands. Later commands get the time of the last of these cycles. */
     static final int CYCLES_MAX = 4_096;
@@ -16,13 +14,13 @@ final class CommandLatency
     private long sentSeq;
     private long measuredSeq;
 
-    CommandLatency(final DurationHistogram histogram)
+    public CommandLatency(final DurationHistogram histogram)
     {
         this.histogram = histogram;
     }
 
     /** Begins an incarnation. Its first command is not measured, since a registration waits for a cluster to start. */
-    void reset()
+    public void reset()
     {
         count = 0;
         sentSeq = 1;
@@ -30,7 +28,7 @@ final class CommandLatency
     }
 
     /** Starts the time of all new commands up to a number. */
-    void onSent(final long nowNs, final long lastSeq)
+    public void onSent(final long nowNs, final long lastSeq)
     {
         if (lastSeq > sentSeq)
         {
@@ -44,7 +42,7 @@ final class CommandLatency
         }
     }
 
-    void onApplied(final long nowNs, final long appliedSeq)
+    public void onApplied(final long nowNs, final long appliedSeq)
     {
         while (count > 0 && measuredSeq < appliedSeq)
         {

@@ -1,0 +1,263 @@
+# promtool test rules alerts-test.yml
+# Each alert must fire for the cluster "bad", and not for the cluster "good".
+rule_files: [alerts.yml]
+evaluation_interval: 5m
+tests:
+  - interval: 1m
+    input_series:
+      - {series: 'up{cluster="good",job="muster",kind="master"}', values: 1x60}
+      - {series: 'up{cluster="bad",job="muster",kind="master"}', values: 1x60}
+      - {series: 'muster_master_is_leader{cluster="good"}', values: 1x60}
+      - {series: 'muster_master_is_leader{cluster="bad"}', values: 1 stale}
+      - {series: 'muster_ready{cluster="good"}', values: 1x60}
+      - {series: 'muster_ready{cluster="bad"}', values: 1x60}
+    promql_expr_test:
+      - expr: count by (cluster) (ALERTS{alertname="MusterNoLeader",alertstate="firing",severity="page"})
+        eval_time: 45m
+        exp_samples: [{labels: '{cluster="bad"}', value: 1}]
+  - interval: 1m
+    input_series:
+      - {series: 'muster_master_witness_delay_seconds{cluster="good"}', values: 1x60}
+      - {series: 'muster_master_witness_delay_seconds{cluster="bad"}', values: 11x60}
+      - {series: 'muster_master_is_leader{cluster="good"}', values: 1x60}
+      - {series: 'muster_master_is_leader{cluster="bad"}', values: 1x60}
+    promql_expr_test:
+      - expr: count by (cluster) (ALERTS{alertname="MusterNotReleased",alertstate="firing",severity="page"})
+        eval_time: 45m
+        exp_samples: [{labels: '{cluster="bad"}', value: 1}]
+  - interval: 1m
+    input_series:
+      - {series: 'muster_master_disagreements_total{cluster="good"}', values: 1x60}
+      - {series: 'muster_master_disagreements_total{cluster="bad"}', values: 0x42 1x20}
+    promql_expr_test:
+      - expr: count by (cluster) (ALERTS{alertname="MusterReplicasDisagree",alertstate="firing",severity="page"})
+        eval_time: 45m
+        exp_samples: [{labels: '{cluster="bad"}', value: 1}]
+  - interval: 1m
+    input_series:
+      - {series: 'muster_ready{cluster="good",kind="master",instance="a"}', values: 1x60}
+      - {series: 'muster_ready{cluster="bad",kind="master",instance="a"}', values: 1x60}
+      - {series: 'muster_ready{cluster="good",kind="master",instance="b"}', values: 1x60}
+      - {series: 'muster_ready{cluster="bad",kind="master",instance="b"}', values: 1x60}
+      - {series: 'muster_ready{cluster="good",kind="master",instance="c"}', values: 1x60}
+      - {series: 'muster_ready{cluster="bad",kind="master",instance="c"}', values: 1 stale}
+      - {series: 'muster_master_members{cluster="good"}', values: 3x60}
+      - {series: 'muster_master_members{cluster="bad"}', values: 3x60}
+    promql_expr_test:
+      - expr: count by (cluster) (ALERTS{alertname="MusterMemberDown",alertstate="firing",severity="ticket"})
+        eval_time: 45m
+        exp_samples: [{labels: '{cluster="bad"}', value: 1}]
+  - interval: 1m
+    input_series:
+      - {series: 'muster_ready{cluster="good",kind="master",instance="a"}', values: 1x60}
+      - {series: 'muster_ready{cluster="bad",kind="master",instance="a"}', values: 1x60}
+      - {series: 'muster_ready{cluster="good",kind="master",instance="b"}', values: 1x60}
+      - {series: 'muster_ready{cluster="bad",kind="master",instance="b"}', values: 1x60}
+      - {series: 'muster_ready{cluster="good",kind="master",instance="c"}', values: 1x60}
+      - {series: 'muster_ready{cluster="bad",kind="master",instance="c"}', values: 1 stale}
+      - {series: 'muster_master_members{cluster="good"}', values: 3x60}
+      - {series: 'muster_master_members{cluster="bad"}', values: 3x60}
+    promql_expr_test:
+      - expr: count by (cluster) (ALERTS{alertname="MusterMemberDown",alertstate="firing",severity="page"})
+        eval_time: 45m
+        exp_samples: [{labels: '{cluster="bad"}', value: 1}]
+  - interval: 1m
+    input_series:
+      - {series: 'muster_master_log_commit_bytes{cluster="good"}', values: 20000000x60}
+      - {series: 'muster_master_log_commit_bytes{cluster="bad"}', values: 20000000x60}
+      - {series: 'muster_master_log_applied_bytes{cluster="good"}', values: 19000000x60}
+      - {series: 'muster_master_log_applied_bytes{cluster="bad"}', values: 1000000x60}
+    promql_expr_test:
+      - expr: count by (cluster) (ALERTS{alertname="MusterReplicaBehind",alertstate="firing",severity="ticket"})
+        eval_time: 45m
+        exp_samples: [{labels: '{cluster="bad"}', value: 1}]
+  - interval: 1m
+    input_series:
+      - {series: 'muster_master_elections_total{cluster="good",cause="other"}', values: 1x40 2x20}
+      - {series: 'muster_master_elections_total{cluster="bad",cause="other"}', values: 1x40 4x20}
+      - {series: 'muster_master_elections_total{cluster="good",cause="handover"}', values: 0+1x60}
+      - {series: 'muster_master_elections_total{cluster="bad",cause="handover"}', values: 0+1x60}
+    promql_expr_test:
+      - expr: count by (cluster) (ALERTS{alertname="MusterElections",alertstate="firing",severity="ticket"})
+        eval_time: 45m
+        exp_samples: [{labels: '{cluster="bad"}', value: 1}]
+  - interval: 1m
+    input_series:
+      - {series: 'muster_disk_sync_seconds_bucket{cluster="good",le="0.1"}', values: 0+60x60}
+      - {series: 'muster_disk_sync_seconds_bucket{cluster="bad",le="0.1"}', values: 0x60}
+      - {series: 'muster_disk_sync_seconds_bucket{cluster="good",le="0.2"}', values: 0+60x60}
+      - {series: 'muster_disk_sync_seconds_bucket{cluster="bad",le="0.2"}', values: 0+60x60}
+      - {series: 'muster_disk_sync_seconds_bucket{cluster="good",le="+Inf"}', values: 0+60x60}
+      - {series: 'muster_disk_sync_seconds_bucket{cluster="bad",le="+Inf"}', values: 0+60x60}
+    promql_expr_test:
+      - expr: count by (cluster) (ALERTS{alertname="MusterDiskSlow",alertstate="firing",severity="ticket"})
+        eval_time: 45m
+        exp_samples: [{labels: '{cluster="bad"}', value: 1}]
+  - interval: 1m
+    input_series:
+      - {series: 'muster_disk_sync_seconds_bucket{cluster="good",le="0.5"}', values: 0+60x60}
+      - {series: 'muster_disk_sync_seconds_bucket{cluster="bad",le="0.5"}', values: 0x60}
+      - {series: 'muster_disk_sync_seconds_bucket{cluster="good",le="1"}', values: 0+60x60}
+      - {series: 'muster_disk_sync_seconds_bucket{cluster="bad",le="1"}', values: 0+60x60}
+      - {series: 'muster_disk_sync_seconds_bucket{cluster="good",le="+Inf"}', values: 0+60x60}
+      - {series: 'muster_disk_sync_seconds_bucket{cluster="bad",le="+Inf"}', values: 0+60x60}
+    promql_expr_test:
+      - expr: count by (cluster) (ALERTS{alertname="MusterDiskSlow",alertstate="firing",severity="page"})
+        eval_time: 45m
+        exp_samples: [{labels: '{cluster="bad"}', value: 1}]
+  - interval: 1m
+    input_series:
+      - {series: 'muster_disk_free_bytes{cluster="good",dir="data"}', values: 1000-1x60}
+      - {series: 'muster_disk_free_bytes{cluster="bad",dir="data"}', values: 1000-5x60}
+      - {series: 'muster_disk_low_bytes{cluster="good"}', values: 100x60}
+      - {series: 'muster_disk_low_bytes{cluster="bad"}', values: 100x60}
+    promql_expr_test:
+      - expr: count by (cluster) (ALERTS{alertname="MusterDiskFills",alertstate="firing",severity="page"})
+        eval_time: 45m
+        exp_samples: [{labels: '{cluster="bad"}', value: 1}]
+  - interval: 1m
+    input_series:
+      - {series: 'aeron_mapped_bytes{cluster="good"}', values: 70x60}
+      - {series: 'aeron_mapped_bytes{cluster="bad"}', values: 90x60}
+      - {series: 'muster_disk_size_bytes{cluster="good",dir="driver"}', values: 100x60}
+      - {series: 'muster_disk_size_bytes{cluster="bad",dir="driver"}', values: 100x60}
+      - {series: 'muster_disk_free_bytes{cluster="good",dir="driver"}', values: 30x60}
+      - {series: 'muster_disk_free_bytes{cluster="bad",dir="driver"}', values: 30x60}
+    promql_expr_test:
+      - expr: count by (cluster) (ALERTS{alertname="MusterShmFills",alertstate="firing",severity="page"})
+        eval_time: 45m
+        exp_samples: [{labels: '{cluster="bad"}', value: 1}]
+  - interval: 1m
+    input_series:
+      - {series: 'muster_master_snapshot_last_success_timestamp_seconds{cluster="good"}', values: 2000x60}
+      - {series: 'muster_master_snapshot_last_success_timestamp_seconds{cluster="bad"}', values: 0x60}
+      - {series: 'process_start_time_seconds{cluster="good"}', values: 1x60}
+      - {series: 'process_start_time_seconds{cluster="bad"}', values: 1x60}
+      - {series: 'muster_master_snapshot_interval_seconds{cluster="good"}', values: 600x60}
+      - {series: 'muster_master_snapshot_interval_seconds{cluster="bad"}', values: 600x60}
+    promql_expr_test:
+      - expr: count by (cluster) (ALERTS{alertname="MusterSnapshotOld",alertstate="firing",severity="ticket"})
+        eval_time: 45m
+        exp_samples: [{labels: '{cluster="bad"}', value: 1}]
+  - interval: 1m
+    input_series:
+      - {series: 'muster_backup_last_success_timestamp_seconds{cluster="good"}', values: 0x60}
+      - {series: 'muster_backup_last_success_timestamp_seconds{cluster="bad"}', values: -7200x60}
+      - {series: 'muster_backup_verified_timestamp_seconds{cluster="good"}', values: -7200x60}
+      - {series: 'muster_backup_verified_timestamp_seconds{cluster="bad"}', values: -7200x60}
+    promql_expr_test:
+      - expr: count by (cluster) (ALERTS{alertname="MusterBackupOld",alertstate="firing",severity="page"})
+        eval_time: 45m
+        exp_samples: [{labels: '{cluster="bad"}', value: 1}]
+  - interval: 1m
+    input_series:
+      - {series: 'muster_control_seconds_bucket{cluster="good",le="0.1"}', values: 0+60x60}
+      - {series: 'muster_control_seconds_bucket{cluster="bad",le="0.1"}', values: 0x60}
+      - {series: 'muster_control_seconds_bucket{cluster="good",le="0.2"}', values: 0+60x60}
+      - {series: 'muster_control_seconds_bucket{cluster="bad",le="0.2"}', values: 0+60x60}
+      - {series: 'muster_control_seconds_bucket{cluster="good",le="+Inf"}', values: 0+60x60}
+      - {series: 'muster_control_seconds_bucket{cluster="bad",le="+Inf"}', values: 0+60x60}
+    promql_expr_test:
+      - expr: count by (cluster) (ALERTS{alertname="MusterControlSlow",alertstate="firing",severity="ticket"})
+        eval_time: 45m
+        exp_samples: [{labels: '{cluster="bad"}', value: 1}]
+  - interval: 1m
+    input_series:
+      - {series: 'muster_game_ticks_skipped_total{cluster="good"}', values: 0+1x60}
+      - {series: 'muster_game_ticks_skipped_total{cluster="bad"}', values: 0+20x60}
+      - {series: 'muster_game_ticks_total{cluster="good"}', values: 0+10000x60}
+      - {series: 'muster_game_ticks_total{cluster="bad"}', values: 0+10000x60}
+    promql_expr_test:
+      - expr: count by (cluster) (ALERTS{alertname="MusterTicksLate",alertstate="firing",severity="ticket"})
+        eval_time: 45m
+        exp_samples: [{labels: '{cluster="bad"}', value: 1}]
+  - interval: 1m
+    input_series:
+      - {series: 'muster_session_connections{cluster="good"}', values: 80x60}
+      - {series: 'muster_session_connections{cluster="bad"}', values: 90x60}
+      - {series: 'muster_session_connections_limit{cluster="good"}', values: 100x60}
+      - {series: 'muster_session_connections_limit{cluster="bad"}', values: 100x60}
+    promql_expr_test:
+      - expr: count by (cluster) (ALERTS{alertname="MusterFull",alertstate="firing",severity="ticket"})
+        eval_time: 45m
+        exp_samples: [{labels: '{cluster="bad"}', value: 1}]
+  - interval: 1m
+    input_series:
+      - {series: 'muster_game_instances{cluster="good"}', values: 80x60}
+      - {series: 'muster_game_instances{cluster="bad"}', values: 90x60}
+      - {series: 'muster_game_instances_limit{cluster="good"}', values: 100x60}
+      - {series: 'muster_game_instances_limit{cluster="bad"}', values: 100x60}
+    promql_expr_test:
+      - expr: count by (cluster) (ALERTS{alertname="MusterFull",alertstate="firing",severity="ticket"})
+        eval_time: 45m
+        exp_samples: [{labels: '{cluster="bad"}', value: 1}]
+  - interval: 1m
+    input_series:
+      - {series: 'muster_match_tickets{cluster="good"}', values: 80x60}
+      - {series: 'muster_match_tickets{cluster="bad"}', values: 90x60}
+      - {series: 'muster_match_tickets_limit{cluster="good"}', values: 100x60}
+      - {series: 'muster_match_tickets_limit{cluster="bad"}', values: 100x60}
+    promql_expr_test:
+      - expr: count by (cluster) (ALERTS{alertname="MusterFull",alertstate="firing",severity="ticket"})
+        eval_time: 45m
+        exp_samples: [{labels: '{cluster="bad"}', value: 1}]
+  - interval: 1m
+    input_series:
+      - {series: 'muster_master_records{cluster="good",table="users"}', values: 80x60}
+      - {series: 'muster_master_records{cluster="bad",table="users"}', values: 90x60}
+      - {series: 'muster_master_records_limit{cluster="good",table="users"}', values: 100x60}
+      - {series: 'muster_master_records_limit{cluster="bad",table="users"}', values: 100x60}
+    promql_expr_test:
+      - expr: count by (cluster) (ALERTS{alertname="MusterFull",alertstate="firing",severity="ticket"})
+        eval_time: 45m
+        exp_samples: [{labels: '{cluster="bad"}', value: 1}]
+  - interval: 1m
+    input_series:
+      - {series: 'muster_master_outbox_max_bytes{cluster="good"}', values: 80x60}
+      - {series: 'muster_master_outbox_max_bytes{cluster="bad"}', values: 90x60}
+      - {series: 'muster_master_outbox_limit_bytes{cluster="good"}', values: 100x60}
+      - {series: 'muster_master_outbox_limit_bytes{cluster="bad"}', values: 100x60}
+    promql_expr_test:
+      - expr: count by (cluster) (ALERTS{alertname="MusterFull",alertstate="firing",severity="ticket"})
+        eval_time: 45m
+        exp_samples: [{labels: '{cluster="bad"}', value: 1}]
+  - interval: 1m
+    input_series:
+      - {series: 'process_open_fds{cluster="good",job="muster"}', values: 80x60}
+      - {series: 'process_open_fds{cluster="bad",job="muster"}', values: 90x60}
+      - {series: 'process_max_fds{cluster="good",job="muster"}', values: 100x60}
+      - {series: 'process_max_fds{cluster="bad",job="muster"}', values: 100x60}
+    promql_expr_test:
+      - expr: count by (cluster) (ALERTS{alertname="MusterFull",alertstate="firing",severity="ticket"})
+        eval_time: 45m
+        exp_samples: [{labels: '{cluster="bad"}', value: 1}]
+  - interval: 1m
+    input_series:
+      - {series: 'muster_draining{cluster="good"}', values: 1x60}
+      - {series: 'muster_draining{cluster="bad"}', values: 1x60}
+      - {series: 'muster_game_instances{cluster="good"}', values: 2x60}
+      - {series: 'muster_game_instances{cluster="bad"}', values: 2x60}
+      - {series: 'muster_master_operations_running{cluster="good",operation="drain"}', values: 1x60}
+      - {series: 'muster_master_operations_running{cluster="bad",operation="drain"}', values: 0x60}
+    promql_expr_test:
+      - expr: count by (cluster) (ALERTS{alertname="MusterDrainStuck",alertstate="firing",severity="ticket"})
+        eval_time: 45m
+        exp_samples: [{labels: '{cluster="bad"}', value: 1}]
+  - interval: 1m
+    input_series:
+      - {series: 'muster_certificate_expiry_timestamp_seconds{cluster="good"}', values: 2000000x60}
+      - {series: 'muster_certificate_expiry_timestamp_seconds{cluster="bad"}', values: 1000000x60}
+      - {series: 'muster_certificate_expiry_timestamp_seconds{cluster="good",instance="without-tls"}', values: 0x60}
+      - {series: 'muster_certificate_expiry_timestamp_seconds{cluster="bad",instance="without-tls"}', values: 0x60}
+    promql_expr_test:
+      - expr: count by (cluster) (ALERTS{alertname="MusterCertificate",alertstate="firing",severity="ticket"})
+        eval_time: 45m
+        exp_samples: [{labels: '{cluster="bad"}', value: 1}]
+  - interval: 1m
+    input_series:
+      - {series: 'up{cluster="good",job="muster"}', values: 1x44 0 1x9}
+      - {series: 'up{cluster="bad",job="muster"}', values: 0x60}
+    promql_expr_test:
+      - expr: count by (cluster) (ALERTS{alertname="MusterUp",alertstate="firing",severity="page"})
+        eval_time: 45m
+        exp_samples: [{labels: '{cluster="bad"}', value: 1}]

@@ -1,0 +1,211 @@
+# Alert rules for Prometheus. They need the labels that prometheus.yml gives to the targets.
+groups:
+  - name: muster
+    rules:
+      - alert: MusterNoLeader
+        expr: >-
+          count by (cluster) (up{job="muster",kind="master"})
+          unless max by (cluster) (muster_master_is_leader * muster_ready) == 1
+        for: 15s
+        labels: {severity: page}
+        annotations:
+          summary: No master leads, so logins and joins wait
+          runbook: docs/monitoring.md#musternoleader
+      - alert: MusterNotReleased
+        expr: muster_master_witness_delay_seconds > 10 and muster_master_is_leader == 1
+        labels: {severity: page}
+        annotations:
+          summary: The leader has no witness, so it sends nothing
+          runbook: docs/monitoring.md#musternotreleased
+      - alert: MusterReplicasDisagree
+        expr: increase(muster_master_disagreements_total[5m]) > 0
+        labels: {severity: page}
+        annotations:
+          summary: Two replicas have different states
+          runbook: docs/monitoring.md#musterreplicasdisagree
+      - alert: MusterMemberDown
+        expr: >-
+          sum by (cluster) (muster_ready{kind="master"})
+          <= floor(max by (cluster) (muster_master_members) / 2) + 1
+        for: 2m
+        labels: {severity: ticket}
+        annotations:
+          summary: The cluster cannot lose another master
+          runbook: docs/monitoring.md#mustermemberdown
+      - alert: MusterMemberDown
+        expr: >-
+          sum by (cluster) (muster_ready{kind="master"})
+          <= floor(max by (cluster) (muster_master_members) / 2) + 1
+        for: 30m
+        labels: {severity: page}
+        annotations:
+          summary: The cluster cannot lose another master
+          runbook: docs/monitoring.md#mustermemberdown
+      - alert: MusterReplicaBehind
+        expr: >-
+          max by (cluster) (muster_master_log_commit_bytes offset 30s)
+          - on (cluster) group_right () muster_master_log_applied_bytes > 8 * 2^20
+        for: 1m
+        labels: {severity: ticket}
+        annotations:
+          summary: A master is more than 8 MiB behind the log
+          runbook: docs/monitoring.md#musterreplicabehind
+      - alert: MusterElections
+        expr: quantile by (cluster) (0.5, increase(muster_master_elections_total{cause="other"}[15m])) >= 3
+        labels: {severity: ticket}
+        annotations:
+          summary: The leader changes often without a request
+          runbook: docs/monitoring.md#musterelections
+      - alert: MusterDiskSlow
+        expr: >-
+          histogram_quantile(0.99, sum by (cluster, instance, le) (rate(muster_disk_sync_seconds_bucket[5m]))) > 0.1
+        for: 10m
+        labels: {severity: ticket}
+        annotations:
+          summary: Syncs of the log take more than 100 ms
+          runbook: docs/monitoring.md#musterdiskslow
+      - alert: MusterDiskSlow
+        expr: >-
+          histogram_quantile(0.99, sum by (cluster, instance, le) (rate(muster_disk_sync_seconds_bucket[5m]))) > 0.5
+        for: 10m
+        labels: {severity: page}
+        annotations:
+          summary: Syncs of the log take more than 500 ms
+          runbook: docs/monitoring.md#musterdiskslow
+      - alert: MusterDiskFills
+        expr: predict_linear(muster_disk_free_bytes{dir="data"}[4h], 4 * 3600) < ignoring (dir) muster_disk_low_bytes
+        for: 30m
+        labels: {severity: page}
+        annotations:
+          summary: The disk of a master will be full within four hours
+          runbook: docs/monitoring.md#musterdiskfills
+      - alert: MusterShmFills
+        expr: >-
+          aeron_mapped_bytes / ignoring (dir) muster_disk_size_bytes{dir="driver"} > 0.8
+          or muster_disk_free_bytes{dir="driver"} / ignoring (dir) muster_disk_size_bytes{dir="driver"} < 0.2
+        for: 1m
+        labels: {severity: page}
+        annotations:
+          summary: The buffers of the media driver have little space left
+          runbook: docs/monitoring.md#mustershmfills
+      - alert: MusterSnapshotOld
+        expr: >-
+          time() - (muster_master_snapshot_last_success_timestamp_seconds > 0 or process_start_time_seconds)
+          > 3 * (muster_master_snapshot_interval_seconds > 0)
+        labels: {severity: ticket}
+        annotations:
+          summary: A master has missed three snapshots
+          runbook: docs/monitoring.md#mustersnapshotold
+      - alert: MusterBackupOld
+        expr: >-
+          time() - muster_backup_last_success_timestamp_seconds > 2 * 3600
+          or time() - muster_backup_verified_timestamp_seconds > 26 * 3600
+        labels: {severity: page}
+        annotations:
+          summary: There is no recent verified backup
+          runbook: docs/monitoring.md#musterbackupold
+      - alert: MusterControlSlow
+        expr: >-
+          histogram_quantile(0.99, sum by (cluster, le) (rate(muster_control_seconds_bucket[5m]))) > 0.1
+          or sum by (cluster) (rate(muster_session_refusals_total{code="MASTER_UNAVAILABLE"}[5m]))
+          > 0.01 * sum by (cluster) (rate(muster_link_commands_sent_total[5m]))
+        for: 5m
+        labels: {severity: ticket}
+        annotations:
+          summary: Commands take more than 100 ms, or are refused
+          runbook: docs/monitoring.md#mustercontrolslow
+      - alert: MusterTicksLate
+        expr: >-
+          histogram_quantile(0.99, sum by (cluster, instance, le) (rate(muster_game_tick_lateness_seconds_bucket[5m])))
+          > 0.03
+          or sum by (cluster, instance) (rate(muster_game_ticks_skipped_total[5m]) / rate(muster_game_ticks_total[5m]))
+          > 0.001
+        for: 5m
+        labels: {severity: ticket}
+        annotations:
+          summary: A game node runs ticks late, or skips them
+          runbook: docs/monitoring.md#mustertickslate
+      - alert: MusterFull
+        expr: muster_session_connections / muster_session_connections_limit > 0.85
+        for: 5m
+        labels: {severity: ticket, limit: connections}
+        annotations:
+          summary: More than 85 % of the limit of connections is in use
+          runbook: docs/monitoring.md#musterfull
+      - alert: MusterFull
+        expr: muster_game_instances / muster_game_instances_limit > 0.85
+        for: 5m
+        labels: {severity: ticket, limit: instances}
+        annotations:
+          summary: More than 85 % of the limit of instances is in use
+          runbook: docs/monitoring.md#musterfull
+      - alert: MusterFull
+        expr: muster_match_tickets / muster_match_tickets_limit > 0.85
+        for: 5m
+        labels: {severity: ticket, limit: tickets}
+        annotations:
+          summary: More than 85 % of the limit of tickets is in use
+          runbook: docs/monitoring.md#musterfull
+      - alert: MusterFull
+        expr: muster_master_records{table=~"users|instances|nodes|mailboxes"} / muster_master_records_limit > 0.85
+        for: 5m
+        labels: {severity: ticket, limit: records}
+        annotations:
+          summary: More than 85 % of the limit of records is in use
+          runbook: docs/monitoring.md#musterfull
+      - alert: MusterFull
+        expr: muster_master_outbox_max_bytes / muster_master_outbox_limit_bytes > 0.85
+        for: 5m
+        labels: {severity: ticket, limit: events}
+        annotations:
+          summary: More than 85 % of the limit of events is in use
+          runbook: docs/monitoring.md#musterfull
+      - alert: MusterFull
+        expr: process_open_fds{job="muster"} / process_max_fds > 0.85
+        for: 5m
+        labels: {severity: ticket, limit: files}
+        annotations:
+          summary: More than 85 % of the limit of files is in use
+          runbook: docs/monitoring.md#musterfull
+      - alert: MusterDrainStuck
+        expr: >-
+          muster_draining == 1 and (muster_game_instances > 0 or muster_session_users > 0)
+          unless on (cluster) muster_master_operations_running{operation=~"drain|replace|stop|restart|roll"} > 0
+        for: 5m
+        labels: {severity: ticket}
+        annotations:
+          summary: A drain has ended, and the node is not empty
+          runbook: docs/monitoring.md#musterdrainstuck
+      - alert: MusterMixed
+        expr: count by (cluster) (count by (cluster, version) (muster_build_info)) > 1
+        for: 24h
+        labels: {severity: ticket}
+        annotations:
+          summary: The nodes have had different builds for a day
+          runbook: docs/monitoring.md#mustermixed
+      - alert: MusterUpgradeUnfinished
+        expr: min by (cluster) (muster_feature_level_supported) > max by (cluster) (muster_feature_level)
+        for: 7d
+        labels: {severity: ticket}
+        annotations:
+          summary: A higher feature level has been possible for a week
+          runbook: docs/monitoring.md#musterupgradeunfinished
+      - alert: MusterCertificate
+        expr: (muster_certificate_expiry_timestamp_seconds > 0) - time() < 14 * 86400
+        labels: {severity: ticket}
+        annotations:
+          summary: The certificate for players expires within 14 days
+          runbook: docs/monitoring.md#mustercertificate
+      - alert: MusterUp
+        expr: up{job="muster"} == 0 or muster_live == 0 or absent(up{job="muster"})
+        for: 1m
+        labels: {severity: page}
+        annotations:
+          summary: A node does not reply, or one of its threads hangs
+          runbook: docs/monitoring.md#musterup
+      - alert: Watchdog
+        expr: vector(1)
+        labels: {severity: none}
+        annotations:
+          summary: This alert always fires, to show that alerts arrive
+          runbook: docs/monitoring.md#watchdog

@@ -1,0 +1,86 @@
+package io.muster.node.log;
+
+import org.apache.logging.log4j.LogManager;
+import org.apache.logging.log4j.Logger;
+import org.apache.logging.log4j.ThreadContext;
+
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.util.Locale;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Sends the standard output and standard error of a node through an asynchronous logger of Log4j. So the lines of games
+ * and libraries have the chosen format too. While the queue is full, events are dropped and no thread waits.
+ */
+public final class NodeLog
+{
+    static final String PREFIX = "muster: ";
+
+    private static final Pattern CODE = Pattern.compile("M\\d{4}\\b");
+    private static final long FLUSH_MS_MAX = 2_000;
+
+    private volatile Logger logger;
+
+    /** Replaces the streams of this process, unless the format is plain. Call this before any library logs. */
+    public void start(final LogFormat format)
+    {
+        if (format != LogFormat.PLAIN)
+        {
+            System.setProperty("log4j.provider", "org.apache.logging.log4j.core.impl.Log4jProvider");
+            System.getProperties().putIfAbsent("log4j2.configurationFile",
+                "classpath:io/muster/node/log/" + format.name().toLowerCase(Locale.ROOT) + ".properties");
+            logger = LogManager.getLogger("muster");
+            System.setOut(new EventStream((text) -> log(logger::info, text)));
+            System.setErr(new EventStream((text) -> log(logger::warn, text)));
+        }
+    }
+
+    /** Prints the reason why the process ends. */
+    public void error(final String text)
+    {
+        if (logger == null)
+        {
+            System.err.println(text);
+        }
+        else
+        {
+            log(logger::error, text);
+        }
+    }
+
+    private static void log(final Consumer<String> level, final String text)
+    {
+        final String message = text.startsWith(PREFIX) ? text.substring(PREFIX.length()) : text;
+        final Matcher code = CODE.matcher(message);
+        if (code.lookingAt())
+        {
+            ThreadContext.put("code", code.group());
+        }
+        level.accept(message);
+        ThreadContext.remove("code");
+    }
+
+    /** Returns a message with a stack trace below it, so that both are one event. */
+    public static String withTrace(final String message, final Throwable thrown)
+    {
+        final StringWriter trace = new StringWriter();
+        thrown.printStackTrace(new PrintWriter(trace));
+        return message + System.lineSeparator() + trace.toString().stripTrailing();
+    }
+
+    /** Writes the queued events before the process ends. A blocked reader delays that by two seconds at most. */
+    public synchronized void stop()
+    {
+        System.out.flush();
+        if (logger != null)
+        {
+            CompletableFuture.runAsync(LogManager::shutdown).exceptionally((ignored) -> null)
+                .completeOnTimeout(null, FLUSH_MS_MAX, TimeUnit.MILLISECONDS).join();
+        }
+    }
+}
