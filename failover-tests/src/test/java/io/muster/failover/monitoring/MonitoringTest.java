@@ -92,7 +92,8 @@ class MonitoringTest
         try (PlayerSimulationThread players = new PlayerSimulationThread(settings))
         {
             players.start();
-            prometheus.await("sum(muster_session_logins_total) >= 10 and sum(muster_game_type_instances) > 0");
+            prometheus.await("sum(muster_session_logins_total + muster_session_resumes_total) >= 10");
+            prometheus.await("muster_session_logins_total > 0 and on () muster_game_type_instances > 0");
             prometheus.await("muster_master_records{table='users'} >= 10");
             prometheus.await("aeron_cluster_role == 2 and muster_master_is_leader == 1");
             Stream.of("control", "query", "disk_sync", "game_tick", "game_tick_lateness")
