@@ -2,14 +2,20 @@ package io.muster.console;
 
 import io.muster.client.SessionNode;
 import io.muster.client.simulation.PlayerSimulation;
+import io.muster.client.simulation.PlayerSimulationResult;
 import io.muster.client.simulation.PlayerSimulationSettings;
 import io.muster.console.command.JsonFileOption;
 import io.muster.console.command.MusterCommand;
 import io.muster.console.command.OpenFileLimit;
-import io.muster.console.command.ProgressLine;
 import io.muster.console.command.OptionRange;
-import io.muster.console.local.LocalCluster;
+import io.muster.console.command.ProgressLine;
+import io.muster.console.load.LoadOptions;
+import io.muster.console.load.ReportOption;
+import io.muster.console.load.run.ConcurrentRecorder;
+import io.muster.console.load.run.LoadSource;
 import io.muster.console.local.BackgroundCluster;
+import io.muster.console.local.HostsFile;
+import io.muster.console.local.LocalCluster;
 import io.muster.console.report.StatusLine;
 import io.muster.console.report.Verdict;
 import picocli.CommandLine.Command;
@@ -19,6 +25,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
+import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -26,6 +33,7 @@ import java.util.concurrent.locks.LockSupport;
 /** Runs simulated players against a running cluster. */
 @Command(
     name = "bots",
+    abbreviateSynopsis = true,
     header = "Run simulated players against a running cluster.",
     description = {
         "They log in, find or create instances and play them to the end, repeatedly. At the end the command prints" +
@@ -34,12 +42,13 @@ import java.util.concurrent.locks.LockSupport;
     footer = {
         "  ./muster bots --players 50 --seconds 20",
         "  ./muster bots --game arena --players 300 --json bots.json",
+        "  ./muster bots --game arena --rate 20 --profile spike --report report.html",
+        "  ./muster bots --from-capture data/session-1,data/session-2 --speed 2",
         "  ./muster bots --nodes 10.0.0.5:7000,10.0.0.6:7000     session nodes of any cluster"
     })
 public final class BotsCommand implements MusterCommand
 {
     private static final int PLAYERS_MAX = 100_000;
-    private static final int SECONDS_MAX = 86_400;
     private static final int FINISH_S = 30;
     private static final long CHECK_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
@@ -57,13 +66,8 @@ public final class BotsCommand implements MusterCommand
     @OptionRange(min = 1, max = PLAYERS_MAX)
     private int players;
 
-    @Option(
-        names = "--seconds",
-        paramLabel = "S",
-        defaultValue = "20",
-        description = "time during which they start new games")
-    @OptionRange(min = 1, max = SECONDS_MAX, unit = "s")
-    private int seconds;
+    @Mixin
+    private LoadOptions load;
 
     @Option(
         names = "--game",
@@ -85,46 +89,56 @@ public final class BotsCommand implements MusterCommand
         description = "session nodes to connect to (default: those of `muster up`)")
     private List<String> nodes;
 
+    @Option(names = "--hosts", paramLabel = "FILE", description = "hosts file of the cluster of --nodes, for --report")
+    private Path hosts;
+
     @Option(names = "--match", description = "get seats by tickets, in the queues that are named like the games")
     private boolean isMatched;
 
     @Mixin
     private JsonFileOption json;
 
+    @Mixin
+    private ReportOption report;
+
     @Override
     public Integer call()
     {
-        OpenFileLimit.ofThisProcess().require(players);
-        final LocalCluster cluster = nodes == null ? BackgroundCluster.find(dataOption.data) : null;
+        report.check();
         final PlayerSimulationSettings settings = new PlayerSimulationSettings();
         settings.players = players;
-        settings.games = gamesOf(cluster);
+        settings.games = games;
+        load.applyTo(settings);
+        OpenFileLimit.ofThisProcess().require(settings.players);
+        final LocalCluster cluster = nodes == null ? BackgroundCluster.find(dataOption.data) : null;
+        settings.games = gamesOf(cluster, settings.games);
         settings.inputs = inputs;
         settings.queues = !isMatched ? List.of() : games.isEmpty() ? PlayerSimulation.KNOWN_GAMES : games;
         // Only for these games the players know when one is finished.
-        settings.gamesMin = settings.games.stream().anyMatch(PlayerSimulation.KNOWN_GAMES::contains) ? 1 : 0;
+        settings.gamesMin = settings.scripts.isEmpty() &&
+            settings.games.stream().anyMatch(PlayerSimulation.KNOWN_GAMES::contains) ? 1 : 0;
         settings.sessionNodes = sessionNodes(cluster);
         settings.finishMaxNs = TimeUnit.SECONDS.toNanos(FINISH_S);
         settings.seed = System.nanoTime();
-        final Verdict verdict = play(settings);
+        final Verdict verdict = play(settings, hosts == null ? cluster : HostsFile.read(hosts).cluster());
         spec.commandLine().getOut().println(verdict.summary(null, ""));
         return verdict.isOk() ? 0 : 1;
     }
 
     /** @param cluster on this machine, or null: then its games are unknown. */
-    private List<String> gamesOf(final LocalCluster cluster)
+    private List<String> gamesOf(final LocalCluster cluster, final List<String> wanted)
     {
         if (cluster == null)
         {
-            return games.isEmpty() ? PlayerSimulation.KNOWN_GAMES : games;
+            return wanted.isEmpty() ? PlayerSimulation.KNOWN_GAMES : wanted;
         }
         final List<String> running = cluster.gameTypes();
-        if (!running.containsAll(games))
+        if (!running.containsAll(wanted))
         {
-            throw new ParameterException(spec.commandLine(),
-                "--game: the cluster runs " + String.join(", ", running) + ", not " + String.join(", ", games));
+            throw new ParameterException(spec.commandLine(), (games.isEmpty() ? "--from-capture" : "--game") +
+                ": the cluster runs " + String.join(", ", running) + ", not " + String.join(", ", wanted));
         }
-        return games.isEmpty() ? running : games;
+        return wanted.isEmpty() ? running : wanted;
     }
 
     private List<SessionNode> sessionNodes(final LocalCluster cluster)
@@ -140,26 +154,32 @@ public final class BotsCommand implements MusterCommand
         }
     }
 
-    private Verdict play(final PlayerSimulationSettings settings)
+    private Verdict play(final PlayerSimulationSettings settings, final LocalCluster observed)
+    {
+        try (ConcurrentRecorder recorder = new ConcurrentRecorder())
+        {
+            report.start(recorder, settings, observed);
+            final PlayerSimulationResult result = simulate(settings);
+            final Verdict verdict = new Verdict(result, List.of());
+            json.write(verdict.json());
+            report.add(recorder.finish("bots", LoadSource.of(load.describe(settings), verdict.text(), result)));
+            return verdict;
+        }
+    }
+
+    private PlayerSimulationResult simulate(final PlayerSimulationSettings settings)
     {
         try (PlayerSimulationThread simulation = new PlayerSimulationThread(settings))
         {
-            final long startNs = System.nanoTime();
             final ProgressLine progress = new ProgressLine(spec.commandLine().getOut());
-            simulation.start();
+            simulation.startForPlannedTime();
             while (!simulation.isDone())
             {
                 LockSupport.parkNanos(CHECK_INTERVAL_NS);
-                if (System.nanoTime() - startNs >= TimeUnit.SECONDS.toNanos(seconds))
-                {
-                    simulation.stopPlaying();
-                }
                 progress.update(() -> StatusLine.of(simulation.live()));
             }
             progress.clear();
-            final Verdict verdict = new Verdict(simulation.result(), List.of());
-            json.write(verdict.json());
-            return verdict;
+            return simulation.result();
         }
     }
 }

@@ -30,6 +30,7 @@ public final class PlayerSimulationThread implements AutoCloseable
     // Written by the console.
     private final Queue<Long> kills = new ConcurrentLinkedQueue<>();
     private volatile FaultPhase phase = FaultPhase.UNDEFINED;
+    private volatile long playMaxNs = Long.MAX_VALUE;
     private volatile boolean isStopping;
     private volatile boolean isClosed;
 
@@ -52,6 +53,13 @@ public final class PlayerSimulationThread implements AutoCloseable
         thread.start();
     }
 
+    /** Starts the thread. The players stop by themselves at the end of their profile, however long their setup took. */
+    public void startForPlannedTime()
+    {
+        playMaxNs = settings.durationNs;
+        start();
+    }
+
     private void run()
     {
         try (PlayerSimulation simulation = new PlayerSimulation(settings))
@@ -72,7 +80,8 @@ public final class PlayerSimulationThread implements AutoCloseable
     private void play(final PlayerSimulation simulation)
     {
         boolean isStopForwarded = false;
-        long updateNs = System.nanoTime() + UPDATE_NS;
+        final long startNs = System.nanoTime();
+        long updateNs = startNs + UPDATE_NS;
         while (!simulation.isDone() && !isClosed)
         {
             final long nowNs = System.nanoTime();
@@ -81,7 +90,7 @@ public final class PlayerSimulationThread implements AutoCloseable
                 simulation.onProcessKilled(killedNs);
             }
             simulation.startPhase(phase, nowNs);
-            if (isStopping && !isStopForwarded)
+            if ((isStopping || nowNs - startNs >= playMaxNs) && !isStopForwarded)
             {
                 isStopForwarded = true;
                 simulation.stopPlaying();

@@ -6,7 +6,11 @@ import io.muster.client.Client;
 import io.muster.client.ClientSettings;
 import io.muster.client.PlayerState;
 import io.muster.client.SessionNode;
+import io.muster.client.simulation.load.ResponseKind;
 import io.muster.client.state.Identity;
+import io.muster.console.load.page.ReportPage;
+import io.muster.console.load.run.LoadRun;
+import io.muster.console.load.run.LoadSource;
 import io.muster.console.local.BackgroundCluster;
 import io.muster.console.local.LocalCluster;
 import io.muster.console.local.LocalNode;
@@ -88,6 +92,7 @@ class BackgroundClusterTest
         shouldPrintTheStatus();
         shouldFindRecords();
         shouldServePlayers();
+        shouldReplayTheirCaptureAsLoad();
         shouldRevokeKeys();
         shouldChangeTheLeader();
         shouldTakeASnapshot();
@@ -182,6 +187,16 @@ class BackgroundClusterTest
         assertEquals(0, bots.exitStatus(), bots::text);
         final JsonNode json = new ObjectMapper().readTree(folder.resolve("bots.json").toFile());
         assertTrue(json.path("gamesFinished").asLong() > 0, json::toPrettyString);
+    }
+
+    private void shouldReplayTheirCaptureAsLoad()
+    {
+        final MusterProcess bots = MusterProcess.run(folder, ENDS_S,
+            "bots", "--from-capture", "data/session-1,data/session-2", "--speed", "4", "--report", "replay.html");
+        assertEquals(0, bots.exitStatus(), bots::text);
+        final LoadRun run = ReportPage.read(folder.resolve("replay.html")).get(0);
+        assertEquals(20, run.total(LoadSource::players));
+        assertTrue(run.timeline().total().histogramUs(ResponseKind.INPUT).getTotalCount() > 0, bots::text);
     }
 
     private void shouldChangeTheLeader() throws Exception

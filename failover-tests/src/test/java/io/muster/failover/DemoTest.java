@@ -2,7 +2,12 @@ package io.muster.failover;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.muster.client.simulation.load.ResponseKind;
 import io.muster.console.Muster;
+import io.muster.console.load.page.ReportPage;
+import io.muster.console.load.run.LoadRun;
+import io.muster.console.load.run.Measurements;
+import io.muster.console.load.run.ServerMetric;
 import io.muster.console.local.JvmCommandLine;
 import io.muster.node.Await;
 import org.junit.jupiter.api.Test;
@@ -12,6 +17,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -31,7 +37,8 @@ class DemoTest
     {
         final MusterProcess demo = MusterProcess.run(folder, ENDS_S,
             "demo", "--players", "60", "--seconds", "15", "--kill-leader-at", "5", "--promote-at", "13",
-            "--json", "demo.json");
+            "--json", "demo.json",
+            "--report", "demo.html");
 
         assertEquals(0, demo.exitStatus(), demo::text);
         final String out = demo.out();
@@ -53,6 +60,17 @@ class DemoTest
         {
             assertEquals(0, json.path(name).asLong(-1), json::toPrettyString);
         }
+        expectEveryChartAndMark(ReportPage.read(folder.resolve("demo.html")).get(0));
+    }
+
+    private static void expectEveryChartAndMark(final LoadRun run)
+    {
+        final Measurements total = run.timeline().total();
+        assertEquals(Set.of(ServerMetric.values()), total.peaks().keySet());
+        assertEquals(9, total.peaks().get(ServerMetric.HEAP_BYTES).size());
+        assertTrue(Stream.of(ResponseKind.values()).allMatch((kind) -> total.histogramUs(kind).getTotalCount() >= 60));
+        final String marks = run.marks().toString();
+        assertTrue(Stream.of("is killed", "leads in term", "promote master-").allMatch(marks::contains), marks);
     }
 
     /** Temporary files are in the test's folder, since a killed process cannot delete them. */

@@ -1,5 +1,7 @@
 package io.muster.client.simulation;
 
+import io.muster.client.simulation.load.InputTimer;
+import io.muster.client.simulation.load.LoadCount;
 import io.muster.client.wire.FrameListener;
 import io.muster.codecs.ClosingDecoder;
 import io.muster.codecs.CreateEncoder;
@@ -33,12 +35,10 @@ import java.util.List;
 final class Ledger implements FrameListener
 {
     private static final int SENTENCES_MAX = 3;
-    private static final int INPUTS_STORED = 1_024;
 
     private final String name;
     private final PlayerMetrics metrics;
     private final long graceNs;
-    private final boolean isTimed;
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final WelcomeDecoder welcome = new WelcomeDecoder();
     private final RefusedDecoder refused = new RefusedDecoder();
@@ -49,6 +49,7 @@ final class Ledger implements FrameListener
     private final OutputDecoder output = new OutputDecoder();
     private final List<String> sentences = new ArrayList<>();
     final LedgerCounts counts = new LedgerCounts();
+    final InputTimer inputs;
 
     private long userId;
     private long receivedNs;
@@ -66,7 +67,6 @@ final class Ledger implements FrameListener
     private int seat;
     private long ackedSeqAtQuery;
     private long eventSeqAtQuery;
-    private final long[] inputSentNs = new long[INPUTS_STORED];
     private long lastInputSeq;
     private long ackedInputSeq;
 
@@ -81,13 +81,14 @@ final class Ledger implements FrameListener
         this.name = name;
         this.metrics = metrics;
         this.graceNs = graceNs;
-        this.isTimed = isTimed;
+        inputs = new InputTimer(isTimed ? metrics::onRoundTrip : null);
     }
 
     @Override
     public void onSent(final int templateId, final long seq, final long nowNs)
     {
         metrics.onFrame();
+        metrics.load.count(LoadCount.PACKETS_SENT);
         switch (templateId)
         {
             case LoginEncoder.TEMPLATE_ID -> onEntering(true);
@@ -106,6 +107,7 @@ final class Ledger implements FrameListener
     public void onReceived(final int templateId, final DirectBuffer frame, final long nowNs)
     {
         metrics.onFrame();
+        metrics.load.onReceived(templateId, frame);
         switch (templateId)
         {
             case WelcomeDecoder.TEMPLATE_ID -> on(welcome.wrapAndApplyHeader(frame, 0, header), nowNs);
@@ -200,7 +202,7 @@ final class Ledger implements FrameListener
         if (seq == lastInputSeq + 1)
         {
             lastInputSeq = seq;
-            inputSentNs[(int)(seq % INPUTS_STORED)] = nowNs;
+            inputs.onSent(seq, nowNs);
             counts.inputsSent++;
         }
     }
@@ -253,6 +255,7 @@ final class Ledger implements FrameListener
         {
             instanceId = message.instanceId();
             seat = message.seat();
+            inputs.reset();
             lastInputSeq = 0;
             ackedInputSeq = 0;
         }
@@ -299,10 +302,7 @@ final class Ledger implements FrameListener
         while (ackedInputSeq < acked)
         {
             ackedInputSeq++;
-            if (isTimed)
-            {
-                metrics.onRoundTrip(inputSentNs[(int)(ackedInputSeq % INPUTS_STORED)], nowNs);
-            }
+            inputs.onAcked(ackedInputSeq, nowNs);
         }
     }
 

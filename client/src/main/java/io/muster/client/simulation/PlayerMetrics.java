@@ -1,5 +1,7 @@
 package io.muster.client.simulation;
 
+import io.muster.client.simulation.load.LoadMeter;
+import io.muster.client.simulation.load.ResponseKind;
 import io.muster.client.simulation.match.TicketCounts;
 import io.muster.client.simulation.phase.PhaseRoundTrips;
 import org.HdrHistogram.Histogram;
@@ -31,6 +33,7 @@ final class PlayerMetrics
     private static final int DIGITS = 3;
 
     final TicketCounts tickets = new TicketCounts();
+    final LoadMeter load = new LoadMeter();
     private final Histogram roundTrips = new Histogram(ROUND_TRIP_MAX_NS, DIGITS);
     private final Histogram recentRoundTrips = new Histogram(ROUND_TRIP_MAX_NS, DIGITS);
     private final PhaseRoundTrips phases = new PhaseRoundTrips();
@@ -86,6 +89,7 @@ final class PlayerMetrics
         roundTrips.recordValue(ns);
         recentRoundTrips.recordValue(ns);
         phases.onRoundTrip(sentNs, nowNs);
+        load.onResponse(ResponseKind.INPUT, nowNs - sentNs);
     }
 
     /** Returns the round trips of inputs in each phase of the run. */

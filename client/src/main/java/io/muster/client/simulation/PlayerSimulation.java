@@ -2,14 +2,22 @@ package io.muster.client.simulation;
 
 import io.muster.client.Client;
 import io.muster.client.ClientSettings;
+import io.muster.client.Player;
+import io.muster.client.PlayerState;
 import io.muster.client.simulation.games.ArenaStrategy;
 import io.muster.client.simulation.games.ConnectFourStrategy;
 import io.muster.client.simulation.games.GameStrategy;
 import io.muster.client.simulation.games.UnknownGameStrategy;
+import io.muster.client.simulation.load.InputPacer;
+import io.muster.client.simulation.load.InputTimer;
+import io.muster.client.simulation.load.LoadCount;
+import io.muster.client.simulation.load.LoadProfile;
 import io.muster.client.simulation.phase.FaultPhase;
 import io.muster.client.simulation.phase.InputLatency;
+import org.agrona.collections.Long2LongHashMap;
 import org.agrona.collections.LongHashSet;
 
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -33,6 +41,12 @@ public final class PlayerSimulation implements AutoCloseable
     /** Each check visits all players, which costs more than their messages if it is done at each call. */
     private static final long PLAY_EVERY_NS = TimeUnit.MILLISECONDS.toNanos(5);
 
+    /** With a schedule, the time until the next check is a part of each round trip. */
+    private static final long SCHEDULE_EVERY_NS = TimeUnit.MILLISECONDS.toNanos(1);
+    private static final long SECOND_NS = TimeUnit.SECONDS.toNanos(1);
+
+    /** The instances of this run by their ids in the scripts. */
+    final Long2LongHashMap scriptInstances = new Long2LongHashMap(0);
     private final PlayerSimulationSettings settings;
     private final Client client;
     private final Random random;
@@ -41,6 +55,12 @@ public final class PlayerSimulation implements AutoCloseable
     private final List<SimulatedPlayer> players = new ArrayList<>();
     private final List<RequestLoadPlayer> loadPlayers = new ArrayList<>();
     private final List<Ledger> ledgers = new ArrayList<>();
+    private final List<ScriptedPlayer> scriptedPlayers = new ArrayList<>();
+    private final List<Player> connections = new ArrayList<>();
+    private long intervalEpochS;
+    private long intervalEndNs;
+    private long replacements;
+    private int storms;
     private long nowNs;
     private long startNs;
     private long playedNs;
@@ -59,6 +79,10 @@ public final class PlayerSimulation implements AutoCloseable
         require(settings.moveNs > 0, "moveNs must be above 0");
         require(settings.requestLoadPlayers >= 0 && settings.requestLoadPlayers <= PLAYERS_MAX,
             "passers must be 0 to 100,000");
+        require(settings.durationNs > 0, "durationNs must be above 0");
+        require(settings.inputsPerSecond >= 0, "inputsPerSecond must not be negative");
+        require(settings.scripts.isEmpty() || settings.scripts.size() == settings.players,
+            "scripts must be as many as players");
         this.settings = settings;
         random = new Random(settings.seed);
         final ClientSettings clientSettings = new ClientSettings();
@@ -68,10 +92,7 @@ public final class PlayerSimulation implements AutoCloseable
         final String run = Long.toString(settings.seed & 0x3FFFFFFF, Character.MAX_RADIX);
         for (int i = 0; i < settings.players; i++)
         {
-            final String name = "bot-" + run + "-" + i;
-            final Ledger ledger = new Ledger(name, metrics, settings.graceNs, isTimed(i));
-            ledgers.add(ledger);
-            players.add(new SimulatedPlayer(name, client, this, playOf(i), ledger));
+            addPlayer("bot-" + run + "-" + i, i);
         }
         for (int i = 0; i < settings.requestLoadPlayers; i++)
         {
@@ -79,6 +100,23 @@ public final class PlayerSimulation implements AutoCloseable
             final Ledger ledger = new Ledger(name, metrics, settings.graceNs, false);
             ledgers.add(ledger);
             loadPlayers.add(new RequestLoadPlayer(name, client, this, settings.requestPauseNs, ledger));
+        }
+    }
+
+    private void addPlayer(final String name, final int index)
+    {
+        final boolean isScripted = !settings.scripts.isEmpty();
+        final Ledger ledger = new Ledger(name, metrics, settings.graceNs, isScripted || isTimed(index));
+        ledgers.add(ledger);
+        if (isScripted)
+        {
+            scriptedPlayers.add(new ScriptedPlayer(name, client, this, settings.scripts.get(index), ledger));
+            connections.add(scriptedPlayers.get(index).player);
+        }
+        else
+        {
+            players.add(new SimulatedPlayer(name, client, this, playOf(index, ledger.inputs), ledger));
+            connections.add(players.get(index).player);
         }
     }
 
@@ -95,10 +133,26 @@ public final class PlayerSimulation implements AutoCloseable
             isStarted = true;
             startNs = nowNs;
             playedNs = nowNs;
+            final Instant now = Instant.now();
+            intervalEpochS = now.getEpochSecond();
+            intervalEndNs = nowNs + SECOND_NS - now.getNano();
         }
         this.nowNs = nowNs;
         metrics.onPoll(nowNs);
-        return client.poll(nowNs) + startPlayers() + play();
+        while (nowNs - intervalEndNs >= 0)
+        {
+            endInterval();
+        }
+        return client.poll(nowNs) + followProfile() + play();
+    }
+
+    private void endInterval()
+    {
+        intervalEndNs += SECOND_NS;
+        if (settings.intervals != null && isStarted)
+        {
+            settings.intervals.accept(metrics.load.take(intervalEpochS++, connections));
+        }
     }
 
     /** Blocks until a player receives a message, or for a millisecond. */
@@ -147,7 +201,8 @@ public final class PlayerSimulation implements AutoCloseable
     public boolean isDone()
     {
         return isStopping && players.stream().allMatch(SimulatedPlayer::isDone) &&
-            loadPlayers.stream().allMatch(RequestLoadPlayer::isDone);
+            loadPlayers.stream().allMatch(RequestLoadPlayer::isDone) &&
+            scriptedPlayers.stream().allMatch(ScriptedPlayer::isDone);
     }
 
     /** Returns the present state. Rates and round trips cover the time since the last call. */
@@ -155,9 +210,9 @@ public final class PlayerSimulation implements AutoCloseable
     {
         final LongHashSet instances = new LongHashSet();
         int attached = 0;
-        for (final SimulatedPlayer player : players)
+        for (final Player player : connections)
         {
-            attached += player.isAttached() ? 1 : 0;
+            attached += player.state() == PlayerState.ATTACHED ? 1 : 0;
             if (player.instanceId() != 0)
             {
                 instances.add(player.instanceId());
@@ -174,10 +229,11 @@ public final class PlayerSimulation implements AutoCloseable
         return new Verdict(settings, ledgers, results).result(metrics);
     }
 
-    /** Closes all connections without a logout. */
+    /** Ends the last interval, and closes all connections without a logout. */
     @Override
     public void close()
     {
+        endInterval();
         client.close();
     }
 
@@ -206,27 +262,61 @@ public final class PlayerSimulation implements AutoCloseable
         return settings.queues.contains(game);
     }
 
-    /** Starts as many players as the login rate allows. */
-    private int startPlayers()
+    private int followProfile()
     {
-        final double seconds = (nowNs - startNs) / (double)TimeUnit.SECONDS.toNanos(1);
-        final int due = (int)Math.min(players.size(), 1 + seconds * settings.loginsPerSecond);
-        final int before = started;
-        while (!isStopping && started < due)
+        if (isStopping || players.isEmpty())
+        {
+            return 0;
+        }
+        final double progress = (nowNs - startNs) / (double)settings.durationNs;
+        if (storms < settings.profile.stormsAt(progress))
+        {
+            storms++;
+            metrics.load.count(LoadCount.STORMS);
+            players.forEach(SimulatedPlayer::reconnect);
+        }
+        final int work = adjustPlayers(settings.profile.playersAt(progress, players.size()));
+        while (replacements < settings.profile.replacementsAt(progress, players.size(), settings.durationNs))
+        {
+            players.get((int)(replacements++ % started)).stop(nowNs + settings.finishMaxNs);
+        }
+        return work;
+    }
+
+    /** Starts as many players as the login rate allows, and stops those that are too many. */
+    private int adjustPlayers(final int wanted)
+    {
+        final double seconds = (nowNs - startNs) / (double)SECOND_NS;
+        final int due = (int)Math.min(wanted, 1 + seconds * settings.loginsPerSecond);
+        final int work = Math.abs(due - started);
+        while (started < due)
         {
             players.get(started++).start();
         }
-        return started - before;
+        while (started > due)
+        {
+            players.get(--started).stop(nowNs);
+        }
+        return work;
     }
 
     private int play()
     {
-        if (nowNs - playedNs >= PLAY_EVERY_NS)
+        final boolean isScheduled = settings.inputsPerSecond > 0 || !scriptedPlayers.isEmpty();
+        if (nowNs - playedNs >= (isScheduled ? SCHEDULE_EVERY_NS : PLAY_EVERY_NS))
         {
             playedNs = nowNs;
             for (int i = 0; i < players.size(); i++)
             {
+                if (settings.profile == LoadProfile.SOAK && !isStopping && players.get(i).isDone())
+                {
+                    players.get(i).start();
+                }
                 players.get(i).poll(nowNs);
+            }
+            for (int i = 0; i < scriptedPlayers.size(); i++)
+            {
+                scriptedPlayers.get(i).poll(startNs, nowNs);
             }
             for (int i = 0; i < loadPlayers.size(); i++)
             {
@@ -246,14 +336,16 @@ public final class PlayerSimulation implements AutoCloseable
             settings.games.stream().noneMatch(KNOWN_GAMES::contains);
     }
 
-    private GameStrategy playOf(final int index)
+    private GameStrategy playOf(final int index, final InputTimer timer)
     {
+        final double rate = settings.inputsPerSecond;
         final String game = settings.games.get(index % settings.games.size());
         return switch (game)
         {
             case "connect-four" -> new ConnectFourStrategy(random, settings.thinkMinNs, settings.thinkMaxNs);
-            case "arena" -> new ArenaStrategy(random, settings.moveNs);
-            default -> new UnknownGameStrategy(game, settings.inputs, random, settings.thinkMinNs);
+            case "arena" -> new ArenaStrategy(random, new InputPacer(timer, random, settings.moveNs, rate));
+            default -> new UnknownGameStrategy(
+                game, settings.inputs, random, new InputPacer(timer, random, settings.thinkMinNs, rate));
         };
     }
 

@@ -42,6 +42,18 @@ public record PlayerSimulationResult(
     /** The verdict of a run without errors. */
     public static final String OK = "ok";
 
+    /** Returns the number of acknowledged commands, inputs and tickets that were lost. */
+    public long lost()
+    {
+        return commandsAcknowledgedLost + inputsLost + tickets.lost;
+    }
+
+    /** Returns the number of events, inputs and tickets that took effect twice. */
+    public long duplicated()
+    {
+        return eventsDuplicated + inputsDuplicated + tickets.twice;
+    }
+
     /** True if the run had no errors. */
     public boolean passed()
     {

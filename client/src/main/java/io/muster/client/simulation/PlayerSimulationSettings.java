@@ -1,9 +1,13 @@
 package io.muster.client.simulation;
 
 import io.muster.client.SessionNode;
+import io.muster.client.simulation.load.LoadInterval;
+import io.muster.client.simulation.load.LoadProfile;
+import io.muster.client.simulation.load.ScriptStep;
 
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
 /** The settings of a {@link PlayerSimulation}, which reads them once in its constructor. */
 public final class PlayerSimulationSettings
@@ -48,6 +52,21 @@ public final class PlayerSimulationSettings
 
     /** Minimum number of finished games for a valid run. Must be 0 for games without known rules. */
     public int gamesMin = 1;
+
+    /** Behaviour of the players over the run. */
+    public LoadProfile profile = LoadProfile.STEADY;
+
+    /** Planned time until {@link PlayerSimulation#stopPlaying}, over which the profile is stretched. */
+    public long durationNs = TimeUnit.MINUTES.toNanos(1);
+
+    /** Inputs a second of each seated player in an open loop, except in Connect Four; 0: random pauses. */
+    public double inputsPerSecond;
+
+    /** A script for each player, or none if they play by themselves. A player follows its script to the end. */
+    public List<List<ScriptStep>> scripts = List.of();
+
+    /** Receives the measurements of each second on the polling thread, and must not block; or null. */
+    public Consumer<LoadInterval> intervals;
 
     /** Seed of all random choices. */
     public long seed = 1;

@@ -36,13 +36,13 @@ final class SimulatedPlayer implements PlayerListener
         IDLE, LOGGING_IN, PAUSING, FINDING, QUEUED, JOINING, PLAYING, LEAVING, CHECKING_STATE, LOGGING_OUT, DONE
     }
 
+    final Player player;
     private final String name;
     private final PlayerSimulation simulation;
     private final GameStrategy strategy;
     private final Ledger ledger;
     private final Random random;
     private final WaitTimers timers;
-    private final Player player;
     private final UserStateCheck stateCheck;
     private final SimulatedTicket ticket;
     private PlayerStep step = PlayerStep.IDLE;
@@ -75,8 +75,11 @@ final class SimulatedPlayer implements PlayerListener
         ticket = new SimulatedTicket(player, simulation.measures().tickets, ledger::addProblem);
     }
 
+    /** Logs in; after a logout as a new user. */
     void start()
     {
+        isStopping = false;
+        lastEventSeq = 0;
         player.login(name);
         timers.onLoginStarted(simulation.nowNs());
         become(PlayerStep.LOGGING_IN);
@@ -118,14 +121,15 @@ final class SimulatedPlayer implements PlayerListener
         return step == PlayerStep.DONE;
     }
 
-    boolean isAttached()
+    /** Drops the connection, and resumes at once. */
+    void reconnect()
     {
-        return player.state() == PlayerState.ATTACHED;
-    }
-
-    long instanceId()
-    {
-        return player.instanceId();
+        if (player.state() == PlayerState.ATTACHED && !isStopping)
+        {
+            player.close();
+            player.login(name);
+            onDisconnected(player, RefusalCode.NONE, "");
+        }
     }
 
     void closeWaits()

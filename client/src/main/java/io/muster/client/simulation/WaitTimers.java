@@ -1,5 +1,7 @@
 package io.muster.client.simulation;
 
+import io.muster.client.simulation.load.ResponseKind;
+
 /**
  * Measures how long one player waits for a login, the reply to its request, the result of its query, and the next
  * output of a ticking game. {@link PlayerMetrics} receives each completed wait.
@@ -27,7 +29,7 @@ final class WaitTimers
 
     void onLoginFinished(final long nowNs)
     {
-        report(entrySinceNs, nowNs);
+        report(ResponseKind.LOGIN, entrySinceNs, nowNs);
         entrySinceNs = NONE;
     }
 
@@ -38,7 +40,7 @@ final class WaitTimers
 
     void onReply(final long nowNs)
     {
-        report(requestSinceNs, nowNs);
+        report(ResponseKind.REQUEST, requestSinceNs, nowNs);
         requestSinceNs = NONE;
     }
 
@@ -50,7 +52,7 @@ final class WaitTimers
 
     void onQueryResult(final long nowNs)
     {
-        report(querySinceNs, nowNs);
+        report(ResponseKind.QUERY, querySinceNs, nowNs);
         querySinceNs = NONE;
     }
 
@@ -94,11 +96,12 @@ final class WaitTimers
         onOutputsEnded(nowNs, true);
     }
 
-    private void report(final long sinceNs, final long nowNs)
+    private void report(final ResponseKind kind, final long sinceNs, final long nowNs)
     {
         if (sinceNs != NONE)
         {
             metrics.onWait(sinceNs, nowNs);
+            metrics.load.onResponse(kind, nowNs - sinceNs);
         }
     }
 }

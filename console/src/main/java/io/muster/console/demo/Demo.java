@@ -7,10 +7,13 @@ import io.muster.client.simulation.PlayerSimulationSettings;
 import io.muster.console.PlayerSimulationThread;
 import io.muster.console.command.JsonFileOption;
 import io.muster.console.command.ProgressLine;
+import io.muster.console.load.ReportOption;
+import io.muster.console.load.run.ConcurrentRecorder;
+import io.muster.console.load.run.LoadSource;
+import io.muster.console.local.BackgroundCluster;
 import io.muster.console.local.ClusterPlan;
 import io.muster.console.local.LocalCluster;
 import io.muster.console.local.LocalNode;
-import io.muster.console.local.BackgroundCluster;
 import io.muster.console.report.LeaderTracker;
 import io.muster.console.report.StatusLine;
 import io.muster.console.report.Verdict;
@@ -34,6 +37,8 @@ final class Demo
     private static final int FINISH_S = 30;
 
     private final PrintWriter out;
+    private final ReportOption report;
+    private final ConcurrentRecorder recorder = new ConcurrentRecorder();
     private final int players;
     private final int seconds;
     private final int killAt;
@@ -49,9 +54,10 @@ final class Demo
     private long startNs;
     private ProgressLine progress;
 
-    Demo(final PrintWriter out, final DemoSettings settings)
+    Demo(final PrintWriter out, final DemoSettings settings, final ReportOption report)
     {
         this.out = out;
+        this.report = report;
         players = settings.players();
         seconds = settings.seconds();
         killAt = settings.killAt();
@@ -63,7 +69,7 @@ final class Demo
     boolean run(final JsonFileOption json)
     {
         final ClusterPlan plan = ClusterPlan.temporary().matching().games(games);
-        try (LocalCluster local = new LocalCluster(plan, true))
+        try (LocalCluster local = new LocalCluster(plan, true); recorder)
         {
             BackgroundCluster.requireMemory(plan);
             print("Starting three masters, and two session, game and match nodes each, as nine processes ...");
@@ -105,6 +111,7 @@ final class Demo
         if (killed != null && !isRestarted && elapsedS >= killAt + RESTART_AFTER_S)
         {
             isRestarted = true;
+            recorder.mark(killed + " is restarted");
             cluster.restart(killed);
             tracker.onRestarted(killed);
         }
@@ -134,6 +141,7 @@ final class Demo
     private void killLeader()
     {
         killed = cluster.awaitLeader();
+        recorder.mark(killed + ", the leader, is killed");
         cluster.kill(killed);
         simulation.recordKill();
         tracker.onKilled(killed);
@@ -168,6 +176,7 @@ final class Demo
             name)).forEach(settings.games::add);
         settings.finishMaxNs = TimeUnit.SECONDS.toNanos(FINISH_S);
         settings.seed = System.nanoTime();
+        report.start(recorder, settings, cluster);
         return settings;
     }
 
@@ -192,6 +201,7 @@ final class Demo
         final PlayerSimulationResult result = simulation.result();
         final Verdict verdict = new Verdict(result, failures);
         json.write(verdict.json());
+        report.add(recorder.finish("demo", LoadSource.of("Matched players on one machine.", verdict.text(), result)));
         print(verdict.summary(killed, promotion == null ? "" : promotion.summary()));
         if (!verdict.isOk())
         {

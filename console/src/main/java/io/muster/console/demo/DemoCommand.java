@@ -4,6 +4,7 @@ import io.muster.console.command.GameJarsOption;
 import io.muster.console.command.JsonFileOption;
 import io.muster.console.command.MusterCommand;
 import io.muster.console.command.OptionRange;
+import io.muster.console.load.ReportOption;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -77,6 +78,9 @@ public final class DemoCommand implements MusterCommand
     @Mixin
     private JsonFileOption json;
 
+    @Mixin
+    private ReportOption report;
+
     @Override
     public Integer call()
     {
@@ -84,8 +88,9 @@ public final class DemoCommand implements MusterCommand
         final int promote = promoteAt == null ? seconds > PROMOTE_AT ? PROMOTE_AT : 0 : promoteAt;
         requireSecond("--kill-leader-at", kill);
         requireSecond("--promote-at", promote);
+        report.check();
         final DemoSettings settings = new DemoSettings(players, seconds, kill, promote, games.setting());
-        return new Demo(spec.commandLine().getOut(), settings).run(json) ? 0 : 1;
+        return new Demo(spec.commandLine().getOut(), settings, report).run(json) ? 0 : 1;
     }
 
     private void requireSecond(final String option, final int second)

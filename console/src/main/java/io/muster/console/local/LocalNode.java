@@ -27,7 +27,8 @@ public final class LocalNode
     private final ClusterPlan.NodePlacement placement;
     private final boolean isElsewhere;
     private Supplier<ProcessHandle> latest;
-    private ProcessHandle process;
+    /** The threads that record a report read it too. */
+    private volatile ProcessHandle process;
     /** Referenced so that the pipe to the node stays open while this process runs. */
     private Process parentPipe;
     private long logBegin;

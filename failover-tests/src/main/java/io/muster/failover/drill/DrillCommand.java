@@ -3,6 +3,7 @@ package io.muster.failover.drill;
 import io.muster.console.command.JsonFileOption;
 import io.muster.console.command.MusterCommand;
 import io.muster.console.command.OptionRange;
+import io.muster.console.load.ReportOption;
 import io.muster.failover.fault.Fault;
 import io.muster.failover.fault.environment.FaultRequirement;
 import picocli.CommandLine.Command;
@@ -90,6 +91,9 @@ public final class DrillCommand implements MusterCommand
     @Mixin
     private JsonFileOption json;
 
+    @Mixin
+    private ReportOption report;
+
     /** The cluster has processes of its own; this one only injects faults and observes. */
     @Override
     public Optional<List<String>> ownJvm()
@@ -105,12 +109,13 @@ public final class DrillCommand implements MusterCommand
             print(spec.commandLine().getOut());
             return 0;
         }
+        report.check();
         final DrillSettings settings = new DrillSettings(
             faults(), isAll, (int)Math.ceil(SECONDS_PER_MINUTE * minutes), injections, players, overrides);
         final DrillSandbox machine = new DrillSandbox();
         return machine.isNeeded(settings.faults()) ?
             machine.rerunInside(spec.root().commandLine().getParseResult().originalArgs()) :
-            new Drill(settings, machine, json).run();
+            new Drill(settings, machine, json, report).run();
     }
 
     private static void print(final PrintWriter out)

@@ -6,6 +6,10 @@ import io.muster.client.simulation.PlayerSimulationResult;
 import io.muster.client.simulation.PlayerSimulationSettings;
 import io.muster.client.simulation.phase.FaultPhase;
 import io.muster.console.PlayerSimulationThread;
+import io.muster.console.load.ReportOption;
+import io.muster.console.load.run.ConcurrentRecorder;
+import io.muster.console.load.run.LoadRun;
+import io.muster.console.load.run.LoadSource;
 import io.muster.console.local.BackgroundCluster;
 import io.muster.console.local.ClusterPlan;
 import io.muster.console.local.ProcessKind;
@@ -39,23 +43,27 @@ final class FaultRun
     private final DrillSettings settings;
     private final Fault fault;
     private final DrillProgress progress;
+    private final ReportOption report;
+    private final ConcurrentRecorder recorder = new ConcurrentRecorder();
     private final List<String> violations = new ArrayList<>();
     /** For each injection, the number of disturbances before it. */
     private final List<Integer> starts = new ArrayList<>();
     private PlayerSimulationThread players;
+    private LoadRun recorded;
     private int disturbances;
 
-    FaultRun(final DrillSettings settings, final Fault fault, final DrillProgress progress)
+    FaultRun(final DrillSettings settings, final Fault fault, final DrillProgress progress, final ReportOption report)
     {
         this.settings = settings;
         this.fault = fault;
         this.progress = progress;
+        this.report = report;
     }
 
     /** Runs the fault. Failures of the cluster are the verdict, not an exception. */
     DrillResult run()
     {
-        try (FaultEnvironment environment = new FaultEnvironment(fault.requirements()))
+        try (recorder; FaultEnvironment environment = new FaultEnvironment(fault.requirements()))
         {
             return run(environment);
         }
@@ -63,6 +71,12 @@ final class FaultRun
         {
             return DrillResult.impossible(fault.name(), ex.getMessage());
         }
+    }
+
+    /** Returns the run for a report. It has only the verdict if no player was started. */
+    LoadRun recorded(final DrillResult row)
+    {
+        return recorded != null ? recorded : LoadRun.unmeasured("drill " + fault.name(), row.verdict());
     }
 
     private DrillResult run(final FaultEnvironment environment)
@@ -88,7 +102,10 @@ final class FaultRun
         {
             progress.begin(fault.name(), "starting " + plan.nodes().size() + " processes");
             cluster.start();
-            return run(cluster);
+            final DrillResult row = run(cluster);
+            recorded = recorder.finish("drill " + fault.name(),
+                LoadSource.of("Fault: " + fault.description() + ".", row.verdict(), players.result()));
+            return row;
         }
         catch (final CodedException ex)
         {
@@ -175,6 +192,7 @@ final class FaultRun
     {
         starts.add(disturbances);
         final StableNodesCheck nodes = new StableNodesCheck(cluster);
+        recorder.mark(fault.name() + ", injection " + starts.size());
         players.startPhase(fault.isUnnoticeable() ? FaultPhase.DURING : FaultPhase.UNDEFINED);
         if (fault.isUnnoticeable())
         {
@@ -228,6 +246,7 @@ final class FaultRun
         }
         playerSettings.finishMaxNs = TimeUnit.SECONDS.toNanos(FINISH_S);
         playerSettings.seed = System.nanoTime();
+        report.start(recorder, playerSettings, cluster.processes());
         return playerSettings;
     }
 
@@ -251,8 +270,8 @@ final class FaultRun
             gaps.length == 0 ? 0 : gaps[gaps.length - 1],
             result.playGapMs(),
             result.commandsAcknowledged(),
-            result.commandsAcknowledgedLost() + result.inputsLost() + result.tickets().lost,
-            result.eventsDuplicated() + result.inputsDuplicated() + result.tickets().twice,
+            result.lost(),
+            result.duplicated(),
             slowdown,
             violations.isEmpty() ? PlayerSimulationResult.OK : String.join("; ", violations));
     }

@@ -29,7 +29,12 @@ class DrillTest
     @Test
     void shouldLoseNothingWhenTheLeaderIsKilled() throws Exception
     {
-        assertNothingIsLost(drill("leader-kill"));
+        final Path report = folder.resolve("drill.html");
+
+        assertNothingIsLost(drill("leader-kill", "--report", report.toString()));
+
+        final String page = Files.readString(report);
+        assertTrue(page.contains("Passed: 12 players") && page.contains("leader-kill, injection 1</p>"));
     }
 
     @Test

@@ -51,6 +51,13 @@ class CaptureCommandsTest extends RecordedClusterTest
             .count(), this::text);
     }
 
+    @Test
+    void shouldRefuseALoadFromDirectoriesWithoutPlayers()
+    {
+        expectRefusal(2, "M0442", "bots", "--from-capture", recorded.game(1));
+        expectRefusal(2, "M0442", "bots", "--from-capture", recorded.master(0));
+    }
+
     private List<String> types() throws IOException
     {
         return objects().stream().map((it) -> it.path("message").path("type").asText()).toList();

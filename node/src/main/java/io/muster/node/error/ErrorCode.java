@@ -247,6 +247,12 @@ public enum ErrorCode
     MATCH_NODES_SILENT(406, ErrorCode.NO_RESULT, "no match node replies", "./muster status shows the nodes"),
     RATINGS_UNUSABLE(407, ErrorCode.SYSTEM, "the file of ratings is damaged or cannot be written",
         "check the disk, or copy the file from another match node"),
+    REPORT_UNREADABLE(440, ErrorCode.REQUEST, "a file is not a report of a load test, or is damaged",
+        "use a page that bots --report has written"),
+    REPORTS_UNRELATED(441, ErrorCode.REQUEST, "reports cannot be added up",
+        "add different processes that ran at the same time, and synchronize the clocks of their machines"),
+    CAPTURE_UNPLAYABLE(442, ErrorCode.REQUEST, "a capture cannot be replayed as load",
+        "--from-capture takes the capture.dir of session nodes; ./muster log dump shows its content"),
     COMMAND_BUG(299, ErrorCode.DEFECT, "an unexpected error occurred in the muster command; this is a bug of Muster",
         "please report it with the stack trace");
 

@@ -2,6 +2,7 @@ package io.muster.client.simulation.games;
 
 import io.muster.client.Output;
 import io.muster.client.Player;
+import io.muster.client.simulation.load.InputPacer;
 import io.muster.codecs.samples.ArenaMoveEncoder;
 import io.muster.codecs.samples.ArenaStateDecoder;
 import io.muster.codecs.samples.MessageHeaderDecoder;
@@ -10,14 +11,14 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 import java.util.Random;
 
-/** Plays the arena with 10 to 20 random moves a second. */
+/** Plays the arena with random moves. */
 public final class ArenaStrategy implements GameStrategy
 {
     private static final int SEATS_MAX = 256;
     private static final int MOVE_BYTES = MessageHeaderEncoder.ENCODED_LENGTH + ArenaMoveEncoder.BLOCK_LENGTH;
 
     private final Random random;
-    private final long moveNs;
+    private final InputPacer pacer;
     private final ArenaInputCheck inputCheck = new ArenaInputCheck();
     private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[MOVE_BYTES]);
     private final MessageHeaderEncoder headerEncoder = new MessageHeaderEncoder();
@@ -26,16 +27,15 @@ public final class ArenaStrategy implements GameStrategy
     private final ArenaStateDecoder state = new ArenaStateDecoder();
     private boolean isOver;
     private String result;
-    private long nextMoveNs;
 
     /**
      * @param random source of all choices.
-     * @param moveNs shortest time between two moves; the longest is twice that.
+     * @param pacer  decides when a move is due.
      */
-    public ArenaStrategy(final Random random, final long moveNs)
+    public ArenaStrategy(final Random random, final InputPacer pacer)
     {
         this.random = random;
-        this.moveNs = moveNs;
+        this.pacer = pacer;
     }
 
     @Override
@@ -62,7 +62,7 @@ public final class ArenaStrategy implements GameStrategy
         inputCheck.begin();
         isOver = false;
         result = null;
-        nextMoveNs = nowNs;
+        pacer.begin(nowNs);
     }
 
     @Override
@@ -86,16 +86,15 @@ public final class ArenaStrategy implements GameStrategy
     @Override
     public void poll(final Player player, final long nowNs)
     {
-        if (isOver || nowNs - nextMoveNs < 0)
+        while (!isOver && pacer.isDue(nowNs))
         {
-            return;
-        }
-        nextMoveNs = nowNs + moveNs + (long)(random.nextDouble() * moveNs);
-        final int dx = random.nextInt(3) - 1;
-        final int dy = dx == 0 ? random.nextInt(2) * 2 - 1 : random.nextInt(3) - 1;
-        moveEncoder.wrapAndApplyHeader(buffer, 0, headerEncoder).dx((byte)dx).dy((byte)dy);
-        if (player.input(buffer, 0, MOVE_BYTES) != 0)
-        {
+            final int dx = random.nextInt(3) - 1;
+            final int dy = dx == 0 ? random.nextInt(2) * 2 - 1 : random.nextInt(3) - 1;
+            moveEncoder.wrapAndApplyHeader(buffer, 0, headerEncoder).dx((byte)dx).dy((byte)dy);
+            if (!pacer.onOffered(player.input(buffer, 0, MOVE_BYTES)))
+            {
+                return;
+            }
             inputCheck.onSent(dx, dy);
         }
     }
@@ -121,6 +120,7 @@ public final class ArenaStrategy implements GameStrategy
     @Override
     public void finish(final long acked)
     {
+        pacer.finish(acked);
         inputCheck.conclude(acked, isOver);
     }
 

@@ -2,6 +2,7 @@ package io.muster.client.simulation.games;
 
 import io.muster.client.Output;
 import io.muster.client.Player;
+import io.muster.client.simulation.load.InputPacer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 import java.nio.charset.StandardCharsets;
@@ -19,20 +20,19 @@ public final class UnknownGameStrategy implements GameStrategy
     private final String gameType;
     private final List<String> inputs;
     private final Random random;
-    private final long pauseNs;
-    private long nextNs;
+    private final InputPacer pacer;
 
     /**
      * @param inputs  a random one is sent each time; if empty, a number from 0 to 99.
-     * @param pauseNs shortest time between two inputs; the longest is twice that.
+     * @param pacer   decides when an input is due.
      */
     public UnknownGameStrategy(
-        final String gameType, final List<String> inputs, final Random random, final long pauseNs)
+        final String gameType, final List<String> inputs, final Random random, final InputPacer pacer)
     {
         this.gameType = gameType;
         this.inputs = inputs;
         this.random = random;
-        this.pauseNs = pauseNs;
+        this.pacer = pacer;
     }
 
     @Override
@@ -56,7 +56,7 @@ public final class UnknownGameStrategy implements GameStrategy
     @Override
     public void begin(final Player player, final long nowNs)
     {
-        nextNs = nowNs;
+        pacer.begin(nowNs);
     }
 
     @Override
@@ -68,13 +68,13 @@ public final class UnknownGameStrategy implements GameStrategy
     @Override
     public void poll(final Player player, final long nowNs)
     {
-        if (nowNs - nextNs >= 0)
+        boolean hasRoom = true;
+        while (hasRoom && pacer.isDue(nowNs))
         {
-            nextNs = nowNs + pauseNs + (long)(random.nextDouble() * pauseNs);
             final String text = inputs.isEmpty() ?
                 Integer.toString(random.nextInt(NUMBERS)) : inputs.get(random.nextInt(inputs.size()));
             final byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
-            player.input(new UnsafeBuffer(bytes), 0, bytes.length);
+            hasRoom = pacer.onOffered(player.input(new UnsafeBuffer(bytes), 0, bytes.length));
         }
     }
 
@@ -107,7 +107,7 @@ public final class UnknownGameStrategy implements GameStrategy
     @Override
     public void finish(final long acked)
     {
-        // Nothing can be checked.
+        pacer.finish(acked);
     }
 
     @Override

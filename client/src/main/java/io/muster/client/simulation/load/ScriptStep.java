@@ -1,0 +1,28 @@
+package io.muster.client.simulation.load;
+
+import io.muster.client.request.InstanceOptions;
+
+/**
+ * One step in the script of a player.
+ *
+ * @param atNs     its due time, since the start of the run.
+ * @param number   of SEAT: an id that is equal for all players of one instance. Of FIND: the maximum of results.
+ * @param gameType of SEAT and FIND.
+ * @param options  of SEAT, for the player that creates the instance.
+ * @param bytes    of SEAT: the data of a player that joins. Of INPUT: the payload.
+ */
+public record ScriptStep(
+    long atNs, ScriptAction action, long number, String gameType, InstanceOptions options, byte[] bytes)
+{
+    /** Returns a step without arguments. */
+    public static ScriptStep of(final long atNs, final ScriptAction action)
+    {
+        return new ScriptStep(atNs, action, 0, null, null, null);
+    }
+
+    /** Returns a step that sends an input. */
+    public static ScriptStep input(final long atNs, final byte[] payload)
+    {
+        return new ScriptStep(atNs, ScriptAction.INPUT, 0, null, null, payload);
+    }
+}

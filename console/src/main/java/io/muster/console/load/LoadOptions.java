@@ -1,0 +1,104 @@
+package io.muster.console.load;
+
+import io.muster.client.simulation.PlayerSimulationSettings;
+import io.muster.client.simulation.load.LoadProfile;
+import io.muster.console.command.OptionRange;
+import io.muster.match.expression.Values;
+import io.muster.node.error.ErrorCode;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.ServiceLoader;
+import java.util.concurrent.TimeUnit;
+
+/** The options of {@code bots} that shape the load over time. */
+public final class LoadOptions
+{
+    private static final int USUAL_S = 20;
+    private static final int SOAK_S = 3_600;
+    private static final int SECONDS_MAX = 86_400;
+    private static final List<String> DECIDED_BY_CAPTURE =
+        List.of("--players", "--game", "--input", "--match", "--rate", "--profile");
+
+    @Spec(Spec.Target.MIXEE)
+    private CommandSpec spec;
+
+    @Option(names = "--seconds", paramLabel = "S",
+        description = "time during which they start new games; default: 20, 3600 for soak, all of a capture")
+    @OptionRange(min = 1, max = SECONDS_MAX, unit = "s")
+    private Integer seconds;
+
+    @Option(names = "--profile", paramLabel = "NAME",
+        description = "steady (default), ramp, spike, soak or reconnect-storm")
+    private LoadProfile profile = LoadProfile.STEADY;
+
+    @Option(names = "--rate", paramLabel = "N",
+        description = "inputs a second of each seated player, in an open loop; not in Connect Four")
+    @OptionRange(min = 0.1, max = 100)
+    private Double rate;
+
+    @Option(names = "--from-capture", paramLabel = "DIR", split = ",",
+        description = "repeat the actions of the players in captures of session nodes")
+    private List<Path> captures = List.of();
+
+    @Option(names = "--speed", paramLabel = "K", defaultValue = "1", description = "speed of --from-capture")
+    @OptionRange(min = 0.1, max = 100)
+    private double speed;
+
+    /** Applies the options. A capture also sets the players and the games. */
+    public void applyTo(final PlayerSimulationSettings settings)
+    {
+        if (captures.isEmpty())
+        {
+            reject("--speed", "needs --from-capture");
+            settings.profile = profile;
+            settings.inputsPerSecond = rate == null ? 0 : rate;
+            settings.durationNs = durationNs(profile == LoadProfile.SOAK ? SOAK_S : USUAL_S);
+            if (profile == LoadProfile.RAMP || profile == LoadProfile.SPIKE)
+            {
+                settings.loginsPerSecond = Integer.MAX_VALUE; // The profile alone decides when a player logs in.
+            }
+            if (settings.games.equals(List.of("connect-four")))
+            {
+                reject("--rate", "does not apply to connect-four, whose players take turns");
+            }
+            return;
+        }
+        DECIDED_BY_CAPTURE.forEach((option) -> reject(option, "cannot be combined with --from-capture"));
+        final CaptureScripts scripts = new CaptureScripts(speed, durationNs(SECONDS_MAX));
+        ServiceLoader.load(CaptureSource.class).findFirst()
+            .orElseThrow(() -> ErrorCode.CAPTURE_UNPLAYABLE.exception("this installation has no replay tools"))
+            .read(captures, scripts);
+        scripts.applyTo(settings);
+    }
+
+    /** Returns sentences about the load, for a report. */
+    public String describe(final PlayerSimulationSettings settings)
+    {
+        final String games = String.join(", ", settings.games);
+        if (!captures.isEmpty())
+        {
+            return "A capture of " + games + " at " + Values.format(speed) + " times its speed.";
+        }
+        return "Profile " + profile + " with " + games + ". " + (rate == null ? "Inputs follow random pauses." :
+            "Open loop: " + Values.format(rate) + " inputs a second for each seat, timed from when they were due" +
+            (settings.games.contains("connect-four") ? ", except in connect-four." : "."));
+    }
+
+    private long durationNs(final int defaultS)
+    {
+        return TimeUnit.SECONDS.toNanos(seconds == null ? defaultS : seconds);
+    }
+
+    private void reject(final String option, final String reason)
+    {
+        if (spec.commandLine().getParseResult().hasMatchedOption(option))
+        {
+            throw new ParameterException(spec.commandLine(), option + " " + reason);
+        }
+    }
+}

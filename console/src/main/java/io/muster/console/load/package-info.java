@@ -1,0 +1,6 @@
+/**
+ * The options and commands of load tests: the shape of the load, scripts from captures, and reports.
+ * <p>
+ * Owned by the thread of the command.
+ */
+package io.muster.console.load;

@@ -1,0 +1,125 @@
+package io.muster.console.load.page;
+
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.muster.console.load.run.LoadRun;
+import io.muster.console.report.LinePlot;
+import io.muster.node.error.ErrorCode;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** A report as one file that needs no other. It contains its measurements as JSON, so that reports can be added. */
+public final class ReportPage
+{
+    private static final String RUNS_START = "<script type='application/json' id='muster-runs-1'>";
+    private static final String RUNS_END = "</script>";
+    /** A larger file is not read. */
+    private static final int FILE_BYTES_MAX = 256 * 1024 * 1024;
+    private static final ObjectMapper MAPPER = new ObjectMapper()
+        .enable(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES);
+
+    private ReportPage()
+    {
+    }
+
+    /**
+     * Writes the report of one or more runs.
+     *
+     * @throws io.muster.node.error.CodedException FILE_UNWRITABLE.
+     */
+    public static void write(final Path file, final List<LoadRun> runs)
+    {
+        final List<RunSection> sections = runs.stream().map(RunSection::new).toList();
+        final RunSection first = sections.get(0);
+        LinePlot.write(file, Html.of(resource("report.html"),
+            runs.size() == 1 ? first.title() : runs.size() + " runs",
+            resource("report.css"),
+            runs.size() == 1 ? verdict(first.state(), first.sentence()) + first.body() : list(sections),
+            RUNS_START + MAPPER.valueToTree(runs).toString().replace("<", "\\u003c") + RUNS_END,
+            resource("report.js")));
+    }
+
+    /** Failed runs come first, and are open. */
+    private static String list(final List<RunSection> sections)
+    {
+        final Predicate<RunSection> isFailed = (section) -> section.state().equals("bad");
+        final long failed = sections.stream().filter(isFailed).count();
+        final long passed = sections.stream().filter((section) -> section.state().equals("ok")).count();
+        final long skipped = sections.size() - failed - passed;
+        return verdict(failed > 0 ? "bad" : passed > 0 ? "ok" : "off",
+            Html.of("%d of %d runs %s%s.", failed > 0 ? failed : passed, sections.size(),
+                failed > 0 ? "failed" : "passed", skipped == 0 ? "" : ", " + skipped + " skipped")) +
+            Html.each(sections.stream().sorted(Comparator.comparing(isFailed.negate()::test)).toList(), (run) ->
+                Html.of("<details%s><summary class='panel %s'><i class='shape'></i> <b>%s</b> %s</summary>" +
+                    "<div class='run'>%s</div></details>",
+                    isFailed.test(run) ? " open" : "", run.state(), run.title(), run.sentence(), run.body()));
+    }
+
+    private static String verdict(final String state, final String sentence)
+    {
+        return Html.of("<h1 class='%s'><i class='shape'></i>%s</h1>", state, sentence);
+    }
+
+    /**
+     * Returns the runs of a report.
+     *
+     * @throws io.muster.node.error.CodedException REPORT_UNREADABLE.
+     */
+    public static List<LoadRun> read(final Path file)
+    {
+        try (InputStream in = Files.newInputStream(file))
+        {
+            final String page = new String(in.readNBytes(FILE_BYTES_MAX), StandardCharsets.UTF_8);
+            final int start = page.indexOf(RUNS_START);
+            final int end = page.indexOf(RUNS_END, start);
+            if (start < 0 || end < 0)
+            {
+                throw ErrorCode.REPORT_UNREADABLE.exception(file + " contains no measurements");
+            }
+            return parse(file, page.substring(start + RUNS_START.length(), end));
+        }
+        catch (final IOException ex)
+        {
+            throw ErrorCode.REPORT_UNREADABLE.exception(
+                "cannot read " + file + " (" + ex.getClass().getSimpleName() + ")");
+        }
+    }
+
+    private static List<LoadRun> parse(final Path file, final String json)
+    {
+        try
+        {
+            // A sum decodes every histogram, so damage is found while the file is known.
+            final List<LoadRun> runs = Stream.of(MAPPER.readValue(json, LoadRun[].class))
+                .map((run) -> LoadRun.sum(List.of(run))).toList();
+            Objects.checkIndex(0, runs.size());
+            return runs;
+        }
+        catch (final IOException | RuntimeException ex)
+        {
+            throw ErrorCode.REPORT_UNREADABLE.exception("the measurements in " + file + " are damaged");
+        }
+    }
+
+    private static String resource(final String name)
+    {
+        try (InputStream in = ReportPage.class.getResourceAsStream(name))
+        {
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+        }
+        catch (final IOException ex)
+        {
+            throw new UncheckedIOException(ex);
+        }
+    }
+}

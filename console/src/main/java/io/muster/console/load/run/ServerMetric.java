@@ -1,0 +1,42 @@
+package io.muster.console.load.run;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.muster.console.local.NodeStatus;
+
+import java.util.regex.Pattern;
+
+/** The load of a node, from the keys of its status page. Of several matching keys the highest value counts. */
+public enum ServerMetric
+{
+    PROCESSOR_MS("process_cpu_ms_total"),
+    RESIDENT_BYTES("process_resident_bytes"),
+    HEAP_BYTES("jvm_heap_used_bytes"),
+    GC_MS("jvm_gc_ms_total"),
+    TICK_LATE_US("worker_\\d+_tick_late_p99_us"),
+    COMMAND_QUEUE_BYTES("link_window_bytes"),
+    PLAYER_QUEUE_BYTES("buffer(ed)?_bytes"),
+    POSITION(NodeStatus.POSITION);
+
+    private final Pattern keys;
+
+    ServerMetric(final String keys)
+    {
+        this.keys = Pattern.compile(keys);
+    }
+
+    /**
+     * Returns the present value, or the increase per second of a total. It is NaN if the node does not have the metric,
+     * or if a restart has reset the total.
+     */
+    double between(final JsonNode before, final JsonNode now, final double seconds)
+    {
+        final double value = keys.pattern().endsWith("_total") ? (read(now) - read(before)) / seconds : read(now);
+        return value >= 0 ? Math.rint(value) : Double.NaN;
+    }
+
+    private double read(final JsonNode page)
+    {
+        return page.properties().stream().filter((entry) -> keys.matcher(entry.getKey()).matches())
+            .mapToDouble((entry) -> entry.getValue().asDouble()).max().orElse(Double.NaN);
+    }
+}
