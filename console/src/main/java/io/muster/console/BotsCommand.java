@@ -121,6 +121,11 @@ public final class BotsCommand implements MusterCommand
         settings.finishMaxNs = TimeUnit.SECONDS.toNanos(FINISH_S);
         settings.seed = System.nanoTime();
         final Verdict verdict = play(settings, hosts == null ? cluster : HostsFile.read(hosts).cluster());
+        if (!settings.scripts.isEmpty())
+        {
+            spec.commandLine().getOut().println(
+                "With a capture, finished games, lost or doubled inputs and gaps are not measured, and show as 0.");
+        }
         spec.commandLine().getOut().println(verdict.summary(null, ""));
         return verdict.isOk() ? 0 : 1;
     }

@@ -100,7 +100,7 @@ class MusterTest
         "bots --players 0,           '--players is from 1 to 100000, not 0'",
         "bots --speed 2,             '--speed needs --from-capture'",
         "bots --from-capture . --rate 5, '--rate cannot be combined with --from-capture'",
-        "bots --game connect-four --rate 5, '--rate does not apply to connect-four'",
+        "bots --game connect-four --rate 5, '--rate does not apply to connect-four, whose players take turns'",
         "bots --nodes nowhere,       '--nodes: a session node is host:port, not ''nowhere'''",
         "up --first-port 80,         '--first-port is from 1024 to 65400, not 80'",
         "up --games no.jar,          'there is no no.jar'",

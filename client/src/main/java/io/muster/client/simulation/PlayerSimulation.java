@@ -12,6 +12,7 @@ import io.muster.client.simulation.load.InputPacer;
 import io.muster.client.simulation.load.InputTimer;
 import io.muster.client.simulation.load.LoadCount;
 import io.muster.client.simulation.load.LoadProfile;
+import io.muster.client.simulation.load.ScriptStep;
 import io.muster.client.simulation.phase.FaultPhase;
 import io.muster.client.simulation.phase.InputLatency;
 import org.agrona.collections.Long2LongHashMap;
@@ -22,6 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /**
  * Simulated players of the sample games. All of them run in the thread that calls {@link #poll}. Each checks in, logs
@@ -105,10 +107,9 @@ public final class PlayerSimulation implements AutoCloseable
 
     private void addPlayer(final String name, final int index)
     {
-        final boolean isScripted = !settings.scripts.isEmpty();
-        final Ledger ledger = new Ledger(name, metrics, settings.graceNs, isScripted || isTimed(index));
+        final Ledger ledger = new Ledger(name, metrics, settings.graceNs, isTimed(index));
         ledgers.add(ledger);
-        if (isScripted)
+        if (!settings.scripts.isEmpty())
         {
             scriptedPlayers.add(new ScriptedPlayer(name, client, this, settings.scripts.get(index), ledger));
             connections.add(scriptedPlayers.get(index).player);
@@ -332,8 +333,10 @@ public final class PlayerSimulation implements AutoCloseable
      */
     private boolean isTimed(final int index)
     {
-        return KNOWN_GAMES.contains(settings.games.get(index % settings.games.size())) ||
-            settings.games.stream().noneMatch(KNOWN_GAMES::contains);
+        final Stream<String> played = settings.scripts.isEmpty() ?
+            Stream.of(settings.games.get(index % settings.games.size())) :
+            ScriptStep.games(settings.scripts.get(index));
+        return played.allMatch(KNOWN_GAMES::contains) || settings.games.stream().noneMatch(KNOWN_GAMES::contains);
     }
 
     private GameStrategy playOf(final int index, final InputTimer timer)

@@ -8,6 +8,7 @@ import io.muster.client.PlayerListener;
 import io.muster.client.PlayerState;
 import io.muster.client.UserDescription;
 import io.muster.client.simulation.games.GameStrategy;
+import io.muster.client.simulation.games.InstanceChoice;
 import io.muster.client.simulation.match.SimulatedTicket;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.SeatReason;

@@ -2,6 +2,7 @@ package io.muster.client.simulation;
 
 import io.muster.client.fake.FakeServers;
 import io.muster.client.fake.FakeSessionNode;
+import io.muster.client.fake.FakeUser;
 import io.muster.client.request.InstanceOptions;
 import io.muster.client.simulation.load.LoadCount;
 import io.muster.client.simulation.load.LoadInterval;
@@ -85,10 +86,10 @@ class LoadShapeTest
         settings.profile = LoadProfile.SOAK;
         start();
         assertEquals(10, usersAfter(900));
-        final Set<Long> first = new HashSet<>(servers.users.keySet());
+        final Set<FakeUser> first = new HashSet<>(servers.users.values());
 
         assertTrue(usersAfter(9_000) >= 8);
-        first.retainAll(servers.users.keySet());
+        first.retainAll(servers.users.values());
         assertTrue(first.size() <= 3, first::toString);
         finish();
     }

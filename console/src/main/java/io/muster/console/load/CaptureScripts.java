@@ -2,27 +2,27 @@ package io.muster.console.load;
 
 import io.muster.client.simulation.PlayerSimulation;
 import io.muster.client.simulation.PlayerSimulationSettings;
-import io.muster.client.simulation.load.ScriptAction;
 import io.muster.client.simulation.load.ScriptStep;
 import io.muster.node.error.ErrorCode;
 
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /** Collects a script for each user of a capture. The scripts are held in memory, so that no player waits for a disk. */
 public final class CaptureScripts
 {
-    /** A capture with more frames of players is rejected. */
-    private static final int STEPS_MAX = 5_000_000;
+    /** A capture whose scripts need more memory is rejected. */
+    private static final long BYTES_MAX = Runtime.getRuntime().maxMemory() / 2;
+    /** An estimate for a step without its payload. */
+    private static final int STEP_BYTES = 80;
 
     private final Map<Long, UserScript> users = new LinkedHashMap<>();
     private final double speed;
     private final long durationMaxNs;
     private long firstNs;
     private long atNs;
-    private int steps;
+    private long bytes;
 
     /** @param durationMaxNs time of the run at which the scripts are cut off. */
     public CaptureScripts(final double speed, final long durationMaxNs)
@@ -44,9 +44,10 @@ public final class CaptureScripts
         return users.computeIfAbsent(userId, (absent) -> new UserScript(atNs, this::onStep)).at(atNs);
     }
 
-    private void onStep()
+    private void onStep(final ScriptStep step)
     {
-        if (++steps > STEPS_MAX || users.size() >= PlayerSimulation.PLAYERS_MAX)
+        bytes += STEP_BYTES + (step.bytes() == null ? 0 : step.bytes().length);
+        if (bytes > BYTES_MAX || users.size() >= PlayerSimulation.PLAYERS_MAX)
         {
             throw ErrorCode.CAPTURE_UNPLAYABLE.exception("the capture has too many users or actions; use --seconds " +
                 "with less than " + TimeUnit.NANOSECONDS.toSeconds(atNs));
@@ -63,8 +64,7 @@ public final class CaptureScripts
         settings.scripts = users.values().stream().map(UserScript::finish).toList();
         settings.players = users.size();
         settings.durationNs = Math.max(1, atNs);
-        settings.games = settings.scripts.stream().flatMap(List::stream)
-            .filter((step) -> step.action() == ScriptAction.SEAT).map(ScriptStep::gameType).distinct().toList();
+        settings.games = settings.scripts.stream().flatMap(ScriptStep::games).distinct().toList();
         if (settings.games.isEmpty())
         {
             throw ErrorCode.CAPTURE_UNPLAYABLE.exception("no player takes a seat in the replayed part of the capture");

@@ -9,6 +9,7 @@ import io.muster.codecs.GameTypes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 
 /**
  * Builds the script of one user from its captured frames. Frames that were sent again count once. Seats are taken from
@@ -20,7 +21,7 @@ public final class UserScript
     private static final long NONE = -1;
 
     private final List<ScriptStep> steps = new ArrayList<>();
-    private final Runnable onStep;
+    private final Consumer<ScriptStep> onStep;
     private InstanceOptions options = InstanceOptions.DEFAULT;
     private byte[] joinData = NO_BYTES;
     private long requestedNs = NONE;
@@ -30,7 +31,7 @@ public final class UserScript
     private long instanceId;
     private long inputSeq;
 
-    UserScript(final long atNs, final Runnable onStep)
+    UserScript(final long atNs, final Consumer<ScriptStep> onStep)
     {
         this.onStep = onStep;
         add(ScriptStep.of(atNs, ScriptAction.CONNECT));
@@ -126,7 +127,7 @@ public final class UserScript
 
     private void add(final ScriptStep step)
     {
-        onStep.run();
+        onStep.accept(step);
         steps.add(step);
     }
 }

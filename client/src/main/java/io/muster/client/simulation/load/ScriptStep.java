@@ -2,6 +2,9 @@ package io.muster.client.simulation.load;
 
 import io.muster.client.request.InstanceOptions;
 
+import java.util.List;
+import java.util.stream.Stream;
+
 /**
  * One step in the script of a player.
  *
@@ -18,6 +21,12 @@ public record ScriptStep(
     public static ScriptStep of(final long atNs, final ScriptAction action)
     {
         return new ScriptStep(atNs, action, 0, null, null, null);
+    }
+
+    /** Returns the game of each seat in a script. */
+    public static Stream<String> games(final List<ScriptStep> script)
+    {
+        return script.stream().filter((step) -> step.action == ScriptAction.SEAT).map(ScriptStep::gameType);
     }
 
     /** Returns a step that sends an input. */

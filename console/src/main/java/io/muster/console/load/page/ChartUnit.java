@@ -36,10 +36,10 @@ enum ChartUnit
             suffixes.get(power);
     }
 
-    /** Returns the next number that is 1, 2 or 5 times a power of ten in the unit in which it is printed. */
-    double roundUp(final double value)
+    /** Returns the next number that is 1, 2 or 5 times a power of ten in the unit of the highest value. */
+    double roundUp(final double value, final double highest)
     {
-        final double unit = Math.pow(factor, powerOf(value));
+        final double unit = Math.pow(factor, powerOf(highest));
         final double decade = unit * Math.pow(10, Math.floor(Math.log10(value / unit)));
         return decade * IntStream.of(1, 2, 5).filter((digit) -> digit * decade >= value).findFirst().orElse(10);
     }

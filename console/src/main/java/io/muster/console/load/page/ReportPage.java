@@ -12,6 +12,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Base64;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -23,6 +24,7 @@ public final class ReportPage
 {
     private static final String RUNS_START = "<script type='application/json' id='muster-runs-1'>";
     private static final String RUNS_END = "</script>";
+    private static final String FONT = "/io/muster/admin/web/fonts/next.woff2";
     /** A larger file is not read. */
     private static final int FILE_BYTES_MAX = 256 * 1024 * 1024;
     private static final ObjectMapper MAPPER = new ObjectMapper()
@@ -43,7 +45,7 @@ public final class ReportPage
         final RunSection first = sections.get(0);
         LinePlot.write(file, Html.of(resource("report.html"),
             runs.size() == 1 ? first.title() : runs.size() + " runs",
-            resource("report.css"),
+            font() + resource("report.css"),
             runs.size() == 1 ? verdict(first.state(), first.sentence()) + first.body() : list(sections),
             RUNS_START + MAPPER.valueToTree(runs).toString().replace("<", "\\u003c") + RUNS_END,
             resource("report.js")));
@@ -111,11 +113,24 @@ public final class ReportPage
         }
     }
 
+    /** Embeds the font of the web console. An installation without the console uses the fonts of the system. */
+    private static String font()
+    {
+        return ReportPage.class.getResource(FONT) == null ? "" :
+            "@font-face { font-family: 'Atkinson Hyperlegible Next'; font-weight: 200 800;" +
+            " src: url(data:font/woff2;base64," + Base64.getEncoder().encodeToString(bytes(FONT)) + "); }\n";
+    }
+
     private static String resource(final String name)
+    {
+        return new String(bytes(name), StandardCharsets.UTF_8);
+    }
+
+    private static byte[] bytes(final String name)
     {
         try (InputStream in = ReportPage.class.getResourceAsStream(name))
         {
-            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+            return in.readAllBytes();
         }
         catch (final IOException ex)
         {

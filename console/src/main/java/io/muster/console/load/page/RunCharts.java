@@ -38,8 +38,8 @@ final class RunCharts
             axis.steps.stream().map((step) -> Html.clock(step.offsetS())).collect(Collectors.joining("|")),
             axis.steps.stream().map((step) -> Html.of("%.1f", axis.position(step))).collect(Collectors.joining("|")),
             Html.each(players(), (chart) -> chart.html("None in this run.")),
-            Html.each(servers(), (chart) ->
-                chart.html("No node reported this. With <code>--nodes</code>, add <code>--hosts FILE</code>.")));
+            Html.each(servers(), (chart) -> chart.html(total.peaks().size() > 1 ? "No node reported this." :
+                "No status page was read. With <code>--nodes</code>, add <code>--hosts FILE</code>.")));
     }
 
     private List<TimeChart> players()

@@ -60,7 +60,7 @@ final class TimeChart
     private List<Double> grid(final DoubleSummaryStatistics range)
     {
         final boolean isLogarithmic = unit == ChartUnit.MICROSECONDS;
-        final double distance = unit.roundUp(Math.max(1, range.getMax() / GRID_LINES));
+        final double distance = unit.roundUp(Math.max(1, range.getMax() / GRID_LINES), range.getMax());
         double value = isLogarithmic ? Math.pow(10, Math.floor(scaled(range.getMin()))) : 0;
         final List<Double> grid = new ArrayList<>(List.of(value));
         do

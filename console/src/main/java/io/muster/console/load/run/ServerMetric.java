@@ -31,7 +31,9 @@ public enum ServerMetric
     double between(final JsonNode before, final JsonNode now, final double seconds)
     {
         final double value = keys.pattern().endsWith("_total") ? (read(now) - read(before)) / seconds : read(now);
-        return value >= 0 ? Math.rint(value) : Double.NaN;
+        // A node reports 0 while it has no ticks, or has not restored its state yet.
+        final int min = this == TICK_LATE_US || this == POSITION ? 1 : 0;
+        return value >= min ? Math.rint(value) : Double.NaN;
     }
 
     private double read(final JsonNode page)

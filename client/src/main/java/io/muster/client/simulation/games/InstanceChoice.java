@@ -1,18 +1,18 @@
-package io.muster.client.simulation;
+package io.muster.client.simulation.games;
 
 import io.muster.client.FoundInstance;
 import io.muster.client.Player;
 import io.muster.client.request.InstanceOptions;
-import io.muster.client.simulation.games.GameStrategy;
 
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Random;
 
 /** Chooses the instance of a simulated player that does not use matchmaking. */
-final class InstanceChoice
+public final class InstanceChoice
 {
-    static final int FIND_MAX = 20;
+    /** Maximum number of instances to choose from. */
+    public static final int FIND_MAX = 20;
     private static final byte[] JOIN_DATA = "simulated".getBytes(StandardCharsets.US_ASCII);
     /** The games ignore these, but they pass through the log and the journal. */
     private static final InstanceOptions OPTIONS = InstanceOptions.DEFAULT.word("made-by", "simulation")
@@ -27,8 +27,8 @@ final class InstanceChoice
      *
      * @return true if a request was sent.
      */
-    static boolean request(final Player player, final GameStrategy strategy, final List<FoundInstance> instances,
-        final Random random)
+    public static boolean request(
+        final Player player, final GameStrategy strategy, final List<FoundInstance> instances, final Random random)
     {
         return instances.isEmpty() ? random.nextInt(strategy.createsOneIn()) == 0 && player.create(strategy.gameType(),
             OPTIONS) != 0 : player.join(instances.get(random.nextInt(instances.size())).instanceId(), JOIN_DATA) != 0;
