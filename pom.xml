@@ -30,6 +30,7 @@
         <module>admin</module>
         <module>benchmarks</module>
         <module>replay-tools</module>
+        <module>deploy</module>
         <module>failover-tests</module>
     </modules>
 
@@ -79,6 +80,8 @@
         <axe.version>4.11.3</axe.version>
         <junit.version>5.14.4</junit.version>
         <archunit.version>1.5.0</archunit.version>
+        <!-- Classes generated from the API of Kubernetes, against which tests check the manifests. -->
+        <fabric8.version>7.8.0</fabric8.version>
         <!-- Checkstyle 13 and later need JDK 21; the build must run on 17. -->
         <!-- These plugins are also part of the projects that ./muster new creates. -->
         <maven.resources.version>3.5.0</maven.resources.version>
@@ -408,6 +411,16 @@
                 <plugin>
                     <artifactId>maven-dependency-plugin</artifactId>
                     <version>3.9.0</version>
+                </plugin>
+                <plugin>
+                    <artifactId>maven-assembly-plugin</artifactId>
+                    <version>3.8.0</version>
+                </plugin>
+                <plugin>
+                    <!-- The bill of materials of the archive, by the authors of its format. -->
+                    <groupId>org.cyclonedx</groupId>
+                    <artifactId>cyclonedx-maven-plugin</artifactId>
+                    <version>2.9.3</version>
                 </plugin>
                 <plugin>
                     <artifactId>maven-antrun-plugin</artifactId>

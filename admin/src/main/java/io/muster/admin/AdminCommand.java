@@ -65,7 +65,9 @@ public final class AdminCommand implements MusterCommand
         final AdminSettings admin = AdminSettings.of(settings);
         if (isPrint)
         {
+            settings.rejectUnknown();
             out.print(settings.toText());
+            out.flush();
             return 0;
         }
         settings.validate();

@@ -247,6 +247,7 @@ public enum ErrorCode
     MATCH_NODES_SILENT(406, ErrorCode.NO_RESULT, "no match node replies", "./muster status shows the nodes"),
     RATINGS_UNUSABLE(407, ErrorCode.SYSTEM, "the file of ratings is damaged or cannot be written",
         "check the disk, or copy the file from another match node"),
+    LIBRARY_MISSING(450, ErrorCode.SYSTEM, "an unpacked archive lacks a library", "unpack the archive again"),
     COMMAND_BUG(299, ErrorCode.DEFECT, "an unexpected error occurred in the muster command; this is a bug of Muster",
         "please report it with the stack trace");
 

@@ -1,0 +1,141 @@
+# A cluster on one machine, to try the image. Run it in the unpacked archive: docker compose up --build --wait
+# Players connect without TLS, so all ports are published on loopback only.
+x-environment: &environment
+  MUSTER_MEMBERS: 0=master-0:20000,1=master-1:20000,2=master-2:20000
+
+x-health: &health
+  interval: 5s
+  timeout: 3s
+  start_period: 5m
+
+x-process: &process
+  image: muster:local
+  pull_policy: never
+  depends_on:
+    secrets: { condition: service_completed_successfully }
+  restart: unless-stopped
+  read_only: true
+  # Libraries load native code from here.
+  tmpfs: ['/tmp:exec,mode=1777']
+  cap_drop: [ALL]
+  security_opt: ['no-new-privileges:true']
+  shm_size: 512m
+  ulimits: { nofile: 65536 }
+  stop_grace_period: 15s
+
+x-process-after-masters: &after-masters
+  <<: *process
+  depends_on:
+    master-0: { condition: service_healthy }
+    master-1: { condition: service_healthy }
+    master-2: { condition: service_healthy }
+
+name: muster
+
+services:
+  admin:
+    volumes:
+      - secrets:/etc/muster/secrets:ro
+      - admin:/var/lib/muster
+    environment: *environment
+    ports: ['127.0.0.1:20090:20090']
+    command: [admin, --set, admin.host=0.0.0.0]
+    healthcheck: { <<: *health, test: [CMD, bash, -c, 'true < /dev/tcp/127.0.0.1/20090'] }
+    <<: *after-masters
+    mem_limit: 768m
+
+  game-0:
+    volumes:
+      - secrets:/etc/muster/secrets:ro
+    environment: { <<: *environment, MUSTER_NUMBER: '0', MUSTER_HOST: game-0 }
+    command: [game]
+    healthcheck: { <<: *health, test: [CMD, curl, -fsS, 'http://game-0:8082/readyz'] }
+    <<: *after-masters
+    mem_limit: 2304m
+
+  game-1:
+    volumes:
+      - secrets:/etc/muster/secrets:ro
+    environment: { <<: *environment, MUSTER_NUMBER: '1', MUSTER_HOST: game-1 }
+    command: [game]
+    healthcheck: { <<: *health, test: [CMD, curl, -fsS, 'http://game-1:8082/readyz'] }
+    <<: *after-masters
+    mem_limit: 2304m
+
+  master-0:
+    volumes:
+      - secrets:/etc/muster/secrets:ro
+      - master-0:/var/lib/muster
+    environment: { <<: *environment, MUSTER_NUMBER: '0', MUSTER_HOST: master-0 }
+    command: [master]
+    healthcheck: { <<: *health, test: [CMD, curl, -fsS, 'http://master-0:20007/readyz'] }
+    <<: *process
+    mem_limit: 2048m
+
+  master-1:
+    volumes:
+      - secrets:/etc/muster/secrets:ro
+      - master-1:/var/lib/muster
+    environment: { <<: *environment, MUSTER_NUMBER: '1', MUSTER_HOST: master-1 }
+    command: [master]
+    healthcheck: { <<: *health, test: [CMD, curl, -fsS, 'http://master-1:20007/readyz'] }
+    <<: *process
+    mem_limit: 2048m
+
+  master-2:
+    volumes:
+      - secrets:/etc/muster/secrets:ro
+      - master-2:/var/lib/muster
+    environment: { <<: *environment, MUSTER_NUMBER: '2', MUSTER_HOST: master-2 }
+    command: [master]
+    healthcheck: { <<: *health, test: [CMD, curl, -fsS, 'http://master-2:20007/readyz'] }
+    <<: *process
+    mem_limit: 2048m
+
+  match-0:
+    volumes:
+      - secrets:/etc/muster/secrets:ro
+      - match-0:/var/lib/muster
+    environment: { <<: *environment, MUSTER_NUMBER: '0', MUSTER_HOST: match-0 }
+    command: [match]
+    healthcheck: { <<: *health, test: [CMD, curl, -fsS, 'http://match-0:8083/readyz'] }
+    <<: *after-masters
+    mem_limit: 1536m
+
+  secrets:
+    image: muster:local
+    build: .
+    volumes:
+      - secrets:/etc/muster/secrets
+    network_mode: none
+    command: [/etc/muster/secrets]
+    entrypoint: [/opt/muster/muster-secrets]
+    pull_policy: build
+
+  session-0:
+    volumes:
+      - secrets:/etc/muster/secrets:ro
+    environment: { <<: *environment, MUSTER_NUMBER: '0', MUSTER_HOST: session-0, MUSTER_PLAYER_HOST: 127.0.0.1 }
+    ports: ['127.0.0.1:7000:7000', '127.0.0.1:7001:7001']
+    command: [session, --set, session.plainAllowed=true]
+    healthcheck: { <<: *health, test: [CMD, curl, -fsS, 'http://session-0:8081/readyz'] }
+    <<: *after-masters
+    mem_limit: 2048m
+
+  session-1:
+    volumes:
+      - secrets:/etc/muster/secrets:ro
+    environment: { <<: *environment, MUSTER_NUMBER: '1', MUSTER_HOST: session-1, MUSTER_PLAYER_HOST: 127.0.0.1 }
+    ports: ['127.0.0.1:7002:7002', '127.0.0.1:7003:7003']
+    command: [session, --set, session.plainAllowed=true, --set, session.tcpPort=7002, --set, session.webSocketPort=7003]
+    healthcheck: { <<: *health, test: [CMD, curl, -fsS, 'http://session-1:8081/readyz'] }
+    <<: *after-masters
+    mem_limit: 2048m
+
+volumes:
+  admin:
+  master-0:
+  master-1:
+  master-2:
+  match-0:
+  secrets:

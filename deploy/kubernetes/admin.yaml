@@ -1,0 +1,68 @@
+apiVersion: v1
+kind: Service
+metadata: { name: admin }
+spec:
+  clusterIP: None
+  selector: { app: muster, role: admin }
+  ports:
+    - { name: https, port: 20090 }
+---
+apiVersion: apps/v1
+kind: StatefulSet
+metadata: { name: admin }
+spec:
+  serviceName: admin
+  # Each replica would have tokens of its own.
+  replicas: 1
+  selector:
+    matchLabels: { app: muster, role: admin }
+  template:
+    metadata:
+      labels: { app: muster, role: admin }
+    spec:
+      terminationGracePeriodSeconds: 30
+      automountServiceAccountToken: false
+      enableServiceLinks: false
+      securityContext:
+        runAsNonRoot: true
+        fsGroup: 10001
+        fsGroupChangePolicy: OnRootMismatch
+        seccompProfile: { type: RuntimeDefault }
+      containers:
+        - name: admin
+          image: muster
+          args: [admin, --set, admin.host=0.0.0.0]
+          envFrom:
+            - configMapRef: { name: muster }
+          ports:
+            - { name: https, containerPort: 20090 }
+          startupProbe: { tcpSocket: { port: https }, periodSeconds: 5, failureThreshold: 60 }
+          livenessProbe: { tcpSocket: { port: https }, periodSeconds: 10, failureThreshold: 6 }
+          resources:
+            requests: { cpu: 100m, memory: 768Mi }
+            limits: { memory: 768Mi }
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities: { drop: [ALL] }
+          volumeMounts:
+            - { name: secrets, mountPath: /etc/muster/secrets, readOnly: true }
+            - { name: state, mountPath: /var/lib/muster }
+            - { name: tmp, mountPath: /tmp }
+      volumes:
+        - name: secrets
+          secret:
+            secretName: muster
+            defaultMode: 0440
+            items:
+              - { key: status.token, path: status.token }
+              - { key: admin.token, path: admin.token }
+              - { key: admin.pem, path: admin.pem }
+              - { key: admin.key, path: admin.key }
+        - { name: tmp, emptyDir: {} }
+  volumeClaimTemplates:
+    - metadata: { name: state }
+      spec:
+        accessModes: [ReadWriteOnce]
+        resources:
+          requests: { storage: 1Gi }

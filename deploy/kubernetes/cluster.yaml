@@ -1,0 +1,23 @@
+apiVersion: v1
+kind: Namespace
+metadata:
+  name: muster
+  labels: { pod-security.kubernetes.io/enforce: restricted }
+---
+apiVersion: v1
+kind: ConfigMap
+metadata: { name: muster }
+data:
+  # Full names, with the namespace: a pod finds its own full name in /etc/hosts before DNS has it.
+  MUSTER_MEMBERS: >-
+    0=master-0.master.muster.svc.cluster.local:20000,
+    1=master-1.master.muster.svc.cluster.local:20000,
+    2=master-2.master.muster.svc.cluster.local:20000
+  # The public name of the service "players".
+  MUSTER_PLAYER_HOST: play.example.com
+---
+apiVersion: scheduling.k8s.io/v1
+kind: PriorityClass
+metadata: { name: muster-master }
+value: 1000000
+description: Masters of Muster, without which no player can log in.

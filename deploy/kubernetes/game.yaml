@@ -1,0 +1,88 @@
+apiVersion: v1
+kind: Service
+metadata: { name: game }
+spec:
+  clusterIP: None
+  publishNotReadyAddresses: true
+  selector: { app: muster, role: game }
+  ports:
+    - { name: status, port: 8082 }
+---
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata: { name: game }
+spec:
+  maxUnavailable: 1
+  unhealthyPodEvictionPolicy: AlwaysAllow
+  selector:
+    matchLabels: { app: muster, role: game }
+---
+apiVersion: apps/v1
+kind: StatefulSet
+metadata: { name: game }
+spec:
+  serviceName: game
+  replicas: 2
+  podManagementPolicy: Parallel
+  minReadySeconds: 10
+  selector:
+    matchLabels: { app: muster, role: game }
+  template:
+    metadata:
+      labels: { app: muster, role: game }
+    spec:
+      terminationGracePeriodSeconds: 3600
+      automountServiceAccountToken: false
+      enableServiceLinks: false
+      securityContext:
+        runAsNonRoot: true
+        fsGroup: 10001
+        fsGroupChangePolicy: OnRootMismatch
+        seccompProfile: { type: RuntimeDefault }
+      topologySpreadConstraints:
+        - topologyKey: kubernetes.io/hostname
+          maxSkew: 1
+          whenUnsatisfiable: ScheduleAnyway
+          labelSelector:
+            matchLabels: { app: muster, role: game }
+      containers:
+        - name: game
+          image: muster
+          args: [game, --set, node.threads=compact]
+          envFrom:
+            - configMapRef: { name: muster }
+          env:
+            - name: MUSTER_NUMBER
+              valueFrom: { fieldRef: { fieldPath: "metadata.labels['apps.kubernetes.io/pod-index']" } }
+            - name: MUSTER_HOST
+              valueFrom: { fieldRef: { fieldPath: status.podIP } }
+          ports:
+            - { name: status, containerPort: 8082 }
+          startupProbe: { httpGet: { path: /startedz, port: status }, periodSeconds: 5, failureThreshold: 60 }
+          livenessProbe: { httpGet: { path: /livez, port: status }, periodSeconds: 10, failureThreshold: 6 }
+          readinessProbe: { httpGet: { path: /readyz, port: status }, periodSeconds: 2, failureThreshold: 2 }
+          lifecycle:
+            preStop:
+              exec:
+                command: [/opt/muster/muster, leave, --self, --config, /etc/muster/game.conf, --grace, 3570s]
+          resources:
+            requests: { cpu: "2", memory: 2304Mi }
+            limits: { memory: 2304Mi }
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities: { drop: [ALL] }
+          volumeMounts:
+            - { name: secrets, mountPath: /etc/muster/secrets, readOnly: true }
+            - { name: shm, mountPath: /dev/shm }
+            - { name: tmp, mountPath: /tmp }
+      volumes:
+        - name: secrets
+          secret:
+            secretName: muster
+            defaultMode: 0440
+            items:
+              - { key: status.token, path: status.token }
+              - { key: cluster.key, path: cluster.key }
+        - { name: shm, emptyDir: { medium: Memory, sizeLimit: 512Mi } }
+        - { name: tmp, emptyDir: {} }

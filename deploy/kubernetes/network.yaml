@@ -1,0 +1,66 @@
+# Selects all pods of Muster, so all traffic to them that no policy allows is dropped.
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata: { name: status }
+spec:
+  podSelector:
+    matchLabels: { app: muster }
+  policyTypes: [Ingress]
+  ingress:
+    - from:
+        - podSelector: { matchLabels: { app: muster } }
+        - namespaceSelector: { matchLabels: { kubernetes.io/metadata.name: monitoring } }
+      ports: [{ port: status }]
+---
+# Nodes reach only the ports for commands and queries. Replies of archives arrive on any free port.
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata: { name: masters }
+spec:
+  podSelector:
+    matchLabels: { role: master }
+  policyTypes: [Ingress]
+  ingress:
+    - from:
+        - podSelector: { matchExpressions: [{ key: role, operator: In, values: [master] }] }
+      ports: [{ protocol: UDP }]
+    - from:
+        - podSelector: { matchExpressions: [{ key: role, operator: In, values: [session, game, match] }] }
+      ports: [{ protocol: UDP, port: 20000 }, { protocol: UDP, port: 20005 }]
+---
+# Events, replies and play packets arrive on any free port.
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata: { name: nodes }
+spec:
+  podSelector:
+    matchExpressions: [{ key: role, operator: In, values: [session, game, match] }]
+  policyTypes: [Ingress]
+  ingress:
+    - from:
+        - podSelector: { matchExpressions: [{ key: role, operator: In, values: [master, session, game, match] }] }
+      ports: [{ protocol: UDP }]
+---
+# Players connect from anywhere.
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata: { name: players }
+spec:
+  podSelector:
+    matchLabels: { role: session }
+  policyTypes: [Ingress]
+  ingress:
+    - ports: [{ port: 7000 }, { port: 7001 }]
+---
+# For an ingress controller or for scripts. kubectl port-forward needs no policy.
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata: { name: operators }
+spec:
+  podSelector:
+    matchLabels: { role: admin }
+  policyTypes: [Ingress]
+  ingress:
+    - from:
+        - namespaceSelector: { matchLabels: { muster-operators: "true" } }
+      ports: [{ port: 20090 }]

@@ -1,0 +1,103 @@
+package io.muster.deploy;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.muster.node.BuildVersion;
+import io.muster.node.NodeProgram;
+import io.muster.node.status.AccessToken;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+class ArchiveTest
+{
+    @TempDir
+    private Path folder;
+
+    @Test
+    void shouldRunTheCommandsOfOperatorsWithoutABuild() throws IOException
+    {
+        final Path link = Files.createSymbolicLink(folder.resolve("link"), Archive.ROOT.resolve("muster"));
+
+        final String help = Execution.of(link.toString(), "--help").requireSuccess();
+        Files.delete(link);
+
+        List.of("leave", "admin", "backup", "replay")
+            .forEach((command) -> assertTrue(help.contains("\n  " + command + " "), help));
+    }
+
+    @Test
+    void shouldListExactlyItsJarsInTheBillOfMaterials() throws Exception
+    {
+        final Map<String, String> listed = new TreeMap<>();
+        for (final JsonNode component : new ObjectMapper().readTree(Archive.text("sbom.cdx.json")).get("components"))
+        {
+            component.get("hashes").valueStream().filter((hash) -> hash.get("alg").asText().equals("SHA-256"))
+                .forEach((hash) -> listed.put(hash.get("content").asText(), component.get("name").asText()));
+        }
+        final Map<String, String> packed = new TreeMap<>();
+        try (Stream<Path> files = Files.list(Archive.ROOT.resolve("lib")))
+        {
+            for (final Path jar : files.filter((file) -> file.toString().endsWith(".jar")).toList())
+            {
+                final byte[] hash = MessageDigest.getInstance("SHA-256").digest(Files.readAllBytes(jar));
+                packed.put(HexFormat.of().formatHex(hash), NodeProgram.artifacts(jar.toString()).first());
+            }
+        }
+
+        assertEquals(listed, packed);
+        assertTrue(packed.containsValue("aeron-cluster"));
+        assertFalse(packed.containsValue("junit-jupiter"));
+    }
+
+    @Test
+    void shouldCreateSecretsOnlyOnce() throws IOException
+    {
+        final Path file = folder.resolve("status.token");
+        Execution.of(Archive.path("muster-secrets"), folder.toString()).requireSuccess();
+        final String token = AccessToken.read("token", file).value();
+
+        Execution.of(Archive.path("muster-secrets"), folder.toString()).requireSuccess();
+
+        assertEquals(token, AccessToken.read("token", file).value());
+        assertNotEquals(token, AccessToken.read("token", folder.resolve("admin.token")).value());
+        Execution.of(Archive.path("muster-secrets"), file.toString()).requireFailure(3, "M0202");
+    }
+
+    @Test
+    void shouldRejectInvalidRequestsWithTheStatusThatPreventsARestart() throws IOException
+    {
+        final List<String> master = List.of("master");
+
+        PackagedProcess.printSettings(Map.of(), List.of("mister")).requireFailure(2, "M0201");
+        PackagedProcess.printSettings(Map.of("MUSTER_NUMBER", "first"), master).requireFailure(2, "M0105");
+        PackagedProcess.printSettings(Map.of("MUSTER_CONF", "/nowhere"), master).requireFailure(2, "M0101");
+        PackagedProcess.printSettings(Map.of("MUSTER_NUMBER", "0", "MUSTER_JVM", "-XX:MaxDirectMemorySize=64m"), master)
+            .requireFailure(2, "M0107");
+        PackagedProcess.printSettings(Map.of(), List.of("admin", "--set", "admin.prot=1")).requireFailure(2, "M0103");
+    }
+
+    @Test
+    void shouldNameAMissingLibrary() throws IOException
+    {
+        final String copy = folder.resolve("copy").toString();
+        Execution.of("cp", "-R", Archive.path(""), copy).requireSuccess();
+        Files.delete(Path.of(copy, "lib", "muster-game-" + BuildVersion.NAME + ".jar"));
+
+        Execution.of("env", "MUSTER_NUMBER=0", copy + "/muster-service", "game").requireFailure(3, "M0450");
+    }
+}
