@@ -1,7 +1,6 @@
 package io.muster.master.witness;
 
 import io.aeron.Aeron;
-import io.aeron.ExclusivePublication;
 import io.aeron.Subscription;
 import io.aeron.logbuffer.BufferClaim;
 import io.aeron.logbuffer.FragmentHandler;
@@ -20,6 +19,7 @@ import io.muster.master.disk.DiskStallDetector;
 import io.muster.node.MasterMembers;
 import io.muster.node.MasterMembers.Member;
 import io.muster.node.MasterMembers.ReplicaPort;
+import io.muster.node.peer.RetriedPublication;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.status.AtomicCounter;
@@ -87,7 +87,7 @@ public final class WitnessChannel implements FragmentHandler, AutoCloseable
         {
             if (member.memberId() != memberId)
             {
-                publications.add(new PeerPublication(member.memberId(), aeron.addExclusivePublication(
+                publications.add(new PeerPublication(member.memberId(), RetriedPublication.add(aeron,
                     "aeron:udp?term-length=64k|endpoint=" + member.endpoint(ReplicaPort.WITNESS), StreamIds.WITNESS)));
             }
         }
@@ -128,7 +128,7 @@ public final class WitnessChannel implements FragmentHandler, AutoCloseable
 
     private void publish(final PeerPublication peer, final long position, final long digest)
     {
-        if (peer.publication.tryClaim(APPLIED_BYTES, claim) > 0)
+        if (peer.publication.tryClaim(APPLIED_BYTES, claim))
         {
             peer.position = position;
             appliedEncoder.wrapAndApplyHeader(claim.buffer(), claim.offset(), headerEncoder)
@@ -144,7 +144,7 @@ public final class WitnessChannel implements FragmentHandler, AutoCloseable
     {
         for (int i = 0; i < publications.size(); i++)
         {
-            if (publications.get(i).publication.tryClaim(RECORDED_BYTES, claim) > 0)
+            if (publications.get(i).publication.tryClaim(RECORDED_BYTES, claim))
             {
                 recordedEncoder.wrapAndApplyHeader(claim.buffer(), claim.offset(), headerEncoder)
                     .leadershipTermId(leadershipTermId)
@@ -159,6 +159,10 @@ public final class WitnessChannel implements FragmentHandler, AutoCloseable
     public int poll(final long nowNs)
     {
         polledNs = nowNs;
+        for (int i = 0; i < publications.size(); i++)
+        {
+            publications.get(i).publication.poll();
+        }
         return subscription.poll(this, FRAGMENT_LIMIT);
     }
 
@@ -197,11 +201,11 @@ public final class WitnessChannel implements FragmentHandler, AutoCloseable
     private static final class PeerPublication
     {
         private final int memberId;
-        private final ExclusivePublication publication;
+        private final RetriedPublication publication;
         private long position = -1;
         private long publishedNs;
 
-        private PeerPublication(final int memberId, final ExclusivePublication publication)
+        private PeerPublication(final int memberId, final RetriedPublication publication)
         {
             this.memberId = memberId;
             this.publication = publication;

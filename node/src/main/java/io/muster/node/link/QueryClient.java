@@ -1,7 +1,6 @@
 package io.muster.node.link;
 
 import io.aeron.Aeron;
-import io.aeron.ExclusivePublication;
 import io.aeron.FragmentAssembler;
 import io.aeron.Subscription;
 import io.aeron.logbuffer.Header;
@@ -13,6 +12,7 @@ import io.muster.codecs.StreamIds;
 import io.muster.codecs.frame.Flow;
 import io.muster.node.MasterMembers;
 import io.muster.node.capture.CaptureRing;
+import io.muster.node.peer.RetriedPublication;
 import io.muster.node.status.Counters;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
@@ -40,7 +40,7 @@ public final class QueryClient implements AutoCloseable
     private final QueryListener listener;
     private final CaptureRing capture;
     private final Subscription results;
-    private final ExclusivePublication[] replicas;
+    private final RetriedPublication[] replicas;
     private final FragmentAssembler resultAssembler = new FragmentAssembler(this::onResult);
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final QueryRefusedDecoder queryRefused = new QueryRefusedDecoder();
@@ -79,11 +79,11 @@ public final class QueryClient implements AutoCloseable
         dropped = counters.counter("answers_dropped_total", "query results dropped: late, duplicate or malformed");
         results = aeron.addSubscription("aeron:udp?endpoint=" + resultEndpoint, StreamIds.QUERY_RESULTS);
         final List<MasterMembers.Member> members = settings.members.all();
-        replicas = new ExclusivePublication[members.size()];
+        replicas = new RetriedPublication[members.size()];
         for (int i = 0; i < replicas.length; i++)
         {
             final String endpoint = members.get(i).endpoint(MasterMembers.ReplicaPort.QUERIES);
-            replicas[i] = aeron.addExclusivePublication(
+            replicas[i] = RetriedPublication.add(aeron,
                 "aeron:udp?term-length=256k|mtu=" + settings.smallMtuBytes + "|endpoint=" + endpoint,
                 StreamIds.QUERIES);
         }
@@ -119,6 +119,10 @@ public final class QueryClient implements AutoCloseable
     public int poll(final long newNowNs)
     {
         nowNs = newNowNs;
+        for (final RetriedPublication replica : replicas)
+        {
+            replica.poll();
+        }
         final int taken = results.poll(resultAssembler, FRAGMENT_LIMIT);
         final boolean isScanDue = nowNs - scannedNs >= settings.queryRetryNs / SCANS_PER_RETRY;
         return isScanDue && pending.count() != 0 ? taken + scan() : taken;
@@ -159,7 +163,7 @@ public final class QueryClient implements AutoCloseable
         {
             replicaIndex = replicaIndex + 1 == replicas.length ? 0 : replicaIndex + 1;
             final int offset = pending.offset(slot);
-            if (replicas[replicaIndex].offer(pending.messages(), offset, pending.length(slot)) > 0)
+            if (replicas[replicaIndex].offer(pending.messages(), offset, pending.length(slot)))
             {
                 break;
             }

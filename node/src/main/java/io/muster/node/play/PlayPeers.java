@@ -7,7 +7,7 @@ import io.aeron.logbuffer.FragmentHandler;
 import io.aeron.logbuffer.Header;
 import io.muster.codecs.StreamIds;
 import io.muster.node.NodeSettings;
-import io.muster.node.peer.Publications;
+import io.muster.node.peer.RetriedPublication;
 import io.muster.node.status.Counters;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
@@ -60,7 +60,9 @@ public final class PlayPeers implements AutoCloseable
         }
 
         onNodeDown(nodeId);
-        final PeerPublication peer = new PeerPublication(settings, aeron, playEndpoint);
+        final PeerPublication peer = new PeerPublication(playEndpoint, RetriedPublication.addAsync(aeron,
+            "aeron:udp?endpoint=" + playEndpoint + "|mtu=" + settings.mtuBytes + "|term-length=" + settings.termBytes,
+            StreamIds.PLAY));
         peers.put(nodeId, peer);
         unconnected.add(peer);
         peersUp.setRelease(peers.size());
@@ -72,7 +74,7 @@ public final class PlayPeers implements AutoCloseable
         if (peer != null)
         {
             unconnected.remove(peer);
-            peer.close();
+            peer.publication.close();
             peersUp.setRelease(peers.size());
         }
     }
@@ -81,8 +83,7 @@ public final class PlayPeers implements AutoCloseable
     public boolean offer(final int nodeId, final DirectBuffer buffer, final int offset, final int length)
     {
         final PeerPublication peer = peers.get(nodeId);
-        final boolean isSent = peer != null && peer.publication != null &&
-            Publications.offer(peer.publication, buffer, offset, length);
+        final boolean isSent = peer != null && peer.publication.offer(buffer, offset, length);
         (isSent ? packetsSent : packetsDropped).incrementRelease();
         return isSent;
     }
@@ -97,7 +98,7 @@ public final class PlayPeers implements AutoCloseable
     @Override
     public void close()
     {
-        peers.values().forEach(PeerPublication::close);
+        peers.values().forEach((peer) -> peer.publication.close());
         CloseHelper.quietClose(subscription);
     }
 
@@ -106,7 +107,7 @@ public final class PlayPeers implements AutoCloseable
         int connected = 0;
         for (int i = unconnected.size() - 1; i >= 0; i--)
         {
-            if (unconnected.get(i).isConnected())
+            if (unconnected.get(i).publication.poll())
             {
                 unconnected.remove(i);
                 connected++;
@@ -119,5 +120,9 @@ public final class PlayPeers implements AutoCloseable
     {
         packetsReceived.incrementRelease();
         handler.onFragment(buffer, offset, length, header);
+    }
+
+    private record PeerPublication(String endpoint, RetriedPublication publication)
+    {
     }
 }

@@ -48,7 +48,7 @@ class QueryClientTest implements QueryListener
     private final LinkSettings settings = RecordingNode.settings(
         "master.members", members, "queries.max", "8", "queries.retry", "20ms", "queries.timeout", "500ms");
     private final String resultEndpoint = "127.0.0.1:" + Preflight.resolveUdpPort("127.0.0.1", 0);
-    private final QueryClient queries =
+    private QueryClient queries =
         new QueryClient(settings, fixture.aeron, resultEndpoint, this, new Counters(), Capture.DISABLED.createRing());
     private final List<FakeReplica> replicas = new ArrayList<>();
     private final UnsafeBuffer query = new UnsafeBuffer(new byte[64]);
@@ -90,6 +90,22 @@ class QueryClientTest implements QueryListener
 
         await("all answered", () -> completed.size() == 3);
         assertEquals(List.of(), timedOut);
+    }
+
+    @Test
+    void shouldStartWhileTheNameOfAReplicaHasNoAddress()
+    {
+        final QueryClient first = queries;
+        queries = new QueryClient(RecordingNode.settings("master.members", members + ",3=stopped.invalid:20000"),
+            fixture.aeron, resultEndpoint, this, new Counters(), Capture.DISABLED.createRing());
+        first.close();
+        startReplicas(3);
+        for (long queryId = 1; queryId <= 4; queryId++)
+        {
+            sendQuery(queryId);
+        }
+
+        await("all answered", () -> completed.size() == 4);
     }
 
     @Test

@@ -1,0 +1,122 @@
+package io.muster.node.peer;
+
+import io.aeron.Aeron;
+import io.aeron.ExclusivePublication;
+import io.aeron.exceptions.RegistrationException;
+import io.aeron.logbuffer.BufferClaim;
+import org.agrona.CloseHelper;
+import org.agrona.DirectBuffer;
+
+import java.net.UnknownHostException;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * A publication to another process, whose host name may have no address yet, as that of a stopped container. A failed
+ * attempt to add it is repeated after a second. Owned by one agent's thread.
+ */
+public final class RetriedPublication implements AutoCloseable
+{
+    private static final long RETRY_NS = TimeUnit.SECONDS.toNanos(1);
+
+    private final Aeron aeron;
+    private final String channel;
+    private final int streamId;
+    /** {@code null} until the media driver has added the publication. */
+    private ExclusivePublication publication;
+    private long registrationId = Aeron.NULL_VALUE;
+    private long failedNs;
+
+    private RetriedPublication(final Aeron aeron, final String channel, final int streamId)
+    {
+        this.aeron = aeron;
+        this.channel = channel;
+        this.streamId = streamId;
+    }
+
+    /** Begins the first attempt, and does not wait for it. */
+    public static RetriedPublication addAsync(final Aeron aeron, final String channel, final int streamId)
+    {
+        final RetriedPublication added = new RetriedPublication(aeron, channel, streamId);
+        added.begin();
+        return added;
+    }
+
+    /** Waits for the first attempt. @throws RegistrationException for any other reason than an unknown host. */
+    public static RetriedPublication add(final Aeron aeron, final String channel, final int streamId)
+    {
+        final RetriedPublication added = new RetriedPublication(aeron, channel, streamId);
+        try
+        {
+            added.publication = aeron.addExclusivePublication(channel, streamId);
+        }
+        catch (final RegistrationException ex)
+        {
+            // The driver reports the cause only as text.
+            if (!ex.getMessage().contains(UnknownHostException.class.getName()))
+            {
+                throw ex;
+            }
+            added.failedNs = aeron.context().nanoClock().nanoTime();
+        }
+        return added;
+    }
+
+    /** Publishes a message. @return false if the publication is not added, not connected or back-pressured. */
+    public boolean offer(final DirectBuffer buffer, final int offset, final int length)
+    {
+        return publication != null && Publications.offer(publication, buffer, offset, length);
+    }
+
+    /** Claims space for a message. @return false if there is none now. */
+    public boolean tryClaim(final int length, final BufferClaim claim)
+    {
+        return publication != null && publication.tryClaim(length, claim) > 0;
+    }
+
+    /** Continues to add the publication, without waiting. @return true if it is added. */
+    public boolean poll()
+    {
+        if (publication != null)
+        {
+            return true;
+        }
+        if (registrationId == Aeron.NULL_VALUE)
+        {
+            if (aeron.context().nanoClock().nanoTime() - failedNs >= RETRY_NS)
+            {
+                begin();
+            }
+            return false;
+        }
+
+        try
+        {
+            publication = aeron.getExclusivePublication(registrationId);
+        }
+        catch (final RegistrationException ex)
+        {
+            // The host name cannot be resolved yet, for example. The driver's error log contains the reason.
+            registrationId = Aeron.NULL_VALUE;
+            failedNs = aeron.context().nanoClock().nanoTime();
+        }
+        return publication != null;
+    }
+
+    @Override
+    public void close()
+    {
+        if (publication != null)
+        {
+            CloseHelper.quietClose(publication);
+        }
+        else if (registrationId != Aeron.NULL_VALUE)
+        {
+            aeron.asyncRemovePublication(registrationId);
+        }
+    }
+
+    private void begin()
+    {
+        registrationId = aeron.asyncAddExclusivePublication(channel, streamId);
+    }
+}
