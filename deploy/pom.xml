@@ -26,6 +26,13 @@
             <groupId>io.muster</groupId>
             <artifactId>muster-replay-tools</artifactId>
         </dependency>
+        <!-- The jar of the admin process has a copy of its files, which the bill of materials would not list. -->
+        <dependency>
+            <groupId>org.webjars.npm</groupId>
+            <artifactId>uplot</artifactId>
+            <version>${uplot.version}</version>
+            <scope>runtime</scope>
+        </dependency>
         <dependency>
             <groupId>io.fabric8</groupId>
             <artifactId>kubernetes-model-apps</artifactId>

@@ -42,7 +42,7 @@ services:
     command: [admin, --set, admin.host=0.0.0.0]
     healthcheck: { <<: *health, test: [CMD, bash, -c, 'true < /dev/tcp/127.0.0.1/20090'] }
     <<: *after-masters
-    mem_limit: 768m
+    mem_limit: 1280m
 
   game-0:
     volumes:

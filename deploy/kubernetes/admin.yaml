@@ -39,8 +39,8 @@ spec:
           startupProbe: { tcpSocket: { port: https }, periodSeconds: 5, failureThreshold: 60 }
           livenessProbe: { tcpSocket: { port: https }, periodSeconds: 10, failureThreshold: 6 }
           resources:
-            requests: { cpu: 100m, memory: 768Mi }
-            limits: { memory: 768Mi }
+            requests: { cpu: 100m, memory: 1280Mi }
+            limits: { memory: 1280Mi }
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
