@@ -253,6 +253,7 @@ public enum ErrorCode
         "add different processes that ran at the same time, and synchronize the clocks of their machines"),
     CAPTURE_UNPLAYABLE(442, ErrorCode.REQUEST, "a capture cannot be replayed as load",
         "--from-capture takes the capture.dir of session nodes; ./muster log dump shows its content"),
+    LIBRARY_MISSING(450, ErrorCode.SYSTEM, "an unpacked archive lacks a library", "unpack the archive again"),
     COMMAND_BUG(299, ErrorCode.DEFECT, "an unexpected error occurred in the muster command; this is a bug of Muster",
         "please report it with the stack trace");
 
