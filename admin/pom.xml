@@ -103,12 +103,19 @@
                             <goal>unpack</goal>
                         </goals>
                         <configuration>
-                            <artifact>org.webjars.npm:uplot:${uplot.version}</artifact>
+                            <artifactItems>
+                                <artifactItem>
+                                    <groupId>org.webjars.npm</groupId>
+                                    <artifactId>uplot</artifactId>
+                                    <version>${uplot.version}</version>
+                                    <overWrite>true</overWrite>
+                                    <fileMappers>
+                                        <org.codehaus.plexus.components.io.filemappers.FlattenFileMapper/>
+                                    </fileMappers>
+                                </artifactItem>
+                            </artifactItems>
                             <includes>**/uPlot.iife.min.js,**/uPlot.min.css,**/LICENSE</includes>
-                            <fileMappers>
-                                <org.codehaus.plexus.components.io.filemappers.FlattenFileMapper/>
-                            </fileMappers>
-                            <outputDirectory>${project.build.outputDirectory}/io/muster/admin/web/uplot</outputDirectory>
+                            <outputDirectory>target/classes/io/muster/admin/web/uplot</outputDirectory>
                         </configuration>
                     </execution>
                 </executions>

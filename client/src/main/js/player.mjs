@@ -6,6 +6,8 @@ import { SessionNodes, pause, pauseAfterFailure, pauseAfterLoss } from './sessio
 /** A reconnect would not help, or would disconnect another connection of the user. */
 const FINAL_CODES = /^(LOGGED_OUT|USER_MOVED|USERS_FULL|NAME_\w+)$/;
 const KEY_CODES = ['KEY_EXPIRED', 'KEY_FORGED', 'USER_UNKNOWN'];
+const RESEND_MS = 1_000;
+const INPUTS_MAX = 256;
 const WELCOME_MS = 10_000;
 const SILENT_HEARTBEATS_MAX = 3;
 
@@ -26,8 +28,11 @@ export class Player
     #key;
     #move;
     #heartbeat;
+    #resend;
+    #oldestInput;
     #silence;
     #silenceMaxMs;
+    #isSeatUnknown = false;
     #failures = 0;
     #eventSeq = 0n;
     #requestSeq = 0n;
@@ -57,12 +62,17 @@ export class Player
         this.#sendIfAttached(...this.#requests.at(-1));
     }
 
-    /** Sends bytes to the game. Without a connection they wait for the next one. */
+    /** Sends bytes to the game. Without a connection they wait for the next one. Returns false if too many do. */
     input(payload)
     {
+        if (this.seat.inputs.length === INPUTS_MAX)
+        {
+            return false;
+        }
         const input = { instanceId: this.seat.instanceId, inputSeq: ++this.seat.inputSeq, payload };
         this.seat.inputs.push(input);
         this.#sendInput(input);
+        return true;
     }
 
     /** Closes the connection as a failing network would, and resumes after some time. */
@@ -146,6 +156,7 @@ export class Player
             SessionNodes: () => this.#nodes = new SessionNodes(message, true),
             MoveToNode: () => this.#move = message,
             Welcome: () => this.#onWelcome(message),
+            Resync: () => this.#onResync(),
             SeatGranted: () => this.#sit(message),
             SeatClosed: () => this.seat = null,
             Attached: () => this.seat.inputs.forEach(input => this.#sendInput(input)),
@@ -163,21 +174,47 @@ export class Player
             this.#eventSeq = welcome.eventSeq;
             this.#requestSeq = welcome.requestSeq;
             this.#requests = [];
-            this.seat = null;
+            this.#sit(welcome);
         }
+        if (this.#isSeatUnknown && welcome.instanceId !== this.seat?.instanceId)
+        {
+            this.#sit(welcome);
+        }
+        this.#isSeatUnknown = false;
         this.state = 'attached';
         this.#key = welcome.key;
         this.#failures = 0;
         this.#expectMessage(SILENT_HEARTBEATS_MAX * welcome.heartbeatMs);
         clearInterval(this.#heartbeat);
+        clearInterval(this.#resend);
+        this.#resend = setInterval(() => this.#resendIfStuck(), RESEND_MS);
         this.#heartbeat = setInterval(() => this.#send('PlayerHeartbeat', {}), welcome.heartbeatMs / 2);
         this.#requests = this.#requests.filter(([, values]) => values.requestSeq > welcome.requestSeq);
         this.#requests.forEach(request => this.#send(...request));
     }
 
+    /** The master has dropped messages. The Welcome of a new connection has the seat and the last request. */
+    #onResync()
+    {
+        this.#isSeatUnknown = true;
+        this.interrupt(0);
+    }
+
+    /** A session node drops inputs above its rate limit. */
+    #resendIfStuck()
+    {
+        const inputs = this.seat?.inputs ?? [];
+        if (inputs[0] === this.#oldestInput)
+        {
+            inputs.forEach(input => this.#sendInput(input));
+        }
+        this.#oldestInput = inputs[0];
+    }
+
     #sit({ instanceId, gameType, seat })
     {
-        this.seat = { instanceId, gameType, seat, inputSeq: 0n, outputSeq: 0n, ackedStateSeq: 0n, inputs: [] };
+        this.seat = !instanceId ? null :
+            { instanceId, gameType, seat, inputSeq: 0n, outputSeq: 0n, ackedStateSeq: 0n, inputs: [] };
     }
 
     #onLoss(code)
@@ -214,6 +251,7 @@ export class Player
     #disconnect(state)
     {
         clearInterval(this.#heartbeat);
+        clearInterval(this.#resend);
         clearTimeout(this.#silence);
         if (this.#socket)
         {

@@ -32,7 +32,7 @@ final class AdminServer implements AutoCloseable
     static final String CONTRACT = "io/muster/admin/openapi.yaml";
 
     private static final int START_S = 60;
-    private static final int WORKERS = 8;
+    private static final int WORKERS = 16;
     private static final int IDLE_S = 60;
 
     private final Vertx vertx;

@@ -54,7 +54,7 @@ final class ApiHandlers
         changes = new ChangeLimit(settings.changesPerMinute());
         final OperationClient client = new OperationClient(cluster);
         report = new ClusterReport(cluster);
-        records = new RecordReads(cluster);
+        records = new RecordReads(monitor);
         operations = new OperationCalls(cluster, client, settings);
         tokens = new TokenCalls(tokenFile, client);
     }

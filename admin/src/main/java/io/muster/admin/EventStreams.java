@@ -8,9 +8,7 @@ import io.muster.admin.access.Caller;
 import io.muster.admin.access.RetryLaterException;
 import io.muster.admin.monitor.ClusterMonitor;
 import io.muster.console.find.Records;
-import io.muster.console.find.Replicas;
 import io.muster.console.local.LocalCluster;
-import io.muster.console.local.ProcessKind;
 import io.muster.console.report.ClusterReport;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
@@ -44,7 +42,6 @@ final class EventStreams
     private final List<Stream> streams = new ArrayList<>();
     private final Vertx vertx;
     private final ClusterMonitor monitor;
-    private final LocalCluster cluster;
     private final ClusterReport report;
     private long lastId;
     private long ticks;
@@ -78,7 +75,6 @@ final class EventStreams
     {
         this.vertx = vertx;
         this.monitor = monitor;
-        this.cluster = cluster;
         report = new ClusterReport(cluster);
         vertx.setPeriodic(INTERVAL_MS, (timer) -> tick());
     }
@@ -120,6 +116,11 @@ final class EventStreams
         {
             List.copyOf(streams).forEach((stream) -> stream.send(": \n\n"));
         }
+        if (streams.stream().anyMatch((stream) -> stream.topics.contains(MONITOR)))
+        {
+            // It needs no worker, so that a slow master does not delay it.
+            publish(JsonNodeFactory.instance.objectNode().set(MONITOR, monitor.state()));
+        }
         if (!streams.isEmpty() && !isReading)
         {
             isReading = true;
@@ -140,10 +141,6 @@ final class EventStreams
     {
         present.stream().filter((stream) -> !isPermitted(stream)).forEach((stream) -> stream.response.reset());
         final ObjectNode state = JsonNodeFactory.instance.objectNode();
-        if (present.stream().anyMatch((stream) -> stream.topics.contains(MONITOR)))
-        {
-            state.set(MONITOR, monitor.state());
-        }
         if (present.stream().anyMatch((stream) -> !stream.topics.equals(Set.of(MONITOR))))
         {
             readMasters(state);
@@ -157,7 +154,7 @@ final class EventStreams
         state.set("masters", report.masters().path("items"));
         try
         {
-            final Records records = new Records(new Replicas(cluster, cluster.nodes(ProcessKind.MASTER)));
+            final Records records = new Records(monitor.replicas());
             state.set("nodes", array(records.all("nodes", "")));
             final List<ObjectNode> operations = records.find("operations", "", "newest", OPERATIONS);
             operations.forEach((row) -> row.remove(List.of("by", "reason", "parameters", "cancelledBy", "key")));

@@ -3,6 +3,7 @@ package io.muster.admin;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.muster.admin.access.Caller;
 import io.muster.codecs.OperationKind;
 import io.muster.codecs.TargetKind;
 import io.muster.console.find.Records;
@@ -173,6 +174,7 @@ final class OperationCalls
             switch (kind)
             {
                 case PROMOTE, DEMOTE, KICK, CLOSE_INSTANCE -> targetOf(kind, body.path("target").asText(), body);
+                case START -> requireStopped(request.caller(), body.path("target").asText());
                 default -> nodeOperation(kind, new ApiRequest(request.caller(), Map.of(), null, body));
             }
             return ApiReply.of(body.objectNode().put("possible", true));
@@ -188,16 +190,30 @@ final class OperationCalls
         return OperationKind.valueOf(body.path("kind").asText().toUpperCase(Locale.ROOT).replace('-', '_'));
     }
 
+    /** A start would succeed without any effect. */
+    private void requireStopped(final Caller caller, final String name)
+    {
+        final HostedNodes nodes = hostedNodes(caller.name(), "");
+        if (nodes.startedMs(nodes.node(name)) != 0)
+        {
+            throw ErrorCode.STATE_CHANGED.exception("the process of " + name + " runs; restart it if it hangs");
+        }
+    }
+
     /** Reads the hosts file each time, so that new machines need no restart. */
-    private NodeOperation nodeOperation(final OperationKind kind, final ApiRequest request)
+    private HostedNodes hostedNodes(final String by, final String reason)
     {
         if (settings.hostsFile().isEmpty())
         {
             throw ErrorCode.API_NOT_CONFIGURED.exception("admin.hostsFile is not set, so no host agent is known");
         }
+        return new HostedNodes(HostsFile.read(Path.of(settings.hostsFile())), by, reason);
+    }
+
+    private NodeOperation nodeOperation(final OperationKind kind, final ApiRequest request)
+    {
         final JsonNode body = request.body();
-        final HostedNodes nodes = new HostedNodes(
-            HostsFile.read(Path.of(settings.hostsFile())), request.caller().name(), body.path("reason").asText());
+        final HostedNodes nodes = hostedNodes(request.caller().name(), body.path("reason").asText());
         final String target = body.path("target").asText();
         final String build = body.path("build").textValue();
         final Duration grace = Duration.ofMillis(body.path("graceMs").asLong(GRACE_MS));

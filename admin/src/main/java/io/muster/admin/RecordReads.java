@@ -2,12 +2,11 @@ package io.muster.admin;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.muster.admin.monitor.ClusterMonitor;
 import io.muster.console.find.Continuation;
 import io.muster.console.find.RecordFinder;
 import io.muster.console.find.RecordQuery;
 import io.muster.console.find.Replicas;
-import io.muster.console.local.LocalCluster;
-import io.muster.console.local.ProcessKind;
 import io.muster.node.error.ErrorCode;
 
 import java.util.List;
@@ -20,11 +19,11 @@ final class RecordReads
     private static final String ROWS = "100";
     private static final Pattern SECOND_WORD = Pattern.compile("-([a-z])");
 
-    private final LocalCluster cluster;
+    private final ClusterMonitor monitor;
 
-    RecordReads(final LocalCluster cluster)
+    RecordReads(final ClusterMonitor monitor)
     {
-        this.cluster = cluster;
+        this.monitor = monitor;
     }
 
     /**
@@ -48,7 +47,7 @@ final class RecordReads
         {
             query.continueAfter(Continuation.parse(after));
         }
-        final Replicas replicas = new Replicas(cluster, cluster.nodes(ProcessKind.MASTER));
+        final Replicas replicas = monitor.replicas();
         final RecordFinder found = new RecordFinder(replicas)
             .find(query, Integer.parseInt(request.parameter("limit", ROWS)));
         final ObjectNode page = JsonNodeFactory.instance.objectNode().put("position", found.position())

@@ -21,7 +21,12 @@ record ClusterAlert(String target, boolean isCritical, String text, String advic
     static List<ClusterAlert> of(final ClusterReading cluster)
     {
         final List<ClusterAlert> alerts = new ArrayList<>();
-        if (cluster.leader().isEmpty())
+        if (cluster.masters().stream().allMatch(ProcessReading::isDown))
+        {
+            alerts.add(new ClusterAlert("", true, "No master replies to the admin process", "All masters are down, or" +
+                " its network or node.statusTokenFile is wrong. The records of the nodes are old."));
+        }
+        else if (cluster.leader().isEmpty())
         {
             alerts.add(new ClusterAlert("", true, "No master leads", "Running games continue, but players cannot log" +
                 " in, create or join. A majority of the masters must be up: start those that are down."));
@@ -60,7 +65,7 @@ record ClusterAlert(String target, boolean isCritical, String text, String advic
             return new ClusterAlert(name, false, name + " is more than 8 MiB behind",
                 "Check its disk and processor if it does not catch up.");
         }
-        if (process.status().has("problem") && !process.state().equals("starting"))
+        if (process.status().has("problem"))
         {
             return new ClusterAlert(name, false, name + " is not healthy", process.status().path("problem").asText());
         }

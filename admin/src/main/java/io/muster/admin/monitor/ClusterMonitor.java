@@ -2,19 +2,25 @@ package io.muster.admin.monitor;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.muster.console.find.Replicas;
 import io.muster.console.local.HostsFile;
 import io.muster.console.local.LocalCluster;
 import io.muster.console.local.NodeStatus;
+import io.muster.console.local.ProcessKind;
 import io.muster.node.error.CodedException;
 
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Reads the cluster every second while a console is open, and every ten seconds otherwise. */
 public final class ClusterMonitor implements AutoCloseable
@@ -29,6 +35,7 @@ public final class ClusterMonitor implements AutoCloseable
     private final Timeline timeline = new Timeline();
     private final AtomicReference<ObjectNode> state = new AtomicReference<>(JSON.createObjectNode());
     private final AtomicInteger unwatchedS = new AtomicInteger();
+    private final AtomicReference<LocalCluster> cluster;
     private final LocalCluster masters;
     private final String hostsFile;
     private ClusterReading previous;
@@ -37,21 +44,25 @@ public final class ClusterMonitor implements AutoCloseable
     public ClusterMonitor(final LocalCluster masters, final String hostsFile)
     {
         this.masters = masters;
+        cluster = new AtomicReference<>(masters);
         this.hostsFile = hostsFile;
         thread.scheduleWithFixedDelay(this::poll, 0, 1, TimeUnit.SECONDS);
     }
 
-    /** Returns the processes whose addresses are known. Operations on nodes report an invalid hosts file. */
+    /** Returns the processes whose addresses are known. */
     public LocalCluster cluster()
     {
-        try
-        {
-            return hostsFile.isEmpty() ? masters : HostsFile.read(Path.of(hostsFile)).cluster();
-        }
-        catch (final CodedException ex)
-        {
-            return masters;
-        }
+        return cluster.get();
+    }
+
+    /** Returns the masters for a query. Those that did not reply last time come last, since each costs a timeout. */
+    public Replicas replicas()
+    {
+        final Set<String> silent = state.get().path("processes").valueStream()
+            .filter((process) -> process.path("status").isEmpty())
+            .map((process) -> process.path("name").asText()).collect(Collectors.toSet());
+        return new Replicas(masters, masters.nodes(ProcessKind.MASTER).stream()
+            .sorted(Comparator.comparing((master) -> silent.contains(master.name()))).toList());
     }
 
     /** Returns the latest state, which must not be changed. It is empty before the first reading. */
@@ -80,7 +91,8 @@ public final class ClusterMonitor implements AutoCloseable
         {
             if (seconds <= 1 || seconds % UNWATCHED_INTERVAL_S == 0)
             {
-                onReading(reader.read(cluster()));
+                final List<ClusterAlert> ofHostsFile = readHostsFile();
+                onReading(reader.read(cluster()), ofHostsFile);
             }
         }
         catch (final RuntimeException ex)
@@ -90,7 +102,21 @@ public final class ClusterMonitor implements AutoCloseable
         }
     }
 
-    private void onReading(final ClusterReading now)
+    /** Returns an alert if the file is invalid. Its last valid content remains in use. */
+    private List<ClusterAlert> readHostsFile()
+    {
+        try
+        {
+            cluster.set(hostsFile.isEmpty() ? masters : HostsFile.read(Path.of(hostsFile)).cluster());
+            return List.of();
+        }
+        catch (final CodedException ex)
+        {
+            return List.of(new ClusterAlert("", false, "admin.hostsFile cannot be read", ex.getMessage()));
+        }
+    }
+
+    private void onReading(final ClusterReading now, final List<ClusterAlert> ofHostsFile)
     {
         final RateSample sample = RateSample.between(
             previous == null ? new ClusterReading(0, List.of(), Map.of(), List.of()) : previous, now);
@@ -102,9 +128,11 @@ public final class ClusterMonitor implements AutoCloseable
             .put("term", now.newest().number(NodeStatus.TERM)).put("failureTolerance", now.failureTolerance());
         final ObjectNode rates = json.putObject("rates");
         RateSample.NAMES.forEach((name) -> rates.put(name, sample.rounded(name)));
-        json.putArray("processes").addAll(now.processes().stream().map(ProcessReading::toJson).toList());
+        json.putArray("processes").addAll(now.processes().stream().map((it) -> it.toJson(now.isDrained(it))).toList());
         json.putArray("operations").addAll(now.operations());
-        state.set(json.set("alerts", JSON.valueToTree(ClusterAlert.of(now))));
+        json.set("alerts", JSON.valueToTree(Stream.concat(ClusterAlert.of(now).stream(), ofHostsFile.stream())
+            .toList()));
+        state.set(json);
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.muster.admin.monitor;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.console.local.NodeStatus;
+import io.muster.console.operate.Operation;
 
 import java.util.Collections;
 import java.util.Comparator;
@@ -57,5 +58,12 @@ record ClusterReading(
         final long ready = masters().stream().filter((master) ->
             master.status().path("healthy").asBoolean() && lagBytes(master) <= NodeStatus.BEHIND_BYTES_MAX).count();
         return Math.max(0, ready - (masters().size() / 2 + 1));
+    }
+
+    /** An empty node is not drained yet while the players that it has moved are reconnecting. */
+    boolean isDrained(final ProcessReading node)
+    {
+        return node.row().path("load").asLong() + node.number("tickets") == 0 && operations.stream().map(Operation::new)
+            .noneMatch((it) -> it.isActive() && it.text("target").equals("node-" + node.row().path("id")));
     }
 }

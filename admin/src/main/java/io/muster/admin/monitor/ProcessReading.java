@@ -35,9 +35,13 @@ record ProcessReading(String name, String kind, JsonNode status, JsonNode row, b
         return (isMaster() ? status : row).path("build").asText();
     }
 
-    /** Returns down, unreachable, starting, leader, follower, draining, drained or up. */
+    /** Returns down, unreachable, unhealthy, starting, leader, follower, draining or up. */
     String state()
     {
+        if (status.has("problem"))
+        {
+            return "unhealthy";
+        }
         if (isMaster())
         {
             return status.isMissingNode() ? "down" :
@@ -51,7 +55,7 @@ record ProcessReading(String name, String kind, JsonNode status, JsonNode row, b
         {
             return "unreachable";
         }
-        return !row.path("draining").asBoolean() ? "up" : row.path("load").asLong() > 0 ? "draining" : "drained";
+        return row.path("draining").asBoolean() ? "draining" : "up";
     }
 
     boolean isDown()
@@ -59,12 +63,13 @@ record ProcessReading(String name, String kind, JsonNode status, JsonNode row, b
         return state().equals("down") || state().equals("unreachable");
     }
 
-    ObjectNode toJson()
+    /** @param isDrained true if its last drain is done. */
+    ObjectNode toJson(final boolean isDrained)
     {
         final ObjectNode json = JsonNodeFactory.instance.objectNode();
         row.properties().forEach((column) -> json.set(column.getKey(), column.getValue()));
-        final ObjectNode shown = json.put("name", name).put("kind", kind).put("state", state()).put("build", build())
-            .putObject("status");
+        final ObjectNode shown = json.put("name", name).put("kind", kind).put("build", build())
+            .put("state", isDrained && state().equals("draining") ? "drained" : state()).putObject("status");
         status.properties().stream().filter((value) -> SHOWN.matcher(value.getKey()).matches())
             .forEach((value) -> shown.set(value.getKey(), value.getValue()));
         return json;

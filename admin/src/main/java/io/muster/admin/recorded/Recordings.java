@@ -1,10 +1,9 @@
 package io.muster.admin.recorded;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.muster.codecs.CaptureWay;
-import io.muster.codecs.CapturedDecoder;
 import io.muster.master.recording.ReplicaFiles;
 import io.muster.node.error.ErrorCode;
+import io.muster.replay.capture.RecentMessages;
 import io.muster.replay.log.LogDirectory;
 import io.muster.replay.serve.ReplayQueries;
 import io.muster.replay.state.ReplayedMaster;
@@ -18,7 +17,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Semaphore;
-import java.util.function.Predicate;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -56,6 +55,7 @@ public final class Recordings
         {
             queries = null;
             CloseHelper.close(master);
+            master = null;
             master = new ReplayedMaster(files, UnaryOperator.identity()).salvage();
             queries = new ReplayQueries(master);
         }
@@ -79,21 +79,21 @@ public final class Recordings
     /** Returns the latest messages between a user and the session nodes. */
     public ObjectNode messagesOfUser(final long userId)
     {
-        return messages("session", (captured) -> captured.userId() == userId);
+        return messages("session", (messages, capture) -> messages.readUser(capture, userId));
     }
 
     /** Returns the latest entries in the journal of an instance. */
     public ObjectNode messagesOfInstance(final long instanceId)
     {
-        return messages("game", (captured) -> captured.way() == CaptureWay.JOURNAL && captured.peer() == instanceId);
+        return messages("game", (messages, capture) -> messages.readInstance(capture, instanceId));
     }
 
-    private ObjectNode messages(final String kind, final Predicate<CapturedDecoder> selection)
+    private ObjectNode messages(final String kind, final BiConsumer<RecentMessages, Path> reader)
     {
         return limited(() ->
         {
             final RecentMessages messages = new RecentMessages();
-            directories(kind + "-\\d+").forEach((capture) -> messages.read(capture, selection));
+            directories(kind + "-\\d+").forEach((capture) -> reader.accept(messages, capture));
             return messages.toJson();
         });
     }

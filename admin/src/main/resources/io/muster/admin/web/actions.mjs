@@ -64,16 +64,26 @@ function serverCheck(text, kind, target, by)
 
 const leaderCheck = () => [Boolean(world.cluster.leader), 'A master leads', world.cluster.leader];
 
-function idleCheck(name)
+/** The log has a lock for each node, and one for the cluster. */
+const lockOf = (kind, name) => /^(roll|drill|finalize|restore)|master-/.test(kind + name) ? 'the cluster' : name;
+
+function idleCheck(name, kind = '')
 {
-    const other = activeOperations().find(operation => targetOf(operation) === name);
-    return [!other, `No other operation works on ${name}`, other?.name];
+    const lock = lockOf(kind, name);
+    const other = activeOperations().find(operation => lockOf(operation.kind, targetOf(operation)) === lock);
+    return [!other, `No other operation works on ${lock}`, other?.name];
 }
 
 const masterCheck = master => [isInService(master), `${master.name} is in service`,
     isDown(master) ? button('Start…', 'start', master.name) : `${bytes(lagOf(master))} behind`];
 
 const peersOf = node => nodes().filter(other => other.kind === node.kind && other.name !== node.name);
+const gamesOf = node => (node.status.game_types ?? '').split(',');
+
+/** True if no other node in service does the same work, or runs one of its games. */
+const isLast = node => node.kind !== 'master' && !isDown(node) &&
+    gamesOf(node).some(game => !peersOf(node).some(peer => isInService(peer) && gamesOf(peer).includes(game)));
+
 const seconds = list => list.map(s => [s, span(1_000 * s)]);
 
 function leaderNotice()
@@ -84,8 +94,13 @@ function leaderNotice()
 }
 
 /** Describes the effect on players when a process is emptied. */
-function noticeOf({ kind, state, load })
+function noticeOf(process)
 {
+    const { name, kind, state, load } = process;
+    if (isLast(process))
+    {
+        return `No other node in service can do the work of ${name}, so players will notice an outage.`;
+    }
     return state === 'leader' ? leaderNotice() : {
         master: 'Players notice nothing, but no other master may fail meanwhile.',
         session: `${plural(load, 'player')} will reconnect to other nodes, and keep their seats.`,
@@ -97,7 +112,8 @@ function noticeOf({ kind, state, load })
 const changeLeader = kind => name => askBefore(() => ({
     title: `${capitalized(kind)} ${name}`,
     notice: leaderNotice(),
-    checks: [...masters().map(masterCheck), serverCheck('The data are equal, and no snapshot runs', kind, name)],
+    checks: [...masters().map(masterCheck), idleCheck(name),
+        serverCheck('The data are equal, and no snapshot runs', kind, name)],
     steps: ['The leader steps down.', `${kind === 'promote' ? name : 'Another master'} is elected.`,
         'The nodes send their waiting commands to it.'],
     keeps: ['Every acknowledged command.', 'All connections and seats.'],
@@ -109,7 +125,6 @@ const drain = name => askBefore(({ spreadS = '30', deadlineS = '3600', atDeadlin
 {
     const node = processOf(name);
     const room = peersOf(node).filter(isInService).reduce((sum, peer) => sum + peer.capacity - peer.load, 0);
-    const hasRoom = room > 0 && (node.kind !== 'session' || room >= node.load);
     return {
         title: 'Drain ' + name,
         notice: noticeOf(node),
@@ -118,7 +133,9 @@ const drain = name => askBefore(({ spreadS = '30', deadlineS = '3600', atDeadlin
             select('atDeadline', 'At the deadline', [['keep', 'keep the rest'], ['stop', 'end the rest'], ['cancel']]),
             hasRole('admin') && select('force', 'Force', [['', 'no'], ['yes']])],
         checks: [leaderCheck(), idleCheck(name),
-            ...force ? [] : [[hasRoom, `Other ${node.kind} nodes have room`, plural(room, UNITS[node.kind])]]],
+            !force && [!isLast(node), 'Another node can do its work'],
+            node.kind === 'session' && room > 0 && [room >= node.load, 'The others have room', plural(room, 'player')]
+        ].filter(Boolean),
         steps: [`${name} takes no new ${UNITS[node.kind]}s.`, 'The drain is done when the last one has left.'],
         keeps: ['The process keeps running.', 'You can cancel the drain, or close this page.'],
         typed: force && name,
@@ -140,7 +157,8 @@ const stopping = kind => name => askBefore(({ graceS = '30', by: chosen }) =>
         notice: noticeOf(process) + (process.kind === 'game' ? ' Those that outlast the grace time are ended.' : ''),
         fields: [by && select('by', 'By', peers.map(peer => [peer])),
             !isMaster && select('graceS', 'Grace time', seconds([30, 2, 600, 3_600]))],
-        checks: [leaderCheck(), idleCheck(name), serverCheck(`Others can do the work of ${name}`, kind, name, by)],
+        checks: [leaderCheck(), idleCheck(name), serverCheck('The admin API permits it', kind, name, by)],
+        typed: !by && isLast(process) && name,
         steps: [by && `${by} is started if it does not run.`,
             isMaster ? 'If it leads, another master takes over.' : `${name} is drained, at most for the grace time.`,
             kind === 'restart' ? 'Its process stops, and starts again.' : 'Its process stops.'].filter(Boolean),
@@ -153,8 +171,9 @@ const stopping = kind => name => askBefore(({ graceS = '30', by: chosen }) =>
 /** An operation is an entry of the log, so without a leader only the command line can start a process. */
 const start = name => askBefore(() => ({
     title: 'Start ' + name,
-    notice: world.cluster.leader ? 'Players notice nothing.' : 'Without a leader, use the command below.',
-    checks: [leaderCheck(), serverCheck('Its host agent replies', 'start', name)],
+    notice: world.cluster.leader ? 'Players notice nothing.' :
+        'Without a leader, use the command below. On another machine, add --hosts FILE.',
+    checks: [leaderCheck(), idleCheck(name), serverCheck('Its process has ended', 'start', name)],
     steps: ['The host agent starts the process.', 'The operation is done when the process is ready.'],
     keeps: ['Its files, settings and build.'],
     command: `./muster start ${name}`,
@@ -212,7 +231,7 @@ const drill = name => askBefore(() =>
         title: 'Kill ' + name,
         notice: process.kind === 'game' ? `${plural(process.load, 'running game')} will end.` : noticeOf(process),
         checks: [[world.caller.drillsAllowed, 'This is a test cluster', 'admin.drillsAllowed'], leaderCheck(),
-            idleCheck(name), serverCheck(`Others can do the work of ${name}`, 'drill', name)],
+            idleCheck(name, 'drill'), serverCheck('The admin API permits it', 'drill', name)],
         steps: ['Simulated players begin to play.', `${name} is killed, and its host agent restarts it.`,
             'The players report their gaps and losses.'],
         keeps: ['Its files.'],
@@ -240,6 +259,7 @@ export const changes = {
     replace: stopping('replace'),
     start, drain, undrain, cancel, kick, closeInstance, changeSetting, drill,
     snapshot: () => post('Take a snapshot', '/v1/operations', { kind: 'snapshot' }),
-    replaceMaster: name => inform('Replace ' + name, html`<p class="lead">This renames the directory of the master, so
-        it must run on that machine.</p><p>${cli(`./muster replace ${name}`)}</p>`)
+    replaceMaster: name => inform('Replace ' + name, html`<p class="lead">Stop the master, rename its master.dir, and
+        start it: it copies the data of the others. In a cluster of <code>./muster up</code> one command does that:</p>
+        <p>${cli(`./muster replace ${name} --confirm ${name}`)}</p>`)
 };

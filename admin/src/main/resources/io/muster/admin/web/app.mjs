@@ -135,7 +135,7 @@ function cycle(name, values, present)
 
 const ACTIONS = {
     ...changes,
-    signOut,
+    signOut: async () => await signOut() && toast(() => ({ kind: 'bad', title: 'You are still signed in' })),
     dismiss: dismissToast,
     navigate: params => location.hash = here(params),
     copy: text => navigator.clipboard.writeText(text).then(() => toast(() => ({ kind: 'ok', title: 'Copied', text }))),

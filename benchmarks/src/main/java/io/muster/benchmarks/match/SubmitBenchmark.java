@@ -38,8 +38,11 @@ final class SubmitBenchmark implements TicketListener
 
     void run(final ObjectNode json)
     {
+        // One player sends all tickets. At the default limits its connection would be paused for 20 ms at a time.
         final ClusterPlan plan = ClusterPlan.temporary().matching().with(ProcessKind.SESSION, "session.requestRate",
-            "10000");
+            "10000")
+            .with(ProcessKind.SESSION, "session.frameRate", "100000")
+            .with(ProcessKind.SESSION, "session.byteRate", "256m");
         try (LocalCluster cluster = new LocalCluster(plan, true))
         {
             cluster.start();

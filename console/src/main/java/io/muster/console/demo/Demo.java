@@ -7,6 +7,7 @@ import io.muster.client.simulation.PlayerSimulationSettings;
 import io.muster.console.PlayerSimulationThread;
 import io.muster.console.command.JsonFileOption;
 import io.muster.console.command.ProgressLine;
+import io.muster.console.host.ClusterFile;
 import io.muster.console.load.ReportOption;
 import io.muster.console.load.run.ConcurrentRecorder;
 import io.muster.console.load.run.LoadSource;
@@ -48,6 +49,7 @@ final class Demo
     private LocalCluster cluster;
     private LeaderTracker tracker;
     private PlayerSimulationThread simulation;
+    private boolean isSupervised;
     private LocalNode killed;
     private boolean isRestarted;
     private DemoPromotion promotion;
@@ -84,10 +86,38 @@ final class Demo
         }
     }
 
+    /** Runs the demo with the web console. Then new players play until this process is stopped. */
+    boolean runWithConsole(final JsonFileOption json)
+    {
+        final ClusterPlan plan = ClusterPlan.temporary();
+        print("Starting a cluster and its web console, with --data " + plan.data() + " ...");
+        cluster = DemoConsole.start(plan, games);
+        isSupervised = true;
+        print("Open " + DemoConsole.url(plan));
+        final boolean isOk;
+        try (recorder)
+        {
+            play();
+            isOk = conclude(json);
+        }
+        try (PlayerSimulationThread next = new PlayerSimulationThread(playerSettings()))
+        {
+            next.start();
+            print("Players continue until you press Ctrl-C. The web console: " + DemoConsole.url(plan));
+            while (ClusterFile.read(plan.data()).isPresent())
+            {
+                LockSupport.parkNanos(SECOND_NS);
+            }
+        }
+        return isOk;
+    }
+
     private void play()
     {
         tracker = new LeaderTracker(cluster, cluster.awaitLeader());
-        simulation = new PlayerSimulationThread(playerSettings());
+        final PlayerSimulationSettings settings = playerSettings();
+        report.start(recorder, settings, cluster);
+        simulation = new PlayerSimulationThread(settings);
         progress = new ProgressLine(out);
         startNs = System.nanoTime();
         simulation.start();
@@ -108,11 +138,14 @@ final class Demo
         {
             killLeader();
         }
-        if (killed != null && !isRestarted && elapsedS >= killAt + RESTART_AFTER_S)
+        if (killed != null && !isRestarted && (isSupervised ? killed.isAlive() : elapsedS >= killAt + RESTART_AFTER_S))
         {
             isRestarted = true;
             recorder.mark(killed + " is restarted");
-            cluster.restart(killed);
+            if (!isSupervised)
+            {
+                cluster.restart(killed);
+            }
             tracker.onRestarted(killed);
         }
         if (promoteAt > 0 && promotion == null && elapsedS >= promoteAt && isWhole())
@@ -176,7 +209,6 @@ final class Demo
             name)).forEach(settings.games::add);
         settings.finishMaxNs = TimeUnit.SECONDS.toNanos(FINISH_S);
         settings.seed = System.nanoTime();
-        report.start(recorder, settings, cluster);
         return settings;
     }
 

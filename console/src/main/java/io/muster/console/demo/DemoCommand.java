@@ -17,7 +17,7 @@ import picocli.CommandLine.Spec;
     name = "demo",
     header = "See a whole cluster, 200 players, the failover of a killed leader and a promotion.",
     description = {
-        "Starts three masters, two session nodes and two game nodes on this machine, each in its own process." +
+        "Starts three masters, and two session, game and match nodes each, as processes on this machine." +
             " Simulated players play Connect Four and a 20 Hz arena. The leading master is killed and restarted five" +
             " seconds later. Then another master is promoted, as an operator does before" +
             " maintenance. At the end the command prints what the players observed, and removes all files."
@@ -72,6 +72,9 @@ public final class DemoCommand implements MusterCommand
         description = "second at which another master is promoted; 0: never (default: 20 if the run is longer)")
     private Integer promoteAt;
 
+    @Option(names = "--console", description = "serve the web console, and keep running until Ctrl-C")
+    private boolean hasConsole;
+
     @Mixin
     private GameJarsOption games;
 
@@ -90,7 +93,8 @@ public final class DemoCommand implements MusterCommand
         requireSecond("--promote-at", promote);
         report.check();
         final DemoSettings settings = new DemoSettings(players, seconds, kill, promote, games.setting());
-        return new Demo(spec.commandLine().getOut(), settings, report).run(json) ? 0 : 1;
+        final Demo demo = new Demo(spec.commandLine().getOut(), settings, report);
+        return (hasConsole ? demo.runWithConsole(json) : demo.run(json)) ? 0 : 1;
     }
 
     private void requireSecond(final String option, final int second)

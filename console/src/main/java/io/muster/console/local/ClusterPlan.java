@@ -218,7 +218,7 @@ public final class ClusterPlan
         return data;
     }
 
-    Path logs()
+    public Path logs()
     {
         return logs;
     }

@@ -19,6 +19,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The admin API of the cluster that {@code up} starts. It listens on loopback, and ends with the cluster. */
 public final class LocalAdminApi
@@ -31,7 +32,7 @@ public final class LocalAdminApi
     {
     }
 
-    /** Returns the URL of the API. */
+    /** Returns the URL of the API and the web console. */
     public static String url(final Path data)
     {
         return "http://127.0.0.1:" + port(data);
@@ -86,7 +87,8 @@ public final class LocalAdminApi
         final Path logs = Path.of(BackgroundCluster.file(data).logs());
         try
         {
-            new ProcessBuilder(command)
+            // Only a supervisor writes the hosts file.
+            new ProcessBuilder(Stream.concat(command.stream(), Stream.of("--set", "admin.hostsFile=")).toList())
                 .redirectInput(new File("/dev/null"))
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(logs.resolve("admin.log").toFile()))

@@ -20,7 +20,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 /** The web console in a browser tab with a session of its own. Closing it fails if a script has failed. */
 final class ConsoleTab implements AutoCloseable
 {
-    private static final int WAIT_MS = 20_000;
+    private static final int WAIT_MS = 60_000;
     private static final Path IMAGES = Boolean.getBoolean("screenshots") ?
         Path.of(System.getProperty("muster.root"), "docs", "img") : Path.of("target", "screenshots");
     private static final String FINDINGS = """

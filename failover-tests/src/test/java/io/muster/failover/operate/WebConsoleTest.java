@@ -189,6 +189,7 @@ class WebConsoleTest
 
         final long pid = game.process().orElseThrow().pid();
         tab.open("nodes/game-1").press("restart", "game-1").confirm();
+        assertTrue(cluster.isHealthy(game));
         assertNotEquals(pid, game.process().orElseThrow().pid());
         tab.press("drain", "game-1").confirm().press("undrain", "game-1").expectToast("accepted");
         awaitRows("/v1/nodes?where=draining=yes", 0);

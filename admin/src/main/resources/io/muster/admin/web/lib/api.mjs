@@ -69,8 +69,11 @@ export function read(path, intervalMs = RETRY_MS)
         entry.dueAt = Infinity;
         call('GET', path).then(result =>
         {
-            entry.result = { ...result, tookMs: performance.now() - startedAt };
-            entry.dueAt = performance.now() + (result.problem && result.problem.status !== 400 ? RETRY_MS : intervalMs);
+            const tookMs = performance.now() - startedAt;
+            const pauseMs = result.problem && result.problem.status !== 400 ? RETRY_MS : intervalMs;
+            entry.result = { ...result, tookMs };
+            // An expensive read, such as that of a large capture, is repeated less often.
+            entry.dueAt = performance.now() + Math.max(pauseMs, 3 * tookMs);
             changed();
         });
     }
@@ -91,10 +94,11 @@ export async function signIn(token)
     return problem;
 }
 
+/** Returns the problem if the session could not be ended. */
 export async function signOut()
 {
-    await call('POST', '/v1/session/end');
-    location.reload();
+    const { problem } = await call('POST', '/v1/session/end');
+    return problem ?? location.reload();
 }
 
 function forgetSession()
@@ -132,10 +136,18 @@ function onState(state)
     }
 }
 
-/** A browser neither notices a silent stream, nor retries one that was refused. */
+/**
+ * A browser neither notices a silent stream, nor retries one that was refused. It has only six connections to a server,
+ * so a hidden tab closes its stream, and polls for its title.
+ */
 export function checkStream()
 {
-    if (world.caller !== null && !isLive())
+    if (document.hidden && world.caller)
+    {
+        stream?.close();
+        call('GET', '/v1/monitor').then(({ data }) => onState(data));
+    }
+    else if (world.caller !== null && (!isLive() || stream?.readyState !== EventSource.OPEN))
     {
         (performance.now() < retryAt ? changed : connect)();
     }

@@ -12,7 +12,7 @@ const STATES = {
     leader: ['leader'],
     busy: ['starting', 'draining', 'offered', 'accepted', 'connecting'],
     warn: ['refused', 'paused', 'reconnecting'],
-    bad: ['down', 'unreachable', 'failed'],
+    bad: ['down', 'unreachable', 'unhealthy', 'failed'],
     wait: ['away']
 };
 

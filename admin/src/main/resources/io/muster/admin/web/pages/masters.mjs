@@ -57,7 +57,8 @@ function comparison()
 }
 
 const buttons = master => isDown(master) ?
-    [button('Start…', 'start', master.name, 'small primary'), button('Replace…', 'replaceMaster', master.name)] :
+    [button('Start…', 'start', master.name, 'small primary'), button('Restart…', 'restart', master.name),
+        button('Replace…', 'replaceMaster', master.name)] :
     [master.name === world.cluster.leader ? 'demote' : 'promote', 'restart', 'stop']
         .map(action => button(capitalized(action) + '…', action, master.name));
 
@@ -70,7 +71,7 @@ const elections = () => table('Elections', [
 ], events().filter(event => event.kind === 'election').slice(0, ROWS_MAX));
 
 const backups = ({ items }) => !items.length ?
-    emptyState('No backup in admin.backupDir', 'Make one on the machine of a master:', './muster backup run') :
+    emptyState('No backup in admin.backupDir', 'Make one in that directory:', './muster backup run --to backups') :
     table('Backups', [
         ['Backup', backup => backup.directory.split('/').at(-1)],
         ['Up to', backup => backup.problem ? state(backup.problem, 'bad') : when(Date.parse(backup.toTime))],

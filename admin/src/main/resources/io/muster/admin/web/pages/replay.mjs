@@ -66,4 +66,4 @@ const entries = replayed => html`${table('Entries', [
     ['Time', entry => clock(entry.timeMs)],
     ['Message', entry => html`${quiet(entry.from)} ${entry.text}`, 'text']
 ], replayed.entries)}<p class="note">To keep this moment as a test:</p>
-    ${cli(`./muster replay extract ${replayed.log.dir} --around ${replayed.position}`)}`;
+    ${cli(`./muster replay extract ${replayed.log.dir} --around ${replayed.position} --out incident.muster`)}`;

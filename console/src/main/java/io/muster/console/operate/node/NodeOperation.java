@@ -96,6 +96,10 @@ public record NodeOperation(OperationRequest request, OperationSteps steps)
         {
             throw new CodedException(ErrorCode.OPTION_INVALID, successor + " cannot do the work of " + node);
         }
+        if (control.startedMs(successor) != 0 && !control.cluster().probe(successor, "/readyz"))
+        {
+            throw new CodedException(ErrorCode.NODES_NEEDED, successor + " is not ready, so " + node + " must run");
+        }
         final OperationSteps start = start(control, successor, null).steps;
         return of(OperationKind.REPLACE, control, node, (operation, progress) ->
         {

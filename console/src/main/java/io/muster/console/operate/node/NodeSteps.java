@@ -58,13 +58,19 @@ final class NodeSteps
             final LocalCluster cluster = control.cluster();
             final List<LocalNode> others = cluster.nodes(node.spec().kind()).stream()
                 .filter((other) -> !other.name().equals(node.name())).toList();
-            final List<String> problems = others.stream().map((other) -> changing.contains(other.name()) ?
+            final List<String> problems = others.stream().map((other) -> changing.contains(targetOf(other)) ?
                 "another operation changes " + other : problemOf(cluster, other)).filter(Objects::nonNull).toList();
             final int needed = isMaster ? cluster.nodes(ProcessKind.MASTER).size() / 2 + 1 : Math.min(1, others.size());
             return others.size() - problems.size() >= needed ? null :
                 (problems.isEmpty() ? "there are too few other masters" : problems.get(0)) +
                 ", so " + node + " must run";
         });
+    }
+
+    /** Returns the name of a node in the operations of the log, which knows only its id. */
+    private static String targetOf(final LocalNode node)
+    {
+        return node.spec().kind() == ProcessKind.MASTER ? node.name() : "node-" + node.spec().nodeId();
     }
 
     /**

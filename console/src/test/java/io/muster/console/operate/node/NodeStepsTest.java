@@ -2,6 +2,7 @@ package io.muster.console.operate.node;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.sun.net.httpserver.HttpServer;
+import io.muster.console.local.ClusterPlan;
 import io.muster.console.local.LocalCluster;
 import io.muster.console.local.LocalNode;
 import io.muster.console.local.NodeStatus;
@@ -13,6 +14,7 @@ import io.muster.node.error.CodedException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -26,6 +28,7 @@ import java.util.concurrent.atomic.AtomicLongArray;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** The conditions of a roll, with status pages whose values the test sets. */
 class NodeStepsTest
@@ -90,6 +93,16 @@ class NodeStepsTest
         final CodedException refusal = assertThrows(
             CodedException.class, () -> steps.awaitSafe(cluster.node(ProcessKind.MASTER, 1), Set.of("master-2")));
         assertEquals("M0322 another operation changes master-2, so master-1 must run", refusal.getMessage());
+    }
+
+    @Test
+    void shouldRecognizeAChangingGameNodeByItsId(@TempDir final Path folder)
+    {
+        final LocalCluster planned = new LocalCluster(new ClusterPlan(folder, folder, ports), false);
+        final NodeSteps steps = new NodeSteps(new NoControl(planned), OperationProgress.NONE, Duration.ZERO);
+        final CodedException refusal = assertThrows(
+            CodedException.class, () -> steps.awaitSafe(planned.node(ProcessKind.GAME, 1), Set.of("node-22")));
+        assertTrue(refusal.getMessage().contains("another operation changes game-2"), refusal::getMessage);
     }
 
     /** Fails if a process is changed. */

@@ -1,4 +1,4 @@
-package io.muster.admin.recorded;
+package io.muster.replay.capture;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -33,7 +33,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
 /** The latest captured messages of one user or instance: the packets of play, and apart from them the rarer events. */
-final class RecentMessages
+public final class RecentMessages
 {
     /** The newest file may have just been started. */
     private static final int FILES = 2;
@@ -54,8 +54,19 @@ final class RecentMessages
     {
     }
 
-    /** Adds the selected messages of a capture. */
-    void read(final Path capture, final Predicate<CapturedDecoder> selection)
+    /** Adds the messages of a user from the capture of a session node. */
+    public void readUser(final Path capture, final long userId)
+    {
+        read(capture, (captured) -> captured.userId() == userId);
+    }
+
+    /** Adds the journal of an instance from the capture of a game node. */
+    public void readInstance(final Path capture, final long instanceId)
+    {
+        read(capture, (captured) -> captured.way() == CaptureWay.JOURNAL && captured.peer() == instanceId);
+    }
+
+    private void read(final Path capture, final Predicate<CapturedDecoder> selection)
     {
         try (CaptureReader reader = CaptureReader.ofNewest(capture, FILES))
         {
@@ -91,7 +102,7 @@ final class RecentMessages
     }
 
     /** Returns the messages, newest first. The printer hides keys. */
-    ObjectNode toJson()
+    public ObjectNode toJson()
     {
         final ObjectNode json = JSON.createObjectNode();
         json.putArray("events").addAll(events.stream().map(RecentMessages::toJson).toList());
