@@ -22,12 +22,15 @@ final class Timeline
     private static final int EVENTS_MAX = 500;
     /** An operation or a slow command within this time belongs to an election. */
     private static final long ELECTION_MS = 3_000;
+    private static final String CPU_MS = "process_cpu_ms_total";
     private static final Set<String> MOVE_THE_LEADER = Set.of("promote", "demote");
 
     private final Deque<ObjectNode> events = new ArrayDeque<>();
     private final Map<String, String> builds = new HashMap<>();
     private Map<String, ClusterAlert> alerts = Map.of();
     private JsonNode election = MissingNode.getInstance();
+    /** A lower value shows that the process has restarted between two readings. */
+    private long leaderCpuMs;
     private long snapshotPosition = -1;
 
     synchronized void onReading(final ClusterReading now, final RateSample sample)
@@ -66,6 +69,7 @@ final class Timeline
         {
             ((ObjectNode)election).put("waitMs", Math.max(longestWaitMs, election.path("waitMs").asDouble()));
         }
+        leaderCpuMs = leader.number(CPU_MS);
         final long position = leader.number("snapshot_position");
         if (snapshotPosition >= 0 && position > snapshotPosition)
         {
@@ -86,7 +90,7 @@ final class Timeline
             .filter((it) -> !it.state().equals("refused") && it.number("beganMs") > election.path("timeMs").asLong())
             .filter((it) -> it.isActive() || Math.abs(it.number("endedMs") - electedMs) < ELECTION_MS)
             .findFirst().map(Operation::toString)
-            .orElse(now.process(previous).filter(ProcessReading::isDown).isPresent() ?
+            .orElse(now.process(previous).filter((it) -> it.isDown() || it.number(CPU_MS) < leaderCpuMs).isPresent() ?
             previous + " went down" : "the followers lost contact with " + previous);
     }
 

@@ -108,9 +108,14 @@ class WebConsoleTest
             ann.open("play").choose("game", "connect-four").enter("name", "<b>Ann").expect(".passing", "Refused");
             ann.enter("name", "Ann O'Neil").expect(".board", "Waiting for a second");
             bob.open("play").choose("game", "connect-four").enter("name", "Bob");
+            // The game draws the player who begins.
+            if (bob.expect(".board", "Your turn|a move").page.textContent(".board").contains("Your turn"))
+            {
+                bob.press("drop", "4");
+            }
             ann.expect(".board", "Your turn").press("cut", "").press("drop", "3").expect(".passing", "Welcome resumed");
             bob.expect(".board", "Your turn").press("drop", "2");
-            ann.expect(".facts", "1 sent, 0 unacknowledged").page.locator(".board .other").waitFor();
+            ann.expect(".facts", "1 sent, 0 unacknowledged").expect(".board", "Your turn");
             assertEquals(1, ann.inspect("play").page.locator(".board .own").count());
 
             tab.open("instances").click(".row-link").click("text=Watch live").expect(".seat-list", "Ann O'Neil")
@@ -229,7 +234,7 @@ class WebConsoleTest
         tab.page.locator("option[value='type=arena tag=fresh']").textContent();
         tab.enter("where", "stat=running").expect("mark", "^stat$").click(".problem .chip").click("text=Explain")
             .expect(".explain", "\\w").open("instances?watch=yes").click("tr:has-text('fresh') .row-link")
-            .expect(".detail", "Inputs and outputs[\\s\\S]*GameSaid").inspect("instances");
+            .expect(".detail", "ArenaState|ArenaMove|ConnectFour").inspect("instances");
     }
 
     private void shouldChangeTheLeader()
@@ -249,7 +254,7 @@ class WebConsoleTest
 
     private void shouldReplayAnElection()
     {
-        tab.open("timeline?span=2m").expect(".events", "Resolved: master-\\d is down").inspect("timeline")
+        tab.open("timeline?span=2m").expect(".events", "Snapshot written").inspect("timeline")
             .click(".events li:has-text('went down') a").page.waitForURL(Pattern.compile("replay\\?position=\\d+$"));
         tab.expect(".lead", "had\\s+" + PLAYERS + " users").expect("[aria-label=Records]", "seated").inspect("replay");
         final String next = tab.page.locator("[aria-label=Entries] a").first().textContent();

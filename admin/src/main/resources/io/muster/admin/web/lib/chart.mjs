@@ -91,19 +91,19 @@ const isolatedPoints = values =>
 function drawMarks(plot, { marks, from }, colour)
 {
     const { ctx, bbox } = plot;
-    let previousX = Infinity;
+    const labelled = [];
     ctx.save();
     Object.assign(ctx, { fillStyle: colour, textAlign: 'center', font: `600 ${10 * devicePixelRatio}px ${FONT}` });
-    for (const mark of marks.filter(({ kind, timeMs }) => MARKS[kind] && timeMs >= from))
+    for (const mark of marks.filter(({ kind, label, timeMs }) => (label ?? MARKS[kind]) && timeMs >= from))
     {
         const x = Math.round(plot.valToPos(mark.timeMs, 'x', true));
-        ctx.globalAlpha = 0.3;
+        ctx.globalAlpha = mark.label ? 1 : 0.2;
         ctx.fillRect(x, bbox.top, 1, bbox.height);
         ctx.globalAlpha = 1;
-        if (Math.abs(previousX - x) > 8 * devicePixelRatio)
+        if (labelled.every(other => Math.abs(other - x) > 8 * devicePixelRatio))
         {
-            ctx.fillText(MARKS[mark.kind], x, bbox.top / 2);
-            previousX = x;
+            ctx.fillText(mark.label ?? MARKS[mark.kind], x, bbox.top / 2);
+            labelled.push(x);
         }
     }
     ctx.restore();
@@ -138,10 +138,9 @@ function onKey(event, plot)
 /** A small line without axes. */
 export function sparkline(values = [])
 {
-    const known = values.filter(Number.isFinite);
-    const max = Math.max(...known) || 1;
-    const points = known.map((value, i) => `${100 * i / (known.length - 1)},${25 - 23 * value / max}`).join(' ');
+    const max = Math.max(...values) || 1;
+    const points = values.map((value, i) => `${100 * i / (values.length - 1)},${25 - 23 * value / max}`).join(' ');
     return html`<svg class="spark" viewBox="0 0 100 26" preserveAspectRatio="none" aria-hidden="true">
-        ${known.length > 1 && html`<polygon class="area" points="0,26 ${points} 100,26"/>
+        ${values.length > 1 && html`<polygon class="area" points="0,26 ${points} 100,26"/>
         <polyline class="line" points="${points}"/>`}</svg>`;
 }

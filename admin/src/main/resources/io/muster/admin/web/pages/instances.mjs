@@ -16,7 +16,7 @@ import { userState } from './users.mjs';
 export const title = 'Instances';
 export const key = 'i';
 
-const PACKETS_SHOWN = 8;
+const PACKETS_SHOWN = 6;
 
 const descriptionOf = instance => [...Object.entries(instance.attributes).map(([name, value]) => `${name}=${value}`),
     ...instance.tags.map(tag => 'tag=' + tag)];
@@ -46,19 +46,21 @@ const list = () => search({
 
 function describe(id, isWatched)
 {
-    const journal = () => loaded(read(`/v1/instances/${id}/messages`, isWatched ? 500 : 3_000), messages => html`
-        ${isWatched && html`<h3>Inputs and outputs</h3>${messageList(messages.packets.slice(0, PACKETS_SHOWN))}`}
-        <h3>Story ${quiet('newest first')}</h3>${messageList(messages.events)}`);
-    return html`${withRecord('/v1/instances', id, instance => instance ? running(instance, isWatched) :
-        html`<p>This instance has ended, or has never existed.</p>`)}${forOperators(journal)}`;
+    const journal = part => forOperators(() => loaded(
+        read(`/v1/instances/${id}/messages`, isWatched ? 500 : 3_000), messages => messageList(part(messages))));
+    const watched = isWatched &&
+        html`<h3>Inputs and outputs</h3>${journal(all => all.packets.slice(0, PACKETS_SHOWN))}`;
+    return html`${withRecord('/v1/instances', id, instance => instance ? running(instance, watched) :
+        html`<p>This instance has ended, or has never existed.</p>${watched}`)}
+        <h3>Story ${quiet('newest first')}</h3>${journal(all => all.events)}`;
 }
 
-const running = (instance, isWatched) => html`<p class="row-actions left">
-    ${link(here({ watch: isWatched ? '' : 'yes' }), isWatched ? 'Stop watching' : 'Watch live', 'btn small')}
+const running = (instance, watched) => html`<p class="row-actions left">
+    ${link(here({ watch: watched ? '' : 'yes' }), watched ? 'Stop watching' : 'Watch live', 'btn small')}
     ${button('Close…', 'closeInstance', instance.id, 'small danger')}</p>
     ${facts([['Game', instance.type], ['State', state(instance.state)], ['Node', nodeLink(instance.node)],
         ['Age', span(instance.ageMs)], ...descriptionOf(instance).map(term => term.split('='))])}
-    <h3>Seats ${quiet(`${instance.seatsFree} free`)}</h3>
+    ${watched}<h3>Seats ${quiet(`${instance.seatsFree} free`)}</h3>
     ${loaded(read('/v1/users?limit=255&where=instance=' + instance.id), ({ items }) => html`<ol class="seat-list">
         ${items.sort((a, b) => a.seat - b.seat).map(user => html`<li>${quiet(user.seat)}
         ${link(href('users/' + user.id), user.name ?? 'user ' + user.id)}${userState(user)}</li>`)}</ol>`)}`;

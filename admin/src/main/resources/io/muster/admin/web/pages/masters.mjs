@@ -28,7 +28,7 @@ const ROWS = [
     ['Digest', digestOf, ({ status }) => status.disagreements_total > 0],
     ['Log kept', ({ status }) => bytes(status.recorded_position - status.log_start_position)],
     ['Newest snapshot', ({ status }) => status.snapshot_position > 0 ? html`at ${number(status.snapshot_position)}
-        ${status.snapshot_bytes > 0 && quiet(`${bytes(status.snapshot_bytes)} in ${span(status.snapshot_ms)}`)}` : '–'],
+        ${status.snapshot_ms > 0 && quiet(`${bytes(status.snapshot_bytes)} in ${span(status.snapshot_ms)}`)}` : '–'],
     ['Memory', ({ status }) => bytes(status.process_resident_bytes)],
     ['Build', master => master.build, isUnique(master => master.build)]
 ];

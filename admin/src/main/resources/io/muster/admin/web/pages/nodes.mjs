@@ -68,7 +68,7 @@ function describe(node)
             records && ['Load', link(href(records, { where: 'node=' + node.id }), plural(node.load, UNITS[node.kind]))],
             node.status.game_types && ['Games', node.status.game_types.replaceAll(',', ', ')]])}
         <h3>Threads</h3><div>${loaded(read('/v1/processes/' + node.name), health)}</div>
-        <h3>Settings ${quiet('that are not the default')}</h3><div>${settingsOf(node.name, nodeSettings)}</div>`;
+        <h3>Settings</h3><div>${settingsOf(node.name, nodeSettings)}</div>`;
 }
 
 function health(status)
@@ -89,5 +89,6 @@ function nodeSettings(settings)
 {
     const list = isDefault => settings.filter(row => (row.source === 'default') === isDefault)
         .map(row => html`<p class="setting"><code>${row.name} = ${row.value}</code>${quiet(row.purpose)}</p>`);
-    return html`${list(false)}<details><summary>Settings with their defaults</summary>${list(true)}</details>`;
+    return html`<details><summary>Set for this node</summary>${list(false)}</details>
+        <details><summary>With their defaults</summary>${list(true)}</details>`;
 }

@@ -44,7 +44,8 @@ function controls({ log, position, before, entries: [next] })
     return box(html`${chart({
         id: 'log', title: 'Commands', format: rate, times, from: times[0], to: times.at(-1),
         lines: [['applied', log.rates.map(interval => interval.perSecond)]],
-        marks: [...marked(log.terms, 'election'), ...marked(log.snapshots, 'snapshot'), ...marked(log.gaps, 'fault')],
+        marks: [{ label: '▼', timeMs: next?.timeMs ?? times.at(-1) }, ...marked(log.terms, 'election'),
+            ...marked(log.snapshots, 'snapshot'), ...marked(log.gaps, 'fault')],
         onClick: i => location.hash = here({ position: Math.max(log.first, log.rates[i].position) })
     })}<div class="place"><span class="steps">${step(before, 'stepBack', 'Previous entry', ',')}
         ${step(next?.position ?? position, 'stepOn', 'Next entry', '.')}</span>
