@@ -28,6 +28,7 @@ final class WakeableIdleStrategy implements IdleStrategy
     /** The thread that resets it also ends the sleep. */
     private final AtomicBoolean isWakeable = new AtomicBoolean();
     private int workingCycles;
+    private long firstSleepLeftNs;
 
     /**
      * @param group           is woken after work.
@@ -55,7 +56,7 @@ final class WakeableIdleStrategy implements IdleStrategy
         }
         else if (isWakeable.get())
         {
-            pause.await(workingCycles > 0 ? Math.min(firstSleepMaxNs, sleepMaxNs.getAsLong()) : sleepMaxNs.getAsLong());
+            sleep();
             workingCycles = 0;
             setWakeable(true);
         }
@@ -63,6 +64,15 @@ final class WakeableIdleStrategy implements IdleStrategy
         {
             setWakeable(true);
         }
+    }
+
+    /** A first sleep that ends early is continued, since the timer for which it is short is not due yet. */
+    private void sleep()
+    {
+        firstSleepLeftNs = workingCycles > 0 ? firstSleepMaxNs : firstSleepLeftNs;
+        final long beganNs = System.nanoTime();
+        pause.await(Math.min(firstSleepLeftNs > 0 ? firstSleepLeftNs : Long.MAX_VALUE, sleepMaxNs.getAsLong()));
+        firstSleepLeftNs -= System.nanoTime() - beganNs;
     }
 
     /** Called in a loop that waits for another thread. */

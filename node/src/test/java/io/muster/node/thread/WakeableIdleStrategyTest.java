@@ -59,4 +59,18 @@ class WakeableIdleStrategyTest
             runRounds(sockets, new ParkPause());
         }
     }
+
+    @Test
+    @Timeout(60)
+    void shouldWakeForAShortTimerAfterAnEarlyWakeUp()
+    {
+        final Pause pause = new ParkPause();
+        final WakeableIdleStrategy idleStrategy = new WakeableIdleStrategy(group, pause, () -> HOUR_NS,
+            TimeUnit.SECONDS.toNanos(1));
+        idleStrategy.idle(1);
+
+        // The first sleep of a ParkPause ends at once. The next one must not last an hour.
+        idleStrategy.idle(0);
+        idleStrategy.idle(0);
+    }
 }
