@@ -58,7 +58,8 @@ groups:
           runbook: docs/monitoring.md#musterelections
       - alert: MusterDiskSlow
         expr: >-
-          histogram_quantile(0.99, sum by (cluster, instance, le) (rate(muster_disk_sync_seconds_bucket[5m]))) > 0.1
+          histogram_quantile(0.99, sum by (cluster, instance, node, le)
+          (rate(muster_disk_sync_seconds_bucket[5m]))) > 0.1
         for: 10m
         labels: {severity: ticket}
         annotations:
@@ -66,7 +67,8 @@ groups:
           runbook: docs/monitoring.md#musterdiskslow
       - alert: MusterDiskSlow
         expr: >-
-          histogram_quantile(0.99, sum by (cluster, instance, le) (rate(muster_disk_sync_seconds_bucket[5m]))) > 0.5
+          histogram_quantile(0.99, sum by (cluster, instance, node, le)
+          (rate(muster_disk_sync_seconds_bucket[5m]))) > 0.5
         for: 10m
         labels: {severity: page}
         annotations:
@@ -116,9 +118,11 @@ groups:
           runbook: docs/monitoring.md#mustercontrolslow
       - alert: MusterTicksLate
         expr: >-
-          histogram_quantile(0.99, sum by (cluster, instance, le) (rate(muster_game_tick_lateness_seconds_bucket[5m])))
+          histogram_quantile(0.99, sum by (cluster, instance, node, le)
+          (rate(muster_game_tick_lateness_seconds_bucket[5m])))
           > 0.03
-          or sum by (cluster, instance) (rate(muster_game_ticks_skipped_total[5m]) / rate(muster_game_ticks_total[5m]))
+          or sum by (cluster, instance, node)
+          (rate(muster_game_ticks_skipped_total[5m]) / rate(muster_game_ticks_total[5m]))
           > 0.001
         for: 5m
         labels: {severity: ticket}

@@ -67,6 +67,7 @@ class ArchiveTest
     @Test
     void shouldCreateSecretsOnlyOnce() throws IOException
     {
+        Execution.assumeInstalled("openssl");
         final Path file = folder.resolve("status.token");
         Execution.of(Archive.path("muster-secrets"), folder.toString()).requireSuccess();
         final String token = AccessToken.read("token", file).value();

@@ -27,6 +27,7 @@ class DockerTest
     @Test
     void shouldPassTheLinters(@TempDir final Path folder) throws IOException
     {
+        Execution.assumeInstalled("npm");
         for (final String file : List.of("package.json", "package-lock.json"))
         {
             Files.copy(Path.of("lint", file), folder.resolve(file));

@@ -1,11 +1,15 @@
 package io.muster.deploy;
 
+import org.junit.jupiter.api.Assumptions;
+
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -47,5 +51,12 @@ record Execution(int status, String out, String err)
     {
         assertEquals(expectedStatus, status, out + err);
         assertTrue((out + err).contains(text), out + err);
+    }
+
+    /** Skips the test on a machine without a program. */
+    static void assumeInstalled(final String program)
+    {
+        Assumptions.assumeTrue(Stream.of(System.getenv("PATH").split(File.pathSeparator))
+            .anyMatch((dir) -> Files.isExecutable(Path.of(dir, program))), program + " is not on the PATH");
     }
 }

@@ -40,6 +40,7 @@ class KubernetesTest
     @BeforeAll
     static void kustomize() throws IOException
     {
+        Execution.assumeInstalled("kubectl");
         yaml = Execution.of("kubectl", "kustomize", Archive.path("kubernetes")).requireSuccess();
         manifests = new Manifests(yaml);
     }

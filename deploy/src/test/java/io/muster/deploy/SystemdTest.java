@@ -30,6 +30,7 @@ class SystemdTest
     @ValueSource(strings = { "master@", "session@", "game@", "match@", "admin" })
     void shouldHaveAValidAndRestrictedUnit(final String name) throws IOException
     {
+        Execution.assumeInstalled("systemd-analyze");
         final Path current = Files.createSymbolicLink(folder.resolve("current"), Archive.ROOT);
         final String file = "muster-" + name + ".service";
         Files.createDirectory(folder.resolve(file + SHARED).getParent());
@@ -51,6 +52,7 @@ class SystemdTest
     @ValueSource(strings = { "master@", "session@", "game@", "match@", "admin" })
     void shouldHaveCommandsThatTheProgramsAccept(final String name) throws IOException
     {
+        Execution.assumeInstalled("openssl");
         final String file = "systemd/muster-" + name + ".service";
         final String unit = (Archive.text(file) + Archive.text(file + SHARED)).replace("%i", "2");
         final Map<String, String> environment = words(unit, "Environment").stream()

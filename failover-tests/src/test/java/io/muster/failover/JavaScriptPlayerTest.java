@@ -12,16 +12,13 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-import java.io.File;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 /** A player in another language needs only the schema: this one is written in JavaScript. */
 public abstract class JavaScriptPlayerTest
@@ -52,13 +49,7 @@ public abstract class JavaScriptPlayerTest
     @BeforeAll
     static void requireNode()
     {
-        assumeTrue(hasNode(), "node is not on the PATH");
-    }
-
-    private static boolean hasNode()
-    {
-        return Stream.of(System.getenv("PATH").split(File.pathSeparator))
-            .anyMatch((dir) -> Files.isExecutable(Path.of(dir, "node")));
+        MusterProcess.assumeInstalled("node");
     }
 
     @Test

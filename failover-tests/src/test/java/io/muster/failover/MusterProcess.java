@@ -2,13 +2,16 @@ package io.muster.failover;
 
 import io.muster.console.Muster;
 import io.muster.console.local.JvmCommandLine;
+import org.junit.jupiter.api.Assumptions;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 import static org.junit.jupiter.api.Assertions.fail;
 
@@ -130,5 +133,12 @@ public final class MusterProcess
         {
             return fail(ex);
         }
+    }
+
+    /** Skips the test on a machine without a program. */
+    public static void assumeInstalled(final String program)
+    {
+        Assumptions.assumeTrue(Stream.of(System.getenv("PATH").split(File.pathSeparator))
+            .anyMatch((dir) -> Files.isExecutable(Path.of(dir, program))), program + " is not on the PATH");
     }
 }

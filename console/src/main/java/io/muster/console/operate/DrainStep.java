@@ -10,12 +10,20 @@ public final class DrainStep
 {
     private final OperationClient client;
     private final OperationProgress progress;
+    private String by = OperationRequest.operator();
 
     /** @param progress receives how many players or instances are left. */
     public DrainStep(final OperationClient client, final OperationProgress progress)
     {
         this.client = client;
         this.progress = progress;
+    }
+
+    /** Sets the operator for the audit. By default it is the user of this process. */
+    public DrainStep by(final String operator)
+    {
+        by = operator;
+        return this;
     }
 
     /**
@@ -51,7 +59,7 @@ public final class DrainStep
         try
         {
             return begun.isPresent() ? begun :
-                Optional.of(client.begin(options.request(node, reason).asPartOf(partOf)));
+                Optional.of(client.begin(options.request(node, reason).withBy(by).asPartOf(partOf)));
         }
         catch (final CodedException ex)
         {

@@ -39,6 +39,7 @@ class MonitoringTest
     @Test
     void shouldPassTheTestsOfTheRules()
     {
+        MusterProcess.assumeInstalled("promtool");
         promtool("check rules --lint-fatal alerts.yml");
         promtool("test rules alerts-test.yml alerts-days-test.yml");
     }
@@ -61,6 +62,7 @@ class MonitoringTest
     @Test
     void shouldScrapeEveryNamedMetricAndAlertWhileMastersAreDown() throws IOException
     {
+        MusterProcess.assumeInstalled("prometheus");
         final ClusterPlan plan = ClusterPlan.temporary().matching().with(ProcessKind.SESSION, "node.log", "json");
         try (LocalCluster cluster = new LocalCluster(plan, true);
             PrometheusServer prometheus = new PrometheusServer(folder, plan))

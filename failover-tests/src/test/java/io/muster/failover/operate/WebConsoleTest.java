@@ -32,6 +32,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Pattern;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -196,6 +197,7 @@ class WebConsoleTest
         tab.open("nodes/game-1").press("restart", "game-1").confirm();
         assertTrue(cluster.isHealthy(game));
         assertNotEquals(pid, game.process().orElseThrow().pid());
+        assertEquals(Set.of("local"), Set.copyOf(api.get("/v1/audit").findValuesAsText("by")));
         tab.press("drain", "game-1").confirm().press("undrain", "game-1").expectToast("accepted");
         awaitRows("/v1/nodes?where=draining=yes", 0);
 

@@ -11,6 +11,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
+import java.util.List;
 import java.util.Random;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
@@ -62,6 +63,7 @@ class ConnectFourTest
         final GameOutcome won = first == 0 ? GameOutcome.WON_BY_SEAT_0 : GameOutcome.WON_BY_SEAT_1;
         assertEquals(won, boardOf(first).outcome());
         assertEquals(won, boardOf(second).outcome());
+        assertEquals(first == 0 ? List.of(1, 2) : List.of(2, 1), rehearsal.result());
         assertTrue(rehearsal.isOver());
     }
 

@@ -38,8 +38,6 @@ public record QueueInspector(MatchQueue queue)
         final ArrayNode recent = json.putArray("recentMatches");
         queue.proposals.history().skip(Math.max(0, queue.proposals.history().count() - RECENT_MAX))
             .forEach((match) -> recent.add(match.matchId));
-        // As text, since JavaScript would round the number.
-        json.put("lastMatch", recent.path(recent.size() - 1).asText());
         return queue.statistics.write(json, queue.pool);
     }
 

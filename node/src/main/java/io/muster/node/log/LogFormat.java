@@ -34,7 +34,7 @@ public enum LogFormat
         {
             try
             {
-                final JsonNode event = new ObjectMapper().readTree(line);
+                final JsonNode event = JsonReader.MAPPER.readTree(line);
                 return plain(event.path("level").asText(), event.path("message").asText().split("\n", 2)[0]);
             }
             catch (final JsonProcessingException incomplete)
@@ -49,5 +49,11 @@ public enum LogFormat
     private static String plain(final String level, final String message)
     {
         return "INFO".equals(level) ? message : NodeLog.PREFIX + message;
+    }
+
+    /** A class of its own, so that a node with a plain log does not load the parser. */
+    private static final class JsonReader
+    {
+        static final ObjectMapper MAPPER = new ObjectMapper();
     }
 }

@@ -33,7 +33,7 @@ const queues = ({ items }) => !items.length ?
         ['Matches', queue => number(queue.matches), 'num'],
         ...[50, 95, 99].map(p => [`Wait p${p}`, queue => queue.matches ? span(queue[`waitP${p}Ms`]) : '–', 'num']),
         ['Quality', queue => queue.matches ? queue.quality : '–', 'num'],
-        ['Last match', queue => queue.lastMatch && link(here({ id: queue.lastMatch }), 'Explain', 'more'), 'num']
+        ['Last match', queue => queue.recentMatches.slice(-1).map(id => link(here({ id }), 'Explain', 'more')), 'num']
     ], items.filter(queue => queue.isOwner || queue.ticketsWaiting || !queue.ranges.some(range => range.nodeId)));
 
 const explanation = id => html`<form class="query"><label class="query-field">${icon('search')}

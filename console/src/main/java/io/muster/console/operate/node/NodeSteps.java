@@ -108,7 +108,7 @@ final class NodeSteps
         {
             if (!drain.deadline().isZero())
             {
-                new DrainStep(new OperationClient(control.cluster()), progress)
+                new DrainStep(new OperationClient(control.cluster()), progress).by(operation.text("by"))
                     .run(OperationTarget.of(node), drain, operation.toString(), operation.id());
             }
             return;
@@ -142,7 +142,7 @@ final class NodeSteps
         final OperationClient client = new OperationClient(control.cluster());
         final Operation change = client.begin(OperationRequest
             .of(OperationKind.PROMOTE, OperationTarget.of(next), operation.toString())
-            .withTimeout(Duration.ofMillis(LEADER_CHANGE_MS)).asPartOf(operation.id()));
+            .withTimeout(Duration.ofMillis(LEADER_CHANGE_MS)).withBy(operation.text("by")).asPartOf(operation.id()));
         if (!Await.within(2 * LEADER_CHANGE_MS, () -> hasEnded(client, change.id())) ||
             !client.find(change.id()).isDone())
         {
