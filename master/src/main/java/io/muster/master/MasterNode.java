@@ -94,6 +94,7 @@ public final class MasterNode implements Node
         replica.join(new MasterService(settings, masterCounters, probes.onRecovered(startup.recover()),
             operatorQueries, replica.elections(), MasterNode::warn, onFailure));
         resources.run(purge, new SleepingMillisIdleStrategy(PURGE_INTERVAL_MS), errors);
+        resources.<AutoCloseable>add(replica::leave); // Closed first, since the purge may wait for a failing disk.
         return "master " + settings.member.memberId() + " ingress=" + settings.member.endpoint(ReplicaPort.INGRESS) +
             " status=" + Endpoint.of(settings.status.host(), settings.status.port());
     }

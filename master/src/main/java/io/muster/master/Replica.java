@@ -246,12 +246,22 @@ public final class Replica implements AutoCloseable
         }
     }
 
+    /** Stops the consensus module and the service, so that another replica can lead. The archive keeps running. */
+    void leave()
+    {
+        isClosing = true;
+        final AutoCloseable module = runningConsensusModule;
+        final AutoCloseable service = container;
+        runningConsensusModule = null;
+        container = null;
+        // The consensus module first: after an orderly stop of the leader the others need not wait for a timeout.
+        CloseHelper.closeAll(module, service);
+    }
+
     @Override
     public void close()
     {
-        isClosing = true;
-        // The consensus module first: after an orderly stop of the leader the others need not wait for a timeout.
-        CloseHelper.closeAll(runningConsensusModule, container, archive, threads);
+        CloseHelper.closeAll(this::leave, archive, threads);
     }
 
     private MediaDriver.Context driverContext()
