@@ -12,6 +12,7 @@ import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.ConsensusModuleVersion;
 import io.aeron.cluster.ElectionState;
 import io.aeron.cluster.service.ClusterCounters;
+import io.aeron.cluster.service.ClusterTerminationException;
 import io.aeron.cluster.service.ClusteredService;
 import io.aeron.cluster.service.ClusteredServiceContainer;
 import io.aeron.driver.MediaDriver;
@@ -19,6 +20,7 @@ import io.muster.master.disk.DiskErrorHandler;
 import io.muster.master.election.ElectionHooks;
 import io.muster.master.metrics.DiskSyncTimer;
 import io.muster.node.AeronLauncher;
+import io.muster.node.Await;
 import io.muster.node.MasterMembers.Member;
 import io.muster.node.MasterMembers.ReplicaPort;
 import io.muster.node.MonotonicEpochClock;
@@ -77,6 +79,9 @@ public final class Replica implements AutoCloseable
 
     private static final long BACKUP_RETRY_NS = TimeUnit.SECONDS.toNanos(1);
 
+    /** The launch of the consensus module never ends if the service has failed. */
+    private static final long LAUNCH_WAIT_MS = 5_000;
+
     private final MasterSettings settings;
     private final PeerAuthentication authentication;
     private final ErrorHandler onError;
@@ -89,6 +94,7 @@ public final class Replica implements AutoCloseable
     private volatile ConsensusModule consensusModule;
     private volatile AutoCloseable runningConsensusModule;
     private ClusteredServiceContainer container;
+    private volatile boolean isLaunching;
     private volatile boolean isClosing;
 
     /**
@@ -170,14 +176,23 @@ public final class Replica implements AutoCloseable
     {
         // The consensus module waits for the service when it starts.
         container = ClusteredServiceContainer.launch(containerContext(service));
+        isLaunching = true;
         threads.execute(this::launchConsensusModule);
     }
 
     private void launchConsensusModule()
     {
-        final ConsensusModule.Context context = consensusContext();
-        consensusModule = ConsensusModule.launch(threads.driverInvoker() == null ? context : withoutThread(context));
-        runningConsensusModule = threads.run(consensusModule.conductorAgentInvoker(), consensusModule);
+        try
+        {
+            final ConsensusModule.Context context = consensusContext();
+            consensusModule =
+                ConsensusModule.launch(threads.driverInvoker() == null ? context : withoutThread(context));
+            runningConsensusModule = threads.run(consensusModule.conductorAgentInvoker(), consensusModule);
+        }
+        finally
+        {
+            isLaunching = false;
+        }
     }
 
     /** Lets the consensus module run on the media driver's thread. Its client runs the driver while it waits for it. */
@@ -246,10 +261,23 @@ public final class Replica implements AutoCloseable
         }
     }
 
+    /** The service or the module that waits for the other one throws this exception when the other is closed. */
+    private void onClusterError(final Throwable thrown)
+    {
+        if (!(isClosing && thrown instanceof ClusterTerminationException))
+        {
+            onError.onError(thrown);
+        }
+    }
+
     /** Stops the consensus module and the service, so that another replica can lead. The archive keeps running. */
     void leave()
     {
         isClosing = true;
+        if (container != null)
+        {
+            Await.within(LAUNCH_WAIT_MS, () -> !isLaunching);
+        }
         final AutoCloseable module = runningConsensusModule;
         final AutoCloseable service = container;
         runningConsensusModule = null;
@@ -321,7 +349,7 @@ public final class Replica implements AutoCloseable
             .aeronDirectoryName(settings.aeronDir.toString())
             .clusterDir(settings.clusterDir())
             .clusterMemberId(settings.member.memberId())
-            .clusterMembers(clusterMembers())
+            .clusterMembers(settings.members.clusterMembers())
             .archiveContext(archiveClientContext())
             .ingressChannel("aeron:udp")
             .logChannel("aeron:udp?term-length=" + settings.logTermBytes)
@@ -342,7 +370,7 @@ public final class Replica implements AutoCloseable
             .clusterClock(MonotonicEpochClock.INSTANCE::time)
             .idleStrategySupplier(threads::replyIdleStrategy)
             .terminationHook(() -> onTermination("the consensus module terminated itself"))
-            .errorHandler(new DiskErrorHandler(onError));
+            .errorHandler(new DiskErrorHandler(this::onClusterError));
     }
 
     private ClusteredServiceContainer.Context containerContext(final ClusteredService service)
@@ -357,23 +385,7 @@ public final class Replica implements AutoCloseable
             .idleStrategySupplier(() ->
                 threads.watch().watch(threads.idleStrategy(() -> settings.node.idleMaxNs)))
             .terminationHook(() -> onTermination("the service terminated itself"))
-            .errorHandler(onError);
-    }
-
-    /** Returns {@code id,ingress,consensus,log,catch-up,archive|...}, the format of Aeron's clusterMembers. */
-    private String clusterMembers()
-    {
-        final StringBuilder text = new StringBuilder();
-        for (final Member member : settings.members.all())
-        {
-            text.append(text.isEmpty() ? "" : "|").append(member.memberId());
-            for (final ReplicaPort port : new ReplicaPort[]{ReplicaPort.INGRESS, ReplicaPort.CONSENSUS,
-                ReplicaPort.LOG, ReplicaPort.CATCH_UP, ReplicaPort.ARCHIVE})
-            {
-                text.append(',').append(member.endpoint(port));
-            }
-        }
-        return text.toString();
+            .errorHandler(this::onClusterError);
     }
 
     private String anyPort()

@@ -6,7 +6,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
- * Waits until another thread or process has done something, up to a deadline. For the console and for tests only:
+ * Waits until another thread or process has done something, up to a deadline. For the console, tests and main threads:
  * agents never wait.
  */
 public final class Await

@@ -120,6 +120,22 @@ public final class MasterMembers
         return endpoints.toString();
     }
 
+    /** Returns {@code id,ingress,consensus,log,catch-up,archive|...}, the format of Aeron's clusterMembers. */
+    public String clusterMembers()
+    {
+        final StringBuilder text = new StringBuilder();
+        for (final Member member : members)
+        {
+            text.append(text.isEmpty() ? "" : "|").append(member.memberId());
+            for (final ReplicaPort port : new ReplicaPort[]{ReplicaPort.INGRESS, ReplicaPort.CONSENSUS,
+                ReplicaPort.LOG, ReplicaPort.CATCH_UP, ReplicaPort.ARCHIVE})
+            {
+                text.append(',').append(member.endpoint(port));
+            }
+        }
+        return text.toString();
+    }
+
     private static void check(final boolean holds, final String otherwise)
     {
         if (!holds)

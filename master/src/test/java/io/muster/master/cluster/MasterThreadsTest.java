@@ -1,8 +1,11 @@
 package io.muster.master.cluster;
 
+import io.aeron.Aeron;
+import io.aeron.cluster.service.ClusterMarkFile;
 import io.muster.master.MasterNode;
 import io.muster.node.settings.Settings;
 import io.muster.node.thread.ThreadMode;
+import org.agrona.concurrent.SystemEpochClock;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -31,18 +34,44 @@ class MasterThreadsTest
     void shouldApplyCommandsAndRestart(final ThreadMode mode) throws Exception
     {
         final int basePort = FreePorts.block(8);
-        final Settings settings = Settings.of(null, Map.of(
-            "node.threads", mode.word(),
-            "master.members", "0=127.0.0.1:" + basePort,
-            "master.dir", dir.toString(),
-            "master.witness", "false",
-            "master.usersMax", "1000"));
+        final Settings settings = settingsOf(mode, basePort);
         try (TestDriver driver = new TestDriver())
         {
             runAndRegister(settings, driver, basePort, 1);
             runAndRegister(settings, driver, basePort, 2);
         }
         assertEquals(List.of(), failures);
+    }
+
+    @ParameterizedTest
+    @EnumSource(ThreadMode.class)
+    void shouldStopWhileTheConsensusModuleStarts(final ThreadMode mode) throws Exception
+    {
+        final Settings settings = settingsOf(mode, FreePorts.block(8));
+        for (int start = 0; start < 3; start++)
+        {
+            try (MasterNode master = new MasterNode(settings))
+            {
+                master.start(failures::add);
+            }
+
+            assertEquals(List.of(), failures);
+            try (ClusterMarkFile mark = new ClusterMarkFile(dir.resolve("cluster").toFile(), ClusterMarkFile.FILENAME,
+                SystemEpochClock.INSTANCE, 0, System.out::println))
+            {
+                assertEquals(Aeron.NULL_VALUE, mark.activityTimestampVolatile(), "the module was not closed");
+            }
+        }
+    }
+
+    private Settings settingsOf(final ThreadMode mode, final int basePort)
+    {
+        return Settings.of(null, Map.of(
+            "node.threads", mode.word(),
+            "master.members", "0=127.0.0.1:" + basePort,
+            "master.dir", dir.toString(),
+            "master.witness", "false",
+            "master.usersMax", "1000"));
     }
 
     private void runAndRegister(
