@@ -375,10 +375,12 @@ public final class UserDirectory
     /** Returns the length of the name in bytes, without its padding. Names contain no zeros. */
     public int nameLength(final int user)
     {
-        int length = UserFields.NAME.bytes();
-        while (length > 0 && slab.buffer(user).getByte(nameOffset(user) + length - 1) == 0)
+        int length = 0;
+        long word = -1;
+        for (int at = 0; at < UserFields.NAME.bytes() && word != 0; at += Long.BYTES)
         {
-            length--;
+            word = slab.getLong(user, UserFields.NAME.offset() + at);
+            length += Long.BYTES - Long.numberOfLeadingZeros(word) / Byte.SIZE;
         }
         return length;
     }

@@ -2,7 +2,6 @@ package io.muster.master.engine.index;
 
 import io.muster.master.engine.slab.PagePool;
 import org.agrona.UnsafeApi;
-import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * The leaves of a sorted index, in pages outside the heap. Each has sorted entries: slot, value and id. The leaves form
@@ -193,21 +192,19 @@ final class SortedLeaves
 
     private void move(final int from, final int fromAt, final int to, final int toAt, final int length)
     {
-        final UnsafeBuffer source = pages.buffer(from);
-        final UnsafeBuffer target = pages.buffer(to);
-        final int sourceOffset = pages.offset(from);
-        final int offset = pages.offset(to);
-        target.putBytes(
-            offset + toAt * Long.BYTES, source, sourceOffset + fromAt * Long.BYTES, length * Long.BYTES);
-        target.putBytes(
-            offset + IDS_AT + toAt * Long.BYTES,
-            source,
-            sourceOffset + IDS_AT + fromAt * Long.BYTES,
-            length * Long.BYTES);
-        target.putBytes(
-            offset + SLOTS_AT + toAt * Integer.BYTES,
-            source,
-            sourceOffset + SLOTS_AT + fromAt * Integer.BYTES,
-            length * Integer.BYTES);
+        if (length > 0)
+        {
+            final long source = pages.address(from);
+            final long target = pages.address(to);
+            copy(source, fromAt, target, toAt, length, Long.BYTES);
+            copy(source + IDS_AT, fromAt, target + IDS_AT, toAt, length, Long.BYTES);
+            copy(source + SLOTS_AT, fromAt, target + SLOTS_AT, toAt, length, Integer.BYTES);
+        }
+    }
+
+    private static void copy(
+        final long source, final int fromAt, final long target, final int toAt, final int length, final long bytes)
+    {
+        UnsafeApi.copyMemory(source + fromAt * bytes, target + toAt * bytes, length * bytes);
     }
 }

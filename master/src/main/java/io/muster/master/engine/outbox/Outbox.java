@@ -154,24 +154,10 @@ public final class Outbox
         ring.putInt(index + LENGTH_OFFSET, length);
         ring.putLong(index + POSITION_OFFSET, position);
         ring.putLong(index + APPLIED_OFFSET, appliedCommandSeq);
-        copy(message, offset, index + MESSAGE_OFFSET, length);
+        ring.putBytes(index + MESSAGE_OFFSET, message, offset, length);
         tail = index + recordBytes;
         bytes += recordBytes;
         lastSeq++;
-    }
-
-    /** Copies a message by words: most are so short that a call of copyMemory costs more than the copy. */
-    private void copy(final DirectBuffer message, final int offset, final int index, final int length)
-    {
-        final int words = length & -Long.BYTES;
-        for (int at = 0; at < words; at += Long.BYTES)
-        {
-            ring.putLong(index + at, message.getLong(offset + at));
-        }
-        for (int at = words; at < length; at++)
-        {
-            ring.putByte(index + at, message.getByte(offset + at));
-        }
     }
 
     private int reserve(final int recordBytes)

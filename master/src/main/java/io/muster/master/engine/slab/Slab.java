@@ -37,6 +37,9 @@ public final class Slab
     private final IncrementalDigest recomputed = new IncrementalDigest();
     private UnwrittenRecords unwritten;
     private IntConsumer snapshot;
+    /** The slot that was used last, since a command uses many fields of one record in a row. At first none. */
+    private long recentSlot = Long.MIN_VALUE;
+    private long recentAddress;
 
     /**
      * Creates an empty slab.
@@ -84,6 +87,7 @@ public final class Slab
         }
         live.add(slot);
         chunks.ensure(slot);
+        recentSlot = Long.MIN_VALUE; // The first chunk may have moved.
     }
 
     /**
@@ -121,7 +125,7 @@ public final class Slab
     {
         requireLive(slot);
         writeBeforeChange(slot);
-        final long record = chunks.address(slot);
+        final long record = address(slot);
         for (int at = 0; at < recordBytes; at += Long.BYTES)
         {
             final long before = UnsafeApi.getLong(record + at);
@@ -206,7 +210,7 @@ public final class Slab
         final int at = field.offset();
         return switch (field.bytes())
         {
-            case 1 -> UnsafeApi.getByte(chunks.address(slot) + at) & 0xFF;
+            case 1 -> UnsafeApi.getByte(address(slot) + at) & 0xFF;
             case 2 -> (short)(getLong(slot, at & ~7) >>> ((at & 7) << 3));
             case 4 -> getInt(slot, at);
             default -> getLong(slot, at);
@@ -233,7 +237,7 @@ public final class Slab
     /** Returns the 32-bit number at an offset in a record. */
     public int getInt(final int slot, final int at)
     {
-        final int bits = UnsafeApi.getInt(chunks.address(slot) + at);
+        final int bits = UnsafeApi.getInt(address(slot) + at);
         return IS_LITTLE_ENDIAN ? bits : Integer.reverseBytes(bits);
     }
 
@@ -248,7 +252,7 @@ public final class Slab
     /** Returns the 64-bit number at an offset in a record. */
     public long getLong(final int slot, final int at)
     {
-        final long bits = UnsafeApi.getLong(chunks.address(slot) + at);
+        final long bits = UnsafeApi.getLong(address(slot) + at);
         return IS_LITTLE_ENDIAN ? bits : Long.reverseBytes(bits);
     }
 
@@ -260,7 +264,7 @@ public final class Slab
         {
             writeBeforeChange(slot);
             digest.change(digestPosition(slot, at), before, value);
-            UnsafeApi.putLong(chunks.address(slot) + at, IS_LITTLE_ENDIAN ? value : Long.reverseBytes(value));
+            UnsafeApi.putLong(address(slot) + at, IS_LITTLE_ENDIAN ? value : Long.reverseBytes(value));
         }
     }
 
@@ -301,6 +305,16 @@ public final class Slab
     {
         unwritten = null;
         snapshot = null;
+    }
+
+    private long address(final int slot)
+    {
+        if (slot != recentSlot)
+        {
+            recentAddress = chunks.address(slot);
+            recentSlot = slot;
+        }
+        return recentAddress;
     }
 
     private void writeBeforeChange(final int slot)
