@@ -8,10 +8,10 @@ import org.agrona.DirectBuffer;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.DoubleStream;
+import java.util.stream.IntStream;
 
 /**
  * A rule set with random solo players: skill 1500 with a deviation of 300, and for 5v5 a role and a near and a far one
@@ -32,17 +32,18 @@ final class TicketWorkload
         this.name = name;
         final Random random = new Random(1);
         skills = DoubleStream.generate(() -> random.nextGaussian(1_500, 300)).limit(players).toArray();
-        attributes = Arrays.stream(skills).mapToObj((skill) -> draw(skill, random, pings).encode())
+        attributes = IntStream.range(0, players).mapToObj((i) -> draw(i, random, pings).encode())
             .toArray(DirectBuffer[]::new);
     }
 
-    private PlayerAttributes draw(final double skill, final Random random, final PingTables pings)
+    private PlayerAttributes draw(final int index, final Random random, final PingTables pings)
     {
-        final PlayerAttributes player = new PlayerAttributes().number("skill", skill);
+        final PlayerAttributes player = new PlayerAttributes().number("skill", skills[index]);
         if (name.equals("5v5"))
         {
             final int home = random.nextInt(REGIONS.size());
-            player.string("role", ROLES.get(random.nextInt(ROLES.size())));
+            // A stream repeats these players. The surplus of a random role would grow with each repetition.
+            player.string("role", ROLES.get(index % ROLES.size()));
             if (pings == null)
             {
                 player.latency(REGIONS.get(home), random.nextInt(10, 62))

@@ -17,6 +17,9 @@ final class Candidates
     /** A pool up to this size is one batch, which is ordered by age. Sort rules order as many of a larger pool. */
     static final int BATCH_MAX = 64;
 
+    /** Tickets of other regions that count as one visit. Skipping them is cheap, and they must not hide partners. */
+    private static final int SKIPS_PER_VISIT = 8;
+
     private final RuleSet rules;
     private final KeyIndex index;
     private Ticket[] tickets = new Ticket[BATCH_MAX];
@@ -26,6 +29,7 @@ final class Candidates
     private int stage;
     private int count;
     private int visitsLeft;
+    private int skips;
     private int regions;
     private long visits;
 
@@ -43,6 +47,7 @@ final class Candidates
         visitsLeft = visitsMax;
         regions = areRulesApplied ? rules.regionsOf(anchor, stage) : -1;
         count = 0;
+        skips = 0;
         index.seek(anchor, areRulesApplied ? rules.reach(stage) : KeyIndex.EVERYWHERE);
         if (areRulesApplied && (index.order.count <= BATCH_MAX || !rules.algorithm.orders().isEmpty()))
         {
@@ -82,7 +87,11 @@ final class Candidates
         for (int at = visit(); at >= 0; at = visit())
         {
             final Ticket ticket = index.ticketIn(at, regions);
-            if (ticket != null && isPartner(ticket))
+            if (ticket == null)
+            {
+                visitsLeft += ++skips % SKIPS_PER_VISIT == 0 ? 0 : 1;
+            }
+            else if (isPartner(ticket))
             {
                 if (count == tickets.length)
                 {

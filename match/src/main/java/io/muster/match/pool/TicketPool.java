@@ -33,6 +33,7 @@ public final class TicketPool
     private final ArrayDeque<Ticket> spare = new ArrayDeque<>();
     private final TicketOrder byAge = new TicketOrder();
     private final KeyIndex byKey = new KeyIndex();
+    private final RetryBudget retries = new RetryBudget();
     private final RuleSet rules;
     private final MatchSearch search;
     private final boolean[] hasStage;
@@ -125,27 +126,39 @@ public final class TicketPool
     public void pass(final long nowMs, final long workMax, final Predicate<Lineup> listener)
     {
         update(nowMs);
-        final long startWork = search.work();
-        if (hasSearches)
+        if (hasSearches && !searchQuickly(workMax, listener))
         {
-            final long fromRank = resumeRank;
-            for (int i = 0; i < byAge.count; i++)
-            {
-                final Ticket anchor = byAge.tickets[i];
-                if (anchor.mustSearch && anchor.phase == TicketPhase.WAITING && byAge.ranks[i] >= fromRank)
-                {
-                    anchor.mustSearch = false;
-                    if (!match(anchor, 0, listener) || search.work() - startWork > workMax)
-                    {
-                        resumeRank = byAge.ranks[i];
-                        return;
-                    }
-                }
-            }
-            hasSearches = fromRank != Long.MIN_VALUE;
-            resumeRank = Long.MIN_VALUE;
+            return;
         }
         searchDeeply(listener);
+    }
+
+    /** @return false if the pass has ended early. */
+    private boolean searchQuickly(final long workMax, final Predicate<Lineup> listener)
+    {
+        final long startWork = search.work();
+        final long fromRank = resumeRank;
+        retries.beginPass(byAge.count);
+        for (int i = 0; i < byAge.count; i++)
+        {
+            final Ticket anchor = byAge.tickets[i];
+            if (anchor.mustSearch && anchor.phase == TicketPhase.WAITING && byAge.ranks[i] >= fromRank &&
+                retries.maySearch(anchor))
+            {
+                anchor.mustSearch = false;
+                final long workBefore = search.work();
+                final boolean mayContinue = match(anchor, 0, listener);
+                retries.onSearched(anchor, search.work() - workBefore);
+                if (!mayContinue || search.work() - startWork > workMax)
+                {
+                    resumeRank = byAge.ranks[i];
+                    return false;
+                }
+            }
+        }
+        hasSearches = retries.endPass() || fromRank != Long.MIN_VALUE;
+        resumeRank = Long.MIN_VALUE;
+        return true;
     }
 
     private void searchDeeply(final Predicate<Lineup> listener)
@@ -225,6 +238,7 @@ public final class TicketPool
             {
                 ticket.regions = rules.regionsOf(ticket, rules.algorithm.usesOldest() ? rules.stages() - 1 : stage);
             }
+            ticket.failedRound = ticket.isChanged ? 0 : ticket.failedRound;
             byKey.setRegions(ticket);
             hasStage[stage] = true;
             highest = Math.max(highest, stage);

@@ -23,6 +23,8 @@ public final class Ticket
     public int index;
     /** A bit for the hash of each region in which it can play at its stage. */
     public int regions;
+    /** The round in which its last search failed; 0 if it has not searched at its stage. */
+    public byte failedRound;
     public boolean isListed;
     /** True if it is new or its rules have relaxed, so that its neighbours must search again. */
     public boolean isChanged;
