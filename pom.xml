@@ -453,6 +453,24 @@
                     <groupId>org.codehaus.mojo</groupId>
                     <artifactId>build-helper-maven-plugin</artifactId>
                     <version>3.6.1</version>
+                    <executions>
+                        <execution>
+                            <!--
+                                A module that names this plugin gets FrameMutator for its tests. A test jar would break
+                                the builds that skip the tests, such as that of ./muster.
+                            -->
+                            <id>add-fuzzer</id>
+                            <phase>generate-sources</phase>
+                            <goals>
+                                <goal>add-test-source</goal>
+                            </goals>
+                            <configuration>
+                                <sources>
+                                    <source>${maven.multiModuleProjectDirectory}/codecs/src/fuzz/java</source>
+                                </sources>
+                            </configuration>
+                        </execution>
+                    </executions>
                 </plugin>
             </plugins>
         </pluginManagement>

@@ -2,95 +2,117 @@ package io.muster.codecs;
 
 import com.sun.management.ThreadMXBean;
 import io.muster.codecs.frame.Flow;
+import io.muster.codecs.frame.FrameSchema;
+import io.muster.codecs.frame.MessageVisitor;
+import io.muster.codecs.fuzz.FrameMutator;
+import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 
 import java.lang.management.ManagementFactory;
+import java.lang.reflect.Proxy;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
-import java.util.SplittableRandom;
+import java.util.stream.Stream;
 
 import static io.muster.codecs.frame.MusterFrames.FRAMES;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /**
- * Checks mutated frames of every message with the flow of every entry point. The buffer ends with the frame, so a read
+ * Checks mutated frames of every message with every flow of the schema. The buffer ends with the frame, so a read
  * outside of it throws. {@code -Dseed=…} repeats a failure, {@code -Dframes=…} sets the number of frames.
  */
 class FrameFuzzTest
 {
     private static final int SAMPLES = 8;
-    private static final int CHANGES_MAX = 4;
     private static final int FRAME_BYTES_MAX = 4_096;
     private static final int WARM_UP = 200_000;
-    private static final List<Flow> ENTRIES = List.of(
-        Flow.of("player>session,master"),
-        Flow.of("session,master>player"),
-        Flow.of("node>master"),
-        Flow.of("master>node"),
-        Flow.of("client>replica"),
-        Flow.of("replica>client"),
-        Flow.of("replica>replica"),
-        Flow.of("session>game"),
-        Flow.of("game>session"),
-        Flow.ANY);
 
-    private final long seed = Long.getLong("seed", new Random().nextLong());
-    private final SplittableRandom random = new SplittableRandom(seed);
-    private final byte[][] originals = originals();
-    private final byte[] bytes = new byte[FRAME_BYTES_MAX];
-    private final UnsafeBuffer frame = new UnsafeBuffer(0, 0);
+    private final int frames = Integer.getInteger("frames", 10_000_000);
+    private final SchemaFile schemaFile = SchemaFile.of("muster");
+    private final FrameMutator mutator = new FrameMutator();
+    private final List<Flow> entries = entries();
+    private final DirectBuffer[] originals = originals();
     private long admitted;
+    private long dataRead;
 
     @Test
     void shouldNeitherThrowNorReadOutsideTheFrameNorAllocate()
     {
-        final int frames = Integer.getInteger("frames", 10_000_000);
-        check(WARM_UP);
+        assertDoesNotThrow(() -> check(WARM_UP, null), mutator::toString);
         final ThreadMXBean threads = (ThreadMXBean)ManagementFactory.getThreadMXBean();
         final long before = threads.getCurrentThreadAllocatedBytes();
-        check(frames);
+        assertDoesNotThrow(() -> check(frames, null), mutator::toString);
         final long allocated = threads.getCurrentThreadAllocatedBytes() - before;
 
-        assertTrue(allocated < frames / 10, allocated + " bytes allocated, -Dseed=" + seed);
-        assertTrue(admitted > frames / 100, "only " + admitted + " passed, -Dseed=" + seed);
+        assertTrue(allocated < frames / 10, allocated + " bytes allocated, " + mutator);
+        assertTrue(admitted > frames / 10, "only " + admitted + " passed, " + mutator);
     }
 
-    private void check(final int frames)
+    @Test
+    void shouldReadEveryFieldOfAnAdmittedFrameWithinTheFrame()
     {
-        for (int i = 0; i < frames; i++)
+        assertDoesNotThrow(() -> check(frames / 5, boundsChecker()), mutator::toString);
+
+        assertTrue(dataRead > frames / 100, "only " + dataRead + " texts and bytes were read, " + mutator);
+    }
+
+    /**
+     * Checks every other frame with the flow of its original, since most flows refuse it after the header.
+     *
+     * @param visitor reads the admitted frames, or null.
+     */
+    private void check(final int count, final MessageVisitor visitor)
+    {
+        for (int i = 0; i < count; i++)
         {
-            final byte[] original = originals[random.nextInt(originals.length)];
-            final int length = random.nextInt(CHANGES_MAX) == 0 ? random.nextInt(original.length + 1) : original.length;
-            System.arraycopy(original, 0, bytes, 0, length);
-            for (int changes = random.nextInt(CHANGES_MAX); changes > 0 && length > 0; changes--)
+            final DirectBuffer original = originals[mutator.random().nextInt(originals.length)];
+            final DirectBuffer frame = mutator.mutate(original, original.capacity());
+            final Flow entry = i % 2 == 0 ?
+                FRAMES.flowOf(FrameSchema.templateId(original, 0)) : entries.get(i / 2 % entries.size());
+            if (FRAMES.check(entry, frame, 0, frame.capacity()) == RefusalCode.NONE)
             {
-                bytes[random.nextInt(length)] = (byte)random.nextInt(-2, 1 << Byte.SIZE);
-            }
-            frame.wrap(bytes, 0, length);
-            try
-            {
-                final Flow entry = ENTRIES.get(i % ENTRIES.size());
-                admitted += FRAMES.check(entry, frame, 0, length) == RefusalCode.NONE ? 1 : 0;
-            }
-            catch (final RuntimeException ex)
-            {
-                throw new IllegalStateException("frame " + i + ", -Dseed=" + seed, ex);
+                admitted++;
+                assertTrue(visitor == null || FRAMES.visit(frame, 0, frame.capacity(), visitor));
             }
         }
     }
 
-    private byte[][] originals()
+    /** The schema reads the numbers itself, but passes only the index and the length of texts and bytes. */
+    private MessageVisitor boundsChecker()
     {
-        final SchemaFile schemaFile = SchemaFile.of("muster");
+        return (MessageVisitor)Proxy.newProxyInstance(
+            MessageVisitor.class.getClassLoader(), new Class<?>[]{ MessageVisitor.class }, (proxy, method, values) ->
+            {
+                if (values != null && values.length > 1 && values[1] instanceof DirectBuffer buffer)
+                {
+                    buffer.boundsCheck((int)values[2], (int)values[3]);
+                    dataRead++;
+                }
+                return null;
+            });
+    }
+
+    /** Returns the flows of the schema, and those of the entry points that accept several of them. */
+    private List<Flow> entries()
+    {
+        final Stream<String> ofMessages = schemaFile.messages().stream().map((message) -> message.semanticType());
+        final Stream<String> combined = Stream.of("player>session,master", "match,master>match");
+        return Stream.concat(Stream.concat(ofMessages, combined).map(Flow::of), Stream.of(Flow.ANY))
+            .distinct().toList();
+    }
+
+    private DirectBuffer[] originals()
+    {
         final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();
-        return schemaFile.messages().stream().flatMap((message) -> new Random(seed).ints(SAMPLES).mapToObj((sample) ->
+        final Random random = new Random(mutator.random().nextLong());
+        return schemaFile.messages().stream().flatMap((message) -> Stream.generate(() ->
         {
-            final int length = new GeneratedCodec(schemaFile, message).write(buffer, 0, new Random(sample)).length();
-            final byte[] original = new byte[Math.min(length, FRAME_BYTES_MAX)];
-            buffer.getBytes(0, original);
-            return original;
-        })).toArray(byte[][]::new);
+            final int length = new GeneratedCodec(schemaFile, message).write(buffer, 0, random).length();
+            return new UnsafeBuffer(Arrays.copyOf(buffer.byteArray(), Math.min(length, FRAME_BYTES_MAX)));
+        }).limit(SAMPLES)).toArray(DirectBuffer[]::new);
     }
 }

@@ -1,10 +1,11 @@
 package io.muster.game.host;
 
-import org.agrona.concurrent.UnsafeBuffer;
+import io.muster.codecs.fuzz.FrameMutator;
+import org.agrona.DirectBuffer;
 import org.junit.jupiter.api.Test;
 
 import java.util.List;
-import java.util.Random;
+import java.util.SplittableRandom;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -26,13 +27,13 @@ class PacketFuzzTest
 
     private static void sendCorruptPackets(final long seed)
     {
-        final Random random = new Random(seed);
+        final FrameMutator mutator = new FrameMutator(seed);
         final HostFixture fixture = new HostFixture();
         fixture.seat(VICTIM, "parrot", 2, 11);
         fixture.seat(BYSTANDER, "parrot", 2, BYSTANDER);
         for (int i = 0; i < PACKETS; i++)
         {
-            final UnsafeBuffer packet = corruptPacket(fixture, random);
+            final DirectBuffer packet = mutator.mutate(fixture.messages.buffer, encode(fixture, mutator.random()));
             fixture.players.deliver(1, packet, 0, packet.capacity());
             if (i % 64 == 0)
             {
@@ -57,27 +58,20 @@ class PacketFuzzTest
         fixture.work();
     }
 
-    private static UnsafeBuffer corruptPacket(final HostFixture fixture, final Random random)
+    /** Encodes a valid packet of the victim, and returns its length. */
+    private static int encode(final HostFixture fixture, final SplittableRandom random)
     {
-        final int length = switch (random.nextInt(4))
+        return switch (random.nextInt(4))
         {
             case 0 -> fixture.messages.attachSeat(1, VICTIM, 11, random.nextInt(3), random.nextInt(5));
             case 1 -> fixture.messages.detachSeat(VICTIM, 11, random.nextInt(3));
             case 2 -> fixture.messages.seatInput(VICTIM, 11, random.nextInt(20), random.nextInt(20), text(random));
             default -> fixture.messages.seatAck(VICTIM, 11, random.nextInt(20));
         };
-        final int newLength = random.nextInt(4) == 0 ? random.nextInt(length + 40) : length;
-        final UnsafeBuffer packet = new UnsafeBuffer(new byte[newLength]);
-        packet.putBytes(0, fixture.messages.buffer, 0, newLength);
-        for (int flips = random.nextInt(4); flips > 0 && newLength > 0; flips--)
-        {
-            packet.putByte(random.nextInt(newLength), (byte)random.nextInt(256));
-        }
-        return packet;
     }
 
     /** Inputs at which the game does not throw. */
-    private static byte[] text(final Random random)
+    private static byte[] text(final SplittableRandom random)
     {
         return List.of("e", "b", "n", "").get(random.nextInt(4)).getBytes();
     }
