@@ -1,17 +1,26 @@
 package io.muster.session;
 
 import io.muster.codecs.MessageHeaderDecoder;
+import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.RefusedDecoder;
 import io.muster.codecs.SeatClosedDecoder;
 import io.muster.codecs.SeatGrantedDecoder;
 import io.muster.codecs.SeatReason;
 import io.muster.codecs.UserRequestDecoder;
+import io.muster.codecs.frame.Flow;
+import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
+import java.nio.ByteOrder;
+import java.util.Arrays;
+import java.util.stream.IntStream;
+
+import static io.muster.codecs.frame.MusterFrames.FRAMES;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -44,6 +53,26 @@ class RequestForwarderTest
         assertEquals(9, granted.eventSeq());
         assertEquals(70, granted.instanceId());
         assertEquals("connect-four", granted.gameType());
+    }
+
+    /** A request that is added to the schema is covered without a change of this test. */
+    @ParameterizedTest
+    @MethodSource("requestTemplates")
+    void shouldForwardEveryRequestOfTheSchema(final int templateId)
+    {
+        final byte[] message = emptyRequest(templateId, 3);
+        fixture.loggedIn(500).sendMessage(message);
+
+        final UserRequestDecoder request = request();
+        assertEquals(3, request.requestSeq());
+        assertArrayEquals(message, messageOf(request));
+    }
+
+    static IntStream requestTemplates()
+    {
+        final Flow requests = Flow.of("player>master");
+        return IntStream.range(0, 1 << Short.SIZE)
+            .filter((templateId) -> FRAMES.flowOf(templateId) != null && requests.admits(FRAMES.flowOf(templateId)));
     }
 
     @Test
@@ -184,6 +213,19 @@ class RequestForwarderTest
         fixture.step();
 
         fixture.loggedIn(500);
+    }
+
+    /** Returns a request in its first version. Its other fields are zero, and its data are empty. */
+    private static byte[] emptyRequest(final int templateId, final long requestSeq)
+    {
+        final int version = FRAMES.sinceVersion(templateId);
+        final UnsafeBuffer buffer = new UnsafeBuffer(new byte[1_024]);
+        new MessageHeaderEncoder().wrap(buffer, 0).blockLength(FRAMES.blockLength(templateId, version))
+            .templateId(templateId).schemaId(MessageHeaderEncoder.SCHEMA_ID).version(version);
+        buffer.putLong(MessageHeaderEncoder.ENCODED_LENGTH, requestSeq, ByteOrder.LITTLE_ENDIAN);
+        final int length = IntStream.range(0, buffer.capacity()).filter((it) -> FRAMES.isWhole(buffer, 0, it))
+            .findFirst().orElseThrow(() -> new AssertionError("encode the groups of " + FRAMES.nameOf(templateId)));
+        return Arrays.copyOf(buffer.byteArray(), length);
     }
 
     private UserRequestDecoder request()
