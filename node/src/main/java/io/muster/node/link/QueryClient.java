@@ -183,7 +183,7 @@ public final class QueryClient implements AutoCloseable
     }
 
     /** Every result begins with the query id and the position, as {@code QueryRefused} does. */
-    private void onResult(final DirectBuffer buffer, final int offset, final int length, final Header aeronHeader)
+    void onResult(final DirectBuffer buffer, final int offset, final int length, final Header aeronHeader)
     {
         capture.captureMessage(CaptureWay.FROM_MASTER, buffer, offset, length);
         if (FRAMES.check(RESULTS, buffer, offset, length) != RefusalCode.NONE)
