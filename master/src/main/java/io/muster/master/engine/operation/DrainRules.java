@@ -1,6 +1,5 @@
 package io.muster.master.engine.operation;
 
-import io.muster.codecs.NodeKind;
 import io.muster.codecs.RefusalCode;
 import io.muster.master.engine.directory.GameOffer;
 import io.muster.master.engine.directory.Node;
@@ -29,10 +28,20 @@ final class DrainRules
         {
             return RefusalCode.NODE_UNKNOWN;
         }
-        if (node.kind() == NodeKind.GAME)
+        return switch (node.kind())
         {
-            return isForced || areGamesElsewhere(node) ? RefusalCode.NONE : RefusalCode.LAST_NODE;
-        }
+            case GAME -> refusalByGames(node, isForced);
+            case SESSION, MATCH, SBE_UNKNOWN, NULL_VAL -> refusalByRoom(node, isForced);
+        };
+    }
+
+    private RefusalCode refusalByGames(final Node node, final boolean isForced)
+    {
+        return isForced || areGamesElsewhere(node) ? RefusalCode.NONE : RefusalCode.LAST_NODE;
+    }
+
+    private RefusalCode refusalByRoom(final Node node, final boolean isForced)
+    {
         collect(node, 0);
         final boolean isLast = room == 0 && !hasOther(node);
         return isLast ? isForced ? RefusalCode.NONE : RefusalCode.LAST_NODE :

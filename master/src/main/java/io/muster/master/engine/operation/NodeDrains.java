@@ -3,7 +3,6 @@ package io.muster.master.engine.operation;
 import io.muster.codecs.BeginOperationDecoder;
 import io.muster.codecs.BooleanType;
 import io.muster.codecs.DeadlineAction;
-import io.muster.codecs.NodeKind;
 import io.muster.codecs.OperationState;
 import io.muster.codecs.RefusalCode;
 import io.muster.master.engine.directory.Directories;
@@ -87,14 +86,13 @@ public final class NodeDrains
     /** Notifies the node, and the session nodes if it is one of them. */
     private void publish(final Node node, final int spreadMs)
     {
-        final boolean isSession = node.kind() == NodeKind.SESSION;
-        if (!isSession)
+        if (!movesPlayers(node))
         {
             directories.instances().updateOpen(node);
         }
         for (Node other = directories.nodes().first(); other != null; other = directories.nodes().next(other))
         {
-            if (other == node || isSession && other.kind() == NodeKind.SESSION)
+            if (other == node || sharesPlayers(node, other))
             {
                 send(other, node, spreadMs);
             }
@@ -103,18 +101,17 @@ public final class NodeDrains
 
     private void send(final Node receiver, final Node node, final int spreadMs)
     {
-        final boolean movesPlayers = receiver == node && node.isDraining() && node.kind() == NodeKind.SESSION;
+        final boolean needsTargets = receiver == node && node.isDraining() && movesPlayers(node);
         events.nodeDraining(receiver, node, spreadMs,
-            movesPlayers ? rules.targetsOf(node, operations.rollBeganMs()) : DrainTargets.NONE);
+            needsTargets ? rules.targetsOf(node, operations.rollBeganMs()) : DrainTargets.NONE);
     }
 
     /** Announces the drain of a node that has just registered, and notifies a session node of the other drains. */
     public void onRegistered(final Node registered)
     {
-        final boolean isSession = registered.kind() == NodeKind.SESSION;
         for (Node node = directories.nodes().first(); node != null; node = directories.nodes().next(node))
         {
-            if (isSession && node != registered && node.isDraining() && node.isUp() && node.kind() == NodeKind.SESSION)
+            if (node != registered && node.isDraining() && node.isUp() && sharesPlayers(registered, node))
             {
                 send(registered, node, 0);
             }
@@ -221,7 +218,7 @@ public final class NodeDrains
 
     private void stop(final Node node)
     {
-        if (node.kind() == NodeKind.SESSION)
+        if (movesPlayers(node))
         {
             send(node, node, 0);
         }
@@ -229,6 +226,22 @@ public final class NodeDrains
         {
             directories.instances().visitOnNode(node, closeInstance);
         }
+    }
+
+    /** True if each node can take the players of the other, and is therefore notified of its drains. */
+    private static boolean sharesPlayers(final Node node, final Node other)
+    {
+        return movesPlayers(node) && movesPlayers(other);
+    }
+
+    /** True if a drain moves the node's players to other nodes of its kind. */
+    private static boolean movesPlayers(final Node node)
+    {
+        return switch (node.kind())
+        {
+            case SESSION -> true;
+            case GAME, MATCH, SBE_UNKNOWN, NULL_VAL -> false;
+        };
     }
 
     private Node nodeOf(final int operation)

@@ -260,7 +260,7 @@ public final class MatchDirectory
     {
         for (Node node = directories.nodes().first(); node != null; node = directories.nodes().next(node))
         {
-            if (node.kind() == NodeKind.MATCH && node.isUp() && !node.isResponsive())
+            if (QueueCommands.runsQueues(node) && node.isUp() && !node.isResponsive())
             {
                 return false;
             }

@@ -3,7 +3,6 @@ package io.muster.master.engine.queue;
 import io.muster.codecs.ChangeQueueDecoder;
 import io.muster.codecs.ChangeRangesDecoder;
 import io.muster.codecs.Keyword;
-import io.muster.codecs.NodeKind;
 import io.muster.codecs.PutQueueDecoder;
 import io.muster.codecs.QueueState;
 import io.muster.codecs.RangeAction;
@@ -219,6 +218,16 @@ public final class QueueCommands
 
     private static boolean isAvailable(final Node node)
     {
-        return node != null && node.kind() == NodeKind.MATCH && node.isUp() && !node.isDraining();
+        return node != null && runsQueues(node) && node.isUp() && !node.isDraining();
+    }
+
+    /** True if nodes of this kind own ranges of queues, and make matches. */
+    static boolean runsQueues(final Node node)
+    {
+        return switch (node.kind())
+        {
+            case MATCH -> true;
+            case SESSION, GAME, SBE_UNKNOWN, NULL_VAL -> false;
+        };
     }
 }

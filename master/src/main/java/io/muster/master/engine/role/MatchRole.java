@@ -34,7 +34,11 @@ public final class MatchRole implements NodeRole
     @Override
     public boolean isNotifiedOf(final NodeKind kind)
     {
-        return kind == NodeKind.SESSION;
+        return switch (kind)
+        {
+            case SESSION -> true;
+            case GAME, MATCH, SBE_UNKNOWN, NULL_VAL -> false;
+        };
     }
 
     @Override
