@@ -240,12 +240,6 @@ public final class UserDirectory
         return byInstance.count(instanceId);
     }
 
-    /** Returns the number of users that are attached to a session node. */
-    public int countAttachedTo(final Node session)
-    {
-        return byNode.count(session.nodeId());
-    }
-
     /** Visits the users that are attached to a session node, in the order of attachment. It may detach them. */
     public void visitAttachedTo(final Node session, final IntConsumer visitor)
     {
