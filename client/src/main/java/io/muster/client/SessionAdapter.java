@@ -4,6 +4,7 @@ import io.muster.client.wire.FrameListener;
 import io.muster.codecs.AttachedDecoder;
 import io.muster.codecs.ClosingDecoder;
 import io.muster.codecs.FoundDecoder;
+import io.muster.codecs.Keyword;
 import io.muster.codecs.MatchFoundDecoder;
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.MoveToNodeDecoder;
@@ -125,7 +126,11 @@ final class SessionAdapter
 
     private void on(final MatchFoundDecoder message)
     {
-        if (player.isNewEvent(message.eventSeq()))
+        if (message.queue() != Keyword.NONE && !Keyword.isKeyword(message.queue()))
+        {
+            session.onLost(RefusalCode.FRAME_MALFORMED, "the session node sent a match with an invalid queue name");
+        }
+        else if (player.isNewEvent(message.eventSeq()))
         {
             player.pending().ticket.on(message);
         }
@@ -166,7 +171,7 @@ final class SessionAdapter
         {
             final int tcpPort = node.tcpPort();
             final SessionNode next = new SessionNode(node.nodeId(), node.host(), tcpPort);
-            if (tcpPort != 0)
+            if (SessionNode.isPort(tcpPort))
             {
                 nodes.add(next);
             }

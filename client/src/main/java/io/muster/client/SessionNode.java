@@ -24,7 +24,7 @@ public record SessionNode(int nodeId, String host, int tcpPort)
             throw new IllegalArgumentException("a session node is host:port, not '" + hostAndPort + "'");
         }
         final int port = Integer.parseInt(hostAndPort.substring(colon + 1));
-        if (port < 1 || port > PORT_MAX)
+        if (!isPort(port))
         {
             throw new IllegalArgumentException("a port is 1 to " + PORT_MAX + ", not " + port);
         }
@@ -36,5 +36,11 @@ public record SessionNode(int nodeId, String host, int tcpPort)
                 "'");
         }
         return new SessionNode(0, isBracketed ? host.substring(1, host.length() - 1) : host, port);
+    }
+
+    /** True if a connection can be opened to this port. */
+    static boolean isPort(final int port)
+    {
+        return port >= 1 && port <= PORT_MAX;
     }
 }

@@ -1,0 +1,206 @@
+package io.muster.client;
+
+import io.muster.client.ticket.TicketListener;
+import io.muster.client.ticket.TicketRequest;
+import io.muster.codecs.AttachedEncoder;
+import io.muster.codecs.ClosingEncoder;
+import io.muster.codecs.FoundEncoder;
+import io.muster.codecs.Keyword;
+import io.muster.codecs.MatchFoundEncoder;
+import io.muster.codecs.MessageHeaderEncoder;
+import io.muster.codecs.OutputEncoder;
+import io.muster.codecs.RefusalCode;
+import io.muster.codecs.RefusedEncoder;
+import io.muster.codecs.SeatClosedEncoder;
+import io.muster.codecs.SeatGrantedEncoder;
+import io.muster.codecs.SessionNodesEncoder;
+import io.muster.codecs.StateEncoder;
+import io.muster.codecs.TicketState;
+import io.muster.codecs.TicketStatusEncoder;
+import io.muster.codecs.WelcomeEncoder;
+import io.muster.codecs.frame.Flow;
+import io.muster.codecs.fuzz.FrameMutator;
+import io.muster.codecs.match.PlayerAttributes;
+import org.agrona.DirectBuffer;
+import org.agrona.ExpandableArrayBuffer;
+import org.junit.jupiter.api.Test;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.ByteOrder;
+import java.util.List;
+import java.util.stream.IntStream;
+
+import static io.muster.codecs.frame.MusterFrames.FRAMES;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+/** A player never throws for a mutated frame of its session node, and disconnects after an invalid one. */
+class SessionAdapterFuzzTest implements PlayerListener
+{
+    private static final Flow RECEIVED = Flow.of("session,master>player");
+    private static final int CONNECTIONS = 1_000;
+    private static final int FRAMES_MAX = 100;
+    private static final long INSTANCE = 70;
+    private static final long TICKET = 5;
+    private static final byte[] BYTES = { 1, 2, 3 };
+
+    private final FrameMutator mutator = new FrameMutator();
+    private final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();
+    private final MessageHeaderEncoder header = new MessageHeaderEncoder();
+    private final int[] templateIds = IntStream.range(0, 1 << Short.SIZE)
+        .filter((id) -> FRAMES.flowOf(id) != null && RECEIVED.admits(FRAMES.flowOf(id))).toArray();
+    private int outputs;
+    private int invalid;
+
+    @Test
+    void shouldSurviveAnyFrame() throws IOException
+    {
+        try (ServerSocket node = new ServerSocket(0, 0, InetAddress.getLoopbackAddress()))
+        {
+            final ClientSettings settings = new ClientSettings();
+            settings.sessionNodes = List.of(new SessionNode(0, "127.0.0.1", node.getLocalPort()));
+            for (int i = 0; i < CONNECTIONS; i++)
+            {
+                assertDoesNotThrow(() -> runConnection(settings, node), mutator::toString);
+            }
+        }
+
+        assertTrue(outputs > CONNECTIONS / 10, outputs + " outputs, " + mutator);
+        assertTrue(invalid > CONNECTIONS / 10, invalid + " invalid frames, " + mutator);
+    }
+
+    @Override
+    public void onOutput(final Player player, final Output output)
+    {
+        outputs++;
+    }
+
+    /** The socket only lets the player connect. Frames are passed to it directly. */
+    private void runConnection(final ClientSettings settings, final ServerSocket node) throws IOException
+    {
+        try (Client client = new Client(settings))
+        {
+            final Player player = client.player(this);
+            player.login("ada");
+            player.poll(client.nowNs());
+            while (player.state() == PlayerState.CONNECTING)
+            {
+                client.poll(client.nowNs());
+            }
+            final Socket accepted = node.accept();
+            try (accepted)
+            {
+                play(player);
+            }
+            // The next connection may go to any of these, and an invalid port would throw in Client.poll.
+            client.sessionNodes().forEach((it) -> InetSocketAddress.createUnresolved(it.host(), it.tcpPort()));
+        }
+    }
+
+    private void play(final Player player)
+    {
+        receive(player, WelcomeEncoder.TEMPLATE_ID, 1, false);
+        for (int i = 1; i <= FRAMES_MAX && player.state() == PlayerState.ATTACHED; i++)
+        {
+            player.tickets().submit(new TicketRequest(TICKET, "duel", new PlayerAttributes()), new TicketListener()
+            {
+            });
+            player.find("arena", 1);
+            player.join(INSTANCE);
+            player.input(buffer, 0, 1);
+            final int templateId = templateIds[mutator.random().nextInt(templateIds.length)];
+            // These two usually end the connection, so they come late.
+            if (i > FRAMES_MAX / 2 || templateId != WelcomeEncoder.TEMPLATE_ID &&
+                templateId != ClosingEncoder.TEMPLATE_ID)
+            {
+                receive(player, templateId, i, i > FRAMES_MAX / 2);
+            }
+        }
+    }
+
+    private void receive(final Player player, final int templateId, final long seq, final boolean mayBeInvalid)
+    {
+        final int length = encode(templateId, seq);
+        assertTrue(FRAMES.isWhole(buffer, 0, length));
+        DirectBuffer frame = mutator.mutate(buffer, length);
+        while (!mayBeInvalid && !isValid(frame))
+        {
+            frame = mutator.mutate(buffer, length);
+        }
+        player.session.onFrame(frame);
+        if (!isValid(frame))
+        {
+            invalid++;
+            assertEquals(PlayerState.WAITING, player.state());
+        }
+    }
+
+    private static boolean isValid(final DirectBuffer frame)
+    {
+        return FRAMES.check(RECEIVED, frame, 0, frame.capacity()) == RefusalCode.NONE;
+    }
+
+    /** Encodes a valid message, and returns its length. */
+    private int encode(final int templateId, final long seq)
+    {
+        final long small = mutator.random().nextInt(1, 4);
+        final RefusalCode code = RefusalCode.values()[mutator.random().nextInt(RefusalCode.values().length)];
+        buffer.setMemory(0, buffer.capacity(), (byte)0);
+        return switch (templateId)
+        {
+            case SessionNodesEncoder.TEMPLATE_ID -> encodeSessionNodes();
+            case FoundEncoder.TEMPLATE_ID -> encodeFound(small);
+            case WelcomeEncoder.TEMPLATE_ID -> new WelcomeEncoder().wrapAndApplyHeader(buffer, 0, header)
+                .userId(9).instanceId(INSTANCE).heartbeatMs(1_000).gameType("arena").putKey(BYTES, 0, 3).limit();
+            case RefusedEncoder.TEMPLATE_ID -> new RefusedEncoder().wrapAndApplyHeader(buffer, 0, header)
+                .requestSeq(small - 1).queryId(seq % 2).code(code).sentence("no").limit();
+            case ClosingEncoder.TEMPLATE_ID ->
+                new ClosingEncoder().wrapAndApplyHeader(buffer, 0, header).code(code).sentence("no").limit();
+            case SeatGrantedEncoder.TEMPLATE_ID -> new SeatGrantedEncoder().wrapAndApplyHeader(buffer, 0, header)
+                .requestSeq(small).eventSeq(seq).instanceId(INSTANCE).gameType("arena").limit();
+            case SeatClosedEncoder.TEMPLATE_ID -> new SeatClosedEncoder().wrapAndApplyHeader(buffer, 0, header)
+                .requestSeq(small).eventSeq(seq).instanceId(INSTANCE).limit();
+            case AttachedEncoder.TEMPLATE_ID -> new AttachedEncoder().wrapAndApplyHeader(buffer, 0, header)
+                .instanceId(INSTANCE).ackedInputSeq(small).limit();
+            case OutputEncoder.TEMPLATE_ID -> new OutputEncoder().wrapAndApplyHeader(buffer, 0, header)
+                .instanceId(INSTANCE).outputSeq(small).ackedInputSeq(small).putPayload(BYTES, 0, 3).limit();
+            case StateEncoder.TEMPLATE_ID -> new StateEncoder().wrapAndApplyHeader(buffer, 0, header)
+                .instanceId(INSTANCE).stateSeq(seq).putPayload(BYTES, 0, 3).limit();
+            case TicketStatusEncoder.TEMPLATE_ID -> new TicketStatusEncoder().wrapAndApplyHeader(buffer, 0, header)
+                .ticketId(TICKET).matchId(small).code(code).state(TicketState.get((short)small)).detail("n").limit();
+            case MatchFoundEncoder.TEMPLATE_ID -> new MatchFoundEncoder().wrapAndApplyHeader(buffer, 0, header)
+                .eventSeq(seq).queue(Keyword.of("duel")).region("eu").limit();
+            default -> encodeBlock(templateId, seq);
+        };
+    }
+
+    private int encodeSessionNodes()
+    {
+        final SessionNodesEncoder message = new SessionNodesEncoder().wrapAndApplyHeader(buffer, 0, header);
+        message.nodesCount(1).next().nodeId(2).tcpPort(7_000).host("127.0.0.1");
+        message.webSocketUrlsCount(1).next().nodeId(2).url("wss://play");
+        return message.limit();
+    }
+
+    private int encodeFound(final long queryId)
+    {
+        final FoundEncoder message = new FoundEncoder().wrapAndApplyHeader(buffer, 0, header).queryId(queryId);
+        message.instancesCount(1).next().instanceId(INSTANCE);
+        return message.limit();
+    }
+
+    /** Encodes a message without groups and data. Most of them begin with a sequence number. */
+    private int encodeBlock(final int templateId, final long seq)
+    {
+        final int blockLength = FRAMES.blockLength(templateId, MessageHeaderEncoder.SCHEMA_VERSION);
+        header.wrap(buffer, 0).blockLength(blockLength).templateId(templateId)
+            .schemaId(MessageHeaderEncoder.SCHEMA_ID).version(MessageHeaderEncoder.SCHEMA_VERSION);
+        buffer.putLong(MessageHeaderEncoder.ENCODED_LENGTH, seq, ByteOrder.LITTLE_ENDIAN);
+        return MessageHeaderEncoder.ENCODED_LENGTH + blockLength;
+    }
+}
