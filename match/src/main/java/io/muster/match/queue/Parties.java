@@ -40,7 +40,7 @@ final class Parties
         return listsByUser.isEmpty() ? null : listsByUser.get(userId);
     }
 
-    /** True if a list is ascending and has its sender. */
+    /** True if a list is ascending and has its sender. Its ids must be above 0, which {@link #missingFor} reserves. */
     boolean isValid(final long userId)
     {
         final LongArrayList list = of(userId);
@@ -51,7 +51,7 @@ final class Parties
                 return false;
             }
         }
-        return list == null || list.containsLong(userId);
+        return list == null || list.getLong(0) > 0 && list.containsLong(userId);
     }
 
     /** Returns a hash of a user's party, or 0. */
