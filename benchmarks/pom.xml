@@ -83,6 +83,10 @@
     <build>
         <plugins>
             <plugin>
+                <groupId>org.codehaus.mojo</groupId>
+                <artifactId>build-helper-maven-plugin</artifactId>
+            </plugin>
+            <plugin>
                 <!-- In the directory of its libraries, which ./muster adds to its class path. -->
                 <artifactId>maven-jar-plugin</artifactId>
                 <configuration>
