@@ -2,6 +2,7 @@ package io.muster.failover;
 
 import io.muster.console.Muster;
 import io.muster.console.local.JvmCommandLine;
+import io.muster.node.Await;
 import org.junit.jupiter.api.Assumptions;
 
 import java.io.File;
@@ -10,7 +11,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 import static org.junit.jupiter.api.Assertions.fail;
@@ -18,6 +18,8 @@ import static org.junit.jupiter.api.Assertions.fail;
 /** A process of the {@code muster} command, and its output. */
 public final class MusterProcess
 {
+    private static final long STOP_MS = 5_000;
+
     private final Process process;
     private final Path out;
     private final Path err;
@@ -77,23 +79,37 @@ public final class MusterProcess
         return start(folder, arguments).awaitEnd(secondsMax);
     }
 
-    /** Waits for the end of the process. If it takes too long, kills it and fails the test. */
+    /**
+     * Waits for the end of the process, and longer while it makes progress. If it takes too long, stops it and fails
+     * the test with its output.
+     */
     public MusterProcess awaitEnd(final int secondsMax)
     {
         try
         {
-            if (!process.waitFor(secondsMax, TimeUnit.SECONDS))
+            Await.until(secondsMax, () -> "the end of the process; its output:\n" + text(),
+                () -> !process.isAlive() || Thread.currentThread().isInterrupted());
+            if (process.isAlive())
             {
-                process.destroyForcibly();
-                fail("did not end within " + secondsMax + " s; its output:\n" + text());
+                // JUnit's timeout has interrupted this thread, and ignores its exception.
+                System.err.println("the process did not end before the timeout of the test; its output:\n" + text());
+                fail("interrupted");
             }
             return this;
         }
-        catch (final InterruptedException ex)
+        finally
+        {
+            stop();
+        }
+    }
+
+    /** SIGTERM comes first, so that the process can stop its own children. */
+    private void stop()
+    {
+        process.destroy();
+        if (!Await.within(STOP_MS, () -> !process.isAlive()))
         {
             process.destroyForcibly();
-            Thread.currentThread().interrupt();
-            return fail(ex);
         }
     }
 

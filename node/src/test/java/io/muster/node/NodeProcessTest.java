@@ -19,7 +19,6 @@ import java.net.InetSocketAddress;
 import java.nio.channels.DatagramChannel;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -244,15 +243,15 @@ class NodeProcessTest
     }
 
     /** Waits for the exit first; the few lines of output fit into the pipe. */
-    private static String errorsOf(final Process process) throws IOException, InterruptedException
+    private static String errorsOf(final Process process) throws IOException
     {
         exitStatus(process);
         return new String(process.getErrorStream().readAllBytes());
     }
 
-    private static int exitStatus(final Process process) throws InterruptedException
+    private static int exitStatus(final Process process)
     {
-        assertTrue(process.waitFor(30, TimeUnit.SECONDS), "the process has not ended");
+        Await.until(30, () -> "the end of the process", () -> !process.isAlive());
         return process.exitValue();
     }
 }

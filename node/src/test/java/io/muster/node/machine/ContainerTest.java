@@ -1,5 +1,6 @@
 package io.muster.node.machine;
 
+import io.muster.node.Await;
 import io.muster.node.ProbeNode;
 import org.agrona.IoUtil;
 import org.junit.jupiter.api.AfterEach;
@@ -15,7 +16,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -144,10 +144,10 @@ class ContainerTest
         return new BufferedReader(new InputStreamReader(process.getInputStream()));
     }
 
-    private static String output(final Process process) throws IOException, InterruptedException
+    /** Waits for the exit first; the few lines of output fit into the pipe. */
+    private static String output(final Process process) throws IOException
     {
-        final String output = new String(process.getInputStream().readAllBytes());
-        assertTrue(process.waitFor(30, TimeUnit.SECONDS), "the process has not ended");
-        return output;
+        Await.until(30, () -> "the end of the process", () -> !process.isAlive());
+        return new String(process.getInputStream().readAllBytes());
     }
 }
