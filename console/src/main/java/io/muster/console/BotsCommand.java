@@ -4,6 +4,7 @@ import io.muster.client.SessionNode;
 import io.muster.client.simulation.PlayerSimulation;
 import io.muster.client.simulation.PlayerSimulationResult;
 import io.muster.client.simulation.PlayerSimulationSettings;
+import io.muster.console.command.JarGameNames;
 import io.muster.console.command.JsonFileOption;
 import io.muster.console.command.MusterCommand;
 import io.muster.console.command.OpenFileLimit;
@@ -29,6 +30,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
 
 /** Runs simulated players against a running cluster. */
 @Command(
@@ -42,6 +44,7 @@ import java.util.concurrent.locks.LockSupport;
     footer = {
         "  ./muster bots --players 50 --seconds 20",
         "  ./muster bots --game arena --players 300 --json bots.json",
+        "  ./muster bots --games my-game/target/my-game.jar --players 4",
         "  ./muster bots --game arena --rate 20 --profile spike --report report.html",
         "  ./muster bots --from-capture data/session-1,data/session-2 --speed 2",
         "  ./muster bots --nodes 10.0.0.5:7000,10.0.0.6:7000     session nodes of any cluster"
@@ -76,6 +79,13 @@ public final class BotsCommand implements MusterCommand
     private List<String> games = List.of();
 
     @Option(
+        names = "--games",
+        paramLabel = "JAR",
+        split = ",",
+        description = "play the games in these jars, which the cluster must run")
+    private List<Path> jars = List.of();
+
+    @Option(
         names = "--input",
         paramLabel = "TEXT",
         description = "an input for games of your own, whose rules the players do not know; may be repeated" +
@@ -105,6 +115,7 @@ public final class BotsCommand implements MusterCommand
     public Integer call()
     {
         report.check();
+        games = Stream.concat(games.stream(), jars.stream().flatMap((jar) -> JarGameNames.of(jar).stream())).toList();
         final PlayerSimulationSettings settings = new PlayerSimulationSettings();
         settings.players = players;
         settings.games = games;
@@ -140,7 +151,8 @@ public final class BotsCommand implements MusterCommand
         final List<String> running = cluster.gameTypes();
         if (!running.containsAll(wanted))
         {
-            throw new ParameterException(spec.commandLine(), (games.isEmpty() ? "--from-capture" : "--game") +
+            final String option = games.isEmpty() ? "--from-capture" : jars.isEmpty() ? "--game" : "--games";
+            throw new ParameterException(spec.commandLine(), option +
                 ": the cluster runs " + String.join(", ", running) + ", not " + String.join(", ", wanted));
         }
         return wanted.isEmpty() ? running : wanted;

@@ -104,6 +104,7 @@ class MusterTest
         "bots --nodes nowhere,       '--nodes: a session node is host:port, not ''nowhere'''",
         "up --first-port 80,         '--first-port is from 1024 to 65400, not 80'",
         "up --games no.jar,          'there is no no.jar'",
+        "bots --games no.jar,        'there is no no.jar'",
         "new 9lives,                 'the name of a game is 1 to 16 of a-z, 0-9 and -, a letter first, not 9lives'",
         "find,                       'Missing required parameter: ''TABLE'''",
         "find Guilds,                '''Guilds'' is not a table, such as users'",

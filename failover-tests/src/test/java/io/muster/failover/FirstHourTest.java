@@ -1,22 +1,29 @@
 package io.muster.failover;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.muster.client.Client;
 import io.muster.client.ClientSettings;
 import io.muster.client.SessionNode;
-import io.muster.console.local.ProcessKind;
+import io.muster.console.local.BackgroundCluster;
 import io.muster.console.local.LocalCluster;
 import io.muster.console.local.PortBlock;
-import io.muster.console.local.BackgroundCluster;
+import io.muster.console.local.ProcessKind;
 import io.muster.failover.node.TestPlayer;
 import io.muster.node.Await;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.spi.ToolProvider;
 
@@ -49,7 +56,9 @@ class FirstHourTest
         ports.close();
     }
 
+    /** Two builds and a cluster take longer than the default timeout on a slow machine. */
     @Test
+    @Timeout(value = 10, unit = TimeUnit.MINUTES)
     void shouldBuildPlayChangeAndReplayAGame() throws IOException
     {
         jar = folder.resolve("my-game/target/my-game.jar");
@@ -65,10 +74,51 @@ class FirstHourTest
         final TestPlayer ann = creator("ann", "ann guesses a number from 0 to 99");
 
         shouldUseTheNewVersionForNewInstancesOnly(cluster, ann);
+        final Path intact = Files.copy(jar, folder.resolve("intact.jar"));
+        shouldPlayOnlyTheGamesOfAJar(intact);
         shouldKeepTheOldVersionWhenTheJarIsBroken(cluster);
 
         final MusterProcess bots = succeed("bots", "--game", "my-game", "--players", "4", "--seconds", "3");
         assertTrue(bots.out().contains("Verdict: ok"), bots::text);
+        succeed("down");
+        shouldRunTheJarInASingleNode(intact);
+    }
+
+    /** Players finish only the sample games, so no game is finished if they play none of those. */
+    private void shouldPlayOnlyTheGamesOfAJar(final Path games) throws IOException
+    {
+        succeed("bots", "--games", games.toString(), "--players", "8", "--seconds", "2", "--json", "bots.json");
+
+        final JsonNode json = new ObjectMapper().readTree(folder.resolve("bots.json").toFile());
+        assertTrue(json.path("commandsAcknowledged").asLong() > 0, json::toPrettyString);
+        assertEquals(0, json.path("gamesFinished").asLong(-1), json::toPrettyString);
+    }
+
+    private void shouldRunTheJarInASingleNode(final Path games)
+    {
+        final MusterProcess node = MusterProcess.start(folder, "node", "game", "--games", games.toString(),
+            "--set", "master.members=0=127.0.0.1:" + ports.port(0), "--set", "node.statusPort=" + ports.port(50));
+        try
+        {
+            Await.until(SHOWN_S, node::text, () -> statusPage(ports.port(50)).contains("my-game"));
+        }
+        finally
+        {
+            node.process().destroy();
+            node.awaitEnd(ENDS_S);
+        }
+    }
+
+    private static String statusPage(final int port)
+    {
+        try (InputStream page = URI.create("http://127.0.0.1:" + port + "/status").toURL().openStream())
+        {
+            return new String(page.readAllBytes(), StandardCharsets.UTF_8);
+        }
+        catch (final IOException notYet)
+        {
+            return "";
+        }
     }
 
     /** Creates an instance, and waits for its first output. */

@@ -21,13 +21,15 @@ public final class GameJarsOption
     /** Returns the value of the setting {@code game.jars}; empty without jars. */
     public String setting()
     {
-        for (final Path jar : jars)
-        {
-            if (!Files.isReadable(jar))
-            {
-                throw ErrorCode.OPTION_INVALID.exception("there is no " + jar);
-            }
-        }
+        jars.forEach(GameJarsOption::requireReadable);
         return jars.stream().map((jar) -> jar.toAbsolutePath().normalize().toString()).collect(Collectors.joining(","));
+    }
+
+    static void requireReadable(final Path jar)
+    {
+        if (!Files.isReadable(jar))
+        {
+            throw ErrorCode.OPTION_INVALID.exception("there is no " + jar);
+        }
     }
 }
