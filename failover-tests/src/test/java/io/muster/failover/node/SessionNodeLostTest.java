@@ -5,7 +5,9 @@ import io.muster.client.request.InstanceOptions;
 import io.muster.game.samples.Lobby;
 import org.junit.jupiter.api.Test;
 
-/** A session node is killed: games are notified that its players are disconnected, and that they have reconnected. */
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+/** Games learn who their players are, and that they disconnect and reconnect when a session node is killed. */
 abstract class SessionNodeLostTest
 {
     private final TestCluster cluster;
@@ -40,6 +42,21 @@ abstract class SessionNodeLostTest
                 return present(bob).equals("Bob \nDan \n");
             }, dan, bob);
         }
+    }
+
+    /** The lobby sends its parameters to each player as a welcome message, and lists the join data as roles. */
+    @Test
+    void shouldPassParametersAndJoinDataToTheGame()
+    {
+        final TestPlayer eva = cluster.login("Eva");
+        eva.player().create("lobby", InstanceOptions.DEFAULT.number("players", 3)
+            .parameters("Grüß dich".getBytes(UTF_8)).joinData("healer".getBytes(UTF_8)));
+        cluster.await(eva::isSeated, eva);
+        final TestPlayer tom = cluster.login("Tom");
+        tom.player().join(eva.player().instanceId(), "scout".getBytes(UTF_8));
+
+        cluster.await(() -> present(tom).equals("Eva healer\nTom scout\n"), eva, tom);
+        cluster.await(() -> eva.shown().equals("Grüß dich") && tom.shown().equals("Grüß dich"), eva, tom);
     }
 
     private static String present(final TestPlayer player)
