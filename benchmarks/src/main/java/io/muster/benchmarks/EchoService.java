@@ -2,12 +2,12 @@ package io.muster.benchmarks;
 
 import io.aeron.ExclusivePublication;
 import io.aeron.Image;
-import io.aeron.Publication;
 import io.aeron.cluster.codecs.CloseReason;
 import io.aeron.cluster.service.ClientSession;
 import io.aeron.cluster.service.Cluster;
 import io.aeron.cluster.service.ClusteredService;
 import io.aeron.logbuffer.Header;
+import io.muster.node.peer.Publications;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.status.AtomicCounter;
 
@@ -62,16 +62,11 @@ final class EchoService implements ClusteredService
         final int length,
         final Header header)
     {
-        while (isTemporary(session.offer(buffer, offset, length)))
+        // A client that has disconnected never returns, and waiting for it would stop the service.
+        while (Publications.isRetryable(session.offer(buffer, offset, length)))
         {
             cluster.idleStrategy().idle();
         }
-    }
-
-    /** A client that has disconnected never returns, and waiting for it would stop the service. */
-    private static boolean isTemporary(final long offerResult)
-    {
-        return offerResult == Publication.BACK_PRESSURED || offerResult == Publication.ADMIN_ACTION;
     }
 
     @Override

@@ -8,6 +8,7 @@ import io.aeron.archive.codecs.SourceLocation;
 import io.aeron.archive.status.RecordingPos;
 import io.aeron.exceptions.RegistrationException;
 import io.muster.master.engine.snapshot.SnapshotException;
+import io.muster.node.peer.Publications;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.ringbuffer.OneToOneRingBuffer;
 import org.agrona.concurrent.status.CountersReader;
@@ -130,7 +131,7 @@ final class SnapshotRecorder implements Runnable
     private boolean isOffered(final MutableDirectBuffer buffer, final int offset, final int length)
     {
         final long result = publication.offer(buffer, offset, length);
-        if (result < 0 && result != Publication.BACK_PRESSURED && result != Publication.ADMIN_ACTION)
+        if (result < 0 && !Publications.isRetryable(result))
         {
             throw new SnapshotException(
                 "the archive does not accept the snapshot: " + Publication.errorString(result));

@@ -22,4 +22,10 @@ public final class Publications
         return result > 0 ||
             result == Publication.ADMIN_ACTION && publication.offer(buffer, offset, length) > 0;
     }
+
+    /** True if an offer with this result may succeed when it is repeated: after back-pressure or the end of a term. */
+    public static boolean isRetryable(final long result)
+    {
+        return result == Publication.BACK_PRESSURED || result == Publication.ADMIN_ACTION;
+    }
 }

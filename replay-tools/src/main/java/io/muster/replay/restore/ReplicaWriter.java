@@ -19,6 +19,7 @@ import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
 import io.muster.master.engine.Engine;
 import io.muster.master.recording.RecordingLayout;
+import io.muster.node.peer.Publications;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.agrona.IoUtil;
@@ -122,7 +123,7 @@ final class ReplicaWriter implements AutoCloseable
         long result = publication.offer(buffer, offset, length);
         while (result < 0)
         {
-            if (result != Publication.BACK_PRESSURED && result != Publication.ADMIN_ACTION)
+            if (!Publications.isRetryable(result))
             {
                 throw new IllegalStateException("the archive has stopped: " + Publication.errorString(result));
             }
