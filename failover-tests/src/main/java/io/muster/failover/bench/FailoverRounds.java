@@ -3,23 +3,18 @@ package io.muster.failover.bench;
 import io.muster.console.command.ProgressLine;
 import io.muster.failover.bench.cluster.BenchmarkCluster;
 import io.muster.failover.bench.cluster.RoundTimes;
-import io.muster.node.error.ErrorCode;
 
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
 
 /**
  * Measures rounds: kills the leader, waits for a new one, restarts the killed member, and waits until it has caught up.
  */
 final class FailoverRounds
 {
-    private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(60);
-    private static final long LOOK_NS = TimeUnit.MILLISECONDS.toNanos(20);
+    private static final long POLL_INTERVAL_MS = 20;
     /** The gap after a new leader's first reply, or a member's return, counts for up to this time. */
     private static final long SETTLE_NS = TimeUnit.MILLISECONDS.toNanos(1_500);
-    private static final int MEMBERS = 3;
 
     final RoundTimes control = new RoundTimes();
     final RoundTimes play = new RoundTimes();
@@ -31,30 +26,30 @@ final class FailoverRounds
     private int round;
     private int roundsMax;
     private final BenchmarkCluster cluster;
-    private final ProgressLine progress;
+    private final ClusterWait wait;
 
     FailoverRounds(final BenchmarkCluster cluster, final ProgressLine progress)
     {
         this.cluster = cluster;
-        this.progress = progress;
+        wait = new ClusterWait(cluster, () -> progress.update(this::line), POLL_INTERVAL_MS);
     }
 
     void run(final int rounds)
     {
         roundsMax = rounds;
-        await("the cluster and its load were not ready", () -> cluster.load().isReady() && isWhole());
+        wait.untilReady();
         settle();
-        await("no member led", () -> cluster.term() >= 0);
+        wait.until("no member led", () -> cluster.term() >= 0);
         final long firstTerm = cluster.term();
         for (round = 1; round <= rounds; round++)
         {
             // A busy machine may be in another election at this moment.
-            await("no member led", this::findLeader);
+            wait.until("no member led", this::findLeader);
             final int old = leader;
             killed(old);
             restarted(old);
         }
-        await("no member led", () -> cluster.term() >= 0);
+        wait.until("no member led", () -> cluster.term() >= 0);
         needlessTerms = cluster.term() - firstTerm - rounds;
     }
 
@@ -80,7 +75,7 @@ final class FailoverRounds
         final long killNs = System.nanoTime();
         final long before = cluster.load().replies();
         cluster.kill(old);
-        await("no other member led", () -> findLeader() && leader != old && cluster.load().replies() > before);
+        wait.until("no other member led", () -> findLeader() && leader != old && cluster.load().replies() > before);
         settle();
         final long endNs = System.nanoTime();
         control.add(cluster.load().replyGaps().longestNs(killNs, endNs));
@@ -94,7 +89,7 @@ final class FailoverRounds
     {
         final long beginNs = System.nanoTime();
         cluster.restart(killed);
-        await("the killed member did not recover", () -> cluster.isHealthy(killed) && isWhole());
+        wait.until("the killed member did not recover", () -> cluster.isHealthy(killed) && wait.isWhole());
         settle();
         final long endNs = System.nanoTime();
         restart.add(cluster.load().replyGaps().longestNs(beginNs, endNs));
@@ -104,34 +99,9 @@ final class FailoverRounds
         }
     }
 
-    private boolean isWhole()
-    {
-        boolean isWhole = cluster.leaderId() >= 0;
-        for (int i = 0; isWhole && i < MEMBERS; i++)
-        {
-            isWhole = cluster.isHealthy(i);
-        }
-        return isWhole;
-    }
-
     private void settle()
     {
         final long endNs = System.nanoTime() + SETTLE_NS;
-        await("", () -> System.nanoTime() - endNs >= 0);
-    }
-
-    private void await(final String sentence, final BooleanSupplier condition)
-    {
-        final long deadlineNs = System.nanoTime() + PATIENCE_NS;
-        while (!condition.getAsBoolean())
-        {
-            cluster.load().throwIfFailed();
-            progress.update(this::line);
-            if (System.nanoTime() - deadlineNs >= 0)
-            {
-                throw ErrorCode.CLUSTER_INCOMPLETE.exception(cluster.name() + ": " + sentence + " within a minute");
-            }
-            LockSupport.parkNanos(LOOK_NS);
-        }
+        wait.until("", () -> System.nanoTime() - endNs >= 0);
     }
 }

@@ -4,16 +4,12 @@ import io.muster.console.command.ProgressLine;
 import io.muster.failover.bench.cluster.BenchmarkCluster;
 import io.muster.failover.bench.cluster.RoundTimes;
 import io.muster.node.Await;
-import io.muster.node.error.ErrorCode;
 
 import java.util.Locale;
-import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 
 /** Measures rounds: makes another member the leader, and waits until it replies. */
 final class HandoverRounds
 {
-    private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(60);
     private static final long POLL_INTERVAL_MS = 5;
     /** A gap that begins after the new leader's first reply counts for up to this time. */
     private static final long SETTLE_MS = 500;
@@ -22,7 +18,7 @@ final class HandoverRounds
     final RoundTimes control = new RoundTimes();
     final RoundTimes play = new RoundTimes();
     private final BenchmarkCluster cluster;
-    private final ProgressLine progress;
+    private final ClusterWait wait;
     private int onTarget;
     private int round;
     private int roundsMax;
@@ -30,7 +26,7 @@ final class HandoverRounds
     HandoverRounds(final BenchmarkCluster cluster, final ProgressLine progress)
     {
         this.cluster = cluster;
-        this.progress = progress;
+        wait = new ClusterWait(cluster, () -> progress.update(this::line), POLL_INTERVAL_MS);
     }
 
     void run(final int rounds)
@@ -38,7 +34,7 @@ final class HandoverRounds
         roundsMax = rounds;
         for (round = 1; round <= rounds; round++)
         {
-            await("the cluster and its load were not ready", () -> cluster.load().isReady() && isWhole());
+            wait.untilReady();
             settle();
             changeLeader();
         }
@@ -57,10 +53,10 @@ final class HandoverRounds
         final long term = cluster.term();
         final long beginNs = System.nanoTime();
         cluster.handOver(target);
-        await("no member led in a new term", () -> cluster.term() > term);
+        wait.until("no member led in a new term", () -> cluster.term() > term);
         final int leader = cluster.leaderId();
         final long replies = cluster.load().replies();
-        await("the new leader did not reply", () -> cluster.load().replies() > replies);
+        wait.until("the new leader did not reply", () -> cluster.load().replies() > replies);
         settle();
         final long endNs = System.nanoTime();
         onTarget += leader == target ? 1 : 0;
@@ -69,16 +65,6 @@ final class HandoverRounds
         {
             play.add(cluster.playGaps().longestNs(beginNs, endNs));
         }
-    }
-
-    private boolean isWhole()
-    {
-        boolean isWhole = cluster.leaderId() >= 0;
-        for (int id = 0; isWhole && id < MEMBERS; id++)
-        {
-            isWhole = cluster.isHealthy(id);
-        }
-        return isWhole;
     }
 
     private void settle()
@@ -90,20 +76,5 @@ final class HandoverRounds
     {
         return String.format(Locale.ROOT, "%-6s round %3d of %d   control gap p50 %5.0f ms, max %5.0f ms",
             cluster.name(), round, roundsMax, control.p50(), control.max());
-    }
-
-    private void await(final String sentence, final BooleanSupplier condition)
-    {
-        final long deadlineNs = System.nanoTime() + PATIENCE_NS;
-        while (!condition.getAsBoolean())
-        {
-            cluster.load().throwIfFailed();
-            progress.update(this::line);
-            if (System.nanoTime() - deadlineNs >= 0)
-            {
-                throw ErrorCode.CLUSTER_INCOMPLETE.exception(cluster.name() + ": " + sentence + " within a minute");
-            }
-            Await.delay(POLL_INTERVAL_MS);
-        }
     }
 }
