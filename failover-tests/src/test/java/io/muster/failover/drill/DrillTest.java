@@ -3,13 +3,13 @@ package io.muster.failover.drill;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.muster.console.Muster;
+import io.muster.failover.MusterProcess;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
-import java.io.File;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -18,7 +18,11 @@ import java.util.concurrent.TimeUnit;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** Runs the drill in a process of its own, with one injection per fault. */
+/**
+ * Runs the drill in a process of its own, with one injection per fault. The timeout of a test leaves room for a slow
+ * drill that still makes progress.
+ */
+@Timeout(value = 10, unit = TimeUnit.MINUTES)
 class DrillTest
 {
     private static final int END_S = 300;
@@ -96,26 +100,11 @@ class DrillTest
         command.addAll(List.of("drill", "--fault", fault,
             "--minutes", "0", "--players", "12", "--json", json.toString()));
         command.addAll(List.of(more));
-        final File log = folder.resolve(fault + ".log").toFile();
-        final Process process = new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log).start();
-        final boolean ended = process.waitFor(END_S, TimeUnit.SECONDS);
-        process.destroy();
-        assertTrue(ended && Files.exists(json), () -> read(log));
+        final MusterProcess drill = MusterProcess.start(folder, command).awaitEnd(END_S);
+        assertTrue(Files.exists(json), drill::text);
         final JsonNode row = new ObjectMapper().readTree(json.toFile());
         final String verdict = row.path("verdict").asText();
         Assumptions.assumeFalse(verdict.startsWith("impossible"), () -> fault + " is " + verdict);
         return row;
-    }
-
-    private static String read(final File file)
-    {
-        try
-        {
-            return Files.readString(file.toPath());
-        }
-        catch (final IOException ex)
-        {
-            return ex.toString();
-        }
     }
 }

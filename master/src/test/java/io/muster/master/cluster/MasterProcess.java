@@ -1,6 +1,7 @@
 package io.muster.master.cluster;
 
 import io.muster.master.MasterNode;
+import io.muster.node.Await;
 
 import java.io.File;
 import java.io.IOException;
@@ -15,7 +16,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -144,18 +144,8 @@ public final class MasterProcess implements AutoCloseable
 
     public int awaitEnd()
     {
-        try
-        {
-            if (!process.waitFor(30, TimeUnit.SECONDS))
-            {
-                throw new AssertionError("the process does not end; its output: " + output());
-            }
-            return process.exitValue();
-        }
-        catch (final InterruptedException ex)
-        {
-            throw new AssertionError(ex);
-        }
+        Await.until(30, () -> "the end of the process; its output: " + output(), () -> !process.isAlive());
+        return process.exitValue();
     }
 
     /** Returns the output of the process. */
