@@ -56,7 +56,7 @@ class FirstHourTest
         ports.close();
     }
 
-    /** Two builds and a cluster take longer than the default timeout on a slow machine. */
+    /** Two builds and two clusters take longer than the default timeout on a slow machine. */
     @Test
     @Timeout(value = 10, unit = TimeUnit.MINUTES)
     void shouldBuildPlayChangeAndReplayAGame() throws IOException
@@ -82,6 +82,7 @@ class FirstHourTest
         assertTrue(bots.out().contains("Verdict: ok"), bots::text);
         succeed("down");
         shouldRunTheJarInASingleNode(intact);
+        shouldPlayTheJarInTheDemo(intact);
     }
 
     /** Players finish only the sample games, so no game is finished if they play none of those. */
@@ -98,14 +99,21 @@ class FirstHourTest
     {
         final MusterProcess node = MusterProcess.start(folder, "node", "game", "--games", games.toString(),
             "--set", "master.members=0=127.0.0.1:" + ports.port(0), "--set", "node.statusPort=" + ports.port(50));
+        runUntil(node, () -> statusPage(ports.port(50)).contains("my-game"));
+    }
+
+    /** Stops a process as soon as a condition holds. Fails if it ends before. */
+    private static void runUntil(final MusterProcess run, final BooleanSupplier condition)
+    {
         try
         {
-            Await.until(SHOWN_S, node::text, () -> statusPage(ports.port(50)).contains("my-game"));
+            Await.until(ENDS_S, run::text, () -> condition.getAsBoolean() || !run.process().isAlive());
+            assertTrue(condition.getAsBoolean(), run::text);
         }
         finally
         {
-            node.process().destroy();
-            node.awaitEnd(ENDS_S);
+            run.process().destroy();
+            run.awaitEnd(ENDS_S);
         }
     }
 
@@ -119,6 +127,21 @@ class FirstHourTest
         {
             return "";
         }
+    }
+
+    private void shouldPlayTheJarInTheDemo(final Path games) throws IOException
+    {
+        Files.delete(joinMarker());
+
+        final MusterProcess demo = MusterProcess.start(folder, "demo", "--games", games.toString(),
+            "--players", "24", "--seconds", "120", "--kill-leader-at", "0", "--promote-at", "0");
+        runUntil(demo, () -> Files.exists(joinMarker()));
+    }
+
+    /** The second version of the game creates it when a player joins, since the demo removes its own files. */
+    private Path joinMarker()
+    {
+        return folder.resolve("joined");
     }
 
     /** Creates an instance, and waits for its first output. */
@@ -141,7 +164,9 @@ class FirstHourTest
         throws IOException
     {
         final Path source = folder.resolve("my-game/src/main/java/games/mygame/MyGame.java");
-        Files.writeString(source, Files.readString(source).replace("\" guesses a number", "\" may guess a number"));
+        Files.writeString(source, Files.readString(source).replace(
+            "broadcast(player.name() + \" guesses a number",
+            "new java.io.File(\"" + joinMarker() + "\").mkdir(); broadcast(player.name() + \" may guess a number"));
         final Path test = folder.resolve("my-game/src/test/java/games/mygame/MyGameTest.java");
         Files.writeString(test, Files.readString(test).replace("ann guesses a number", "ann may guess a number"));
         build();
