@@ -24,6 +24,7 @@ final class KeyIndex
     private double reach;
     private int up;
     private int down;
+    private boolean skipsOlderEquals;
 
     void append(final Ticket ticket, final long bucket)
     {
@@ -104,8 +105,29 @@ final class KeyIndex
     {
         center = ticket.index;
         reach = distanceMax;
-        up = follow(above, runStarts[ticket.index]);
+        up = follow(above, skipsOlderEquals ? ticket.index : runStarts[ticket.index]);
         down = runBelow(ticket.index);
+    }
+
+    /** Sets whether visits begin at a ticket itself, or at the oldest one with its key. */
+    void skipOlderEquals(final boolean skips)
+    {
+        skipsOlderEquals = skips;
+    }
+
+    /** True if at least a number of older tickets with the key of a waiting one still wait. */
+    boolean hasOlderEquals(final Ticket ticket, final int count)
+    {
+        int at = runStarts[ticket.index] - 1;
+        for (int left = count; left > 0; left--)
+        {
+            if (ticket.index - at <= left)
+            {
+                return false;
+            }
+            at = follow(above, at + 1);
+        }
+        return at < ticket.index;
     }
 
     private int runBelow(final int index)

@@ -19,6 +19,9 @@ import java.util.function.Predicate;
  * <p>
  * A ticket searches again only after a change in its neighbourhood, so tickets that cannot match cost little. If a
  * search was cut off, later passes also give each ticket in turn a deep search.
+ * <p>
+ * Old tickets that match nobody can hide all others with their key. A ticket behind them also searches among the next
+ * newer ones, and gets one deep search out of turn.
  */
 public final class TicketPool
 {
@@ -28,6 +31,8 @@ public final class TicketPool
     /** The work for one ticket, which its stages share. No rule set may stall the node. */
     private static final long ANCHOR_WORK_MAX = 8_000_000;
     private static final long PRIORITY_MS = 1L << 50;
+    /** So many older tickets with an equal key can use up the steps of a quick search. */
+    private static final int HIDING_TICKETS = 32;
 
     private final Consumer<Ticket> onUnlisted = this::onUnlisted;
     private final ArrayDeque<Ticket> spare = new ArrayDeque<>();
@@ -42,6 +47,7 @@ public final class TicketPool
     /** The rank at which an unfinished pass continues. */
     private long resumeRank = Long.MIN_VALUE;
     private boolean hasSearches;
+    private boolean hasHiddenTickets;
     private int deepCursor;
     private int deepSearchesLeft;
     private long deepSeed;
@@ -64,6 +70,8 @@ public final class TicketPool
         ticket.seatsFree = (short)seatsFree;
         ticket.key = rules.keyOf(ticket);
         ticket.stage = 0;
+        ticket.isHidden = false;
+        ticket.isSearchedDeeply = false;
         putBack(ticket);
         return ticket;
     }
@@ -145,7 +153,60 @@ public final class TicketPool
             hasSearches = fromRank != Long.MIN_VALUE;
             resumeRank = Long.MIN_VALUE;
         }
-        searchDeeply(listener);
+        if (!hasHiddenTickets || searchPastOlderEquals(startWork, workMax, listener) && searchNewDeeply(listener))
+        {
+            searchDeeply(listener);
+        }
+    }
+
+    /**
+     * Follows all quick searches, so that a rare partner has already gone to the oldest tickets.
+     *
+     * @return false if the pass must end.
+     */
+    private boolean searchPastOlderEquals(final long startWork, final long workMax, final Predicate<Lineup> listener)
+    {
+        for (int i = 0; i < byAge.count; i++)
+        {
+            final Ticket anchor = byAge.tickets[i];
+            if (anchor.isHidden && anchor.phase == TicketPhase.WAITING)
+            {
+                anchor.isHidden = false;
+                byKey.skipOlderEquals(true);
+                final Lineup match = find(anchor, 0);
+                byKey.skipOlderEquals(false);
+                if (match != null && !take(match, listener) || search.work() - startWork > workMax)
+                {
+                    return false;
+                }
+            }
+        }
+        return true;
+    }
+
+    /**
+     * Takes the newest first, because the older ones have already seen each other.
+     *
+     * @return false if the listener has ended the pass.
+     */
+    private boolean searchNewDeeply(final Predicate<Lineup> listener)
+    {
+        final long startWork = search.work();
+        int left = byAge.count;
+        while (left > 0 && search.work() - startWork < DEEP_WORK_MAX)
+        {
+            final Ticket anchor = byAge.tickets[--left];
+            if (anchor.phase == TicketPhase.WAITING && !anchor.isSearchedDeeply)
+            {
+                anchor.isSearchedDeeply = true;
+                if (byKey.hasOlderEquals(anchor, HIDING_TICKETS) && !match(anchor, ++deepSeed, listener))
+                {
+                    return false;
+                }
+            }
+        }
+        hasHiddenTickets = left > 0;
+        return true;
     }
 
     private void searchDeeply(final Predicate<Lineup> listener)
@@ -167,8 +228,18 @@ public final class TicketPool
         final Lineup match = find(anchor, seed);
         if (match == null)
         {
+            if (seed == 0 && search.isCutOff() && byKey.hasOlderEquals(anchor, HIDING_TICKETS))
+            {
+                anchor.isHidden = true;
+                hasHiddenTickets = true;
+            }
             return true;
         }
+        return take(match, listener);
+    }
+
+    private boolean take(final Lineup match, final Predicate<Lineup> listener)
+    {
         for (int i = 0; i < match.count(); i++)
         {
             match.ticket(i).phase = TicketPhase.MATCHED;

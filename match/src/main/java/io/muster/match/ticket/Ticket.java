@@ -27,6 +27,10 @@ public final class Ticket
     /** True if it is new or its rules have relaxed, so that its neighbours must search again. */
     public boolean isChanged;
     public boolean mustSearch;
+    /** True if older tickets with its key have used up its quick search, so that it must search past them. */
+    public boolean isHidden;
+    /** True if it needs no deep search out of turn, or has had it. */
+    public boolean isSearchedDeeply;
     public boolean hasBlocks;
 
     /** Makes this the ticket of linked members. It is as old as the newest of them. */
