@@ -7,6 +7,8 @@ import io.muster.match.offline.TicketFile;
 
 import java.nio.file.Path;
 
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 /** Rule sets and tickets for tests, in JSON with single quotes. */
 final class MatchFixture
 {
@@ -43,5 +45,10 @@ final class MatchFixture
     static OfflineRun run(final QueueDefinition definition, final String tickets)
     {
         return new OfflineRun(definition, 3).run(TicketFile.read(json(tickets)), (done) -> {});
+    }
+
+    static void expect(final String text, final Object result)
+    {
+        assertTrue(result.toString().contains(text), result::toString);
     }
 }

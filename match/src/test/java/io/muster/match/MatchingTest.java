@@ -13,22 +13,26 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
+import static io.muster.match.MatchFixture.expect;
 import static io.muster.match.MatchFixture.run;
 import static io.muster.match.MatchFixture.teams;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** A number names the complaint of docs/matchmaking.md that a test answers. */
 class MatchingTest
 {
     private static final String NEAR = "{'name':'r','type':'batchDistance','batchAttribute':'n','maxDistance':10}";
+    private static final String SHARED =
+        "{'name':'r','type':'collection','measurements':'ALL(l)','operation':'intersection'}";
 
     private static String step(final String property, final int value)
     {
@@ -39,11 +43,6 @@ class MatchingTest
     private static String solo(final int at, final int n)
     {
         return "{'at':" + at + ",'attributes':{'n':" + n + "}},";
-    }
-
-    private static void expect(final String text, final Object result)
-    {
-        assertTrue(result.toString().contains(text), result::toString);
     }
 
     @Test
@@ -136,9 +135,58 @@ class MatchingTest
     void shouldFindTwoThatFitAmongManyThatDoNot()
     {
         final String fits = "{'attributes':{'l':['x']}},";
-        assertEquals(1,
-            run(teams(1, 1, "{'name':'r','type':'collection','measurements':'ALL(l)','operation':'intersection'}", ""),
-            "[{'id':'a','count':500}," + fits + "{'id':'b','count':500}," + fits + "]").matches.size());
+        assertEquals(List.of(0L), timesOf(run(teams(1, 1, SHARED, ""),
+            "[{'id':'a','count':500}," + fits + "{'id':'b','count':500}," + fits + "]")));
+    }
+
+    private static List<Long> timesOf(final OfflineRun run)
+    {
+        return run.matches.stream().map(OfflineRun.MadeMatch::timeMs).toList();
+    }
+
+    @Test
+    void shouldMatchANewTicketAtOnceWithOneAmongThousandsThatFitNobody()
+    {
+        assertEquals(List.of(3_000L), timesOf(run(teams(1, 1, SHARED, ""),
+            "[{'id':'a','count':3000,'cancelAt':4},{'at':1,'attributes':{'l':['x']}}," +
+            "{'id':'b','at':2,'count':500,'cancelAt':4},{'at':3,'attributes':{'l':['x']}}]")));
+    }
+
+    @Test
+    void shouldMatchInOnePassBehindOlderTicketsThatFitNoPool()
+    {
+        final OfflineRun run = run(MatchFixture.sample("open-match/team_ctf"),
+            "[{'id':'old','count':2000,'cancelAt':3},{'id':'new','at':1,'count':800," +
+            "'attributes':{'region.europe-west1':40,'mmr.rating':1200,'mode.ctf':1}}]");
+        assertEquals(Collections.nCopies(100, 1_000L), timesOf(run));
+        expect("new1,", run.matches.get(0).teams());
+    }
+
+    @Test
+    void shouldExpectTheTimeOutWhereTicketsTimedOutAndNothingWhereNoneCame()
+    {
+        final OfflineRun run = run(teams(1, 1, NEAR, ""), "[" + solo(0, 3_000) + solo(1, 1_500).repeat(2) + "]");
+        assertEquals(60_000, run.statistics.expectedWaitMs(3_000));
+        assertEquals(0, run.statistics.expectedWaitMs(1_700));
+        assertEquals(-1, run.statistics.expectedWaitMs(500));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"high, 0, true", "high, 9, true", "normal, 0, true", "normal, 9, false", "low, 0, false"})
+    void shouldFillARunningInstanceByItsPriority(final String priority, final int sinceMs, final boolean isFilled)
+    {
+        final RuleSet rules = teams(1, 1, "", ",'algorithm':{'backfillPriority':'" + priority + "'}").rules;
+        final TicketPool pool = new TicketPool(rules);
+        for (final int createdMs : List.of(sinceMs, 1, 2))
+        {
+            final Member member = new Member();
+            member.createdMs = createdMs;
+            rules.reader.read(member, new PlayerAttributes().encode(), 0, 0);
+            pool.add(member, createdMs == sinceMs ? 1 : 0);
+        }
+        final List<Boolean> backfills = new ArrayList<>();
+        pool.pass(10, TicketPool.PASS_WORK_MAX, (match) -> backfills.add(match.isBackfill()));
+        assertEquals(List.of(isFilled), backfills);
     }
 
     @Test

@@ -125,6 +125,10 @@ public final class OfflineRun
             if (ticket.first == due.first && ticket.phase == Ticket.TicketPhase.WAITING)
             {
                 ended.add(ticket);
+                if (due.timeMs != due.source.cancelledMs())
+                {
+                    statistics.onTimedOut(ticket, definition.timeoutMs);
+                }
                 unmatched.add(new UnmatchedTicket(nowMs, due.source.name(), due.timeMs == due.source.cancelledMs() ?
                     "cancelled" : "timed out", unmatched.size() < explainedMax ? explainer.ofWaiting(ticket, nowMs) :
                     List.of()));

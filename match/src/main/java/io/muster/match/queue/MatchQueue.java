@@ -2,6 +2,7 @@ package io.muster.match.queue;
 
 import io.muster.codecs.BackfillSeatDecoder;
 import io.muster.codecs.BooleanType;
+import io.muster.codecs.Keyword;
 import io.muster.codecs.MatchCommandAppliedDecoder;
 import io.muster.codecs.OfferTicketDecoder;
 import io.muster.codecs.QueueState;
@@ -139,7 +140,7 @@ public final class MatchQueue
         {
             host.invalid.incrementRelease();
             host.updates.refuse(route.queue, member, problem == null ? RefusalCode.QUEUE_FULL :
-                RefusalCode.TICKET_INVALID, problem == null ? "" : problem);
+                RefusalCode.TICKET_INVALID, problem == null ? "" : Keyword.text(route.queue) + ": " + problem);
             return false;
         }
         if (offer.isRouted() != BooleanType.TRUE && parties.of(member.userId) == null && redirect(member))
@@ -246,6 +247,11 @@ public final class MatchQueue
         final Member member = members.get(packet.userId());
         if (member != null && member.eventSeq == packet.eventSeq() && member.sessionNodeId == packet.nodeId())
         {
+            // The session node decides on the time-out, and its clock may be ahead.
+            if (member.ticket != null && !member.isGuest && host.nowMs - member.createdMs >= 0.9 * definition.timeoutMs)
+            {
+                statistics.onTimedOut(member.ticket, definition.timeoutMs);
+            }
             remove(member, packet.code());
         }
     }

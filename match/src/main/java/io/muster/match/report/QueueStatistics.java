@@ -30,7 +30,6 @@ public final class QueueStatistics
     private final Band[] bands = new Band[BANDS];
     private final RuleSet rules;
     private final double bandWidth;
-    private double recentWaitMs = -1;
     private long players;
 
     private static final class Band
@@ -60,12 +59,23 @@ public final class QueueStatistics
             waitsMs.recordValue(waitMs);
             band.waitsMs.recordValue(waitMs);
             band.qualitySum += quality;
-            band.recentWaitMs = average(band.recentWaitMs, waitMs);
-            recentWaitMs = average(recentWaitMs, waitMs);
-            if (ticket.first.expectedWait >= 0)
-            {
-                errorsMs.recordValue(Math.abs(waitMs - 100L * ticket.first.expectedWait));
-            }
+            learn(ticket, waitMs);
+        }
+    }
+
+    /** Counts a wait without a match for the prediction, which would otherwise know only the lucky tickets. */
+    public void onTimedOut(final Ticket ticket, final long waitMs)
+    {
+        learn(ticket, waitMs);
+    }
+
+    private void learn(final Ticket ticket, final long waitMs)
+    {
+        final Band band = bands[bandOf(ticket.key)];
+        band.recentWaitMs = average(band.recentWaitMs, waitMs);
+        if (ticket.first.expectedWait >= 0)
+        {
+            errorsMs.recordValue(Math.abs(waitMs - 100L * ticket.first.expectedWait));
         }
     }
 
@@ -79,11 +89,12 @@ public final class QueueStatistics
         return (int)Math.max(0, Math.min(BANDS - 1, key / bandWidth));
     }
 
-    /** Returns the recent wait in the band of a key, or else in the queue, or else -1. */
+    /** Returns the recent wait in the band of a key, or else the longer one of the bands beside it, or else -1. */
     public int expectedWaitMs(final double key)
     {
-        final double ofBand = bands[bandOf(key)].recentWaitMs;
-        return (int)(ofBand < 0 ? recentWaitMs : ofBand);
+        final int band = bandOf(key);
+        return (int)(bands[band].recentWaitMs >= 0 ? bands[band].recentWaitMs :
+            Math.max(bands[Math.max(0, band - 1)].recentWaitMs, bands[Math.min(BANDS - 1, band + 1)].recentWaitMs));
     }
 
     /** Stores the prediction for a new ticket, so that its error can be measured. */
