@@ -3,12 +3,17 @@ package io.muster.codecs.match;
 import io.muster.codecs.AttributesMessageEncoder;
 import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.codecs.TicketAttributesEncoder;
+import io.muster.codecs.TicketAttributesEncoder.AttributesEncoder;
+import io.muster.codecs.TicketAttributesEncoder.AttributesEncoder.ValuesEncoder;
 import io.muster.codecs.ValueKind;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -61,7 +66,7 @@ public final class PlayerAttributes
     }
 
     /**
-     * Adds a player that must not be in the same match.
+     * Adds a player that must not be in the same match. There is room for about 50.
      *
      * @param playerId its user id in decimal digits.
      */
@@ -95,35 +100,48 @@ public final class PlayerAttributes
     /** Like {@link #encode()}, with an encoder of the caller. */
     public DirectBuffer encode(final TicketAttributesEncoder encoder)
     {
-        if (attributes.size() > TicketAttributesEncoder.AttributesEncoder.countMaxValue())
+        if (attributes.size() > AttributesEncoder.countMaxValue())
         {
             throw new IllegalArgumentException("a player has at most 32 attributes, not " + attributes.size());
         }
+        requireFits();
         final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();
-        final TicketAttributesEncoder.AttributesEncoder group = encoder.wrapAndApplyHeader(buffer, 0,
+        final AttributesEncoder group = encoder.wrapAndApplyHeader(buffer, 0,
             new MessageHeaderEncoder()).attributesCount(attributes.size());
         attributes.forEach((key, values) ->
         {
-            final TicketAttributesEncoder.AttributesEncoder.ValuesEncoder entries = group.next().kind(key.kind)
-                .valuesCount(values.size());
-            values.forEach((text, number) -> entries.next().number(number).text(requireShort(text)));
-            group.name(requireShort(key.name));
+            final ValuesEncoder entries = group.next().kind(key.kind).valuesCount(values.size());
+            values.forEach((text, number) -> entries.next().number(number).text(text));
+            group.name(key.name);
         });
-        requireFits(encoder.limit());
         return new UnsafeBuffer(Arrays.copyOf(buffer.byteArray(), encoder.limit()));
     }
 
-    private static String requireShort(final String text)
+    private void requireFits()
     {
-        requireFits(text.length());
-        return text;
-    }
-
-    private static void requireFits(final int bytes)
-    {
+        final long bytes = MessageHeaderEncoder.ENCODED_LENGTH + TicketAttributesEncoder.BLOCK_LENGTH +
+            AttributesEncoder.HEADER_SIZE + attributes.keySet().stream().mapToLong(this::bytesOf).sum();
         if (bytes > BYTES_MAX)
         {
-            throw new IllegalArgumentException("the attributes of a player take at most " + BYTES_MAX + " bytes");
+            final AttributeName largest = Collections.max(attributes.keySet(), Comparator.comparingLong(this::bytesOf));
+            final String name = largest.kind == ValueKind.BLOCKED_PLAYERS ? "the block list" :
+                largest.kind == ValueKind.LATENCIES ? "the list of latencies" : largest.name;
+            throw new IllegalArgumentException("the attributes of a player take at most " + BYTES_MAX + " bytes, not " +
+                bytes + "; " + name + " takes " + bytesOf(largest) + " for " + attributes.get(largest).size() +
+                " values");
         }
+    }
+
+    private long bytesOf(final AttributeName key)
+    {
+        return AttributesEncoder.sbeBlockLength() + ValuesEncoder.HEADER_SIZE + AttributesEncoder.nameHeaderLength() +
+            bytesOf(key.name) + attributes.get(key).keySet().stream()
+            .mapToLong((text) -> ValuesEncoder.sbeBlockLength() + ValuesEncoder.textHeaderLength() + bytesOf(text))
+            .sum();
+    }
+
+    private static int bytesOf(final String text)
+    {
+        return text.getBytes(StandardCharsets.UTF_8).length;
     }
 }
