@@ -115,7 +115,7 @@ final class Contradictions
 
     private static boolean isSatisfiable(final Rule rule)
     {
-        final List<Rule> leaves = StatementParser.leavesOf(rule).distinct().toList();
+        final List<Rule> leaves = rule.leaves().distinct().toList();
         return leaves.size() > STATEMENT_RULES_MAX ||
             IntStream.range(0, 1 << leaves.size()).anyMatch((truth) -> isTrue(rule, leaves, truth));
     }

@@ -14,7 +14,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /** Compiles the statements of compound rules, such as {@code or(and(a, b), not(c))}. */
 final class StatementParser
@@ -45,12 +44,6 @@ final class StatementParser
         final Rule rule = parse(source, source.text().strip());
         source.require(partsOf(rule) <= PARTS_MAX, "has more than " + PARTS_MAX + " parts");
         return rule.name().isEmpty() ? rule.condition() : new Compound(Compound.Connective.AND, List.of(rule));
-    }
-
-    static Stream<Rule> leavesOf(final Rule rule)
-    {
-        return rule.condition() instanceof Compound compound ?
-            compound.parts().stream().flatMap(StatementParser::leavesOf) : Stream.of(rule);
     }
 
     private static int partsOf(final Rule rule)

@@ -12,6 +12,7 @@ import io.muster.match.ticket.Ticket;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** A compiled rule set. Its stages are the periods of age between two expansions, in which all limits are constant. */
 public final class RuleSet
@@ -25,6 +26,8 @@ public final class RuleSet
     private final double[] reaches;
     private final int[] equalSlots;
     private final Rule latency;
+    /** False if the latency rule is in a compound, so that a match may break it. */
+    private final boolean isLatencyEnforced;
     private final int capacity;
     private final int partyMax;
 
@@ -40,7 +43,9 @@ public final class RuleSet
         equalSlots = attributes.stream().filter((it) -> it != algorithm.key() && it.kind() == ValueKind.STRING &&
             IntStream.range(0, stages()).allMatch((stage) -> reach(it, stage) == 0)).mapToInt(Attribute::slot)
             .toArray();
-        latency = rules.stream().filter((rule) -> rule.condition() instanceof Latency).findFirst().orElse(null);
+        latency = Stream.concat(rules.stream(), rules.stream().flatMap(Rule::leaves))
+            .filter((rule) -> rule.condition() instanceof Latency).findFirst().orElse(null);
+        isLatencyEnforced = this.rules.contains(latency);
         capacity = shape.capacity();
         partyMax = Math.min(shape.teams().stream().mapToInt(Team::capacity).max().orElseThrow(),
             Math.min(shape.partyMax(), playersMax() - shape.ticketsMin() + 1));
@@ -137,7 +142,7 @@ public final class RuleSet
         return hash;
     }
 
-    /** Returns the first latency rule, or null. */
+    /** Returns the latency rule that selects the region, or null. Those in compounds come last. */
     public Latency latency()
     {
         return latency == null ? null : (Latency)latency.condition();
@@ -152,7 +157,7 @@ public final class RuleSet
         double maxMs = 0;
         for (int stage = 0; stage <= highestStage; stage++)
         {
-            if (latency == null || !latency.isEnabled(stage) || ticket.isBackfill())
+            if (!isLatencyEnforced || !latency.isEnabled(stage) || ticket.isBackfill())
             {
                 return -1;
             }
