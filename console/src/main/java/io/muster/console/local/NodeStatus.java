@@ -17,6 +17,7 @@ public record NodeStatus(NodeSpec spec, JsonNode values)
     public static final String USERS = "users";
     public static final String INSTANCES = "instances";
     public static final String GAME_TYPES = "game_types";
+    public static final String GAME_SEATS = "game_seats";
 
     /** True if this master reports that it is the leader. */
     public boolean isLeader()

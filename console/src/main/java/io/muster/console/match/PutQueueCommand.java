@@ -3,6 +3,9 @@ package io.muster.console.match;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.console.command.MusterCommand;
+import io.muster.console.local.LocalCluster;
+import io.muster.console.local.NodeStatus;
+import io.muster.console.local.ProcessKind;
 import io.muster.console.rules.RuleFiles;
 import io.muster.match.json.JsonDocument;
 import io.muster.match.language.QueueDefinition;
@@ -16,6 +19,9 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
 
 /** Creates a queue or its next version. */
 @Command(
@@ -23,7 +29,8 @@ import java.nio.file.Path;
     header = "Create a queue, or change it.",
     description = {
         "Waiting tickets continue under the new rules with their age. Those that lack a new required attribute" +
-            " end with TICKET_INVALID. A bare rule set keeps the game and the other properties of the queue."
+            " end with TICKET_INVALID. A bare rule set keeps the game and the other properties of the queue." +
+            " The game must have seats for every match that the rules allow."
     },
     footer = {
         "  ./muster queue put ranked rules.json --game arena"
@@ -67,6 +74,7 @@ public final class PutQueueCommand implements MusterCommand
             throw ErrorCode.OPTION_INVALID.exception(file + " names no game; add --game");
         }
         final QueueDefinition definition = QueueRegistry.read(JsonDocument.of(name, json.toString()));
+        requireSeats(nodes.cluster(), definition);
         spec.commandLine().getOut().println(nodes.record("queue=" + name, reason,
             () -> "Version " + nodes.put(name, definition) + " of " + name + " is in force."));
         if (!nodes.cluster().gameTypes().contains(definition.game))
@@ -75,6 +83,22 @@ public final class PutQueueCommand implements MusterCommand
                 .println("note: no game node runs " + definition.game + " yet, so no match can start");
         }
         return 0;
+    }
+
+    /** The master would refuse such a match again and again, and the tickets behind it would wait. */
+    private static void requireSeats(final LocalCluster cluster, final QueueDefinition definition)
+    {
+        final List<String> problems = cluster.nodes(ProcessKind.GAME).stream()
+            .flatMap((node) -> cluster.status(node).stream())
+            .flatMap((status) -> Stream.of(status.text(NodeStatus.GAME_SEATS).split(",")))
+            .filter((offer) -> offer.startsWith(definition.game + "="))
+            .map((offer) -> offer.substring(definition.game.length() + 1).split("-"))
+            .map((seats) -> definition.problemOfSeats(Integer.parseInt(seats[0]), Integer.parseInt(seats[1])))
+            .toList();
+        if (!problems.isEmpty() && problems.stream().allMatch(Objects::nonNull))
+        {
+            throw ErrorCode.RULES_INVALID.exception(problems.get(0));
+        }
     }
 
     /** A bare rule set keeps the other properties of the queue. */

@@ -112,6 +112,13 @@ public final class GameTypeRegistry
         return types.stream().map(GameType::name).collect(Collectors.joining(","));
     }
 
+    /** Returns the seats that an instance of each type can have, as in {@code arena=1-200,connect-four=2-2}. */
+    public String seats()
+    {
+        return types.stream().map((type) -> type.name() + "=" + type.seatsMin() + "-" + type.seatsMax())
+            .collect(Collectors.joining(","));
+    }
+
     private static void validate(final GameType type)
     {
         try

@@ -40,6 +40,7 @@ class GameNodeTest
 
             final String status = get(statusPort, "/status").body();
             for (final String name : new String[]{ "\"game_types\":\"arena,connect-four,lobby\"", "\"instances\":0",
+                "\"game_seats\":\"arena=", ",connect-four=2-2,",
                 "\"worker_1_tick_late_p99_us\"", "\"registered\":0", "\"ticks_skipped_total\":" })
             {
                 assertTrue(status.contains(name), name + " is not in " + status);

@@ -11,6 +11,7 @@ import io.muster.node.error.CodedException;
 
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /** A queue: a rule set, and the game that its matches play. */
 public final class QueueDefinition
@@ -72,6 +73,20 @@ public final class QueueDefinition
         final JsonNode result = PlayFabImport.reads(source) ? new PlayFabImport().translate(source) :
             OpenMatchImport.reads(source) ? new OpenMatchImport().translate(source) : null;
         return result == null ? source : new JsonValue(source.document(), "translation", result);
+    }
+
+    /** Returns the reason why a game with a range of seats cannot start every match of this queue, or null. */
+    public String problemOfSeats(final int seatsMin, final int seatsMax)
+    {
+        final int most = Math.max(seats, rules.playersMax());
+        final int fewest = Math.max(seats, IntStream.range(0, rules.stages())
+            .filter((stage) -> rules.stageMs(stage) < timeoutMs).map(rules.shape::playersMin).min().orElseThrow());
+        if (most > seatsMax)
+        {
+            return game + " has at most " + seatsMax + " seats, but a match of this queue can need " + most;
+        }
+        return fewest >= seatsMin ? null : game + " has at least " + seatsMin + " seats, but a match of this queue" +
+            " can have only " + fewest + "; raise minPlayers, or set the seats of the queue";
     }
 
     /** Returns {@link #json} in UTF-8, as the master stores it. */

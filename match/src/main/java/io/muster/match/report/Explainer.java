@@ -153,20 +153,14 @@ public final class Explainer
     {
         final int[] players = { 0 };
         pool.forEach((it) -> players[0] += it.isBackfill() ? 0 : it.players);
-        final int needed = playersMin(ticket.stage);
+        final int needed = rules.shape.playersMin(ticket.stage);
         if (players[0] >= needed)
         {
             return players[0] + " players wait, but their parties, block lists or ages do not fill the teams";
         }
         return "too few players: " + players[0] + " of " + needed + IntStream.range(ticket.stage, rules.stages())
-            .filter((stage) -> playersMin(stage) <= players[0])
+            .filter((stage) -> rules.shape.playersMin(stage) <= players[0])
             .mapToObj((stage) -> "; they are enough after " + seconds(rules.stageMs(stage))).findFirst().orElse("");
-    }
-
-    private int playersMin(final int stage)
-    {
-        return (int)Math.max(rules.shape.playersMin().at(stage),
-            rules.shape.teams().stream().mapToDouble((team) -> team.playersMin().at(stage)).sum());
     }
 
     private List<Rule> failedBy(final Lineup match)

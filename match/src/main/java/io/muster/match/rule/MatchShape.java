@@ -5,6 +5,7 @@ import io.muster.match.expression.Team;
 import io.muster.match.ticket.Lineup;
 
 import java.util.List;
+import java.util.stream.IntStream;
 
 /**
  * The teams of a match and the limits of its size.
@@ -21,6 +22,14 @@ public record MatchShape(List<Team> teams, Limit playersMin, Limit playersMax, i
     public int capacity()
     {
         return teams.stream().mapToInt(Team::capacity).sum();
+    }
+
+    /** Returns the size of the smallest match that the teams and the limits of the size allow. */
+    public int playersMin(final int stage)
+    {
+        final int ofTeams = IntStream.range(0, teams.size()).map((team) -> sizeMin(team, stage)).sum();
+        final int players = Math.max(Math.max(ofTeams, ticketsMin), (int)playersMin.at(stage));
+        return (players + multipleOf - 1) / multipleOf * multipleOf;
     }
 
     public int playersMax(final int stage)
