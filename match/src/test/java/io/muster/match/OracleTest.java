@@ -1,14 +1,19 @@
 package io.muster.match;
 
+import io.muster.match.language.QueueDefinition;
 import io.muster.match.offline.OfflineRun;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.util.List;
 import java.util.LongSummaryStatistics;
+import java.util.OptionalLong;
 import java.util.Random;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -22,8 +27,17 @@ class OracleTest
     {
     }
 
+    private record AgedPlayer(int at, int n)
+    {
+    }
+
     private record PlainRule(String json, BiPredicate<List<PlainPlayer>, List<PlainPlayer>> holds)
     {
+        /** The plain rules count each player of a party with its own values. */
+        String unfolded()
+        {
+            return json + (json.contains("measurements") ? ",'partyAggregation':'none'" : "");
+        }
     }
 
     private static List<PlainRule> rules()
@@ -87,8 +101,8 @@ class OracleTest
             random.nextInt(2), random.nextInt(8), random.nextInt(10))).limit(1 + random.nextInt(5) / 4).toList())
             .limit(2 + random.nextInt(7)).toList();
         final OfflineRun run =
-            MatchFixture.run(MatchFixture.teams(1, 3, "{'name':'a','type':" + one.json + "},{'name':'b','type':" +
-            two.json + "}" + compound, ""), tickets.stream()
+            MatchFixture.run(MatchFixture.teams(1, 3, "{'name':'a','type':" + one.unfolded() + "},{'name':'b','type':" +
+            two.unfolded() + "}" + compound, ""), tickets.stream()
             .map((party) -> "{'players':" + party.stream().map(OracleTest::json).toList() + "}").toList().toString());
         for (int anchor = 0; anchor < tickets.size(); anchor++)
         {
@@ -108,6 +122,43 @@ class OracleTest
         }
         assertEquals(List.of(), run.matches, "seed " + seed);
         return false;
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"newest", "oldest"})
+    void shouldMakeTheFirstMatchInTheFirstSecondInWhichAgesAllowOne(final String selection)
+    {
+        final QueueDefinition queue = MatchFixture.teams(2, 2,
+            "{'name':'r','type':'batchDistance','batchAttribute':'n','maxDistance':3}",
+            ",'algorithm':{'expansionAgeSelection':'" + selection + "'},'expansions':[{'target':" +
+            "'rules[r].maxDistance','steps':[{'waitTimeSeconds':3,'value':6},{'waitTimeSeconds':7,'value':12}]}]");
+        for (int seed = 0; seed < 300; seed++)
+        {
+            final Random random = new Random(seed);
+            final List<AgedPlayer> all = Stream.generate(() -> new AgedPlayer(random.nextInt(10), random.nextInt(20)))
+                .limit(4 + random.nextInt(5)).toList();
+            final OfflineRun run = MatchFixture.run(queue,
+                all.stream().map((it) -> "{'at':" + it.at + ",'attributes':{'n':" + it.n + "}}").toList().toString());
+            final boolean usesOldest = selection.equals("oldest");
+            final OptionalLong first = LongStream.range(0, 20).filter((now) -> IntStream.range(0, 1 << all.size())
+                .anyMatch((chosen) -> fit(all, chosen, now, usesOldest))).findFirst();
+            assertEquals(first, run.matches.stream().mapToLong((it) -> it.timeMs() / 1_000).findFirst(), "" + seed);
+            assertTrue(run.matches.stream().allMatch((match) -> fit(all, match.teams().values().stream()
+                .flatMap(List::stream).mapToInt((id) -> 1 << id.charAt(1) - '1').sum(), match.timeMs() / 1_000,
+                usesOldest)), "" + seed);
+        }
+    }
+
+    /** @param chosen a bit for each player of the match. */
+    private static boolean fit(final List<AgedPlayer> all, final int chosen, final long now, final boolean usesOldest)
+    {
+        final List<AgedPlayer> match =
+            IntStream.range(0, all.size()).filter((i) -> (chosen >> i & 1) != 0).mapToObj(all::get).toList();
+        final LongSummaryStatistics ages = match.stream().mapToLong((it) -> now - it.at).summaryStatistics();
+        final LongSummaryStatistics numbers = match.stream().mapToLong(AgedPlayer::n).summaryStatistics();
+        final long age = usesOldest ? ages.getMax() : ages.getMin();
+        return match.size() == 4 && ages.getMin() >= 0 &&
+            numbers.getMax() - numbers.getMin() <= (age >= 7 ? 12 : age >= 3 ? 6 : 3);
     }
 
     private static int fullest(final List<List<PlainPlayer>> left, final List<PlainPlayer> a, final List<PlainPlayer> b,

@@ -15,12 +15,16 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** The published rule sets must give the results that their documentation implies. */
 class SamplesTest
 {
+    private static final String REFUSAL = ".* is missing|a ticket has at most .*";
+    /** Each ticket waits to the end, so the reason is a rule that never relaxes enough, or a lack of players. */
+    private static final String OBSTACLE = "too few players: \\d+ of \\d+|\\d+ players wait, but .*|" +
+        "((one rule prevents|several rules prevent) .*(\n  \\S+: .*; no expansion goes that far)+\n?)+";
+
     static Stream<String> cases() throws IOException
     {
         return Files.readAllLines(MatchFixture.SAMPLES.resolveSibling("cases.txt")).stream().skip(1);
@@ -42,7 +46,8 @@ class SamplesTest
             " without " + (left.size() > 2 ? left.size() : String.join(" ", left));
         assertEquals(parts[1],
             (matches.isEmpty() ? "never" : matches + without) + (refused == 0 ? "" : " refused " + refused), line);
-        run.unmatched.stream().limit(3).forEach((it) -> assertFalse(it.explanation().isEmpty(), line));
+        run.unmatched.stream().limit(3).forEach((it) -> assertTrue(String.join("\n", it.explanation())
+            .matches(it.outcome().equals("refused") ? REFUSAL : OBSTACLE), () -> line + ": " + it));
     }
 
     @ParameterizedTest

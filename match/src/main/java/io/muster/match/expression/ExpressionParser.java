@@ -68,6 +68,11 @@ public final class ExpressionParser
         source.require(function == AggregateFunction.COUNT || function == AggregateFunction.FLATTEN ||
             argument.type() == (isOfLists ? ItemType.STRING_LIST : ItemType.NUMBER),
             call.group(1) + " needs " + (isOfLists ? "lists of strings" : "numbers"));
+        if ((function == AggregateFunction.AVG || function == AggregateFunction.SUM) &&
+            argument instanceof PlayerPath players)
+        {
+            return new Aggregate(function, players.forSums(), hasNegativeNumbers);
+        }
         return function == AggregateFunction.FLATTEN && argument.depth() < 2 ? argument :
             new Aggregate(function, argument, hasNegativeNumbers);
     }

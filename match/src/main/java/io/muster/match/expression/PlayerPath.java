@@ -49,6 +49,13 @@ public final class PlayerPath implements Expression
         return new PlayerPath(allTeams, teams, attribute, fold, false);
     }
 
+    /** Returns a path with the same sum and mean, which saves the work of averaging parties if it can. */
+    PlayerPath forSums()
+    {
+        return fold == PartyFold.AVG && !attribute.isOptional() ?
+            new PlayerPath(allTeams, teams, attribute, PartyFold.NONE, isByTeam) : this;
+    }
+
     @Override
     public Values evaluate(final Lineup lineup, final int stage)
     {

@@ -24,6 +24,7 @@ import io.muster.match.ticket.Attribute;
 import io.muster.match.ticket.PartyFold;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -40,6 +41,8 @@ final class RuleReader
     final List<PartnerOrder> orders = new ArrayList<>();
     /** The numbers by which rules limit distances, in the order of the rules. */
     final List<Attribute> measured = new ArrayList<>();
+    /** The maximum distance of the first rule on each of these numbers. */
+    final Map<Attribute, Limit> distances = new HashMap<>();
     private final Map<String, Rule> rules = new LinkedHashMap<>();
     private final Set<String> names = new HashSet<>();
     private final Declarations declared;
@@ -95,7 +98,8 @@ final class RuleReader
     private Condition comparison(final JsonValue json)
     {
         json.allow(COMMON + "measurements referenceValue operation partyAggregation");
-        final PartyFold fold = foldIfGiven(json, NUMBER_FOLDS);
+        // With their mean, the players of a party could never all differ.
+        final PartyFold fold = fold(json, json.has("referenceValue") ? NUMBER_FOLDS + " none" : "none " + NUMBER_FOLDS);
         final List<Expression> measurements = measurements(json, fold);
         final ItemType type = measurements.get(0).type();
         json.require(type == ItemType.NUMBER || type == ItemType.STRING,
@@ -114,15 +118,21 @@ final class RuleReader
     private Condition distance(final JsonValue json)
     {
         json.allow(COMMON + "measurements referenceValue minDistance maxDistance partyAggregation");
-        final PartyFold fold = foldIfGiven(json, NUMBER_FOLDS);
+        final PartyFold fold = fold(json, NUMBER_FOLDS + " none");
         final List<Expression> measurements = measurements(json, fold);
         final Expression reference = reference(json, ItemType.NUMBER, fold);
         json.require(measurements.get(0).type() == ItemType.NUMBER && reference.type() == ItemType.NUMBER,
             "a distance is between numbers");
         json.require(json.has("minDistance") || json.has("maxDistance"), "needs minDistance or maxDistance");
-        measured.add(measurements.get(0).path().attribute());
         return new Distance(measurements, reference, limit(json, "minDistance", 0),
-            limit(json, "maxDistance", Double.POSITIVE_INFINITY));
+            measure(measurements.get(0).path().attribute(), limit(json, "maxDistance", Double.POSITIVE_INFINITY)));
+    }
+
+    private Limit measure(final Attribute attribute, final Limit max)
+    {
+        measured.add(attribute);
+        distances.putIfAbsent(attribute, max);
+        return max;
     }
 
     private Condition batchDistance(final JsonValue json)
@@ -132,18 +142,20 @@ final class RuleReader
         final boolean isNumber = attribute.kind() == ValueKind.NUMBER;
         json.require(attribute.isScalar(), "batchAttribute must be a number or a string");
         json.require(isNumber == json.has("maxDistance"), "needs maxDistance for a number, and none for a string");
-        measured.add(attribute);
-        return new BatchDistance(attribute, isNumber ? fold(json, NUMBER_FOLDS) : PartyFold.NONE, limit(json,
-            "maxDistance", 0), json.get("ageSelection").wordOrFirst(isNumber ? "match pair" : "match").equals("pair"));
+        return new BatchDistance(attribute, isNumber ? fold(json, NUMBER_FOLDS) : PartyFold.NONE,
+            measure(attribute, limit(json, "maxDistance", 0)),
+            json.get("ageSelection").wordOrFirst(isNumber ? "match pair" : "match").equals("pair"));
     }
 
     private Condition collection(final JsonValue json)
     {
         json.allow(COMMON + "measurements referenceValue operation minCount maxCount partyAggregation");
-        final PartyFold fold = foldIfGiven(json, "union intersection");
-        final List<Expression> measurements = measurements(json, fold);
         final CollectionOperation operation = CollectionOperation.valueOf(json.get("operation")
             .word("intersection contains reference_intersection_count").toUpperCase(Locale.ROOT));
+        // With their union, one healer would make its whole party count as healers.
+        final PartyFold fold = fold(json, operation == CollectionOperation.CONTAINS ?
+            "none union intersection" : "union intersection none");
+        final List<Expression> measurements = measurements(json, fold);
         final boolean isShared = operation == CollectionOperation.INTERSECTION;
         json.require(!isShared || !json.has("referenceValue"), "intersection has no referenceValue");
         final Expression reference = isShared ? null : reference(json, ItemType.STRING, fold);
@@ -211,11 +223,6 @@ final class RuleReader
     private Limit limit(final JsonValue json, final String property, final double absent)
     {
         return declared.limit("rules[" + json.get("name").text() + "]." + property, json.get(property).number(absent));
-    }
-
-    private static PartyFold foldIfGiven(final JsonValue json, final String words)
-    {
-        return json.has("partyAggregation") ? fold(json, words) : PartyFold.NONE;
     }
 
     private static PartyFold fold(final JsonValue json, final String words)

@@ -1,6 +1,7 @@
 package io.muster.match.language;
 
 import io.muster.codecs.ValueKind;
+import io.muster.match.expression.Limit;
 import io.muster.match.json.JsonValue;
 import io.muster.match.rule.Algorithm;
 import io.muster.match.rule.CollectionCount;
@@ -12,6 +13,7 @@ import io.muster.match.ticket.Attribute;
 import io.muster.match.ticket.PartyFold;
 
 import java.util.ArrayList;
+import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.stream.IntStream;
 
@@ -21,6 +23,7 @@ final class RuleSetReader
     private static final int RULES_MAX = 64;
     private static final int SMALL_MATCH_MAX = 40;
     private static final double ELO_SCALE = 400;
+    private static final double SMALL_KEY_MAX = 10;
 
     private final Declarations declared = new Declarations(this::hasNegativeNumbers);
     private final RuleReader rules = new RuleReader(declared);
@@ -96,12 +99,27 @@ final class RuleSetReader
         }
         keys.addAll(batching(json));
         keys.addAll(rules.measured);
-        final double scale = json.get("keyScale").number(ELO_SCALE);
+        final Attribute key = keys.stream().filter((it) -> it != null && it.kind() == ValueKind.NUMBER).findFirst()
+            .orElse(null);
+        final double scale = json.get("keyScale").number(defaultScaleOf(key));
         json.get("keyScale").require(scale > 0, "must be above 0");
-        return new Algorithm(keys.stream().filter((it) -> it != null && it.kind() == ValueKind.NUMBER).findFirst()
-            .orElse(null), scale, rules.orders, json.get("expansionAgeSelection").wordOrFirst("newest oldest")
+        return new Algorithm(key, scale, rules.orders, json.get("expansionAgeSelection").wordOrFirst("newest oldest")
             .equals("oldest"), List.of("high", "normal", "low")
             .indexOf(json.get("backfillPriority").wordOrFirst("normal high low")) - 1, areTeamsAlike(shape, stages));
+    }
+
+    /** Skills from 0 to 1 would all seem equal on the scale of Elo. Small limits and a small default reveal them. */
+    private double defaultScaleOf(final Attribute key)
+    {
+        final Limit distance = rules.distances.get(key);
+        if (key == null || distance == null || key.source() == Attribute.AttributeSource.RATING ||
+            key.absent() != null && Math.abs(key.absent()[0]) >= SMALL_KEY_MAX)
+        {
+            return ELO_SCALE;
+        }
+        final DoubleSummaryStatistics limits =
+            distance.agesMs().stream().mapToDouble(distance::atAge).filter((it) -> it > 0).summaryStatistics();
+        return limits.getCount() > 0 && limits.getMax() < SMALL_KEY_MAX ? 2 * limits.getMin() : ELO_SCALE;
     }
 
     /**
