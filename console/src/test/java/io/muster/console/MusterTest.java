@@ -1,5 +1,6 @@
 package io.muster.console;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.muster.console.command.JsonFileOption;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -64,6 +65,18 @@ class MusterTest
 
         assertEquals(3, run((command + " --config " + file).split(" ", command.split(" ").length + 2)));
         assertTrue(err.toString().startsWith("muster: M0222 no master repl"), err.toString());
+    }
+
+    @Test
+    void shouldImportAQueueWithItsNotesOnStandardError() throws IOException
+    {
+        final Path file = Files.writeString(folder.resolve("queue.json"), ("{'MinMatchSize':2,'MaxMatchSize':4," +
+            "'RegionSelectionRule':{'Name':'r','Path':'Pings','MaxLatency':80}}").replace('\'', '"'));
+
+        assertEquals(0, run("match", "import", file.toString()));
+
+        assertEquals(80, new ObjectMapper().readTree(out.toString()).at("/rules/0/maxLatency").asInt());
+        assertTrue(err.toString().startsWith("note: " + file + ":1:"), err.toString());
     }
 
     @Test

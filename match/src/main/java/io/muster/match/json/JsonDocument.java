@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 
 /**
  * A parsed JSON text with the place of each value, and the notes that its readers make. Comments, trailing commas and
@@ -29,6 +30,8 @@ public final class JsonDocument
 {
     private static final int DEPTH_MAX = 32;
     private static final long FILE_BYTES_MAX = 64 << 20;
+    private static final int START_BYTES = 128;
+    private static final Pattern PROPERTY = Pattern.compile("\uFEFF?\\s*\"\\w+\"\\s*:");
     private static final JsonFactory STRICT = new JsonFactory();
     private static final JsonFactory LENIENT = JsonFactory.builder().enable(JsonReadFeature.ALLOW_JAVA_COMMENTS,
         JsonReadFeature.ALLOW_TRAILING_COMMA).build();
@@ -42,9 +45,10 @@ public final class JsonDocument
      * @param source the name of the text in messages.
      * @throws CodedException if the text is not one JSON value.
      */
-    public JsonDocument(final String source, final byte[] text)
+    public JsonDocument(final String source, final byte[] given)
     {
         this.source = source;
+        final byte[] text = withBraces(given);
         try (JsonParser parser = LENIENT.createParser(text))
         {
             if (parser.nextToken() == null)
@@ -62,13 +66,26 @@ public final class JsonDocument
             final String place = ex.getLocation() == null ? "" :
                 ":" + ex.getLocation().getLineNr() + ":" + ex.getLocation().getColumnNr();
             throw ErrorCode.JSON_MALFORMED.exception(source + place + ": not JSON: " + ex.getOriginalMessage()
-                .replaceAll("(?s) \\((start marker|for \\w+ starting).*", ""));
+                .replaceAll("(?s) \\((start marker|for \\w+ starting).*|: enable `.*", ""));
         }
         catch (final IOException ex)
         {
             throw ErrorCode.JSON_MALFORMED.exception(source + ": " + ex.getMessage());
         }
         noteIfLenient(text);
+    }
+
+    /** PlayFab's documentation prints its queues without the outer braces. */
+    private byte[] withBraces(final byte[] text)
+    {
+        final String start = new String(text, 0, Math.min(text.length, START_BYTES), StandardCharsets.UTF_8);
+        if (!PROPERTY.matcher(start).lookingAt())
+        {
+            return text;
+        }
+        notes.add(source + ": the outer braces are missing; they were added");
+        return ("{" + new String(text, StandardCharsets.UTF_8).replaceFirst("^\uFEFF", "") + "\n}")
+            .getBytes(StandardCharsets.UTF_8);
     }
 
     public static JsonDocument of(final String source, final String text)

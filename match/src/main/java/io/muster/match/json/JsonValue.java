@@ -5,9 +5,12 @@ import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * A value of a {@link JsonDocument}, which may be absent. Each method throws a {@link CodedException} with its place if
@@ -53,6 +56,27 @@ public record JsonValue(JsonDocument document, String path, JsonNode node)
                 "unknown property; here are allowed: " + String.join(", ", allowed));
         }
         return this;
+    }
+
+    /** Returns a field of a Protocol Buffers message, whose name may be in camelCase or in snake_case. */
+    public JsonValue field(final String camelCase)
+    {
+        final String snakeCase = snakeCaseOf(camelCase);
+        require(!has(camelCase) || !has(snakeCase) || camelCase.equals(snakeCase),
+            "has both " + camelCase + " and " + snakeCase);
+        return get(has(snakeCase) ? snakeCase : camelCase);
+    }
+
+    /** Rejects other properties as {@link #allow} does, but accepts both spellings of {@link #field}. */
+    public JsonValue allowFields(final String known)
+    {
+        return allow(Stream.of((known + " " + snakeCaseOf(known)).split(" ")).distinct()
+            .collect(Collectors.joining(" ")));
+    }
+
+    private static String snakeCaseOf(final String camelCase)
+    {
+        return camelCase.replaceAll("[A-Z]", "_$0").toLowerCase(Locale.ROOT);
     }
 
     /** Returns the elements of a list; none if it is absent. A single value counts as a list of one. */

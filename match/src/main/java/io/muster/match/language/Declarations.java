@@ -47,7 +47,7 @@ final class Declarations
     Attribute builtIn(final ValueKind kind, final Attribute.AttributeSource source, final double[] absent)
     {
         final Attribute attribute = attributes.stream().filter((it) -> it.kind() == kind && it.source() == source)
-            .findFirst().orElse(new Attribute("", kind, attributes.size(), source, absent));
+            .findFirst().orElse(new Attribute("", "", kind, attributes.size(), source, absent));
         if (attribute.slot() == attributes.size())
         {
             attributes.add(attribute);
@@ -57,7 +57,7 @@ final class Declarations
 
     void addAttribute(final JsonValue json)
     {
-        final String name = json.allow("name type default optional source").get("name").text();
+        final String name = json.allow("name type default optional source from").get("name").text();
         json.require(attributes.size() <= ATTRIBUTES_MAX, "a rule set has at most " + ATTRIBUTES_MAX + " attributes");
         json.require(attributes.stream().noneMatch((it) -> it.name().equals(name)),
             "the name '" + name + "' is empty or used twice");
@@ -67,10 +67,14 @@ final class Declarations
         json.require(!isRating || kind == ValueKind.NUMBER && !json.has("default"),
             "a rating is a number without a default");
         json.require(!json.has("default") || !json.get("optional").flag(), "is optional or has a default, not both");
+        final String from = json.get("from").text(name);
+        json.get("from").require(!from.isEmpty() && !(isRating && json.has("from")), "must name a player's attribute");
+        json.require(attributes.stream().noneMatch((it) -> it.from().equals(from) && it.kind() != kind),
+            from + " is used with two types");
         final double[] absent = json.has("default") ? defaultOf(kind, json.get("default")) :
             json.get("optional").flag() ? new double[]{ Double.NaN } : null;
-        attributes.add(new Attribute(name, kind, attributes.size(), isRating ? Attribute.AttributeSource.RATING :
-            Attribute.AttributeSource.PLAYER, absent));
+        attributes.add(new Attribute(name, from, kind, attributes.size(),
+            isRating ? Attribute.AttributeSource.RATING : Attribute.AttributeSource.PLAYER, absent));
     }
 
     private static double[] defaultOf(final ValueKind kind, final JsonValue json)

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -21,6 +22,8 @@ final class OpenMatchImport
     /** The default of numbers, which no filter accepts. So a player needs only the attributes of its own pool. */
     private static final double ABSENT = -1e30;
     private static final String FUNCTION = "id hostname port host extensions";
+    private static final String BOUNDS = "EXCLUDE_NONE INCLUDE_BOTH EXCLUDE_MIN EXCLUDE_START INCLUDE_MAX_ONLY" +
+        " EXCLUDE_MAX EXCLUDE_END INCLUDE_MIN_ONLY EXCLUDE_BOTH INCLUDE_NONE";
     private static final Pattern RANGE = Pattern.compile("(-?[0-9]+(?:\\.[0-9]+)?)-(-?[0-9]+(?:\\.[0-9]+)?)");
 
     private final RuleSetWriter out = new RuleSetWriter();
@@ -29,29 +32,38 @@ final class OpenMatchImport
 
     static boolean reads(final JsonValue json)
     {
-        return json.has("properties") || json.has("pools");
+        return json.has("properties") || json.has("pools") || json.has("profile");
     }
 
     JsonNode translate(final JsonValue source)
     {
+        if (source.has("profile"))
+        {
+            source.allow("profile config mmfs").note("only the profile is used; no match function is called");
+            return translate(source.get("profile"));
+        }
         source.allow("name properties pools rosters imagename " + FUNCTION);
         out.json.put("name", source.get("name").text(""));
         Stream.of((FUNCTION + " imagename").split(" ")).filter(source::has)
             .forEach((name) -> source.get(name).note("not used; no match function is called"));
         final JsonValue profile = source.has("properties") ?
-            source.get("properties").allow("playerPool roster playerPools pools rosters") : source;
-        if (profile.has("playerPool"))
+            source.get("properties").allowFields("playerPool roster playerPools pools rosters") : source;
+        if (profile.field("playerPool").isPresent())
         {
             return translateRanges(profile);
         }
-        final List<JsonValue> pools = profile.get(profile.has("pools") ? "pools" : "playerPools").list();
+        final JsonValue all = profile.field(profile.has("pools") ? "pools" : "playerPools");
+        // Open Match 2 has a map of pools by name.
+        final boolean isMap = all.node().isObject() && !all.node().path("name").isTextual();
+        final List<JsonValue> pools = isMap ? all.names().stream().map(all::get).toList() : all.list();
+        final List<String> names = isMap ? all.names() : pools.stream().map((it) -> it.get("name").text()).toList();
         profile.get("rosters").list().forEach(this::addRoster);
         if (teamsByPool.isEmpty())
         {
             profile.note("the profile has no rosters, so each pool gives two players; edit the teams");
-            pools.forEach((pool) -> addTeam(pool.get("name").text(), pool.get("name").text(), 2));
+            names.forEach((name) -> addTeam(name, name, 2));
         }
-        pools.forEach(this::addPool);
+        IntStream.range(0, pools.size()).forEach((i) -> addPool(pools.get(i), names.get(i)));
         profile.require(teamsByPool.isEmpty(), "the rosters name unknown pools: " + teamsByPool.keySet());
         return out.json;
     }
@@ -62,9 +74,9 @@ final class OpenMatchImport
         {
             addTeam(team, "", profile.get("roster").get(team).integer(1, MatchShape.PLAYERS_MAX));
         }
-        for (final String attribute : profile.get("playerPool").names())
+        for (final String attribute : profile.field("playerPool").names())
         {
-            final JsonValue filter = profile.get("playerPool").get(attribute);
+            final JsonValue filter = profile.field("playerPool").get(attribute);
             final Matcher range = RANGE.matcher(filter.text());
             filter.require(range.matches(), "must be a range such as 0-150");
             bound(filter, "*", attribute, ">=", Double.parseDouble(range.group(1)));
@@ -89,10 +101,10 @@ final class OpenMatchImport
         return out.team(name, size, size);
     }
 
-    private void addPool(final JsonValue pool)
+    private void addPool(final JsonValue pool, final String name)
     {
-        pool.allow("name filters doubleRangeFilters stringEqualsFilters tagPresentFilters");
-        final String teams = teamsByPool.remove(pool.get("name").text());
+        pool.allowFields("name filters doubleRangeFilters stringEqualsFilters tagPresentFilters");
+        final String teams = teamsByPool.remove(name);
         if (teams == null)
         {
             pool.note("no roster takes players from this pool");
@@ -107,20 +119,20 @@ final class OpenMatchImport
                 bound(filter, teams, attribute, "<=", int64(filter.get("maxv")));
             }
         }
-        pool.get("doubleRangeFilters").list().forEach((filter) -> addRange(filter, teams));
-        for (final JsonValue filter : pool.get("stringEqualsFilters").list())
+        pool.field("doubleRangeFilters").list().forEach((filter) -> addRange(filter, teams));
+        for (final JsonValue filter : pool.field("stringEqualsFilters").list())
         {
-            final String attribute = filter.allow("stringArg value").get("stringArg").text();
+            final String attribute = filter.allowFields("stringArg value").field("stringArg").text();
             out.attribute(filter, attribute, "string").put("default", "");
             out.comparison(nameOf(attribute), RuleSetWriter.valuesOf(teams, attribute), "=").put("referenceValue",
                 filter.get("value").text());
         }
-        for (final JsonValue filter : pool.get("tagPresentFilters").list())
+        for (final JsonValue filter : pool.field("tagPresentFilters").list())
         {
             out.attribute(filter, "tags", "string_list").putArray("default");
             out.rule(nameOf("tag"), "collection").put("operation", "reference_intersection_count").put("measurements",
                 RuleSetWriter.valuesOf(teams, "tags")).put("referenceValue", filter.allow("tag").get("tag").text())
-                .put("minCount", 1);
+                .put("minCount", 1).put("partyAggregation", "none");
         }
     }
 
@@ -132,10 +144,25 @@ final class OpenMatchImport
 
     private void addRange(final JsonValue filter, final String teams)
     {
-        final String attribute = filter.allow("doubleArg min max exclude").get("doubleArg").text();
-        final String exclude = filter.get("exclude").wordOrFirst("NONE MIN MAX BOTH");
-        bound(filter, teams, attribute, exclude.matches("MIN|BOTH") ? ">" : ">=", filter.get("min").number(0));
-        bound(filter, teams, attribute, exclude.matches("MAX|BOTH") ? "<" : "<=", filter.get("max").number(0));
+        final boolean isVersion2 = filter.has("minimum") || filter.has("maximum") || filter.has("bounds");
+        filter.allowFields(isVersion2 ? "doubleArg minimum maximum bounds" : "doubleArg min max exclude");
+        final String attribute = filter.field("doubleArg").text();
+        final String exclude = isVersion2 ? filter.get("bounds").wordOrFirst(BOUNDS) :
+            filter.get("exclude").wordOrFirst("NONE MIN MAX BOTH");
+        final boolean excludesBoth = exclude.matches("(EXCLUDE_)?BOTH|INCLUDE_NONE");
+        final boolean excludesMin = excludesBoth || exclude.matches("(EXCLUDE_)?(MIN|START)|INCLUDE_MAX_ONLY");
+        final boolean excludesMax = excludesBoth || exclude.matches("(EXCLUDE_)?(MAX|END)|INCLUDE_MIN_ONLY");
+        final double min = limitOf(filter.get(isVersion2 ? "minimum" : "min"));
+        bound(filter, teams, attribute, excludesMin || min == ABSENT ? ">" : ">=", min);
+        bound(filter, teams, attribute, excludesMax ? "<" : "<=",
+            limitOf(filter.get(isVersion2 ? "maximum" : "max")));
+    }
+
+    /** Open ends are written as Infinity or as the largest number. They must not accept {@link #ABSENT}. */
+    private static double limitOf(final JsonValue limit)
+    {
+        final double value = limit.node().asText().matches("-?Infinity") ? limit.node().asDouble() : limit.number(0);
+        return Math.max(ABSENT, Math.min(-ABSENT, value));
     }
 
     private void bound(final JsonValue filter, final String teams, final String attribute, final String operation,

@@ -1,8 +1,10 @@
 package io.muster.match.language;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.BooleanNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.match.json.JsonValue;
+import io.muster.match.rule.Condition;
 import io.muster.match.rule.MatchShape;
 
 import java.math.BigDecimal;
@@ -30,7 +32,7 @@ final class PlayFabImport
     private static final String HOSTING =
         "ServerAllocationEnabled BuildId BuildAliasParams StatisticsVisibilityToPlayers";
     private static final int SECONDS_MAX = 86_400;
-    private static final int STEPS_MAX = 255;
+    private static final int STEPS_MAX = 254;
 
     private final RuleSetWriter out = new RuleSetWriter();
     private final List<JsonValue> differences = new ArrayList<>();
@@ -90,10 +92,9 @@ final class PlayFabImport
             case "DifferenceRule" -> difference(rule.allow(WITH_ATTRIBUTE + "Difference MergeFunction"), name);
             case "SetIntersectionRule" -> expand(rule.allow(WITH_ATTRIBUTE + "MinIntersectionSize"),
                 out.rule(name, "collection").put("operation", "intersection").put("measurements",
-                allValues(rule, "string_list")), "MinIntersectionSize", "minCount");
+                allValues(rule, "string_list")).put("partyAggregation", "none"), "MinIntersectionSize", "minCount");
             case "MatchTotalRule" -> total(rule.allow(WITH_ATTRIBUTE + "Min Max"), name);
-            case "RegionSelectionRule" -> expand(rule.allow(COMMON + "Path MaxLatency"),
-                out.rule(name, "latency").put("partyAggregation", "max"), "MaxLatency", "maxLatency");
+            case "RegionSelectionRule" -> region(rule.allow(COMMON + "Path MaxLatency"), name);
             case "TeamDifferenceRule" -> spread(rule.allow(WITH_ATTRIBUTE + "Difference"),
                 "avg(" + RuleSetWriter.valuesOf("*", attribute(rule, "number")) + ")");
             case "TeamSizeBalanceRule" -> spread(rule.allow(COMMON + "Difference"), "count(teams[*].players)");
@@ -108,6 +109,15 @@ final class PlayFabImport
         expand(rule, out.rule(name, "batchDistance").put("batchAttribute", attribute(rule, "number"))
             .put("partyAggregation", fold).put("ageSelection", "pair"), "Difference", "maxDistance");
         differences.add(rule);
+    }
+
+    private void region(final JsonValue rule, final String name)
+    {
+        if (rule.has("Path"))
+        {
+            rule.get("Path").note("not used; players send their latencies as such, and not as an attribute");
+        }
+        expand(rule, out.rule(name, "latency").put("partyAggregation", "max"), "MaxLatency", "maxLatency");
     }
 
     private void addOrders()
@@ -128,7 +138,7 @@ final class PlayFabImport
     private void spread(final JsonValue rule, final String byTeam)
     {
         expand(rule, out.rule(rule.get("Name").text(), "distance").put("measurements", "max(" + byTeam + ")")
-            .put("referenceValue", "min(" + byTeam + ")"), "Difference", "maxDistance");
+            .put("referenceValue", "min(" + byTeam + ")").put("partyAggregation", "none"), "Difference", "maxDistance");
     }
 
     private String allValues(final JsonValue rule, final String type)
@@ -144,19 +154,14 @@ final class PlayFabImport
         {
             source.note("there are no stored player entities; the value is read from the ticket");
         }
-        final ObjectNode attribute = out.attribute(rule, name, type);
-        if (rule.get("AttributeNotSpecifiedBehavior").wordOrFirst("UseDefault MatchAny").equals("MatchAny") ||
-            !rule.has("DefaultAttributeValue") && rule.has("Min"))
+        final boolean isOptional = rule.get("AttributeNotSpecifiedBehavior").wordOrFirst("UseDefault MatchAny")
+            .equals("MatchAny") || !rule.has("DefaultAttributeValue") && rule.has("Min");
+        if (!isOptional && !rule.has("DefaultAttributeValue"))
         {
-            attribute.put("optional", true);
+            return out.attribute(rule, name, type).get("name").asText();
         }
-        else if (rule.has("DefaultAttributeValue"))
-        {
-            final JsonNode earlier = attribute.replace("default", rule.get("DefaultAttributeValue").node());
-            rule.require(earlier == null || earlier.equals(attribute.get("default")),
-                name + " has two different defaults");
-        }
-        return name;
+        return out.variant(rule, name, type, isOptional ? "optional" : "default",
+            isOptional ? BooleanNode.TRUE : rule.get("DefaultAttributeValue").node());
     }
 
     /** Translates a limit with its expansion, and the time after which the rule is optional. */
@@ -210,16 +215,36 @@ final class PlayFabImport
         }
         if (expansion.has("Delta"))
         {
-            final boolean falls = limit.startsWith("Min");
-            final double end = expansion.get("Limit").number(falls ? 0 : Double.MAX_VALUE);
-            final BigDecimal delta = BigDecimal.valueOf(Math.abs(expansion.get("Delta").number()));
-            for (int i = 1; i < STEPS_MAX && i * interval <= SECONDS_MAX && steps.lastEntry().getValue() != end; i++)
-            {
-                final double value = BigDecimal.valueOf(initial).add(delta.multiply(BigDecimal.valueOf(falls ? -i : i)))
-                    .doubleValue();
-                steps.put(i * interval, falls ? Math.max(end, value) : Math.min(end, value));
-            }
+            addLinearSteps(steps, rule, expansion, limit.startsWith("Min"));
         }
         return steps;
+    }
+
+    /** A queue has room for a limited number of steps. Several small ones are joined, so that the end is reached. */
+    private static void addLinearSteps(final TreeMap<Integer, Double> steps, final JsonValue rule,
+        final JsonValue expansion, final boolean falls)
+    {
+        final double initial = steps.get(0);
+        final int interval = expansion.get("SecondsBetweenExpansions").integer(1, SECONDS_MAX);
+        final double end = expansion.get("Limit").number(falls ? 0 : Double.MAX_VALUE);
+        final double delta = Math.abs(expansion.get("Delta").number());
+        final int seconds = rule.get("SecondsUntilOptional").integer(SECONDS_MAX, 0, SECONDS_MAX);
+        final boolean isEndless = end == Double.MAX_VALUE && !rule.has("SecondsUntilOptional");
+        final int needed = delta == 0 ? 0 : (int)Math.min(seconds / interval,
+            Math.ceil(Math.abs(end - initial) / delta - Condition.TOLERANCE));
+        final int count = isEndless ? Math.min(needed, STEPS_MAX) : needed;
+        final int joined = (count + STEPS_MAX - 1) / STEPS_MAX;
+        if (needed > STEPS_MAX)
+        {
+            expansion.note("has more than " + STEPS_MAX + " steps, so it " + (isEndless ? "ends after " +
+                count * interval + " s; give it a Limit" : "is applied every " + joined * interval + " s"));
+        }
+        for (int done = 0; done < count; done += joined)
+        {
+            final int step = Math.min(count, done + joined);
+            final double value = BigDecimal.valueOf(delta).multiply(BigDecimal.valueOf(falls ? -step : step))
+                .add(BigDecimal.valueOf(initial)).doubleValue();
+            steps.put(step * interval, falls ? Math.max(end, value) : Math.min(end, value));
+        }
     }
 }

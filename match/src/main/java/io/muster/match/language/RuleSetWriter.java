@@ -1,5 +1,6 @@
 package io.muster.match.language;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -24,6 +25,25 @@ final class RuleSetWriter
         return attribute;
     }
 
+    /**
+     * Declares an attribute with a property for players that lack it. If an earlier rule treats them differently, this
+     * one gets a copy.
+     *
+     * @return the name of the attribute or its copy.
+     */
+    String variant(final JsonValue source, final String name, final String type, final String property,
+        final JsonNode value)
+    {
+        ObjectNode variant = attribute(source, name, type);
+        for (int copy = 2; (variant.has("optional") || variant.has("default")) && !value.equals(variant.get(property));
+            copy++)
+        {
+            variant = attribute(source, name + "#" + copy, type).put("from", name);
+        }
+        variant.set(property, value);
+        return variant.get("name").asText();
+    }
+
     ObjectNode team(final String name, final int playersMin, final int playersMax)
     {
         return json.withArray("teams").addObject().put("name", name).put("minPlayers", playersMin).put("maxPlayers",
@@ -35,9 +55,11 @@ final class RuleSetWriter
         return json.withArray("rules").addObject().put("name", name).put("type", type);
     }
 
+    /** Adds a comparison in which each player of a party counts with its own value. */
     ObjectNode comparison(final String name, final String measurement, final String operation)
     {
-        return rule(name, "comparison").put("measurements", measurement).put("operation", operation);
+        return rule(name, "comparison").put("measurements", measurement).put("operation", operation)
+            .put("partyAggregation", "none");
     }
 
     void step(final ObjectNode rule, final String property, final int seconds, final double value)

@@ -97,7 +97,7 @@ public final class CommandPublisher
         final byte[] text = definition.bytes();
         final long id = expect(reply);
         send(id, new PutQueueEncoder().wrapAndApplyHeader(buffer, 0, header).commandId(id).queue(queue)
-            .keyName(key == null ? 0 : TextHash.of(key.name())).versionSeen(versionSeen).timeoutMs(definition.timeoutMs)
+            .keyName(key == null ? 0 : TextHash.of(key.from())).versionSeen(versionSeen).timeoutMs(definition.timeoutMs)
             .putDefinition(text, 0, text.length).limit());
     }
 

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Reads a file of tickets. Besides its own form it reads FlexMatch requests and Open Match tickets, and draws players
@@ -23,6 +24,7 @@ public final class TicketFile
 {
     private static final int PLAYERS_MAX = 1_000_000;
     private static final String PLAYER = "id attributes latencies blocked rating ";
+    private static final String OPEN_MATCH_UNUSED = "extensions persistentField assignment createTime expirationTime";
 
     private final List<RecordedTicket> tickets = new ArrayList<>();
     private final Set<String> playerIds = new HashSet<>();
@@ -50,10 +52,10 @@ public final class TicketFile
     private void add(final JsonValue json)
     {
         final String number = "t" + (tickets.size() + 1);
-        if (json.has("ticket"))
+        if (json.has("ticket") || json.field("searchFields").isPresent() || Stream.of("doubleArgs", "stringArgs")
+            .anyMatch((name) -> json.get("attributes").field(name).isPresent()))
         {
-            tickets.add(new RecordedTicket(number, 0, RecordedTicket.NEVER,
-                List.of(player(json, number, openMatch(json.get("ticket").get("attributes"))))));
+            addOpenMatch(json.has("ticket") ? json.allow("ticket").get("ticket") : json, number);
             return;
         }
         json.allow("at cancelAt count " + (json.has("Players") ? "TicketId ConfigurationName Players" :
@@ -117,17 +119,23 @@ public final class TicketFile
         return attributes;
     }
 
-    private static PlayerAttributes openMatch(final JsonValue json)
+    private void addOpenMatch(final JsonValue ticket, final String number)
     {
+        ticket.allowFields("id searchFields attributes " + OPEN_MATCH_UNUSED);
+        ticket.require(!ticket.has("attributes") || !ticket.field("searchFields").isPresent(),
+            "has attributes or searchFields, not both");
+        final JsonValue fields = ticket.field(ticket.has("attributes") ? "attributes" : "searchFields")
+            .allowFields("tags stringArgs doubleArgs creationTime");
+        Stream.concat(Stream.of(OPEN_MATCH_UNUSED.split(" ")).map(ticket::field),
+            Stream.of(fields.field("creationTime"))).filter(JsonValue::isPresent)
+            .forEach((it) -> it.note("not used; the ticket is created at second 0 with its arguments and tags"));
         final PlayerAttributes attributes = new PlayerAttributes();
-        json.allow("tags stringArgs doubleArgs creationTime");
-        putAll(attributes, json.get("stringArgs"));
-        putAll(attributes, json.get("doubleArgs"));
-        if (json.has("creationTime"))
-        {
-            json.get("creationTime").note("not used; the ticket is created at second 0");
-        }
-        return attributes.strings("tags", json.get("tags").list().stream().map(JsonValue::text).toList());
+        putAll(attributes, fields.field("stringArgs"));
+        final JsonValue numbers = fields.field("doubleArgs");
+        numbers.names().forEach((name) -> attributes.number(name, numbers.get(name).number()));
+        attributes.strings("tags", fields.get("tags").list().stream().map(JsonValue::text).toList());
+        final String name = ticket.get("id").text("").isEmpty() ? number : ticket.get("id").text();
+        tickets.add(new RecordedTicket(name, 0, RecordedTicket.NEVER, List.of(player(ticket, name, attributes))));
     }
 
     private static void putAll(final PlayerAttributes attributes, final JsonValue values)

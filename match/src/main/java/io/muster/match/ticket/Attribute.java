@@ -5,10 +5,11 @@ import io.muster.codecs.ValueKind;
 /**
  * An attribute that a rule set declares.
  *
+ * @param from the name under which players send it. Several attributes can share it, each with its own default.
  * @param slot its index in {@link Member#values}.
  * @param absent the values that a player without it gets; null if it is required.
  */
-public record Attribute(String name, ValueKind kind, int slot, AttributeSource source, double[] absent)
+public record Attribute(String name, String from, ValueKind kind, int slot, AttributeSource source, double[] absent)
 {
     /** The origin of the value. A player cannot set any but its own. */
     public enum AttributeSource

@@ -38,6 +38,8 @@ public final class AttributeReader
     private final Long2ObjectHashMap<Attribute> byName = new Long2ObjectHashMap<>();
     private final Long2ObjectHashMap<byte[]> regions = new Long2ObjectHashMap<>();
     private final Attribute[] attributes;
+    /** For each slot, the first one that is read from the same name. */
+    private final int[] firstSlots;
     private double[] values;
     private int length;
     private int blocked;
@@ -47,7 +49,9 @@ public final class AttributeReader
     {
         attributes = declared.toArray(Attribute[]::new);
         declared.stream().filter((it) -> it.source() == Attribute.AttributeSource.PLAYER)
-            .forEach((it) -> byName.put(TextHash.of(it.name()), it));
+            .forEach((it) -> byName.putIfAbsent(TextHash.of(it.from()), it));
+        firstSlots = declared.stream().mapToInt((it) -> it.source() == Attribute.AttributeSource.PLAYER ?
+            byName.get(TextHash.of(it.from())).slot() : it.slot()).toArray();
         values = new double[PlayerAttributes.BYTES_MAX + declared.stream()
             .mapToInt((it) -> 2 + (it.absent() == null ? 0 : it.absent().length)).sum()];
     }
@@ -73,6 +77,10 @@ public final class AttributeReader
         while (problem == null && group.hasNext())
         {
             problem = read(group.next());
+        }
+        for (int slot = 0; slot < firstSlots.length; slot++)
+        {
+            values[slot] = values[firstSlots[slot]];
         }
         for (int i = 0; problem == null && i < attributes.length; i++)
         {
@@ -194,7 +202,7 @@ public final class AttributeReader
 
     private static String nameOf(final Attribute attribute)
     {
-        return attribute.kind() == ValueKind.LATENCIES ? "the latency by region" : "the attribute " + attribute.name();
+        return attribute.kind() == ValueKind.LATENCIES ? "the latency by region" : "the attribute " + attribute.from();
     }
 
     /** Returns the name of a region in UTF-8. It is empty for NaN, and after a flood of other names. */
