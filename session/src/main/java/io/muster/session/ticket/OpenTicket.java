@@ -53,7 +53,15 @@ final class OpenTicket
         int expectedWaitMs;
         /** True once a match node has computed the point. */
         boolean isRouted;
+        /** True if the last reply of its home node was QUEUE_FULL. */
+        boolean isFull;
         TicketState state;
+
+        void onReply(final TicketUpdateDecoder packet)
+        {
+            awaited.fastUnorderedRemoveInt(packet.nodeId());
+            isFull = packet.nodeId() == homeNodeId ? packet.code() == RefusalCode.QUEUE_FULL : isFull;
+        }
 
         void setPoints(final TicketUpdateDecoder packet)
         {
@@ -89,6 +97,7 @@ final class OpenTicket
         final QueueEntry entry = entries[entryCount++];
         entry.queue = queue;
         entry.version = 0;
+        entry.isFull = false;
         entry.expectedWaitMs = -1;
         entry.state = TicketState.SENT;
     }
@@ -125,6 +134,16 @@ final class OpenTicket
             }
         }
         return null;
+    }
+
+    boolean areQueuesFull()
+    {
+        boolean areFull = true;
+        for (int i = 0; i < entryCount; i++)
+        {
+            areFull &= entries[i].isFull;
+        }
+        return areFull;
     }
 
     /** Returns the most advanced state among its queues. */

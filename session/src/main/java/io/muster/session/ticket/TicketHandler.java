@@ -183,7 +183,7 @@ public final class TicketHandler
         }
         final TicketState before = ticket.state();
         final long proposedBefore = ticket.proposedMatchId;
-        entry.awaited.fastUnorderedRemoveInt(packet.nodeId());
+        entry.onReply(packet);
         switch (packet.state())
         {
             case REFUSED -> onRefused(ticket, entry, packet);
@@ -198,10 +198,10 @@ public final class TicketHandler
         }
     }
 
-    /** A node that is too full for a guest copy does not end the ticket. */
+    /** A full node ends a ticket only if its other queues are full too. Until then each refresh tries it again. */
     private void onRefused(final OpenTicket ticket, final QueueEntry entry, final TicketUpdateDecoder packet)
     {
-        if (packet.code() != RefusalCode.QUEUE_FULL || packet.nodeId() == entry.homeNodeId)
+        if (packet.code() != RefusalCode.QUEUE_FULL || packet.nodeId() == entry.homeNodeId && ticket.areQueuesFull())
         {
             refuse(ticket, packet.code(), packet.detail());
         }
