@@ -44,6 +44,7 @@ final class RangeCluster
     private final Predicate<Lineup> onMatch = this::onMatch;
     private final BillionState state;
     private long nowMs;
+    private int passingNode;
 
     /** A ticket with its copy for each node. */
     static final class RoutedTicket
@@ -54,6 +55,7 @@ final class RangeCluster
         double skill;
         long point;
         long endedMs;
+        int placingNode;
         /** One bit for each node that has it. */
         int holders;
     }
@@ -122,9 +124,9 @@ final class RangeCluster
     void pass(final long newNowMs)
     {
         nowMs = newNowMs;
-        for (int node = 1; node <= NODES; node++)
+        for (passingNode = 1; passingNode <= NODES; passingNode++)
         {
-            pools[node].pass(nowMs, TicketPool.PASS_WORK_MAX, onMatch);
+            pools[passingNode].pass(nowMs, TicketPool.PASS_WORK_MAX, onMatch);
         }
         for (int i = open.size() - 1; i >= 0; i--)
         {
@@ -181,16 +183,21 @@ final class RangeCluster
         }
         one.endedMs = nowMs;
         other.endedMs = nowMs;
+        one.placingNode = passingNode;
+        other.placingNode = passingNode;
         state.onMatched(one.id, nowMs - one.createdMs);
         state.onMatched(other.id, nowMs - other.createdMs);
         state.qualities[(int)Math.round(1_000 * MatchQuality.of(rules, match))]++;
         return true;
     }
 
-    /** Only this conflict is expected. Any other second match reaches the ledger, which counts it. */
+    /**
+     * True if another node has placed a ticket in this pass, before its copy could be withdrawn. Any other second match
+     * reaches the ledger, which counts it.
+     */
     private boolean isPlacedElsewhere(final RoutedTicket ticket)
     {
-        return ticket.endedMs == nowMs && Integer.bitCount(ticket.holders) > 1;
+        return ticket.endedMs == nowMs && ticket.placingNode != passingNode;
     }
 
     private void changeRanges()

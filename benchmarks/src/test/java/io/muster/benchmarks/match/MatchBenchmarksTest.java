@@ -8,6 +8,7 @@ import org.junit.jupiter.api.io.TempDir;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
 
@@ -31,6 +32,20 @@ class MatchBenchmarksTest
         assertEquals(2_000_000, result.get("matched").asLong() + result.get("timedOut").asLong());
         assertEquals(0, result.get("lost").asLong() + result.get("twice").asLong());
         assertTrue(result.get("splits").asLong() > 0, result::toString);
+        assertTrue(result.get("merges").asLong() > 0, result::toString);
+    }
+
+    @Test
+    void shouldCountATicketWithTwoOutcomesAndOneWithNone()
+    {
+        final BillionState state = new BillionState();
+        state.beginHour();
+        final long repeated = state.nextId();
+        state.nextId();
+        state.onMatched(repeated, 0);
+        state.onMatched(repeated, 0);
+        state.endHour(List.of());
+        assertEquals(List.of(1L, 1L), List.of(state.twice, state.lost));
     }
 
     @Test
