@@ -16,6 +16,7 @@ public final class QueueHost
     public final MatchSettings settings;
     public final CommandPublisher commands;
     public final RatingBook ratings;
+    public final AtomicCounter refused;
     /** The time of the log in this duty cycle. */
     public long nowMs;
     /** The players in all queues. */
@@ -23,7 +24,6 @@ public final class QueueHost
     final UpdatePublisher updates;
     final CaptureRing capture;
     final AtomicCounter placed;
-    final AtomicCounter refused;
     final AtomicCounter invalid;
     private long matches;
 

@@ -49,10 +49,15 @@ public final class MatchSimulation
      */
     public static int run(final long seed)
     {
+        return worldAfter(seed).players.stream().mapToInt((player) -> player.seats).sum();
+    }
+
+    static MatchWorld worldAfter(final long seed)
+    {
         final MatchSimulation simulation = new MatchSimulation(seed);
         simulation.disturb();
         simulation.settle();
-        return simulation.world.players.stream().mapToInt((player) -> player.seats).sum();
+        return simulation.world;
     }
 
     /**

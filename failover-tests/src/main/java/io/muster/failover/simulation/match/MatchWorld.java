@@ -1,6 +1,7 @@
 package io.muster.failover.simulation.match;
 
 import io.muster.codecs.Keyword;
+import io.muster.codecs.LogTimeDecoder;
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.QueueChangedDecoder;
 import io.muster.codecs.frame.FrameSchema;
@@ -49,11 +50,11 @@ import java.util.stream.Stream;
 final class MatchWorld implements LogObserver, NodeObserver
 {
     static final long MS = 1_000_000;
+    static final int FIRST_SKILL_SPREAD = 50;
     static final int SKILL_SPREAD_MAX = 300;
     static final int LAST_STEP_MS = 2_000;
     static final int TIMEOUT_MS = 30_000;
-    private static final MatchSettings SETTINGS = new MatchSettings(
-        Settings.of(null, Map.of("match.splitTickets", "400", "match.splitRate", "2", "match.mergeAfter", "20s")));
+    private static final int TICKETS_MAX = 200_000;
 
     final SimulationScheduler schedule = new SimulationScheduler();
     final SimulationCounters counters = new SimulationCounters();
@@ -66,10 +67,21 @@ final class MatchWorld implements LogObserver, NodeObserver
     final SimulatedCluster cluster;
     /** The most ranges that a queue has had. */
     int rangesMax;
+    /** A hash of all frames that players have received, with their times. */
+    long digest;
     private final Map<String, String> tablesByEpoch = new HashMap<>();
+    private long logAheadMs = Integer.MIN_VALUE;
 
     MatchWorld(final long seed)
     {
+        this(seed, TICKETS_MAX);
+    }
+
+    /** @param ticketsMax the room of each match node. */
+    MatchWorld(final long seed, final int ticketsMax)
+    {
+        final MatchSettings settings = new MatchSettings(Settings.of(null, Map.of("match.splitTickets", "400",
+            "match.splitRate", "2", "match.mergeAfter", "20s", "match.ticketsMax", String.valueOf(ticketsMax))));
         random = new SeededRandom(seed);
         final LogSettings log = new LogSettings(new EngineSettings(16, 1_000, 1_000, 1 << 20, 2_000, 60_000, 1_000,
             1_000, 0), false, 1_376, 4_096, 3 * MS, false);
@@ -83,7 +95,7 @@ final class MatchWorld implements LogObserver, NodeObserver
         }
         for (int i = 1; i <= 3; i++)
         {
-            matchNodes.add(new SimulatedMatchNode(30 + i, context, random.split(), SETTINGS));
+            matchNodes.add(new SimulatedMatchNode(30 + i, context, random.split(), settings));
         }
         nodes.addAll(sessionNodes);
         nodes.addAll(matchNodes);
@@ -107,7 +119,8 @@ final class MatchWorld implements LogObserver, NodeObserver
             ",'parameters':'" + teamSize + "','ruleSet':{" + "'ruleLanguageVersion':'1.0','description':'" +
             "long enough for parts ".repeat(50) + "'," + "'playerAttributes':[{'name':'skill','type':'number'}]," +
             "'teams':[{'name':'t','quantity':2,'minPlayers':" + teamSize + ",'maxPlayers':" + teamSize + "}]," +
-            "'rules':[{'name':'Skill','type':'batchDistance','batchAttribute':'skill','maxDistance':50}]," +
+            "'rules':[{'name':'Skill','type':'batchDistance','batchAttribute':'skill','maxDistance':" +
+            FIRST_SKILL_SPREAD + "}]," +
             "'expansions':[{'target':'rules[Skill].maxDistance','steps':[{'waitTimeSeconds':" + LAST_STEP_MS / 1_000 +
             ",'value':" + SKILL_SPREAD_MAX + "}]}]}}";
         agent().host.commands.putQueue(Keyword.of(name), agent().queues.versionOf(Keyword.of(name)),
@@ -143,6 +156,12 @@ final class MatchWorld implements LogObserver, NodeObserver
         return schedule.nowNs() / MS;
     }
 
+    /** Returns a time of the log that the clock of no node has passed. */
+    long latestLogTimeMs()
+    {
+        return nowMs() + logAheadMs + 1;
+    }
+
     void run(final long ms)
     {
         final long endMs = nowMs() + ms;
@@ -173,6 +192,11 @@ final class MatchWorld implements LogObserver, NodeObserver
     @Override
     public void onDelivered(final int nodeId, final long incarnation, final DirectBuffer buffer, final int offset)
     {
+        if (FrameSchema.templateId(buffer, offset) == LogTimeDecoder.TEMPLATE_ID)
+        {
+            logAheadMs = Math.max(logAheadMs,
+                new LogTimeDecoder().wrapAndApplyHeader(buffer, offset, new MessageHeaderDecoder()).nowMs() - nowMs());
+        }
         if (FrameSchema.templateId(buffer, offset) != QueueChangedDecoder.TEMPLATE_ID)
         {
             return;

@@ -20,6 +20,7 @@ import io.muster.codecs.TicketStatusDecoder;
 import io.muster.codecs.WelcomeDecoder;
 import io.muster.codecs.frame.FrameSchema;
 import io.muster.codecs.match.PlayerAttributes;
+import io.muster.codecs.match.TextHash;
 import io.muster.failover.simulation.node.ConnectionListener;
 import io.muster.failover.simulation.node.SimulatedConnection;
 import io.muster.session.ring.InboundRing;
@@ -54,7 +55,12 @@ final class QueuedPlayer implements ConnectionListener, TicketSession.TicketChan
     long statusMs;
     int waitedMs;
     TicketState state;
+    int expectedWaitMs;
+    /** The code of the last status REFUSED, of any ticket. */
+    RefusalCode refusal;
     RefusalCode outcome;
+    /** The match as the SDK has reported it. */
+    FoundMatch found;
     String detail;
     boolean isAway;
     /** Returns its answer to a proposal; null for none. */
@@ -70,6 +76,11 @@ final class QueuedPlayer implements ConnectionListener, TicketSession.TicketChan
     private long requestSeq;
     private long createdMs;
     private long proposedMatchId;
+    private long matchedAfterMs;
+
+    record FoundMatch(long matchId, String queue, int team, String region)
+    {
+    }
 
     QueuedPlayer(final MatchWorld world, final int number, final int skill)
     {
@@ -139,6 +150,7 @@ final class QueuedPlayer implements ConnectionListener, TicketSession.TicketChan
     @Override
     public void onFrame(final DirectBuffer frame)
     {
+        world.digest = TextHash.mix(world.digest + nowNs()) + TextHash.of(frame);
         switch (FrameSchema.templateId(frame, 0))
         {
             case WelcomeDecoder.TEMPLATE_ID -> on(new WelcomeDecoder().wrapAndApplyHeader(frame, 0, received));
@@ -173,6 +185,7 @@ final class QueuedPlayer implements ConnectionListener, TicketSession.TicketChan
 
     private void on(final TicketStatusDecoder message)
     {
+        refusal = message.state() == TicketState.REFUSED ? message.code() : refusal;
         if (message.ticketId() == request.id() && message.state() != TicketState.REFUSED)
         {
             MatchWorld.check(createdMs == 0 || createdMs == message.createdMs(), "AgeKept",
@@ -194,7 +207,28 @@ final class QueuedPlayer implements ConnectionListener, TicketSession.TicketChan
                 name + " is in a match that it has not accepted");
             matchId = message.matchId();
             team = message.team();
+            matchedAfterMs = createdMs == 0 ? Long.MAX_VALUE : world.latestLogTimeMs() - createdMs;
+            checkAges();
+            ticket.on(message);
         }
+    }
+
+    /** The wider limit applies only when all players have waited for it. */
+    private void checkAges()
+    {
+        for (final QueuedPlayer other : world.players)
+        {
+            MatchWorld.check(other.matchId != matchId ||
+                Math.abs(other.skill - skill) <= MatchWorld.FIRST_SKILL_SPREAD ||
+                Math.min(matchedAfterMs, other.matchedAfterMs) >= MatchWorld.LAST_STEP_MS, "RosterFitsRules",
+                name + " meets " + other.name + " before the limit has relaxed");
+        }
+    }
+
+    @Override
+    public void onMatchFound(final long foundMatchId, final String queue, final int foundTeam, final String region)
+    {
+        found = new FoundMatch(foundMatchId, queue, foundTeam, region);
     }
 
     private void checkOpen(final boolean isSameTicket)
@@ -243,10 +277,11 @@ final class QueuedPlayer implements ConnectionListener, TicketSession.TicketChan
     }
 
     @Override
-    public void onStatus(final TicketState newState, final int newWaitedMs, final int expectedWaitMs)
+    public void onStatus(final TicketState newState, final int newWaitedMs, final int newExpectedWaitMs)
     {
         state = newState;
         waitedMs = newWaitedMs;
+        expectedWaitMs = newExpectedWaitMs;
         statusMs = world.nowMs();
     }
 

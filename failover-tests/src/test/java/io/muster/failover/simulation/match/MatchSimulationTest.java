@@ -5,6 +5,7 @@ import org.junit.jupiter.api.Test;
 import java.util.stream.LongStream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 class MatchSimulationTest
@@ -22,6 +23,8 @@ class MatchSimulationTest
     @Test
     void shouldGiveTheSameResultForTheSameSeed()
     {
-        assertEquals(MatchSimulation.run(3), MatchSimulation.run(3));
+        final long digest = MatchSimulation.worldAfter(3).digest;
+        assertEquals(digest, MatchSimulation.worldAfter(3).digest);
+        assertNotEquals(digest, MatchSimulation.worldAfter(4).digest);
     }
 }
