@@ -91,8 +91,7 @@ public final class GameNode implements Node
         resources.add(new StatusPage(node.status, counters, host.agent()::isRegistered))
             .settings(node.all::describe).node(new NodeMetrics(node, threads.watch()))
             .problem(log::problem).probes(probes(threads, log))
-            .text("game_types", gameTypes::names)
-            .text("game_seats", gameTypes::seats)
+            .text("game_types", gameTypes::names).text("game_seats", gameTypes::seats)
             .text("slowest_instances", ticks::status)
             .metrics((text) -> text.metric("muster_game_instances_limit", "game.instancesMax").add(game.instancesMax))
             .start();
