@@ -1,5 +1,6 @@
 package io.muster.node.link;
 
+import io.muster.node.metrics.CommandCounts;
 import io.muster.node.metrics.DurationHistogram;
 import io.muster.node.status.Counters;
 import org.agrona.concurrent.status.AtomicCounter;
@@ -27,6 +28,7 @@ public final class LinkCounters
     final AtomicCounter position;
     final AtomicCounter registered;
     final DurationHistogram latency;
+    final CommandCounts commands;
 
     public LinkCounters(final Counters counters)
     {
@@ -52,5 +54,7 @@ public final class LinkCounters
         position = counters.counter("link_position", "highest log position seen in events");
         registered = counters.counter("link_registered", "1 while this node is registered");
         latency = counters.histogram("muster_control_seconds", "time from sending a command to its acknowledgement");
+        commands = new CommandCounts((name) ->
+            counters.sample("muster_commands_total", "commands of a registered node, by message", "command", name));
     }
 }

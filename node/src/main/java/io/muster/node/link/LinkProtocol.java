@@ -139,6 +139,7 @@ public final class LinkProtocol
             counters.windowFull.incrementRelease();
             return false;
         }
+        counters.commands.count(FrameSchema.templateId(buffer, offset));
         return true;
     }
 

@@ -15,7 +15,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** The load of this process and its JVM. The metrics have the names that the clients of Prometheus use. */
-final class ProcessMetrics
+public final class ProcessMetrics
 {
     private static final Pattern RESIDENT = Pattern.compile("VmRSS:\\s*(\\d+) kB");
 
@@ -33,7 +33,7 @@ final class ProcessMetrics
             .mapToLong(GarbageCollectorMXBean::getCollectionTime).sum());
     }
 
-    static void writeTo(final MetricsText text)
+    public static void writeTo(final MetricsText text)
     {
         text.metric("process_cpu_seconds_total", "processor time of all threads").add(processorMs() / 1e3);
         text.metric("process_resident_memory_bytes", "resident memory, mapped files included").add(residentBytes());

@@ -6,6 +6,7 @@ import io.muster.node.status.Counters;
 import org.agrona.concurrent.status.AtomicCounter;
 
 import java.util.Locale;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Counts the refusals that players received, by code. Shared by the event loops and the agent; the counters are atomic.
@@ -13,20 +14,25 @@ import java.util.Locale;
 public final class RefusalCounters
 {
     private final AtomicCounter[] byCode;
+    private final AtomicLong[] closings;
 
     public RefusalCounters(final Counters counters)
     {
         final RefusalCode[] codes = RefusalCode.values();
         byCode = new AtomicCounter[codes.length];
+        closings = new AtomicLong[codes.length];
         for (final RefusalCode code : codes)
         {
             if (code != RefusalCode.NONE && code != RefusalCode.NULL_VAL)
             {
                 byCode[code.ordinal()] = counters.counter(
                     nameOf(code), "refusals sent to players: " + RefusalSentences.of(code));
+                closings[code.ordinal()] = counters.sample("muster_session_closings_total",
+                    "connections that the node closed, by code; they count as refusals too", "code", code.name());
             }
         }
         byCode[RefusalCode.NULL_VAL.ordinal()] = byCode[RefusalCode.SBE_UNKNOWN.ordinal()];
+        closings[RefusalCode.NULL_VAL.ordinal()] = closings[RefusalCode.SBE_UNKNOWN.ordinal()];
     }
 
     /** Returns the name of a code's counter, such as {@code refused_rate_limited_total}. */
@@ -44,5 +50,11 @@ public final class RefusalCounters
     void count(final RefusalCode code)
     {
         byCode[code.ordinal()].increment();
+    }
+
+    void countClosing(final RefusalCode code)
+    {
+        count(code);
+        closings[code.ordinal()].incrementAndGet();
     }
 }

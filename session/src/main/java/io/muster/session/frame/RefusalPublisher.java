@@ -66,7 +66,7 @@ public final class RefusalPublisher
         closing.wrapAndApplyHeader(buffer, offset, header)
             .code(code)
             .putSentence(sentence, 0, sentence.length);
-        counters.count(code);
+        counters.countClosing(code);
     }
 
     private static byte[] sentenceOf(final RefusalCode code)

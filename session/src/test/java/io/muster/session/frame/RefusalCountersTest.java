@@ -2,6 +2,8 @@ package io.muster.session.frame;
 
 import io.muster.codecs.RefusalCode;
 import io.muster.node.status.Counters;
+import org.agrona.ExpandableArrayBuffer;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -19,5 +21,18 @@ class RefusalCountersTest
 
         assertEquals(1, refusals.total(code));
         assertEquals(1, counters.value(RefusalCounters.nameOf(code)));
+    }
+
+    @Test
+    void shouldCountClosingsAmongRefusalsAndApart()
+    {
+        final Counters counters = new Counters();
+        final RefusalCounters refusals = new RefusalCounters(counters);
+        final RefusalPublisher publisher = new RefusalPublisher(refusals);
+        publisher.refused(new ExpandableArrayBuffer(), 0, RefusalCode.RATE_LIMITED);
+        publisher.closing(new ExpandableArrayBuffer(), 0, RefusalCode.RATE_LIMITED);
+
+        assertEquals(2, refusals.total(RefusalCode.RATE_LIMITED));
+        assertEquals(1, counters.sample("muster_session_closings_total", "", "code", "RATE_LIMITED").get());
     }
 }
