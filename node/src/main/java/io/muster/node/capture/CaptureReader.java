@@ -59,6 +59,12 @@ public final class CaptureReader implements AutoCloseable
         return new CaptureReader(all.subList(Math.max(0, all.size() - filesMax), all.size()), true);
     }
 
+    /** Returns the number of files of a capture. */
+    public static int fileCount(final Path dir)
+    {
+        return CaptureFileReader.list(dir).size();
+    }
+
     /** True if a directory contains files of a capture. */
     public static boolean isCapture(final Path dir)
     {

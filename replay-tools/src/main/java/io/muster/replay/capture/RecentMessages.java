@@ -49,6 +49,9 @@ public final class RecentMessages
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final List<CopiedMessage> events = new ArrayList<>();
     private final List<CopiedMessage> packets = new ArrayList<>();
+    private long firstReadNs = Long.MAX_VALUE;
+    /** Earlier events may be missing, because their file was not read or the list was full. */
+    private long omittedUntilNs;
 
     private record CopiedMessage(long timeNs, long position, int nodeId, long peer, CaptureWay way, byte[] bytes)
     {
@@ -70,8 +73,15 @@ public final class RecentMessages
     {
         try (CaptureReader reader = CaptureReader.ofNewest(capture, FILES))
         {
+            boolean skipsFiles = CaptureReader.fileCount(capture) > FILES;
             while (reader.next())
             {
+                firstReadNs = Math.min(firstReadNs, reader.captured().timeNs());
+                if (skipsFiles)
+                {
+                    omittedUntilNs = Math.max(omittedUntilNs, reader.captured().timeNs());
+                    skipsFiles = false;
+                }
                 if (selection.test(reader.captured()))
                 {
                     add(reader);
@@ -98,13 +108,24 @@ public final class RecentMessages
         if (list.size() > MESSAGES_MAX)
         {
             list.remove(MESSAGES_MAX);
+            if (list == events)
+            {
+                omittedUntilNs = Math.max(omittedUntilNs, list.get(MESSAGES_MAX - 1).timeNs);
+            }
         }
     }
 
-    /** Returns the messages, newest first. The printer hides keys. */
+    /**
+     * Returns the messages, newest first. The printer hides keys. {@code sinceMs} is the time from which no event is
+     * omitted; it is missing if nothing was captured.
+     */
     public ObjectNode toJson()
     {
         final ObjectNode json = JSON.createObjectNode();
+        if (firstReadNs != Long.MAX_VALUE)
+        {
+            json.put("sinceMs", TimeUnit.NANOSECONDS.toMillis(Math.max(firstReadNs, omittedUntilNs)));
+        }
         json.putArray("events").addAll(events.stream().map(RecentMessages::toJson).toList());
         json.putArray("packets").addAll(packets.stream().map(RecentMessages::toJson).toList());
         return json;
