@@ -21,7 +21,7 @@ import java.util.regex.Pattern;
  * A JSON file that lists the nodes of a cluster with their host agents, so that one console can restart all of them.
  *
  * @param statusTokenFile contains the token of the nodes' status pages.
- * @param hostTokenFile   contains the token of the host agents.
+ * @param hostTokenFile   contains the token of the host agents; empty if there are none, as under systemd.
  */
 public record HostsFile(String statusTokenFile, String hostTokenFile, List<ListedNode> nodes)
 {
@@ -38,6 +38,7 @@ public record HostsFile(String statusTokenFile, String hostTokenFile, List<Liste
      * @param name such as {@code game-1}, as in the settings of its host agent.
      * @param id   its {@code node.id} or {@code master.memberId}.
      * @param host of the node and its host agent.
+     * @param agentPort may be 0 if there are no host agents.
      */
     public record ListedNode(String name, int id, String host, int statusPort, int agentPort)
     {
@@ -47,11 +48,11 @@ public record HostsFile(String statusTokenFile, String hostTokenFile, List<Liste
             return Endpoint.of(host, agentPort);
         }
 
-        private boolean isValid()
+        private boolean isValid(final boolean hasAgent)
         {
             return NAME.matcher(name).matches() && HOST.matcher(host).matches() &&
                 (name.startsWith("master") ? name.equals("master-" + id) : id > 0) &&
-                Math.min(statusPort, agentPort) > 0 && Math.max(statusPort, agentPort) <= PORT_MAX;
+                statusPort > 0 && agentPort >= (hasAgent ? 1 : 0) && Math.max(statusPort, agentPort) <= PORT_MAX;
         }
 
         private NodeSpec spec()
@@ -85,7 +86,7 @@ public record HostsFile(String statusTokenFile, String hostTokenFile, List<Liste
         try
         {
             final HostsFile hosts = MAPPER.readValue(file.toFile(), HostsFile.class);
-            check(file, hosts == null ? List.of() : hosts.nodes);
+            check(file, hosts == null ? List.of() : hosts.nodes, hosts != null && hosts.hasAgents());
             return hosts;
         }
         catch (final IOException ex)
@@ -94,14 +95,14 @@ public record HostsFile(String statusTokenFile, String hostTokenFile, List<Liste
         }
     }
 
-    private static void check(final Path file, final List<ListedNode> nodes)
+    private static void check(final Path file, final List<ListedNode> nodes, final boolean hasAgents)
     {
         final Set<String> names = new HashSet<>();
         final Set<String> addresses = new HashSet<>();
         final Set<Integer> ids = new HashSet<>();
         for (final ListedNode node : nodes)
         {
-            if (node == null || !node.isValid() || !names.add(node.name))
+            if (node == null || !node.isValid(hasAgents) || !names.add(node.name))
             {
                 throw ErrorCode.CONFIG_MALFORMED.exception(file + ": " + node + " needs a unique name such as game-1," +
                     " a host, and ports from 1 to 65535; the name of a master ends with its id");
@@ -117,6 +118,12 @@ public record HostsFile(String statusTokenFile, String hostTokenFile, List<Liste
         {
             throw ErrorCode.CONFIG_MALFORMED.exception(file + " lists no master");
         }
+    }
+
+    /** True if host agents start and stop the processes. */
+    public boolean hasAgents()
+    {
+        return !hostTokenFile.isEmpty();
     }
 
     /** Returns the cluster, whose status pages can be read. @throws io.muster.node.error.CodedException no token. */

@@ -1,5 +1,6 @@
 package io.muster.console.local;
 
+import io.muster.console.operate.node.HostedNodes;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 import org.junit.jupiter.api.Test;
@@ -36,12 +37,22 @@ class HostsFileTest
     @ParameterizedTest
     @CsvSource(delimiter = '|', value = {
         "game-1 | arena", "master-0 | master-1", "8082 | 80820", "localhost | local host", "501 | 0",
-        "502 | 501", "8083 | 20007",
+        "502 | 501", "8078 | 0", "8083 | 20007",
         "hostTokenFile | token", "]} | , null]}", "]} | ]", "master-0\", \"id\": 0 | game-1\", \"id\": 1" })
     void shouldRefuseAMalformedFile(final String text, final String replacement)
     {
         assertEquals(ErrorCode.CONFIG_MALFORMED,
             assertThrows(CodedException.class, () -> read(VALID.replace(text, replacement))).error());
+    }
+
+    @Test
+    void shouldListNodesWithoutAgentsButNotOperateThem() throws IOException
+    {
+        final HostsFile hosts = read(VALID.replace("\"h\"", "\"\"").replaceAll("807\\d", "0"));
+
+        assertEquals(3, hosts.nodes().size());
+        assertEquals(ErrorCode.HOST_REFUSED,
+            assertThrows(CodedException.class, () -> new HostedNodes(hosts, "ada", "")).error());
     }
 
     private HostsFile read(final String text) throws IOException

@@ -33,10 +33,15 @@ public final class HostedNodes implements NodeControl
     /**
      * @param by     the operator, whom the agents record.
      * @param reason of the operator; may be empty.
-     * @throws CodedException if a token cannot be read.
+     * @throws CodedException if a token cannot be read, or HOST_REFUSED if there are no agents.
      */
     public HostedNodes(final HostsFile hosts, final String by, final String reason)
     {
+        if (!hosts.hasAgents())
+        {
+            throw ErrorCode.HOST_REFUSED.exception(
+                "the hosts file has no host agents; start and stop processes with systemctl or docker");
+        }
         cluster = hosts.cluster();
         this.by = by;
         this.reason = reason;
