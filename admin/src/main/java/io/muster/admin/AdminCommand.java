@@ -1,12 +1,16 @@
 package io.muster.admin;
 
 import io.muster.console.command.MusterCommand;
+import io.muster.node.error.CodedException;
+import io.muster.node.log.LogFormat;
+import io.muster.node.log.NodeLog;
 import io.muster.node.settings.Settings;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
+import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,8 +26,8 @@ import java.util.concurrent.TimeUnit;
     header = "Run the admin API and the web console, for operators of a cluster.",
     description = {
         "./muster up starts one for its own cluster. Elsewhere it runs on any machine that reaches the status pages" +
-            " of the masters. It stores only tokens, so there can be several. It prints a line that begins with" +
-            " `ready`, and stops on SIGTERM or SIGINT."
+            " of the masters. It stores only tokens and its timeline, so there can be several. It prints a line" +
+            " that begins with `ready`, and stops on SIGTERM or SIGINT."
     },
     footer = {
         "  ./muster admin --config admin.conf",
@@ -63,6 +67,7 @@ public final class AdminCommand implements MusterCommand
         final PrintWriter out = spec.commandLine().getOut();
         final Settings settings = Settings.of(config, overrides);
         final AdminSettings admin = AdminSettings.of(settings);
+        final LogFormat format = LogFormat.of(settings);
         if (isPrint)
         {
             settings.rejectUnknown();
@@ -71,13 +76,34 @@ public final class AdminCommand implements MusterCommand
             return 0;
         }
         settings.validate();
+        // The audit stays on the standard output, since the log drops events when its queue is full.
+        final PrintStream auditOut = System.out;
+        final NodeLog log = new NodeLog();
+        log.start(format);
+        try
+        {
+            serve(admin, auditOut);
+            return 0;
+        }
+        catch (final CodedException ex)
+        {
+            log.error(ex.report());
+            return ex.error().exitStatus();
+        }
+        finally
+        {
+            log.stop();
+        }
+    }
+
+    private void serve(final AdminSettings admin, final PrintStream auditOut)
+    {
         final CountDownLatch stop = new CountDownLatch(1);
-        try (AdminServer server = AdminServer.start(admin))
+        try (AdminServer server = AdminServer.start(admin, auditOut))
         {
             Runtime.getRuntime().addShutdownHook(new Thread(stop::countDown, "stop-admin"));
-            out.println("ready admin " + (admin.isEncrypted() ? "https" : "http") + "://" + admin.host() + ":" +
+            System.out.println("ready admin " + (admin.isEncrypted() ? "https" : "http") + "://" + admin.host() + ":" +
                 server.port());
-            out.flush();
             while (!stop.await(1, TimeUnit.SECONDS) && (whileExists == null || Files.exists(whileExists)))
             {
                 // The cluster of this API runs.
@@ -87,6 +113,5 @@ public final class AdminCommand implements MusterCommand
         {
             Thread.currentThread().interrupt();
         }
-        return 0;
     }
 }

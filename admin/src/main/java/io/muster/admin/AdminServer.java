@@ -21,6 +21,7 @@ import io.vertx.openapi.mediatype.MediaTypePredicate;
 import io.vertx.openapi.mediatype.MediaTypeRegistry;
 import io.vertx.openapi.mediatype.impl.DefaultMediaTypeRegistration;
 
+import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -49,13 +50,14 @@ final class AdminServer implements AutoCloseable
     /**
      * Starts the server, and waits until it accepts requests.
      *
+     * @param auditOut receives the lines of the audit.
      * @throws CodedException PORT_IN_USE, or the reason why the address or the certificate cannot be used.
      */
-    static AdminServer start(final AdminSettings settings)
+    static AdminServer start(final AdminSettings settings, final PrintStream auditOut)
     {
         final Vertx vertx = Vertx.vertx(new VertxOptions().setEventLoopPoolSize(1).setWorkerPoolSize(WORKERS));
         final LocalCluster cluster = LocalCluster.ofMasters(settings.masters(), Path.of(settings.statusTokenFile()));
-        final ClusterMonitor monitor = new ClusterMonitor(cluster, settings.hostsFile());
+        final ClusterMonitor monitor = new ClusterMonitor(cluster, settings.hostsFile(), settings.timelineFile());
         try
         {
             final OpenAPIContract contract = await(OpenAPIContract.builder(vertx)
@@ -63,13 +65,15 @@ final class AdminServer implements AutoCloseable
             final TokenFile tokens = new TokenFile(Path.of(settings.tokensFile()));
             final RequestCredentials credentials =
                 new RequestCredentials(new Authenticator(settings.tokenFile(), tokens));
-            final Router router = new ApiRouter(vertx, contract, credentials,
+            final AuditLog audit = new AuditLog(auditOut);
+            final Router router = new ApiRouter(vertx, audit, credentials,
                 new ApiHandlers(cluster, tokens, settings, monitor), new EventStreams(vertx, cluster, monitor))
-                .router();
+                .router(contract);
             final ConsoleFiles files = new ConsoleFiles();
+            final MetricsPage metrics = new MetricsPage(vertx, settings.statusTokenFile(), monitor, audit);
             final HttpServer server = vertx.createHttpServer(options(settings)).requestHandler((request) ->
             {
-                if (!files.serve(request))
+                if (!files.serve(request) && !metrics.serve(request))
                 {
                     router.handle(request);
                 }

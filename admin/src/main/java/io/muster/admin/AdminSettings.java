@@ -21,8 +21,7 @@ import java.net.UnknownHostException;
 record AdminSettings(
     String host, int port, String tokenFile, String tokensFile, String tlsCertFile, String tlsKeyFile,
     int changesPerMinute, MasterMembers masters, String statusTokenFile, String hostsFile, boolean areDrillsAllowed,
-    String dataDir,
-    String backupDir)
+    String dataDir, String backupDir, String timelineFile)
 {
     private static final int PORT_DEFAULT = 20_090;
     private static final int PORT_MAX = 65_535;
@@ -49,7 +48,8 @@ record AdminSettings(
             settings.flag("admin.drillsAllowed", false, "admins may kill nodes in drills; for test clusters"),
             settings.text("admin.dataDir", "",
                 "has logs and captures for the web console, in master-0, session-1, game-1 and so on; empty: none"),
-            settings.text("admin.backupDir", "backups", "has the backups that the web console lists"));
+            settings.text("admin.backupDir", "backups", "has the backups that the web console lists"),
+            settings.text("admin.timelineFile", "", "keeps the timeline across restarts; empty: only in memory"));
         settings.require(read.tlsCertFile.isEmpty() == read.tlsKeyFile.isEmpty(),
             "admin.tlsCertFile and admin.tlsKeyFile are given together or not at all");
         if (!read.isEncrypted() && !isLoopback(read.host))

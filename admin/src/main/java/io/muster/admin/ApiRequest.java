@@ -8,11 +8,12 @@ import java.util.Map;
 /**
  * A request that matches the contract.
  *
+ * @param via        {@code console} or {@code api}.
  * @param parameters of the path and the query.
  * @param key        the header Idempotency-Key, or null.
  * @param body       a missing node if there is none.
  */
-record ApiRequest(Caller caller, Map<String, String> parameters, String key, JsonNode body)
+record ApiRequest(Caller caller, String via, Map<String, String> parameters, String key, JsonNode body)
 {
     /** Returns a parameter, or a default value if it is not given. */
     String parameter(final String name, final String otherwise)

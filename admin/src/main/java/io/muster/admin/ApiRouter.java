@@ -8,6 +8,7 @@ import io.muster.admin.access.Caller;
 import io.muster.admin.access.RequestCredentials;
 import io.muster.admin.access.Role;
 import io.muster.node.error.ErrorCode;
+import io.muster.node.log.NodeLog;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
@@ -42,27 +43,26 @@ final class ApiRouter
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private final Vertx vertx;
-    private final OpenAPIContract contract;
     private final RequestCredentials credentials;
-    private final AuditLog audit = new AuditLog(System.out);
+    private final AuditLog audit;
     private final ApiHandlers handlers;
     private final EventStreams events;
 
     ApiRouter(
         final Vertx vertx,
-        final OpenAPIContract contract,
+        final AuditLog audit,
         final RequestCredentials credentials,
         final ApiHandlers handlers,
         final EventStreams events)
     {
         this.vertx = vertx;
-        this.contract = contract;
+        this.audit = audit;
         this.credentials = credentials;
         this.handlers = handlers;
         this.events = events;
     }
 
-    Router router()
+    Router router(final OpenAPIContract contract)
     {
         final RouterBuilder builder = RouterBuilder.create(vertx, contract, RequestExtractor.withBodyHandler())
             .rootHandler(BodyHandler.create(false).setBodyLimit(BODY_BYTES_MAX))
@@ -99,7 +99,7 @@ final class ApiRouter
     private void stream(final RoutingContext context)
     {
         secured(context);
-        events.open(context, credentials.of(context.request()));
+        events.open(context, context.get(CALLER), credentials.of(context.request()));
     }
 
     private void changeSession(final RoutingContext context, final Consumer<HttpServerRequest> change)
@@ -122,7 +122,7 @@ final class ApiRouter
             {
                 if (context.request().method() == HttpMethod.POST)
                 {
-                    audit.changed(context.get(CALLER), "POST " + context.request().path(), "accepted");
+                    audit.accepted(context.get(CALLER), context.request());
                 }
                 send(context, reply);
             })
@@ -136,8 +136,8 @@ final class ApiRouter
         parameters.putAll(context.pathParams());
         final String body = context.body().asString();
         final JsonNode json = body == null || body.isBlank() ? MissingNode.getInstance() : JSON.readTree(body);
-        return new ApiRequest(
-            context.get(CALLER), parameters, context.request().getHeader("Idempotency-Key"), json);
+        return new ApiRequest(context.get(CALLER), RequestCredentials.via(context.request()), parameters,
+            context.request().getHeader("Idempotency-Key"), json);
     }
 
     private void send(final RoutingContext context, final ApiReply reply)
@@ -155,10 +155,9 @@ final class ApiRouter
         final ApiProblem problem = ApiProblem.of(context.statusCode(), context.failure());
         if (problem.status() == INTERNAL_ERROR && context.failure() != null)
         {
-            context.failure().printStackTrace(System.err);
+            System.err.println(NodeLog.withTrace("a request has failed", context.failure()));
         }
-        final String action = context.request().method() + " " + context.request().path();
-        audit.refused(context.get(CALLER), context.request().remoteAddress().hostAddress(), action, problem.error());
+        audit.refused(context.get(CALLER), context.request(), problem.error());
         if (context.response().headWritten())
         {
             context.response().reset();

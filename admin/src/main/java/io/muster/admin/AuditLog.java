@@ -3,18 +3,22 @@ package io.muster.admin;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.admin.access.Caller;
+import io.muster.admin.access.RequestCredentials;
 import io.muster.node.error.ErrorCode;
+import io.vertx.core.http.HttpServerRequest;
 
 import java.io.PrintStream;
 import java.time.Instant;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Writes one JSON line to the log of the process for each change and each refused request, to be collected by the log
+ * Writes one JSON line to the standard output for each change and each refused request, to be collected by the log
  * system of the operator. The replicated record of a change is its operation. Any thread may use it.
  */
 final class AuditLog
 {
     private final ObjectMapper mapper = new ObjectMapper();
+    private final AtomicLong failedLogins = new AtomicLong();
     private final PrintStream out;
 
     AuditLog(final PrintStream out)
@@ -22,28 +26,38 @@ final class AuditLog
         this.out = out;
     }
 
-    /** @param callerOrNull null if the token was invalid. @param action such as {@code POST /v1/operations}. */
-    void refused(final Caller callerOrNull, final String address, final String action, final ErrorCode error)
+    /** @param callerOrNull null if the token was invalid. */
+    void refused(final Caller callerOrNull, final HttpServerRequest request, final ErrorCode error)
     {
-        write(callerOrNull, address, action, "refused", error.code());
+        if (RequestCredentials.hasToken(request) &&
+            (error == ErrorCode.TOKEN_INVALID || error == ErrorCode.LOGINS_TOO_MANY))
+        {
+            failedLogins.incrementAndGet();
+        }
+        write(callerOrNull, request, "refused", error.code());
     }
 
-    /** @param outcome such as {@code done}. */
-    void changed(final Caller caller, final String action, final String outcome)
+    void accepted(final Caller caller, final HttpServerRequest request)
     {
-        write(caller, caller.address(), action, outcome, "");
+        write(caller, request, "accepted", "");
+    }
+
+    /** Returns the number of refused requests that had an invalid token. An ended session is none of them. */
+    long failedLogins()
+    {
+        return failedLogins.get();
     }
 
     private void write(
-        final Caller callerOrNull, final String address, final String action, final String outcome, final String code)
+        final Caller callerOrNull, final HttpServerRequest request, final String outcome, final String code)
     {
         final ObjectNode line = mapper.createObjectNode()
             .put("audit", outcome)
             .put("time", Instant.now().toString())
-            .put("action", action)
+            .put("action", request.method() + " " + request.path())
             .put("code", code)
-            .put("address", address)
-            .put("via", "api");
+            .put("address", request.remoteAddress().hostAddress())
+            .put("via", RequestCredentials.via(request));
         if (callerOrNull != null)
         {
             line.put("by", callerOrNull.name()).put("role", callerOrNull.role().word())

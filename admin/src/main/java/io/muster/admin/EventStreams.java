@@ -6,12 +6,12 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.admin.access.Caller;
 import io.muster.admin.access.RetryLaterException;
+import io.muster.admin.access.StreamLimit;
 import io.muster.admin.monitor.ClusterMonitor;
 import io.muster.console.find.Records;
 import io.muster.console.local.LocalCluster;
 import io.muster.console.report.ClusterReport;
 import io.muster.node.error.CodedException;
-import io.muster.node.error.ErrorCode;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServerResponse;
 import io.vertx.ext.web.RoutingContext;
@@ -31,8 +31,6 @@ import java.util.function.Supplier;
  */
 final class EventStreams
 {
-    static final int STREAMS_MAX = 100;
-
     private static final int INTERVAL_MS = 1_000;
     private static final int COMMENT_INTERVAL = 15;
     private static final int OPERATIONS = 20;
@@ -55,7 +53,7 @@ final class EventStreams
         }
     }
 
-    private record Stream(HttpServerResponse response, Set<String> topics, Supplier<Caller> caller)
+    private record Stream(HttpServerResponse response, Set<String> topics, Caller owner, Supplier<Caller> check)
     {
         /** A client that reads too slowly is disconnected. It reconnects, and gets the present state. */
         void send(final String text)
@@ -79,15 +77,17 @@ final class EventStreams
         vertx.setPeriodic(INTERVAL_MS, (timer) -> tick());
     }
 
-    /** Begins a stream. The response has its headers. */
-    void open(final RoutingContext context, final Supplier<Caller> caller)
+    /** Begins a stream. The response has its headers. @param check throws when the owner's access has ended. */
+    void open(final RoutingContext context, final Caller owner, final Supplier<Caller> check)
     {
-        if (streams.size() >= STREAMS_MAX)
+        if (context.response().closed())
         {
-            throw ErrorCode.LOGINS_TOO_MANY.exception("there are " + STREAMS_MAX + " event streams, the maximum");
+            // The client left while its token was checked, so no close handler would remove the stream.
+            return;
         }
+        StreamLimit.check(owner, streams.stream().map(Stream::owner).toList());
         final String topics = context.request().getParam("topics", "cluster,masters,nodes,operations");
-        final Stream stream = new Stream(context.response(), new HashSet<>(List.of(topics.split(","))), caller);
+        final Stream stream = new Stream(context.response(), new HashSet<>(List.of(topics.split(","))), owner, check);
         // It is only read while a stream has the topic, so it may be old. The next one comes within a second.
         latest.remove(MONITOR);
         streams.add(stream);
@@ -171,7 +171,7 @@ final class EventStreams
     {
         try
         {
-            stream.caller.get();
+            stream.check.get();
             return true;
         }
         catch (final CodedException | RetryLaterException ex)

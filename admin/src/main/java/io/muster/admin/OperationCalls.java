@@ -56,6 +56,8 @@ final class OperationCalls
     private static final long DEADLINE_MS = TimeUnit.HOURS.toMillis(1);
     /** A roll has its plan after the parameters of the request, so that a console can resume it. */
     private static final String ROLL_PLAN = " nodes=.* sinceMs=\\d+$";
+    /** A script may repeat a request of the web console. */
+    private static final String VIA = "^via=\\w+";
     private static final long GRACE_MS = TimeUnit.SECONDS.toMillis(30);
     private static final long SPREAD_MS = TimeUnit.SECONDS.toMillis(30);
 
@@ -117,14 +119,15 @@ final class OperationCalls
             text.append(' ').append(name).append('=').append(request.body().path(name).asText()));
         // The plan of a roll has the same values, and there is no space for both.
         final boolean isRoll = request.body().path("kind").asText().equals("roll");
-        return "via=api role=" + request.caller().role().word() +
+        return "via=" + request.via() + " role=" + request.caller().role().word() +
             (isRoll ? " request=" + Integer.toHexString(text.toString().hashCode()) : text);
     }
 
     private static Operation requireSame(final Operation known, final ApiRequest request, final String parameters)
     {
         if (!List.of(request.body().path("kind").asText().split("-")).contains(known.kind()) ||
-            !known.text("parameters").replaceFirst(ROLL_PLAN, "").equals(parameters))
+            !known.text("parameters").replaceFirst(ROLL_PLAN, "").replaceFirst(VIA, "")
+                .equals(parameters.replaceFirst(VIA, "")))
         {
             throw ErrorCode.KEY_REUSED.exception("the key belongs to " + known + "; nothing was changed");
         }
@@ -175,7 +178,7 @@ final class OperationCalls
             {
                 case PROMOTE, DEMOTE, KICK, CLOSE_INSTANCE -> targetOf(kind, body.path("target").asText(), body);
                 case START -> requireStopped(request.caller(), body.path("target").asText());
-                default -> nodeOperation(kind, new ApiRequest(request.caller(), Map.of(), null, body));
+                default -> nodeOperation(kind, new ApiRequest(request.caller(), request.via(), Map.of(), null, body));
             }
             return ApiReply.of(body.objectNode().put("possible", true));
         }

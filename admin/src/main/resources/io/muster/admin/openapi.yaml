@@ -326,7 +326,7 @@ paths:
   /v1/timeline:
     get:
       operationId: listTimeline
-      summary: Elections, faults, alerts, new builds and snapshots since this process started, newest first.
+      summary: Elections, faults, alerts, new builds and snapshots that the admin process has seen, newest first.
       x-role: viewer
       responses: *records
   /v1/processes/{name}:
@@ -402,7 +402,7 @@ paths:
       responses: *record
     post:
       operationId: beginSession
-      summary: Exchanges a token for the cookie of a browser session.
+      summary: Exchanges a token for a browser session, which needs the cookie and the header X-Muster-Console.
       x-role: viewer
       responses: *record
   /v1/session/end:

@@ -3,26 +3,37 @@ package io.muster.admin;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.muster.admin.access.Role;
+import io.muster.admin.access.StreamLimit;
 import io.muster.admin.access.TokenFile;
 import io.muster.console.remote.AdminClient;
+import io.muster.node.Await;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.settings.Settings;
 import io.muster.node.status.AccessToken;
+import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.PrintStream;
+import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
+import java.net.http.HttpHeaders;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -36,7 +47,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 class AdminServerTest
 {
     private static final HttpClient CLIENT = HttpClient.newHttpClient();
+    private static final ByteArrayOutputStream AUDIT = new ByteArrayOutputStream();
 
+    private static final String CONSOLE = "X-Muster-Console";
     private static final int FREE_ATTEMPTS = 5;
     private static final int CHANGES_MAX = 30;
 
@@ -59,7 +72,7 @@ class AdminServerTest
         server = AdminServer.start(AdminSettings.of(Settings.of(null, Map.of(
             "admin.port", "0", "admin.changesPerMinute", String.valueOf(CHANGES_MAX),
             "admin.tokenFile", tokenFile.toString(), "admin.tokensFile", tokensFile.toString(),
-            "master.members", "0=127.0.0.1:1024"))));
+            "master.members", "0=127.0.0.1:1024"))), new PrintStream(AUDIT));
     }
 
     @AfterAll
@@ -157,7 +170,7 @@ class AdminServerTest
             "admin.port", "0", "admin.tokenFile", tokenFile.toString(),
             "admin.tokensFile", folder.resolve("other").toString(), "master.members", "0=127.0.0.1:1024",
             "admin.tlsCertFile", certificate.cert().toString(),
-            "admin.tlsKeyFile", certificate.key().toString())))))
+            "admin.tlsKeyFile", certificate.key().toString()))), System.out))
         {
             final String url = "https://127.0.0.1:" + encrypted.port();
             assertTrue(new AdminClient(url, tokenFile, certificate.cert()).get("/v1/cluster").has("leader"));
@@ -214,18 +227,77 @@ class AdminServerTest
     }
 
     @Test
-    void shouldAcceptTheCookieOfASessionForChangesOnlyFromTheConsole() throws Exception
+    void shouldAcceptASessionOnlyWithItsCookieAndItsHeader() throws Exception
     {
-        final String cookie = send("POST", "/v1/session", "Authorization", "Bearer " + token).headers()
-            .firstValue("Set-Cookie").orElseThrow();
+        final HttpHeaders begun = send("POST", "/v1/session", "Authorization", "Bearer " + token).headers();
+        final String cookie = begun.firstValue("Set-Cookie").orElseThrow();
         final String session = cookie.split(";")[0];
+        final String half = begun.firstValue(CONSOLE).orElseThrow();
         assertTrue(cookie.matches("(?i).*HttpOnly.*SameSite=Strict.*") && !cookie.contains(token), cookie);
 
-        assertEquals(200, send("GET", "/v1/tokens", "Cookie", session).statusCode());
-        assertProblem(401, "M0314", send("POST", "/v1/session/end", "Cookie", session));
-        assertProblem(401, "M0314", send("POST", "/v1/session", "Cookie", session, "X-Muster-Console", "1"));
-        assertEquals(200, send("POST", "/v1/session/end", "Cookie", session, "X-Muster-Console", "1").statusCode());
+        assertEquals(200, send("GET", "/v1/tokens", "Cookie", session, CONSOLE, half).statusCode());
         assertProblem(401, "M0314", send("GET", "/v1/tokens", "Cookie", session));
+        assertProblem(401, "M0314", send("GET", "/v1/tokens", "Cookie", session, CONSOLE, "1"));
+        assertProblem(401, "M0314", send("GET", "/v1/tokens", CONSOLE, half));
+        assertProblem(401, "M0314", send("POST", "/v1/session/end", "Cookie", session));
+        assertProblem(401, "M0314", send("POST", "/v1/session", "Cookie", session, CONSOLE, half));
+        assertEquals(200, send("POST", "/v1/session/end", "Cookie", session, CONSOLE, half).statusCode());
+        assertProblem(401, "M0314", send("GET", "/v1/tokens", "Cookie", session, CONSOLE, half));
+        assertTrue(AUDIT.toString().matches("(?s).*accepted[^}]*session/end[^}]*\"via\":\"console\".*"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({ "Origin, https://muster.example, true", "X-Forwarded-Proto, https, true", "Origin, http://a, false" })
+    void shouldMarkTheCookieSecureBehindAProxy(final String header, final String value, final boolean isSecure)
+        throws Exception
+    {
+        assertEquals(isSecure, send("POST", "/v1/session", "Authorization", "Bearer " + token, header, value).headers()
+            .firstValue("Set-Cookie").orElseThrow().contains("; Secure"));
+    }
+
+    @Test
+    void shouldLimitTheStreamsOfEachToken() throws Exception
+    {
+        final String viewer = newToken(Role.VIEWER);
+        final List<HttpResponse<InputStream>> streams = new ArrayList<>();
+        for (int i = 0; i <= StreamLimit.STREAMS_PER_TOKEN_MAX; i++)
+        {
+            streams.add(openStream(viewer));
+        }
+        streams.add(openStream(token));
+        streams.forEach((stream) -> CloseHelper.close(stream.body()));
+
+        assertEquals(List.of(200, 429, 200),
+            streams.stream().skip(StreamLimit.STREAMS_PER_TOKEN_MAX - 1).map(HttpResponse::statusCode).toList());
+    }
+
+    @Test
+    void shouldKeepNoStreamOfAClientThatLeavesDuringItsAuthentication() throws Exception
+    {
+        final String hasty = newToken(Role.VIEWER);
+        for (int i = 0; i < 10 * StreamLimit.STREAMS_PER_TOKEN_MAX; i++)
+        {
+            try (Socket socket = new Socket("127.0.0.1", server.port()))
+            {
+                socket.getOutputStream().write(("GET /v1/events HTTP/1.1\r\nHost: a\r\nAuthorization: Bearer " + hasty +
+                    "\r\n\r\n").getBytes(StandardCharsets.US_ASCII));
+            }
+        }
+        // A request that takes longer, so that the server has handled those above.
+        assertProblem(503, "M0222", get("/v1/nodes"));
+
+        Await.until(30, () -> "a free stream", () ->
+        {
+            final HttpResponse<InputStream> stream = openStream(hasty);
+            CloseHelper.close(stream.body());
+            return stream.statusCode() == 200;
+        });
+    }
+
+    private static HttpResponse<InputStream> openStream(final String other)
+    {
+        return CLIENT.sendAsync(request("/v1/events").setHeader("Authorization", "Bearer " + other).build(),
+            HttpResponse.BodyHandlers.ofInputStream()).join();
     }
 
     @Test

@@ -3,7 +3,6 @@ package io.muster.admin.monitor;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
 
 /**
  * A condition that needs the attention of an operator.
@@ -40,36 +39,42 @@ record ClusterAlert(String target, boolean isCritical, String text, String advic
                     "New players cannot play. Start a " + kind + " node, or cancel its drain."));
             }
         }
-        cluster.processes().stream().map((process) -> of(cluster, process)).filter(Objects::nonNull)
-            .forEach(alerts::add);
+        cluster.processes().forEach((process) -> alerts.addAll(of(cluster, process)));
         alerts.sort(Comparator.comparing((alert) -> !alert.isCritical));
         return alerts;
     }
 
-    private static ClusterAlert of(final ClusterReading cluster, final ProcessReading process)
+    private static List<ClusterAlert> of(final ClusterReading cluster, final ProcessReading process)
     {
         final String name = process.name();
-        if (process.number("disagreements_total") > 0)
-        {
-            return new ClusterAlert(name, true, name + " has seen replicas with different data",
-                "Do not restart anything. Copy the directories, and compare them with ./muster replay diff.");
-        }
         if (process.isDown())
         {
-            return new ClusterAlert(name, false, name + " is down", process.isMaster() ?
+            // Its other values are missing or old.
+            return List.of(new ClusterAlert(name, false, name + " is down", process.isMaster() ?
                 "Start it before another master fails. It copies the missing log by itself." :
-                "Start it, unless it was stopped on purpose. Its log has the reason.");
+                "Start it, unless it was stopped on purpose. Its log has the reason."));
+        }
+        final List<ClusterAlert> alerts = new ArrayList<>();
+        if (process.number("disagreements_total") > 0)
+        {
+            alerts.add(new ClusterAlert(name, true, name + " has seen replicas with different data",
+                "Do not restart anything. Copy the directories, and compare them with ./muster replay diff."));
         }
         if (process.isMaster() && cluster.lagBytes(process) > BEHIND_BYTES)
         {
-            return new ClusterAlert(name, false, name + " is more than 8 MiB behind",
-                "Check its disk and processor if it does not catch up.");
+            alerts.add(new ClusterAlert(name, false, name + " is more than 8 MiB behind",
+                "Check its disk and processor if it does not catch up."));
         }
         if (process.status().has("problem"))
         {
-            return new ClusterAlert(name, false, name + " is not healthy", process.status().path("problem").asText());
+            alerts.add(
+                new ClusterAlert(name, false, name + " is not healthy", process.status().path("problem").asText()));
         }
-        return process.row().path("load").asLong() > FULL * process.row().path("capacity").asLong() ?
-            new ClusterAlert(name, false, name + " is more than 85 % full", "Add a node, or raise its limit.") : null;
+        if (process.row().path("load").asLong() > FULL * process.row().path("capacity").asLong())
+        {
+            alerts.add(
+                new ClusterAlert(name, false, name + " is more than 85 % full", "Add a node, or raise its limit."));
+        }
+        return alerts;
     }
 }

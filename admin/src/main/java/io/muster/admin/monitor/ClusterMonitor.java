@@ -8,11 +8,11 @@ import io.muster.console.local.LocalCluster;
 import io.muster.console.local.NodeStatus;
 import io.muster.console.local.ProcessKind;
 import io.muster.node.error.CodedException;
+import io.muster.node.metrics.MetricsText;
 
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -30,22 +30,27 @@ public final class ClusterMonitor implements AutoCloseable
 
     private final ScheduledExecutorService thread =
         Executors.newSingleThreadScheduledExecutor((task) -> new Thread(task, "monitor"));
-    private final ClusterReader reader = new ClusterReader();
+    private final OperationCounts operations = new OperationCounts();
+    private final ClusterReader reader = new ClusterReader(operations);
+    private final RateSampler sampler = new RateSampler();
     private final RateHistory history = new RateHistory();
-    private final Timeline timeline = new Timeline();
     private final AtomicReference<ObjectNode> state = new AtomicReference<>(JSON.createObjectNode());
     private final AtomicInteger unwatchedS = new AtomicInteger();
     private final AtomicReference<LocalCluster> cluster;
     private final LocalCluster masters;
     private final String hostsFile;
-    private ClusterReading previous;
+    private final Timeline timeline;
 
-    /** @param hostsFile has the status pages of the nodes; empty: only the masters are read. */
-    public ClusterMonitor(final LocalCluster masters, final String hostsFile)
+    /**
+     * @param hostsFile    has the status pages of the nodes; empty: only the masters are read.
+     * @param timelineFile keeps the events across restarts; empty: none.
+     */
+    public ClusterMonitor(final LocalCluster masters, final String hostsFile, final String timelineFile)
     {
         this.masters = masters;
         cluster = new AtomicReference<>(masters);
         this.hostsFile = hostsFile;
+        timeline = new Timeline(new TimelineFile(timelineFile));
         thread.scheduleWithFixedDelay(this::poll, 0, 1, TimeUnit.SECONDS);
     }
 
@@ -78,10 +83,22 @@ public final class ClusterMonitor implements AutoCloseable
         return history.series(System.currentTimeMillis(), spanMs);
     }
 
-    /** Returns the events since this process started, newest first. */
+    /** Returns the events, newest first. */
     public List<ObjectNode> events()
     {
         return timeline.events();
+    }
+
+    /** Adds the metrics of operations, drains and elections. A scrape does not count as an open console. */
+    public void writeTo(final MetricsText text)
+    {
+        operations.writeTo(text);
+        state.get().path("processes").valueStream().filter((node) -> node.has("draining")).forEach((node) ->
+            text.metric("muster_drain_left", "players, instances or tickets that a draining node still has").add(
+            node.path("draining").asBoolean() ? node.path("load").asLong() + node.at("/status/tickets").asLong() : 0,
+            "target", node.path("name").asText()));
+        text.metric("muster_election_gap_seconds", "longest wait of a command in the latest election, or NaN")
+            .add(timeline.electionGapMs() / 1e3);
     }
 
     private void poll()
@@ -118,9 +135,7 @@ public final class ClusterMonitor implements AutoCloseable
 
     private void onReading(final ClusterReading now, final List<ClusterAlert> ofHostsFile)
     {
-        final RateSample sample = RateSample.between(
-            previous == null ? new ClusterReading(0, List.of(), Map.of(), List.of()) : previous, now);
-        previous = now;
+        final RateSample sample = sampler.sample(now);
         history.add(sample);
         timeline.onReading(now, sample);
         final ObjectNode json = JSON.createObjectNode().put("timeMs", now.timeMs()).put("position", now.position())

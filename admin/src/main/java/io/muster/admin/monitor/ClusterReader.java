@@ -30,8 +30,14 @@ final class ClusterReader implements AutoCloseable
     private static final List<String> HIDDEN_FROM_VIEWER = List.of("by", "reason", "parameters", "cancelledBy", "key");
 
     private final ExecutorService threads = Executors.newFixedThreadPool(THREADS);
+    private final OperationCounts counts;
     private List<ObjectNode> rows = List.of();
     private List<ObjectNode> operations = List.of();
+
+    ClusterReader(final OperationCounts counts)
+    {
+        this.counts = counts;
+    }
 
     ClusterReading read(final LocalCluster cluster)
     {
@@ -64,6 +70,7 @@ final class ClusterReader implements AutoCloseable
                 .forEach((row) -> byId.put(row.path("id").asLong(), row.remove(HIDDEN_FROM_VIEWER)));
             operations = List.copyOf(byId.values());
             rows = records.all("nodes", "");
+            counts.onReading(operations, (id) -> records.byId("operations", id));
         }
         catch (final CodedException ignore)
         {

@@ -23,27 +23,61 @@ final class Timeline
     /** An operation or a slow command within this time belongs to an election. */
     private static final long ELECTION_MS = 3_000;
     private static final String CPU_MS = "process_cpu_ms_total";
+    private static final String UNSEEN = "elected before the admin process started";
     private static final Set<String> MOVE_THE_LEADER = Set.of("promote", "demote");
 
     private final Deque<ObjectNode> events = new ArrayDeque<>();
     private final Map<String, String> builds = new HashMap<>();
-    private Map<String, ClusterAlert> alerts = Map.of();
-    private JsonNode election = MissingNode.getInstance();
-    /** A lower value shows that the process has restarted between two readings. */
-    private long leaderCpuMs;
-    private long snapshotPosition = -1;
+    private final TimelineFile file;
+    /** The target of each raised alert, by its text. */
+    private final Map<String, String> alerts = new LinkedHashMap<>();
+    private JsonNode election;
+    /** The age of the term at the previous reading. */
+    private long termAgeMs = ELECTION_MS;
+    /** A lower value shows that the process has restarted between two readings. Unknown until a leader is seen. */
+    private long leaderCpuMs = -1;
+    private long snapshotPosition;
 
-    synchronized void onReading(final ClusterReading now, final RateSample sample)
+    /** Continues the timeline in a file. */
+    Timeline(final TimelineFile file)
     {
-        final Map<String, ClusterAlert> raised = new LinkedHashMap<>();
-        ClusterAlert.of(now).forEach((alert) -> raised.put(alert.text(), alert));
-        raised.values().stream().filter((alert) -> !alerts.containsKey(alert.text())).forEach((alert) -> add(now,
-            now.process(alert.target()).filter(ProcessReading::isDown).isPresent() ? "fault" : "alert",
-            alert.target(), alert.text()));
-        alerts.values().stream().filter((alert) -> !raised.containsKey(alert.text()))
-            .forEach((alert) -> add(now, "cleared", alert.target(), "Resolved: " + alert.text()));
-        alerts = raised;
-        now.leader().ifPresent((leader) -> onLeader(now, leader, sample.rounded("maxMs")));
+        this.file = file;
+        final JsonNode stored = file.read();
+        stored.path("events").valueStream().filter(JsonNode::isObject).limit(EVENTS_MAX)
+            .forEach((event) -> events.add((ObjectNode)event));
+        stored.path("builds").forEachEntry((name, build) -> builds.put(name, build.asText()));
+        stored.path("alerts").forEachEntry((text, target) -> alerts.put(text, target.asText()));
+        snapshotPosition = stored.path("snapshotPosition").asLong(-1);
+        election = events.stream().filter((event) -> event.has("term")).map(JsonNode.class::cast).findFirst()
+            .orElse(MissingNode.getInstance());
+    }
+
+    void onReading(final ClusterReading now, final RateSample sample)
+    {
+        findEvents(now, sample);
+        // Readers do not wait for the disk.
+        file.write(toJson());
+    }
+
+    private synchronized void findEvents(final ClusterReading now, final RateSample sample)
+    {
+        final Map<String, String> raised = new LinkedHashMap<>();
+        ClusterAlert.of(now).forEach((alert) -> raised.put(alert.text(), alert.target()));
+        raised.keySet().stream().filter((text) -> !alerts.containsKey(text)).forEach((text) -> add(now,
+            now.process(raised.get(text)).filter(ProcessReading::isDown).isPresent() ? "fault" : "alert",
+            raised.get(text), text));
+        alerts.keySet().stream().filter((text) -> !raised.containsKey(text))
+            .forEach((text) -> add(now, "cleared", alerts.get(text), "Resolved: " + text));
+        alerts.clear();
+        alerts.putAll(raised);
+        if (isRestored(now))
+        {
+            election = MissingNode.getInstance();
+            snapshotPosition = -1;
+        }
+        // An isolated master claims to lead an earlier term, and shows whenever the real leader misses a reading.
+        now.leader().filter((leader) -> leader.number(NodeStatus.TERM) >= term())
+            .ifPresent((leader) -> onLeader(now, leader, sample.rounded("maxMs")));
         for (final ProcessReading process : now.processes())
         {
             final String before = process.build().isEmpty() ? null : builds.put(process.name(), process.build());
@@ -55,20 +89,34 @@ final class Timeline
         }
     }
 
+    private long term()
+    {
+        return election.path("term").asLong(-1);
+    }
+
+    /** True if the terms have begun again, as after a restore from a backup. */
+    private boolean isRestored(final ClusterReading now)
+    {
+        return now.masters().stream().allMatch(
+            (master) -> master.status().path("healthy").asBoolean() && master.number(NodeStatus.TERM) < term());
+    }
+
     private void onLeader(final ClusterReading now, final ProcessReading leader, final Double longestWaitMs)
     {
         final long term = leader.number(NodeStatus.TERM);
         final long ageMs = leader.number(NodeStatus.TERM_AGE_MS);
-        final boolean isNew = term != election.path("term").asLong(-1);
+        final boolean isNew = term > term();
         if (isNew)
         {
             election = add(now, "election", leader.name(), leader.name() + " leads in term " + term)
                 .put("term", term).put("timeMs", now.timeMs() - ageMs).put("detail", cause(now, now.timeMs() - ageMs));
         }
-        if ((isNew || ageMs < ELECTION_MS) && longestWaitMs != null)
+        // A command is measured when its wait ends, which may be just after a reading.
+        if ((isNew || termAgeMs < ELECTION_MS) && longestWaitMs != null)
         {
             ((ObjectNode)election).put("waitMs", Math.max(longestWaitMs, election.path("waitMs").asDouble()));
         }
+        termAgeMs = ageMs;
         leaderCpuMs = leader.number(CPU_MS);
         final long position = leader.number("snapshot_position");
         if (snapshotPosition >= 0 && position > snapshotPosition)
@@ -83,15 +131,20 @@ final class Timeline
         final String previous = election.path("target").asText();
         if (previous.isEmpty())
         {
-            return "elected before the admin process started";
+            return UNSEEN;
         }
         return now.operations().stream().map(Operation::new)
             .filter((it) -> MOVE_THE_LEADER.contains(it.kind()) || it.text("target").equals(previous))
             .filter((it) -> !it.state().equals("refused") && it.number("beganMs") > election.path("timeMs").asLong())
             .filter((it) -> it.isActive() || Math.abs(it.number("endedMs") - electedMs) < ELECTION_MS)
             .findFirst().map(Operation::toString)
-            .orElse(now.process(previous).filter((it) -> it.isDown() || it.number(CPU_MS) < leaderCpuMs).isPresent() ?
-            previous + " went down" : "the followers lost contact with " + previous);
+            .orElse(leaderCpuMs < 0 ? UNSEEN : failureOf(now, previous));
+    }
+
+    private String failureOf(final ClusterReading now, final String leader)
+    {
+        return now.process(leader).filter((it) -> it.isDown() || it.number(CPU_MS) < leaderCpuMs).isPresent() ?
+            leader + " went down" : "the followers lost contact with " + leader;
     }
 
     private ObjectNode add(final ClusterReading now, final String kind, final String target, final String text)
@@ -103,6 +156,21 @@ final class Timeline
         events.addFirst(JsonNodeFactory.instance.objectNode().put("kind", kind).put("target", target).put("text", text)
             .put("timeMs", now.timeMs()).put("position", now.position()));
         return events.getFirst();
+    }
+
+    private synchronized JsonNode toJson()
+    {
+        final ObjectNode json = JsonNodeFactory.instance.objectNode().put("snapshotPosition", snapshotPosition);
+        builds.forEach(json.putObject("builds")::put);
+        alerts.forEach(json.putObject("alerts")::put);
+        json.putArray("events").addAll(events());
+        return json;
+    }
+
+    /** Returns the longest wait of a command in the latest election, or NaN if none was measured. */
+    synchronized double electionGapMs()
+    {
+        return election.path("waitMs").asDouble(Double.NaN);
     }
 
     /** Returns copies of the events, newest first. */

@@ -3,11 +3,20 @@ package io.muster.admin.monitor;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.muster.console.local.NodeStatus;
+import io.muster.node.metrics.MetricsText;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.LongFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -16,6 +25,11 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 
 class MonitorTest
 {
+    private final RateSampler sampler = new RateSampler();
+
+    @TempDir
+    private Path folder;
+
     private static BucketCounts counts(final int upTo1Ms, final int upTo2Ms, final int all)
     {
         return BucketCounts.parse("x_bucket{le=\"0.001\"} " + upTo1Ms + "\nx_bucket{le=\"0.002\"} " + upTo2Ms +
@@ -48,10 +62,38 @@ class MonitorTest
     @Test
     void shouldHaveNoRateAcrossARestart()
     {
-        final ClusterReading before = reading(0, 1, 100, "leader");
+        sampler.sample(reading(0, 1, 100, "leader"));
 
-        assertEquals(25, RateSample.between(before, reading(2_000, 1, 150, "leader")).rounded("commands"));
-        assertNull(RateSample.between(before, reading(2_000, 2, 7, "leader")).rounded("commands"));
+        assertEquals(25, sampler.sample(reading(2_000, 1, 150, "leader")).rounded("commands"));
+        assertNull(sampler.sample(reading(4_000, 2, 7, "leader")).rounded("commands"));
+    }
+
+    @Test
+    void shouldKeepTheCommandsOfANodeThatMissedAReading()
+    {
+        sampler.sample(withLatency(reading(0, 1, 100, "leader"), counts(5, 5, 5)));
+        sampler.sample(reading(1_000, 1, 0, ""));
+        final RateSample after = sampler.sample(withLatency(reading(2_000, 1, 150, "leader"), counts(5, 6, 6)));
+
+        assertEquals(2, after.rounded("maxMs"));
+        assertEquals(25, after.rounded("commands"));
+    }
+
+    private static ClusterReading withLatency(final ClusterReading reading, final BucketCounts counts)
+    {
+        return new ClusterReading(reading.timeMs(), reading.processes(), Map.of("session-1", counts), List.of());
+    }
+
+    @Test
+    void shouldRaiseEveryAlertOfAProcess()
+    {
+        final ClusterReading reading = reading(0, 1, 0, "follower", "follower");
+        ((ObjectNode)reading.masters().get(0).status()).put("applied_position", 9 << 20);
+        ((ObjectNode)reading.masters().get(1).status()).put("disagreements_total", 1).put("problem", "stalled");
+
+        assertEquals(List.of("No master leads", "master-1 has seen replicas with different data",
+            "master-1 is more than 8 MiB behind", "master-1 is not healthy"),
+            ClusterAlert.of(reading).stream().map(ClusterAlert::text).toList());
     }
 
     @Test
@@ -70,17 +112,98 @@ class MonitorTest
         assertEquals(99, points.path(1_000 / 6).asInt());
     }
 
+    /** Starts a timeline as a new admin process does, and returns it after some readings. */
+    private Timeline timeline(final ClusterReading... readings)
+    {
+        final Timeline timeline = new Timeline(new TimelineFile(folder.resolve("timeline.json").toString()));
+        Stream.of(readings).forEach((now) -> timeline.onReading(now, sampler.sample(now)));
+        return timeline;
+    }
+
+    private static List<String> aboutMasters(final Timeline timeline)
+    {
+        return timeline.events().stream().map((event) -> event.path(event.has("detail") ? "detail" : "text").asText())
+            .filter((text) -> text.contains("master")).toList();
+    }
+
+    private static List<Long> terms(final Timeline timeline)
+    {
+        return timeline.events().stream().filter((it) -> it.has("term")).map((it) -> it.get("term").asLong()).toList();
+    }
+
     @Test
     void shouldRecordEachEventOfAFailoverOnce()
     {
-        final Timeline timeline = new Timeline();
-        Stream.of(reading(0, 1, 0, "leader", "follower", "follower"), reading(1, 1, 0, "", "follower", "follower"),
-            reading(2, 2, 0, "", "leader", "follower"), reading(3, 2, 0, "follower", "leader", "follower"))
-            .forEach((now) -> timeline.onReading(now, RateSample.between(now, now)));
-
         assertEquals(List.of("Resolved: master-0 is down", "master-0 went down", "Resolved: No master leads",
-            "master-0 is down", "No master leads"), timeline.events().stream()
-            .map((event) -> event.path(event.has("detail") ? "detail" : "text").asText())
-            .filter((text) -> text.contains("master")).toList());
+            "master-0 is down", "No master leads"), aboutMasters(timeline(
+            reading(0, 1, 0, "leader", "follower", "follower"), reading(1, 1, 0, "", "follower", "follower"),
+            reading(2, 2, 0, "", "leader", "follower"), reading(3, 2, 0, "follower", "leader", "follower"))));
+    }
+
+    @Test
+    void shouldRecordNoElectionForAnIsolatedLeader()
+    {
+        final ClusterReading real = reading(0, 2, 0, "", "leader", "follower");
+
+        assertEquals(List.of(2L), terms(timeline(real, reading(1, 1, 0, "leader", "", ""), real)));
+    }
+
+    @Test
+    void shouldRecordElectionsAfterARestore()
+    {
+        assertEquals(List.of(0L, 9L),
+            terms(timeline(reading(0, 9, 0, "leader", "follower"), reading(1, 0, 0, "leader", "follower"))));
+    }
+
+    @Test
+    void shouldContinueTheTimelineAfterARestart()
+    {
+        final ClusterReading last = reading(1, 2, 0, "", "leader", "follower");
+        final String before = timeline(reading(0, 1, 0, "leader", "follower", "follower"), last).events().toString();
+
+        assertEquals(before, timeline(last).events().toString());
+        assertEquals(List.of("Resolved: master-0 is down", "master-0 went down", "master-0 is down"),
+            aboutMasters(timeline(reading(2, 3, 0, "leader", "follower", "follower"))));
+    }
+
+    @Test
+    void shouldBeginAnEmptyTimelineIfItsFileIsDamaged() throws IOException
+    {
+        Files.writeString(folder.resolve("timeline.json"), "{\"events\": [{");
+
+        assertEquals(List.of(1L), terms(timeline(reading(0, 1, 0, "leader"))));
+    }
+
+    @Test
+    void shouldMeasureAGapThatEndsAfterTheReadingOfItsElection()
+    {
+        final ClusterReading later = withLatency(reading(10_000, 1, 0, "leader"), counts(0, 1, 1));
+        ((ObjectNode)later.newest().status()).put(NodeStatus.TERM_AGE_MS, 10_000);
+
+        assertEquals(2, timeline(withLatency(reading(0, 1, 0, "leader"), counts(0, 0, 0)), later).electionGapMs());
+    }
+
+    @Test
+    void shouldCountEachOperationOnceWhenItEnds()
+    {
+        final OperationCounts counts = new OperationCounts();
+        final LongFunction<Optional<ObjectNode>> byId = (id) -> Optional.of(closing(id, "done"));
+        counts.onReading(List.of(closing(2, "running"), closing(1, "done")), byId);
+        counts.onReading(List.of(closing(5, "running"), closing(4, "refused")), byId);
+        counts.onReading(List.of(closing(3, "done")), byId);
+        counts.onReading(List.of(closing(5, "running"), closing(4, "refused")), byId);
+        final MetricsText text = new MetricsText();
+        counts.writeTo(text);
+
+        assertEquals(List.of("muster_operation_seconds_total{operation=\"close_instance\"} 1.5",
+            "muster_operations_total{operation=\"close_instance\",outcome=\"done\"} 2",
+            "muster_operations_total{operation=\"close_instance\",outcome=\"refused\"} 1"),
+            text.toString().lines().filter((line) -> !line.startsWith("#") && !line.endsWith(" 0")).toList());
+    }
+
+    private static ObjectNode closing(final long id, final String state)
+    {
+        return JsonNodeFactory.instance.objectNode().put("id", id).put("kind", "close").put("state", state)
+            .put("beganMs", id).put("endedMs", id + 500);
     }
 }

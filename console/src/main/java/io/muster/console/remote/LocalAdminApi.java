@@ -117,6 +117,7 @@ public final class LocalAdminApi
             "admin.tokenFile = \"" + token + "\"\n" +
             "admin.tokensFile = \"" + conf(data).resolve("admin.tokens") + "\"\n" +
             "admin.hostsFile = \"" + HostsFile.in(data) + "\"\n" +
+            "admin.timelineFile = \"" + data.toAbsolutePath().resolve("timeline.json") + "\"\n" +
             "admin.drillsAllowed = true\n" +
             "admin.dataDir = \"" + data.toAbsolutePath() + "\"\n" +
             "master.members = \"" + members + "\"\n" +

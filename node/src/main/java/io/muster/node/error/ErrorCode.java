@@ -238,6 +238,8 @@ public enum ErrorCode
         "change the setting that the message names, and restart the admin API"),
     CHANGES_TOO_MANY(376, ErrorCode.REFUSED, "too many changes were requested with one token of the admin API",
         "wait for the given time, or raise admin.changesPerMinute"),
+    STREAMS_TOO_MANY(377, ErrorCode.REFUSED, "too many event streams of the admin API are open",
+        "close tabs of the web console, or use another token"),
     JSON_MALFORMED(401, ErrorCode.REQUEST, "a file of rules or tickets is not JSON, or is too large or too deep", ""),
     RULES_INVALID(402, ErrorCode.REQUEST, "a property of rules or tickets is missing, unknown or invalid",
         "docs/match-rules.md lists the properties"),

@@ -4,18 +4,23 @@
 const STALE_MS = 6_000;
 const RETRY_MS = 2_000;
 const TIMEOUT_MS = 60_000;
+/** Carries the half of the session id that is not in the cookie. Only pages of this host and port can read it. */
+const SESSION_HEADER = 'X-Muster-Console';
+const SESSION_ITEM = 'muster.session';
 const ROLES = ['viewer', 'operator', 'admin'];
 
 /** `caller` is undefined until the API has replied, and null without a session. `cluster` is as in /v1/monitor. */
 export const world = { caller: undefined, cluster: null };
 
 const reads = new Map();
+/** The AbortController of the open stream. */
 let stream = null;
 let isBroken = false;
 let receivedAt = 0;
 let retryAt = 0;
 
 const silentMs = () => performance.now() - receivedAt;
+const sessionHeader = () => ({ [SESSION_HEADER]: localStorage.getItem(SESSION_ITEM) ?? 'none' });
 
 export const changed = () => dispatchEvent(new Event('changed'));
 export const hasRole = role => ROLES.indexOf(world.caller?.role) >= ROLES.indexOf(role);
@@ -31,7 +36,7 @@ export function send(method, path, body, headers = {})
         body,
         signal: AbortSignal.timeout(TIMEOUT_MS),
         headers: {
-            'X-Muster-Console': '1',
+            ...sessionHeader(),
             ...method === 'POST' && { 'Idempotency-Key': crypto.getRandomValues(new Uint32Array(4)).join('-') },
             ...body && { 'Content-Type': 'application/json' },
             ...headers
@@ -46,6 +51,10 @@ export async function call(method, path, body, headers)
     {
         const response = await send(method, path, JSON.stringify(body), headers);
         const json = await response.json();
+        if (response.headers.has(SESSION_HEADER))
+        {
+            localStorage.setItem(SESSION_ITEM, response.headers.get(SESSION_HEADER));
+        }
         if (response.status === 401)
         {
             forgetSession();
@@ -103,7 +112,7 @@ export async function signOut()
 
 function forgetSession()
 {
-    stream?.close();
+    closeStream();
     reads.clear();
     Object.assign(world, { caller: null, cluster: null });
 }
@@ -116,13 +125,43 @@ export async function connect()
     {
         world.caller = data;
         onState(!world.cluster && (await call('GET', '/v1/monitor')).data);
-        stream?.close();
-        stream = new EventSource('/v1/events?topics=monitor');
-        stream.addEventListener('monitor', event => onState(JSON.parse(event.data)));
-        stream.onerror = () => isBroken = true;
+        openStream();
     }
     retryAt = performance.now() + RETRY_MS;
     changed();
+}
+
+/** An EventSource cannot send the header of the session, so this reads the events itself. */
+async function openStream()
+{
+    closeStream();
+    const opened = stream = new AbortController();
+    await fetch('/v1/events?topics=monitor', { headers: sessionHeader(), signal: opened.signal })
+        .then(readEvents).catch(() => null);
+    if (stream === opened)
+    {
+        stream = null;
+        isBroken = true;
+    }
+}
+
+async function readEvents(response)
+{
+    const reader = response.body.pipeThrough(new TextDecoderStream()).getReader();
+    let rest = '';
+    for (let part = await reader.read(); !part.done; part = await reader.read())
+    {
+        const events = (rest + part.value).split('\n\n');
+        rest = events.pop();
+        events.map(event => event.split('event: monitor\ndata: ')[1]).filter(Boolean)
+            .forEach(data => onState(JSON.parse(data)));
+    }
+}
+
+function closeStream()
+{
+    stream?.abort();
+    stream = null;
 }
 
 function onState(state)
@@ -137,17 +176,17 @@ function onState(state)
 }
 
 /**
- * A browser neither notices a silent stream, nor retries one that was refused. It has only six connections to a server,
- * so a hidden tab closes its stream, and polls for its title.
+ * Replaces a stream that is silent or has ended. A browser has only six connections to a server, so a hidden tab closes
+ * its stream, and polls for its title.
  */
 export function checkStream()
 {
     if (document.hidden && world.caller)
     {
-        stream?.close();
+        closeStream();
         call('GET', '/v1/monitor').then(({ data }) => onState(data));
     }
-    else if (world.caller !== null && (!isLive() || stream?.readyState !== EventSource.OPEN))
+    else if (world.caller !== null && (!isLive() || !stream))
     {
         (performance.now() < retryAt ? changed : connect)();
     }

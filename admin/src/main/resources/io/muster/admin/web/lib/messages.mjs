@@ -1,6 +1,6 @@
 // Captured messages of a user or an instance.
 
-import { clock, plain } from './format.mjs';
+import { clock, plain, when } from './format.mjs';
 import { html } from './html.mjs';
 import { link, quiet } from './parts.mjs';
 import { href } from './route.mjs';
@@ -14,6 +14,12 @@ export const loadSchema = async name => new Schema(await (await fetch(`/sdk/${na
 
 let samples = null;
 loadSchema('samples').then(schema => samples = schema);
+
+/** Returns the events of a user or instance, and the time since which they are complete. */
+export const story = ({ events, sinceMs }) => !sinceMs ?
+    html`<p class="quiet">No capture was found. It needs capture.dir within admin.dataDir.</p>` :
+    html`<p class="quiet since">Since ${when(sinceMs, false)}. Older: <code>./muster log dump</code></p>
+    ${messageList(events)}`;
 
 export function messageList(entries)
 {

@@ -4,7 +4,7 @@ import { read, world } from '../lib/api.mjs';
 import { nodes } from '../lib/cluster.mjs';
 import { plural, span } from '../lib/format.mjs';
 import { html } from '../lib/html.mjs';
-import { messageList } from '../lib/messages.mjs';
+import { messageList, story } from '../lib/messages.mjs';
 import {
     button, copyable, detail, emptyState, facts, forOperators, head, link, loaded, meter, nodeLink, quiet, state,
     withDetail
@@ -46,13 +46,13 @@ const list = () => search({
 
 function describe(id, isWatched)
 {
-    const journal = part => forOperators(() => loaded(
-        read(`/v1/instances/${id}/messages`, isWatched ? 500 : 3_000), messages => messageList(part(messages))));
+    const journal = part =>
+        forOperators(() => loaded(read(`/v1/instances/${id}/messages`, isWatched ? 500 : 3_000), part));
     const watched = isWatched &&
-        html`<h3>Inputs and outputs</h3>${journal(all => all.packets.slice(0, PACKETS_SHOWN))}`;
+        html`<h3>Inputs and outputs</h3>${journal(all => messageList(all.packets.slice(0, PACKETS_SHOWN)))}`;
     return html`${withRecord('/v1/instances', id, instance => instance ? running(instance, watched) :
         html`<p>This instance has ended, or has never existed.</p>${watched}`)}
-        <h3>Story ${quiet('newest first')}</h3>${journal(all => all.events)}`;
+        <h3>Story ${quiet('newest first')}</h3>${journal(story)}`;
 }
 
 const running = (instance, watched) => html`<p class="row-actions left">

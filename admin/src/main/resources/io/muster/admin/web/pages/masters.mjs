@@ -41,7 +41,7 @@ export function view()
     return html`${head(title, lead, button('Take a snapshot', 'snapshot', '', ''))}
         ${panel('The log', lanes(), 'distance of each master from the newest position')}
         ${panel('Side by side', comparison(), 'differences are marked')}
-        <div class="cols half">${panel('Elections', elections(), 'since the admin process started')}
+        <div class="cols half">${panel('Elections', elections(), 'as the admin process saw them')}
         ${panel('Backups', forOperators(() => loaded(read('/v1/backups', 10_000), backups)))}</div>`;
 }
 

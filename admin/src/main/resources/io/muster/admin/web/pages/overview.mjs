@@ -67,8 +67,15 @@ function figures(series)
         ${figure('Instances', 'instances', number, `on ${plural(gameNodes, 'game node')}`)}
         ${figure('Commands', 'commands', rate, 'through the log')}
         ${figure('Packets to players', 'packetsOut', rate, `${rate(now.packetsIn)} from players`)}
-        ${figure('Control latency, p99', 'p99Ms', span, now.p50Ms === null ? 'no commands' : `p50 ${span(now.p50Ms)}`)}
+        ${figure('Control latency, p99', 'p99Ms', span, latencyNote())}
         ${figure('Tick lateness, p99', 'tickLateMs', span, 'of the slowest worker')}</section>`;
+}
+
+/** A command is measured when it is acknowledged, so there is no value while all of them wait. */
+function latencyNote()
+{
+    const { leader, rates: { p50Ms } } = world.cluster;
+    return p50Ms !== null ? `p50 ${span(p50Ms)}` : leader ? 'none measured' : 'waiting for a leader';
 }
 
 function attention()

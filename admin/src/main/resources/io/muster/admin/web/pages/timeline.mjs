@@ -21,7 +21,7 @@ export function view({ params: { kind = 'all' } })
     const shown = all.filter(event => event.timeMs >= rates.from);
     const listed = shown.filter(event => ['all', event.kind].includes(kind));
     return html`${head(title, `${plural(shown.length, 'event')} in the last ${span(rates.spanMs)}. A click on one opens
-        the replay at its position. Operations come from the log; the rest is known since the admin process started.`)}
+        the replay at its position. Operations come from the log; the admin process has observed the rest.`)}
         ${rates.controls}${box(html`<div class="time-lanes" aria-hidden="true">
         ${Object.keys(SHAPES).map(name => lane(name, shown, rates))}</div>${rates.commands}${rates.latency}`)}
         <div>${choice('kind', 'Kind of events', ['all', ...Object.keys(SHAPES)], kind)}</div>

@@ -3,7 +3,7 @@
 import { hasRole, read, world } from '../lib/api.mjs';
 import { bytes, number, plural, span, when } from '../lib/format.mjs';
 import { html } from '../lib/html.mjs';
-import { messageList } from '../lib/messages.mjs';
+import { story } from '../lib/messages.mjs';
 import {
     button, copyable, detail, emptyState, facts, forOperators, head, link, loaded, nodeLink, quiet, state,
     withDetail
@@ -47,7 +47,7 @@ function describe(id)
     const captured = hasRole('operator') ? read(`/v1/users/${id}/messages`, 3_000) : {};
     return html`${withRecord('/v1/users', id, user => user ? present(user, captured.data) :
         html`<p>This user has left, or has never existed.</p>`)}<h3>Story ${quiet('newest first')}</h3>
-        ${forOperators(() => loaded(captured, messages => messageList(messages.events)))}`;
+        ${forOperators(() => loaded(captured, story))}`;
 }
 
 function present(user, messages)
