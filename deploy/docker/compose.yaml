@@ -36,10 +36,10 @@ services:
   admin:
     volumes:
       - secrets:/etc/muster/secrets:ro
-      - admin:/var/lib/muster
+      - data:/var/lib/muster
     environment: *environment
     ports: ['127.0.0.1:20090:20090']
-    command: [admin, --set, admin.host=0.0.0.0]
+    command: [admin, --set, admin.host=0.0.0.0, --set, admin.hostsFile=/etc/muster/hosts-compose.json]
     healthcheck: { <<: *health, test: [CMD, bash, -c, 'true < /dev/tcp/127.0.0.1/20090'] }
     <<: *after-masters
     mem_limit: 1280m
@@ -47,6 +47,7 @@ services:
   game-0:
     volumes:
       - secrets:/etc/muster/secrets:ro
+      - data:/var/lib/muster
     environment: { <<: *environment, MUSTER_NUMBER: '0', MUSTER_HOST: game-0 }
     command: [game]
     healthcheck: { <<: *health, test: [CMD, curl, -fsS, 'http://game-0:8082/readyz'] }
@@ -56,6 +57,7 @@ services:
   game-1:
     volumes:
       - secrets:/etc/muster/secrets:ro
+      - data:/var/lib/muster
     environment: { <<: *environment, MUSTER_NUMBER: '1', MUSTER_HOST: game-1 }
     command: [game]
     healthcheck: { <<: *health, test: [CMD, curl, -fsS, 'http://game-1:8082/readyz'] }
@@ -65,7 +67,7 @@ services:
   master-0:
     volumes:
       - secrets:/etc/muster/secrets:ro
-      - master-0:/var/lib/muster
+      - data:/var/lib/muster
     environment: { <<: *environment, MUSTER_NUMBER: '0', MUSTER_HOST: master-0 }
     command: [master]
     healthcheck: { <<: *health, test: [CMD, curl, -fsS, 'http://master-0:20007/readyz'] }
@@ -75,7 +77,7 @@ services:
   master-1:
     volumes:
       - secrets:/etc/muster/secrets:ro
-      - master-1:/var/lib/muster
+      - data:/var/lib/muster
     environment: { <<: *environment, MUSTER_NUMBER: '1', MUSTER_HOST: master-1 }
     command: [master]
     healthcheck: { <<: *health, test: [CMD, curl, -fsS, 'http://master-1:20007/readyz'] }
@@ -85,7 +87,7 @@ services:
   master-2:
     volumes:
       - secrets:/etc/muster/secrets:ro
-      - master-2:/var/lib/muster
+      - data:/var/lib/muster
     environment: { <<: *environment, MUSTER_NUMBER: '2', MUSTER_HOST: master-2 }
     command: [master]
     healthcheck: { <<: *health, test: [CMD, curl, -fsS, 'http://master-2:20007/readyz'] }
@@ -95,7 +97,7 @@ services:
   match-0:
     volumes:
       - secrets:/etc/muster/secrets:ro
-      - match-0:/var/lib/muster
+      - data:/var/lib/muster
     environment: { <<: *environment, MUSTER_NUMBER: '0', MUSTER_HOST: match-0 }
     command: [match]
     healthcheck: { <<: *health, test: [CMD, curl, -fsS, 'http://match-0:8083/readyz'] }
@@ -115,6 +117,7 @@ services:
   session-0:
     volumes:
       - secrets:/etc/muster/secrets:ro
+      - data:/var/lib/muster
     environment: { <<: *environment, MUSTER_NUMBER: '0', MUSTER_HOST: session-0, MUSTER_PLAYER_HOST: 127.0.0.1 }
     ports: ['127.0.0.1:7000:7000', '127.0.0.1:7001:7001']
     command: [session, --set, session.plainAllowed=true]
@@ -125,6 +128,7 @@ services:
   session-1:
     volumes:
       - secrets:/etc/muster/secrets:ro
+      - data:/var/lib/muster
     environment: { <<: *environment, MUSTER_NUMBER: '1', MUSTER_HOST: session-1, MUSTER_PLAYER_HOST: 127.0.0.1 }
     ports: ['127.0.0.1:7002:7002', '127.0.0.1:7003:7003']
     command: [session, --set, session.plainAllowed=true, --set, session.tcpPort=7002, --set, session.webSocketPort=7003]
@@ -133,9 +137,6 @@ services:
     mem_limit: 2048m
 
 volumes:
-  admin:
-  master-0:
-  master-1:
-  master-2:
-  match-0:
+  # Each process has a directory of its own in it. The web console reads the logs and captures of all.
+  data:
   secrets:

@@ -31,7 +31,8 @@ spec:
       containers:
         - name: admin
           image: muster
-          args: [admin, --set, admin.host=0.0.0.0]
+          # The number of pods changes, and their volumes cannot be mounted here.
+          args: [admin, --set, admin.host=0.0.0.0, --set, admin.hostsFile=, --set, admin.dataDir=]
           envFrom:
             - configMapRef: { name: muster }
           ports:

@@ -48,7 +48,7 @@ spec:
       containers:
         - name: game
           image: muster
-          args: [game, --set, node.threads=compact]
+          args: [game, --set, node.threads=compact, --set, capture.dir=]
           envFrom:
             - configMapRef: { name: muster }
           env:

@@ -60,7 +60,7 @@ spec:
       containers:
         - name: session
           image: muster
-          args: [session, --set, node.threads=compact,
+          args: [session, --set, node.threads=compact, --set, capture.dir=,
             --set, session.tlsCertFile=/etc/muster/tls/tls.crt, --set, session.tlsKeyFile=/etc/muster/tls/tls.key]
           envFrom:
             - configMapRef: { name: muster }

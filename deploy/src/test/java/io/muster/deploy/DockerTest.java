@@ -59,21 +59,25 @@ class DockerTest
     {
         final JsonNode compose = new ObjectMapper().valueToTree(new Yaml().load(Archive.text("compose.yaml")));
         final Set<Integer> ids = new HashSet<>();
+        final PackagedProcess admin = processOf(compose.at("/services/admin"));
         for (final Map.Entry<String, JsonNode> entry : compose.get("services").properties())
         {
             if (!entry.getValue().has("entrypoint"))
             {
                 final PackagedProcess process = processOf(entry.getValue());
                 checkResources(process, entry.getValue());
+                assertTrue(texts(entry.getValue().get("volumes")).contains("data:/var/lib/muster"), entry::getKey);
                 checkAddresses(process, entry.getKey(), entry.getValue());
                 if (!process.isAdmin())
                 {
                     ids.add(process.number(process.isMaster() ? "master.memberId" : "node.id"));
+                    process.checkKnownTo(admin, entry.getValue().at("/environment/MUSTER_NUMBER").asText());
                 }
             }
         }
 
         assertEquals(Set.of(0, 1, 2, 10, 11, 20, 21, 30), ids);
+        assertEquals(ids.size(), admin.hosts().size());
     }
 
     private static PackagedProcess processOf(final JsonNode service) throws IOException

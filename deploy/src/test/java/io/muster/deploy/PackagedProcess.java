@@ -1,6 +1,8 @@
 package io.muster.deploy;
 
 import io.muster.console.Muster;
+import io.muster.console.local.HostsFile;
+import io.muster.console.local.HostsFile.ListedNode;
 import io.muster.node.MasterMembers;
 import io.muster.node.MasterMembers.ReplicaPort;
 import org.agrona.SystemUtil;
@@ -84,6 +86,30 @@ record PackagedProcess(String kind, Map<String, String> settings)
         return settings.values().stream().filter((value) -> value.matches("/(etc|var/lib)/muster/.*"))
             .filter((value) -> !Files.exists(Path.of(value.replace("/etc/muster", Archive.path("conf")))))
             .map(Path::of).toList();
+    }
+
+    /** Checks that the web console finds this node, and its log or capture, with the settings of an admin process. */
+    void checkKnownTo(final PackagedProcess admin, final String number)
+    {
+        final String name = kind + "-" + number;
+        final ListedNode listed = admin.hosts().stream().filter((node) -> node.name().equals(name)).findFirst()
+            .orElseThrow();
+        assertEquals(new ListedNode(name, number(isMaster() ? "master.memberId" : "node.id"),
+            isMaster() ? member().host() : settings.get("node.statusHost"), httpPort(), 0), listed);
+        if (!kind.equals("match"))
+        {
+            assertEquals(admin.settings.get("admin.dataDir") + "/" + name,
+                settings.get(isMaster() ? "master.dir" : "capture.dir"));
+        }
+    }
+
+    /** Returns the nodes in the hosts file of this admin process. */
+    List<ListedNode> hosts()
+    {
+        final HostsFile file =
+            HostsFile.read(Path.of(settings.get("admin.hostsFile").replace("/etc/muster", Archive.path("conf"))));
+        assertEquals(settings.get("node.statusTokenFile"), file.statusTokenFile());
+        return file.nodes();
     }
 
     void checkMemory(final long limitBytes, final long sharedBytes) throws IOException

@@ -54,7 +54,7 @@ class SystemdTest
     {
         Execution.assumeInstalled("openssl");
         final String file = "systemd/muster-" + name + ".service";
-        final String unit = (Archive.text(file) + Archive.text(file + SHARED)).replace("%i", "2");
+        final String unit = (Archive.text(file) + Archive.text(file + SHARED)).replace("%i", "1");
         final Map<String, String> environment = words(unit, "Environment").stream()
             .map((word) -> word.replace("/etc/muster", Archive.path("conf")).split("=", 2))
             .collect(Collectors.toMap((pair) -> pair[0], (pair) -> pair[1]));
@@ -67,6 +67,7 @@ class SystemdTest
         {
             process.checkStopHook(words(unit, "ExecStop"), "-" + INSTALLED + "muster",
                 Long.parseLong(words(unit, "TimeoutStopSec").get(0)));
+            process.checkKnownTo(PackagedProcess.of(Map.of(), List.of("admin")), "1");
         }
         Execution.of(Archive.path("muster-secrets"), folder.toString()).requireSuccess();
         final Path state = Path.of("/var/lib", words(unit, "StateDirectory").get(0));
