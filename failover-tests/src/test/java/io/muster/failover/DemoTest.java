@@ -68,6 +68,7 @@ class DemoTest
         final Measurements total = run.timeline().total();
         assertEquals(Set.of(ServerMetric.values()), total.peaks().keySet());
         assertEquals(9, total.peaks().get(ServerMetric.HEAP_BYTES).size());
+        // This needs no speed: each of the 60 players logs in, checks its state and logs out. 42 send many inputs.
         assertTrue(Stream.of(ResponseKind.values()).allMatch((kind) -> total.histogramUs(kind).getTotalCount() >= 60));
         final String marks = run.marks().toString();
         assertTrue(Stream.of("is killed", "leads in term", "promote master-").allMatch(marks::contains), marks);
