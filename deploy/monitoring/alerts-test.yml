@@ -261,3 +261,11 @@ tests:
       - expr: count by (cluster) (ALERTS{alertname="MusterUp",alertstate="firing",severity="page"})
         eval_time: 45m
         exp_samples: [{labels: '{cluster="bad"}', value: 1}]
+  - interval: 1m
+    input_series:
+      - {series: 'muster_logins_failed_total{cluster="good"}', values: 0+3x60}
+      - {series: 'muster_logins_failed_total{cluster="bad"}', values: 0+5x60}
+    promql_expr_test:
+      - expr: count by (cluster) (ALERTS{alertname="MusterLogins",alertstate="firing",severity="ticket"})
+        eval_time: 45m
+        exp_samples: [{labels: '{cluster="bad"}', value: 1}]

@@ -200,6 +200,12 @@ groups:
         annotations:
           summary: The certificate for players expires within 14 days
           runbook: docs/monitoring.md#mustercertificate
+      - alert: MusterLogins
+        expr: increase(muster_logins_failed_total[5m]) > 20
+        labels: {severity: ticket}
+        annotations:
+          summary: The admin process has refused more than 20 invalid tokens in 5 minutes
+          runbook: docs/monitoring.md#musterlogins
       - alert: MusterUp
         expr: up{job="muster"} == 0 or muster_live == 0 or absent(up{job="muster"})
         for: 1m

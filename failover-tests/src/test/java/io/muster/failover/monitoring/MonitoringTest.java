@@ -64,26 +64,55 @@ class MonitoringTest
     {
         MusterProcess.assumeInstalled("prometheus");
         final ClusterPlan plan = ClusterPlan.temporary().matching().with(ProcessKind.SESSION, "node.log", "json");
-        try (LocalCluster cluster = new LocalCluster(plan, true);
-            PrometheusServer prometheus = new PrometheusServer(folder, plan))
+        try (LocalCluster cluster = new LocalCluster(plan, true))
         {
             cluster.start();
-            measurePlayers(cluster, prometheus);
-            for (final String selector : MonitoringFiles.selectors(false))
+            try (AdminProcess admin = new AdminProcess(folder, plan);
+                PrometheusServer prometheus = new PrometheusServer(folder, plan, admin.port()))
             {
-                // The page names histograms without the suffixes of their samples.
-                prometheus.await(selector.endsWith("_seconds") ? selector + " or " + selector + "_count" : selector);
+                measurePlayers(cluster, prometheus);
+                guessTokens(admin, prometheus);
+                expectEveryNamedMetric(prometheus);
+                for (final ProcessKind kind : ProcessKind.values())
+                {
+                    lint(prometheus, plan, cluster.node(kind, 1).spec().statusPort());
+                }
+                lint(prometheus, plan, admin.port());
+                killLeaders(cluster, prometheus);
+                assertFalse(prometheus.log().contains("Evaluating rule failed"), prometheus::log);
             }
-            MonitoringFiles.boardQueries().forEach(prometheus::query);
-            for (final ProcessKind kind : ProcessKind.values())
-            {
-                final int port = cluster.node(kind, 1).spec().statusPort();
-                lint(prometheus.get(HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + "/metrics"))
-                    .header("Authorization", AccessToken.read("token", plan.statusTokenFile()).header())));
-            }
-            killLeaders(cluster, prometheus);
-            assertFalse(prometheus.log().contains("Evaluating rule failed"), prometheus::log);
         }
+    }
+
+    private static void expectEveryNamedMetric(final PrometheusServer prometheus) throws IOException
+    {
+        for (final String selector : MonitoringFiles.selectors(false))
+        {
+            // The page names histograms without the suffixes of their samples.
+            prometheus.await(selector.endsWith("_seconds") ? selector + " or " + selector + "_count" : selector);
+        }
+        for (final String query : MonitoringFiles.boardQueries())
+        {
+            prometheus.query(query);
+            if (!query.contains("muster_backup_"))
+            {
+                // Some panels hide series that are 0.
+                prometheus.await(query.replace("> 0", ">= 0"));
+            }
+        }
+    }
+
+    private static void guessTokens(final AdminProcess admin, final PrometheusServer prometheus)
+    {
+        prometheus.await("muster_logins_failed_total == 0");
+        for (int i = 0; i < 30; i++)
+        {
+            final URI page = URI.create("http://127.0.0.1:" + admin.port() + (i < 3 ? "/v1/cluster" : "/metrics"));
+            assertEquals(401, prometheus.send(HttpRequest.newBuilder(page).header("Authorization", "Bearer guess"))
+                .statusCode());
+        }
+        prometheus.await("muster_logins_failed_total == 30 and on () " + FIRING + "'MusterLogins'}");
+        assertEquals(30, admin.audit().lines().filter((line) -> line.startsWith("{\"audit\":\"refused\"")).count());
     }
 
     private static void measurePlayers(final LocalCluster cluster, final PrometheusServer prometheus)
@@ -97,6 +126,7 @@ class MonitoringTest
             prometheus.await("sum(muster_session_logins_total + muster_session_resumes_total) >= 10");
             prometheus.await("muster_session_logins_total > 0 and on () muster_game_type_instances > 0");
             prometheus.await("muster_master_records{table='users'} >= 10");
+            prometheus.await("sum(muster_commands_total{command='UserEnter'}) >= 10");
             prometheus.await("aeron_cluster_role == 2 and muster_master_is_leader == 1");
             Stream.of("control", "query", "disk_sync", "game_tick", "game_tick_lateness")
                 .forEach((name) -> prometheus.await("muster_" + name + "_seconds_sum > 0"));
@@ -121,8 +151,11 @@ class MonitoringTest
         prometheus.await("muster_master_elections_total{cause='other'} >= 2");
     }
 
-    private void lint(final String metrics) throws IOException
+    private void lint(final PrometheusServer prometheus, final ClusterPlan plan, final int port) throws IOException
     {
+        final String metrics = prometheus.get(
+            HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + "/metrics"))
+            .header("Authorization", AccessToken.read("token", plan.statusTokenFile()).header()));
         promtool("check metrics < '" + Files.writeString(folder.resolve("metrics.txt"), metrics) + "'");
         final List<String> series = metrics.lines().filter((line) -> !line.startsWith("#"))
             .map((line) -> line.substring(0, line.lastIndexOf(' '))).toList();

@@ -32,10 +32,11 @@ final class PrometheusServer implements AutoCloseable
     private final HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private final MusterProcess server;
 
-    PrometheusServer(final Path folder, final ClusterPlan plan) throws IOException
+    PrometheusServer(final Path folder, final ClusterPlan plan, final int adminPort) throws IOException
     {
         String config = Files.readString(MonitoringFiles.DIR.resolve("prometheus.yml")).replace(": 5s", ": 1s")
-            .replace("../../data/conf/status.token", plan.statusTokenFile().toString());
+            .replace("../../data/conf/status.token", plan.statusTokenFile().toString())
+            .replace(":20090", ":" + adminPort);
         for (final NodeSpec node : plan.nodes())
         {
             config = config.replaceFirst(":\\d+(?='.*node: " + node.name() + ")", ":" + node.statusPort());
@@ -72,10 +73,15 @@ final class PrometheusServer implements AutoCloseable
 
     String get(final HttpRequest.Builder request)
     {
-        final HttpResponse<String> reply = http.sendAsync(
-            request.timeout(Duration.ofSeconds(WAIT_S)).build(), HttpResponse.BodyHandlers.ofString()).join();
+        final HttpResponse<String> reply = send(request);
         assertEquals(200, reply.statusCode(), () -> reply.uri() + ": " + reply.body());
         return reply.body();
+    }
+
+    HttpResponse<String> send(final HttpRequest.Builder request)
+    {
+        return http.sendAsync(
+            request.timeout(Duration.ofSeconds(WAIT_S)).build(), HttpResponse.BodyHandlers.ofString()).join();
     }
 
     String log()
