@@ -112,14 +112,32 @@ final class ConsoleTab implements AutoCloseable
         return this;
     }
 
-    /** Takes a screenshot, and checks accessibility and width: wide and light, then narrow and dark. */
+    /** Changes each value that the page receives from now on. @param reviver as for {@code JSON.parse}. */
+    ConsoleTab falsify(final String reviver)
+    {
+        page.evaluate("""
+            () => {
+                const parse = JSON.parse;
+                JSON.parse = text => parse(text, REVIVER);
+                Response.prototype.json = async function () { return JSON.parse(await this.text()); };
+            }""".replace("REVIVER", reviver));
+        return this;
+    }
+
+    /** Takes a screenshot, and checks the page. */
     ConsoleTab inspect(final String name)
+    {
+        page.screenshot(new Page.ScreenshotOptions().setPath(IMAGES.resolve("console-" + name + ".png")));
+        return check(name);
+    }
+
+    /** Checks accessibility and width: wide and light, then narrow and dark. */
+    ConsoleTab check(final String name)
     {
         if (page.evaluate("() => typeof axe").equals("undefined"))
         {
             page.evaluate(axeSource() + ";0");
         }
-        page.screenshot(new Page.ScreenshotOptions().setPath(IMAGES.resolve("console-" + name + ".png")));
         addFindings(name);
         layOut(390, ColorScheme.DARK);
         addFindings(name + " on a phone");

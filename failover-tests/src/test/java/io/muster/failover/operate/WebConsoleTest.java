@@ -1,12 +1,10 @@
 package io.muster.failover.operate;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.microsoft.playwright.Browser;
-import com.microsoft.playwright.BrowserType;
-import com.microsoft.playwright.Playwright;
 import com.microsoft.playwright.Route;
 import io.muster.admin.access.TokenFile;
 import io.muster.client.simulation.PlayerSimulation;
+import io.muster.console.host.ClusterFile;
 import io.muster.console.local.LocalCluster;
 import io.muster.console.local.LocalNode;
 import io.muster.console.local.PortBlock;
@@ -14,10 +12,10 @@ import io.muster.console.local.ProcessKind;
 import io.muster.console.remote.AdminClient;
 import io.muster.console.remote.LocalAdminApi;
 import io.muster.node.Await;
+import io.muster.node.status.AccessToken;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
@@ -28,12 +26,15 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -45,15 +46,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class WebConsoleTest
 {
-    private static final Path CHROMIUM = Path.of("/usr/bin/chromium");
     private static final String HOSTILE = "\"><img src=x onerror=alert(1)>";
     /** More than one page of results. */
     private static final int PLAYERS = 54;
 
     private static PortBlock ports;
     private static Operator operator;
-    private static Playwright playwright;
-    private static Browser browser;
+    private static Chromium browser;
     private static AdminClient api;
     private static String token;
 
@@ -63,14 +62,10 @@ class WebConsoleTest
     @BeforeAll
     static void start(@TempDir(cleanup = CleanupMode.ON_SUCCESS) final Path folder) throws IOException
     {
-        Assumptions.assumeTrue(Files.isExecutable(CHROMIUM), "there is no " + CHROMIUM);
+        browser = new Chromium();
         ports = PortBlock.claim();
         operator = new Operator(folder);
         assertTrue(operator.run("up --first-port " + ports.port(0)).contains(LocalAdminApi.url(operator.data())));
-        playwright = Playwright.create(new Playwright.CreateOptions()
-            .setEnv(Map.of("PLAYWRIGHT_SKIP_BROWSER_DOWNLOAD", "1")));
-        browser = playwright.chromium().launch(new BrowserType.LaunchOptions()
-            .setExecutablePath(CHROMIUM).setArgs(List.of("--no-sandbox", "--disable-dev-shm-usage", "--disable-gpu")));
         token = Files.readString(LocalAdminApi.tokenFile(operator.data())).strip();
         api = new AdminApiCheck(operator).api;
     }
@@ -80,7 +75,7 @@ class WebConsoleTest
     {
         if (operator != null)
         {
-            CloseHelper.closeAll(browser, playwright, () -> operator.run("down"), ports);
+            CloseHelper.closeAll(browser, () -> operator.run("down"), ports);
         }
     }
 
@@ -92,7 +87,7 @@ class WebConsoleTest
 
     private static ConsoleTab newTab()
     {
-        return new ConsoleTab(browser, LocalAdminApi.url(operator.data()));
+        return browser.open(LocalAdminApi.url(operator.data()));
     }
 
     private static void awaitRows(final String query, final int count)
@@ -128,7 +123,8 @@ class WebConsoleTest
                 .press("move", "Left").expect(".board", "applied 1 move ");
 
             tab.open("users").enter("where", "name=Bob").expect(".found", "1 user\\s").click(".row-link")
-                .expect(".detail", "SeatGranted").click("[data-do=kick]").confirm();
+                .expect(".detail", "SeatGranted").expect(".since", "^Since \\d\\d:")
+                .click("[data-do=kick]").confirm();
             bob.expect(".facts", "closed");
             ann.press("logout", "");
             awaitRows("/v1/users", 0);
@@ -137,7 +133,8 @@ class WebConsoleTest
 
     private void shouldCancelTheDrainOf(final String node)
     {
-        tab.open("nodes").press("drain", node).expect("dialog", "runs 1 instance").choose("force", "yes");
+        tab.open("nodes").expect("main", "master.grace").press("drain", node).expect("dialog", "runs 1 instance")
+            .choose("force", "yes");
         assertTrue(tab.expect("dialog", "Type " + node).confirmation().isDisabled());
         tab.choose("force", "").inspect("dialog").page.fill("[name=reason]", HOSTILE);
         tab.confirmation().click();
@@ -149,7 +146,7 @@ class WebConsoleTest
     @Order(2)
     void shouldShowHostileTextsAsText()
     {
-        tab.open("audit").expect("table", "onerror=alert");
+        tab.open("audit").expect("table", "onerror=alert").expect("table", "via=console role=admin");
         assertEquals(0, tab.page.locator("img").count());
 
         // Session nodes refuse such a name, so the reply is replaced.
@@ -198,11 +195,35 @@ class WebConsoleTest
         assertTrue(cluster.isHealthy(game));
         assertNotEquals(pid, game.process().orElseThrow().pid());
         assertEquals(Set.of("local"), Set.copyOf(api.get("/v1/audit").findValuesAsText("by")));
-        tab.press("drain", "game-1").confirm().press("undrain", "game-1").expectToast("accepted");
-        awaitRows("/v1/nodes?where=draining=yes", 0);
+        shouldForceTheDrainOfTheLastNode();
 
         tab.press("changeSetting", "master.grace").enter("value", "soon").expectToast("M0\\d{3}.*soon");
         tab.press("changeSetting", "master.grace").enter("value", "37s").expectToast(": done").expect("main", "37s");
+        shouldStopANodeAndRestartAMaster();
+    }
+
+    private void shouldForceTheDrainOfTheLastNode()
+    {
+        tab.press("drain", "game-1").confirm().press("drain", "game-2").expect("dialog .failed", "Another node")
+            .choose("force", "yes").page.fill("[name=typed]", "game-2");
+        tab.confirm();
+        awaitRows("/v1/nodes?where=draining=yes", 2);
+        tab.press("undrain", "game-1").expectToast("accepted").press("undrain", "game-2").expectToast("accepted");
+        awaitRows("/v1/nodes?where=draining=yes", 0);
+    }
+
+    private void shouldStopANodeAndRestartAMaster()
+    {
+        final LocalNode session = cluster.node(ProcessKind.SESSION, 2);
+        tab.open("nodes/session-2").press("stop", "session-2").choose("graceS", "2").confirm();
+        assertFalse(session.isAlive());
+        tab.press("start", "session-2").confirm();
+
+        final LocalNode follower = cluster.node(ProcessKind.MASTER, (cluster.awaitLeader().spec().number() + 1) % 3);
+        final long pid = follower.process().orElseThrow().pid();
+        tab.open("masters").press("restart", follower.name()).confirm();
+        assertTrue(cluster.isHealthy(follower));
+        assertNotEquals(pid, follower.process().orElseThrow().pid());
     }
 
     @Test
@@ -244,7 +265,9 @@ class WebConsoleTest
         final LocalNode first = cluster.awaitLeader();
         tab.open("masters").press("demote", first.name()).confirm().expect("[aria-label=Elections]", "demote op-");
         assertNotEquals(first, cluster.awaitLeader());
-        tab.press("snapshot", "").expectToast(": done").expect(".compare", "KiB in").page.keyboard().press("Control+k");
+        tab.press("snapshot", "").expectToast(": done").expect(".compare", "KiB in");
+        operator.run("backup run --to backups");
+        tab.expect("[aria-label=Backups] tbody tr", "\\d\\s*[KM]iB").page.keyboard().press("Control+k");
         tab.enter("text", "promote " + first).confirm().expect(".lead", first + " leads");
         assertEquals(first, cluster.awaitLeader());
 
@@ -256,7 +279,8 @@ class WebConsoleTest
 
     private void shouldReplayAnElection()
     {
-        tab.open("timeline?span=2m").expect(".events", "Snapshot written").inspect("timeline")
+        // The short span is only for the picture: on a slow machine the events have left it.
+        tab.open("timeline?span=2m").inspect("timeline").open("timeline?span=1h").expect(".events", "Snapshot written")
             .click(".events li:has-text('went down') a").page.waitForURL(Pattern.compile("replay\\?position=\\d+$"));
         tab.expect(".lead", "had\\s+" + PLAYERS + " users").expect("[aria-label=Records]", "seated").inspect("replay");
         final String next = tab.page.locator("[aria-label=Entries] a").first().textContent();
@@ -290,5 +314,29 @@ class WebConsoleTest
 
         tab.page.unrouteAll();
         assertTrue(tab.expect(".live", "^\\s*live").page.isEnabled("[data-do=snapshot]"));
+
+        // This cuts the connection of the stream that works.
+        tab.page.waitForResponse("**/v1/events?*", () -> tab.page.evaluate("() => stop()"));
+        tab.expect(".live", "^\\s*live").falsify("(key, value) => /^(leader|p50Ms)$/.test(key) ? null : value")
+            .open("overview").expect(".figures", "waiting for a leader");
+    }
+
+    @Test
+    @Order(8)
+    void shouldCountOperationsAndKeepTheElectionsWhenTheAdminProcessIsKilled()
+    {
+        final String metrics = HttpClient.newHttpClient().sendAsync(
+            HttpRequest.newBuilder(URI.create(LocalAdminApi.url(operator.data()) + "/metrics")).header("Authorization",
+            AccessToken.read("token", operator.data().resolve("conf/status.token")).header()).build(),
+            HttpResponse.BodyHandlers.ofString()).join().body();
+        Stream.of("operations_total{operation=\"close_instance\",outcome=\"done\"} 1\n", "election_gap_seconds ",
+            "drain_left{target=\"game-1\"} 0").forEach((line) -> assertTrue(metrics.contains(line), metrics));
+        assertFalse(metrics.contains("seconds NaN"), metrics);
+
+        tab.open("masters");
+        ClusterFile.read(operator.data()).orElseThrow().nodes().stream().filter((it) -> it.name().equals("admin"))
+            .forEach((admin) -> ProcessHandle.of(admin.pid()).orElseThrow().destroyForcibly());
+        tab.expect(".banner", "Not live").expect("main", "Sign in").signIn(token)
+            .expect("[aria-label=Elections]", "went down").expect("[aria-label=Elections]", "demote op-");
     }
 }
