@@ -32,6 +32,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -243,6 +244,7 @@ class WebConsoleTest
             tab.open("overview?span=2m").expect("h1", "Everything is up").expect(".figures", "Players\\s+" + PLAYERS)
                 .expect(".figures", "to players\\s+[1-9]").expect(".readout", "p99.9 \\d").inspect("overview");
             shouldReplayAnElection();
+            shouldShowHostileTextsOnEveryPage();
         });
     }
 
@@ -286,6 +288,26 @@ class WebConsoleTest
         final String next = tab.page.locator("[aria-label=Entries] a").first().textContent();
         tab.page.keyboard().press(".");
         tab.expect(".lead", "At position " + next);
+    }
+
+    /** Each text from the cluster gets markup, except those that select what a page shows. */
+    private void shouldShowHostileTextsOnEveryPage()
+    {
+        try (ConsoleTab hostile = newTab().falsify("(key, value) => typeof value !== 'string' ||" +
+            " /^(kind|state|role|way|of|toTime|position)$/.test(key) ? value : value + `" + HOSTILE + "`"))
+        {
+            hostile.signIn(token);
+            for (final String page : List.of("overview", "masters", "nodes", "operations", "instances", "users",
+                "matches", "timeline", "replay", "audit", "drills"))
+            {
+                assertEquals(0, hostile.open(page).expect("main", "onerror").page.locator("img").count(), page);
+                if (page.matches("nodes|instances|users"))
+                {
+                    hostile.click(".row-link").expect(".detail", "onerror");
+                    assertEquals(0, hostile.page.locator("img").count(), page);
+                }
+            }
+        }
     }
 
     @Test
