@@ -134,7 +134,8 @@ public final class TicketPool
     public void pass(final long nowMs, final long workMax, final Predicate<Lineup> listener)
     {
         update(nowMs);
-        if (hasSearches && !searchQuickly(workMax, listener))
+        final long startWork = search.work();
+        if (hasSearches && !searchQuickly(startWork, workMax, listener))
         {
             return;
         }
@@ -142,6 +143,33 @@ public final class TicketPool
         {
             searchDeeply(listener);
         }
+    }
+
+    /** @return false if the pass has ended early. */
+    private boolean searchQuickly(final long startWork, final long workMax, final Predicate<Lineup> listener)
+    {
+        final long fromRank = resumeRank;
+        retries.beginPass(byAge.count);
+        for (int i = 0; i < byAge.count; i++)
+        {
+            final Ticket anchor = byAge.tickets[i];
+            if (anchor.mustSearch && anchor.phase == TicketPhase.WAITING && byAge.ranks[i] >= fromRank &&
+                retries.maySearch(anchor))
+            {
+                anchor.mustSearch = false;
+                final long workBefore = search.work();
+                final boolean mayContinue = match(anchor, 0, listener);
+                retries.onSearched(anchor, search.work() - workBefore);
+                if (!mayContinue || search.work() - startWork > workMax)
+                {
+                    resumeRank = byAge.ranks[i];
+                    return false;
+                }
+            }
+        }
+        hasSearches = retries.endPass() || fromRank != Long.MIN_VALUE;
+        resumeRank = Long.MIN_VALUE;
+        return true;
     }
 
     /**
@@ -191,34 +219,6 @@ public final class TicketPool
             }
         }
         hasHiddenTickets = left > 0;
-        return true;
-    }
-
-    /** @return false if the pass has ended early. */
-    private boolean searchQuickly(final long workMax, final Predicate<Lineup> listener)
-    {
-        final long startWork = search.work();
-        final long fromRank = resumeRank;
-        retries.beginPass(byAge.count);
-        for (int i = 0; i < byAge.count; i++)
-        {
-            final Ticket anchor = byAge.tickets[i];
-            if (anchor.mustSearch && anchor.phase == TicketPhase.WAITING && byAge.ranks[i] >= fromRank &&
-                retries.maySearch(anchor))
-            {
-                anchor.mustSearch = false;
-                final long workBefore = search.work();
-                final boolean mayContinue = match(anchor, 0, listener);
-                retries.onSearched(anchor, search.work() - workBefore);
-                if (!mayContinue || search.work() - startWork > workMax)
-                {
-                    resumeRank = byAge.ranks[i];
-                    return false;
-                }
-            }
-        }
-        hasSearches = retries.endPass() || fromRank != Long.MIN_VALUE;
-        resumeRank = Long.MIN_VALUE;
         return true;
     }
 
