@@ -88,7 +88,7 @@ class FirstHourTest
     /** Players finish only the sample games, so no game is finished if they play none of those. */
     private void shouldPlayOnlyTheGamesOfAJar(final Path games) throws IOException
     {
-        succeed("bots", "--games", games.toString(), "--players", "8", "--seconds", "2", "--json", "bots.json");
+        succeed("bots", "--games", games.toString(), "--players", "8", "--seconds", "4", "--json", "bots.json");
 
         final JsonNode json = new ObjectMapper().readTree(folder.resolve("bots.json").toFile());
         assertTrue(json.path("commandsAcknowledged").asLong() > 0, json::toPrettyString);

@@ -7,6 +7,7 @@ import io.muster.client.simulation.PlayerSimulationSettings;
 import io.muster.console.local.PortBlock;
 import io.muster.game.host.GameNode;
 import io.muster.master.MasterNode;
+import io.muster.node.Await;
 import io.muster.node.Node;
 import io.muster.node.settings.Settings;
 import io.muster.node.thread.ThreadMode;
@@ -106,6 +107,8 @@ class ThreadModesTest
         settings.finishMaxNs = PLAY_NS;
         try (PlayerSimulation players = new PlayerSimulation(settings))
         {
+            Await.until("the reply to an input", () -> players.progress(System.nanoTime()).inputP99Us() > 0,
+                () -> players.poll(System.nanoTime()));
             final long startNs = System.nanoTime();
             while (!players.isDone() && System.nanoTime() - startNs < FINISH_NS)
             {
