@@ -196,15 +196,12 @@ final class SortedLeaves
         {
             final long source = pages.address(from);
             final long target = pages.address(to);
-            copy(source, fromAt, target, toAt, length, Long.BYTES);
-            copy(source + IDS_AT, fromAt, target + IDS_AT, toAt, length, Long.BYTES);
-            copy(source + SLOTS_AT, fromAt, target + SLOTS_AT, toAt, length, Integer.BYTES);
+            final long sourceWords = source + (long)fromAt * Long.BYTES;
+            final long targetWords = target + (long)toAt * Long.BYTES;
+            UnsafeApi.copyMemory(sourceWords, targetWords, (long)length * Long.BYTES);
+            UnsafeApi.copyMemory(sourceWords + IDS_AT, targetWords + IDS_AT, (long)length * Long.BYTES);
+            UnsafeApi.copyMemory(source + SLOTS_AT + (long)fromAt * Integer.BYTES,
+                target + SLOTS_AT + (long)toAt * Integer.BYTES, (long)length * Integer.BYTES);
         }
-    }
-
-    private static void copy(
-        final long source, final int fromAt, final long target, final int toAt, final int length, final long bytes)
-    {
-        UnsafeApi.copyMemory(source + fromAt * bytes, target + toAt * bytes, length * bytes);
     }
 }
