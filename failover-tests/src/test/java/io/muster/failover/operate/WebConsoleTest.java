@@ -290,10 +290,11 @@ class WebConsoleTest
         tab.expect(".lead", "At position " + next);
     }
 
-    /** Each text from the cluster gets markup, except those that select what a page shows. */
+    /** Each text from the cluster gets markup, except those that select a page or the detail that is opened. */
     private void shouldShowHostileTextsOnEveryPage()
     {
         try (ConsoleTab hostile = newTab().falsify("(key, value) => typeof value !== 'string' ||" +
+            " value === 'session-1' ||" +
             " /^(kind|state|role|way|of|toTime|position)$/.test(key) ? value : value + `" + HOSTILE + "`"))
         {
             hostile.signIn(token);
