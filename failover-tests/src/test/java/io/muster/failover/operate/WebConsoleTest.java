@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -34,6 +35,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -229,6 +231,7 @@ class WebConsoleTest
 
     @Test
     @Order(5)
+    @Timeout(value = 10, unit = TimeUnit.MINUTES) // Checks each page twice with axe-core, while players play.
     void shouldShowEveryPageWhilePlayersPlayAndLeadersChange()
     {
         operator.whilePlayersPlay(PLAYERS, PlayerSimulation.KNOWN_GAMES, () ->

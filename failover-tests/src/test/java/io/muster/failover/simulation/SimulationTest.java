@@ -3,6 +3,7 @@ package io.muster.failover.simulation;
 import io.muster.console.Muster;
 import io.muster.failover.simulation.runtime.SimulatedFault;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -11,12 +12,15 @@ import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+/** The timeout leaves room for a seed that begins in the last second of its three minutes, on a slow machine. */
+@Timeout(value = 10, unit = TimeUnit.MINUTES)
 class SimulationTest
 {
     private static final int STEPS = 3_000;
