@@ -27,6 +27,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -106,11 +108,13 @@ class BackgroundClusterTest
     }
 
     /** The class path of a node has no tools, tests or benchmarks, and no other kind of node. */
-    private void shouldGiveEachNodeOnlyTheModulesThatItNeeds()
+    private void shouldGiveEachNodeOnlyTheModulesThatItNeeds() throws IOException
     {
         for (final LocalNode node : BackgroundCluster.find(folder.resolve("data")).nodes())
         {
-            final List<String> command = List.of(node.process().orElseThrow().info().arguments().orElseThrow());
+            // ProcessHandle.Info has no arguments if they are longer than 4 KiB.
+            final Path commandLine = Path.of("/proc", String.valueOf(node.process().orElseThrow().pid()), "cmdline");
+            final List<String> command = List.of(Files.readString(commandLine).split("\0"));
             final String classPath = command.get(command.indexOf("-cp") + 1);
             final Set<String> modules = MODULE.matcher(classPath).results()
                 .map((match) -> match.group(1) == null ? match.group(2) : match.group(1))
