@@ -25,6 +25,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
@@ -34,6 +35,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -83,6 +85,7 @@ class BackgroundClusterTest
     }
 
     @Test
+    @Timeout(value = 10, unit = TimeUnit.MINUTES) // Starts dozens of commands, one after another.
     void shouldStartServePlayersAndStop() throws Exception
     {
         final MusterProcess up = MusterProcess.run(folder, UP_S, "up", "--first-port", firstPort);
