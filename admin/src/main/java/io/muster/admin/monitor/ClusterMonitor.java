@@ -5,13 +5,13 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.console.find.Replicas;
 import io.muster.console.local.HostsFile;
 import io.muster.console.local.LocalCluster;
+import io.muster.console.local.LocalNode;
 import io.muster.console.local.NodeStatus;
 import io.muster.console.local.ProcessKind;
 import io.muster.node.error.CodedException;
 import io.muster.node.metrics.MetricsText;
 
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Executors;
@@ -60,14 +60,16 @@ public final class ClusterMonitor implements AutoCloseable
         return cluster.get();
     }
 
-    /** Returns the masters for a query. Those that did not reply last time come last, since each costs a timeout. */
+    /** Returns the masters for a query. Each costs a timeout if it is silent, so those are left out if possible. */
     public Replicas replicas()
     {
         final Set<String> silent = state.get().path("processes").valueStream()
             .filter((process) -> process.path("status").isEmpty())
             .map((process) -> process.path("name").asText()).collect(Collectors.toSet());
-        return new Replicas(masters, masters.nodes(ProcessKind.MASTER).stream()
-            .sorted(Comparator.comparing((master) -> silent.contains(master.name()))).toList());
+        final List<LocalNode> all = masters.nodes(ProcessKind.MASTER);
+        final List<LocalNode> replying = all.stream().filter((master) -> !silent.contains(master.name())).toList();
+
+        return new Replicas(masters, replying.isEmpty() ? all : replying);
     }
 
     /** Returns the latest state, which must not be changed. It is empty before the first reading. */

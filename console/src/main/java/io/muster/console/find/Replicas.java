@@ -6,16 +6,25 @@ import io.muster.console.local.LocalNode;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
-/** Sends a query to the replicas of a local cluster in turn until one replies. */
+/**
+ * Sends a query to the replicas of a local cluster in turn until a ready one replies. A replica that is not ready may
+ * be replaying its log, and would reply with an old state. If none is ready, the reply with the latest state counts.
+ */
 public final class Replicas implements UnaryOperator<byte[]>
 {
     private final LocalCluster cluster;
     private final List<LocalNode> replicas;
     private LocalNode respondingReplica;
+
+    private record Reply(LocalNode replica, long position, byte[] bytes)
+    {
+    }
 
     /** @param replicas in the order in which they are queried. */
     public Replicas(final LocalCluster cluster, final List<LocalNode> replicas)
@@ -28,17 +37,36 @@ public final class Replicas implements UnaryOperator<byte[]>
     @Override
     public byte[] apply(final byte[] query)
     {
+        final List<Reply> ofUnready = new ArrayList<>();
         for (final LocalNode replica : replicas)
         {
-            final Optional<byte[]> reply = cluster.query(replica, query);
-            if (reply.isPresent() && !mayAnotherReplicaReply(QueryReply.of(reply.get()).refusal()))
+            final Optional<Reply> reply = send(replica, query);
+            if (reply.isPresent() && cluster.probe(replica, "/readyz"))
             {
-                respondingReplica = replica;
-                return reply.get();
+                return accept(reply.get());
             }
+            reply.ifPresent(ofUnready::add);
         }
-        throw new CodedException(ErrorCode.REPLICAS_UNREACHABLE,
-            "no master replies");
+
+        return ofUnready.stream().max(Comparator.comparingLong(Reply::position)).map(this::accept)
+            .orElseThrow(() -> new CodedException(ErrorCode.REPLICAS_UNREACHABLE, "no master replies"));
+    }
+
+    private Optional<Reply> send(final LocalNode replica, final byte[] query)
+    {
+        return cluster.query(replica, query).flatMap((bytes) ->
+        {
+            final QueryReply reply = QueryReply.of(bytes);
+            return mayAnotherReplicaReply(reply.refusal()) ? Optional.empty() :
+                Optional.of(new Reply(replica, reply.position(), bytes));
+        });
+    }
+
+    private byte[] accept(final Reply reply)
+    {
+        respondingReplica = reply.replica;
+
+        return reply.bytes;
     }
 
     private static boolean mayAnotherReplicaReply(final RefusalCode refusal)
