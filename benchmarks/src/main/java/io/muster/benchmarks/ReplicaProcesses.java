@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.NullNode;
+import io.muster.console.local.PortBlock;
 import io.muster.node.MasterMembers;
 import io.muster.node.MasterMembers.Member;
 import io.muster.node.MasterMembers.ReplicaPort;
@@ -17,10 +18,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.lang.management.ManagementFactory;
-import java.net.DatagramSocket;
 import java.net.HttpURLConnection;
-import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,8 +28,9 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** Three replicas on this machine, each in its own process, which end with this one. */
 public final class ReplicaProcesses implements AutoCloseable
@@ -40,8 +39,6 @@ public final class ReplicaProcesses implements AutoCloseable
     private static final String HOST = "127.0.0.1";
     private static final int REPLICAS = 3;
     private static final int PORTS_EACH = 8;
-    private static final int FIRST_PORT = 21_000;
-    private static final int LAST_PORT = 32_000;
     private static final int STOP_SECONDS = 10;
     private static final long READY_NS = TimeUnit.SECONDS.toNanos(60);
     private static final int REPLY_TIMEOUT_MS = 1_000;
@@ -52,6 +49,7 @@ public final class ReplicaProcesses implements AutoCloseable
     private static final String TOKEN_FILE = "status.token";
 
     private final AccessToken token = AccessToken.random();
+    private final PortBlock ports = PortBlock.claim();
     private final Path dir;
     private final Path driverDir;
     private final MasterMembers members;
@@ -77,7 +75,7 @@ public final class ReplicaProcesses implements AutoCloseable
                 PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
             Files.writeString(tokenFile, token.value());
             driverDir = LoadClient.baseDir().resolve(dir.getFileName());
-            members = MasterMembers.parse(freePorts());
+            members = MasterMembers.parse(membersAt(ports));
             Files.createDirectories(driverDir);
             for (final Member member : members.all())
             {
@@ -249,6 +247,7 @@ public final class ReplicaProcesses implements AutoCloseable
         }
         IoUtil.delete(dir.toFile(), true);
         IoUtil.delete(driverDir.toFile(), true);
+        ports.close();
     }
 
     private Process start(final int memberId) throws IOException
@@ -294,38 +293,9 @@ public final class ReplicaProcesses implements AutoCloseable
         }
     }
 
-    private static String freePorts()
+    private static String membersAt(final PortBlock ports)
     {
-        int base = FIRST_PORT;
-        do
-        {
-            base = ThreadLocalRandom.current().nextInt(FIRST_PORT, LAST_PORT);
-        }
-        while (!areFree(base));
-
-        final StringBuilder text = new StringBuilder();
-        for (int id = 0; id < REPLICAS; id++)
-        {
-            text.append(id == 0 ? "" : ",").append(id).append('=').append(HOST).append(':')
-                .append(base + id * PORTS_EACH);
-        }
-        return text.toString();
-    }
-
-    private static boolean areFree(final int base)
-    {
-        for (int port = base; port < base + REPLICAS * PORTS_EACH; port++)
-        {
-            try (ServerSocket tcp = new ServerSocket(); DatagramSocket udp = new DatagramSocket(null))
-            {
-                tcp.bind(new InetSocketAddress(HOST, port));
-                udp.bind(new InetSocketAddress(HOST, port));
-            }
-            catch (final IOException taken)
-            {
-                return false;
-            }
-        }
-        return true;
+        return IntStream.range(0, REPLICAS).mapToObj((id) -> id + "=" + HOST + ":" + ports.port(id * PORTS_EACH))
+            .collect(Collectors.joining(","));
     }
 }

@@ -10,6 +10,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.nio.channels.FileChannel;
+import java.nio.channels.FileLock;
 import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -28,13 +29,16 @@ public final class PortBlock implements AutoCloseable
     private static final Path LOCKS = Path.of(
         System.getProperty("java.io.tmpdir"), "muster-ports-" + System.getProperty("user.name") + ".lock");
 
-    private final int first;
-    private final FileChannel lockFile;
+    /** Never closed: closing any channel of a file releases all locks that the process has on it. */
+    private static FileChannel lockFile;
 
-    private PortBlock(final int first, final FileChannel lockFile)
+    private final int first;
+    private final FileLock lock;
+
+    private PortBlock(final int first, final FileLock lock)
     {
         this.first = first;
-        this.lockFile = lockFile;
+        this.lock = lock;
     }
 
     /** Returns the block that starts at a port, whether its ports are free or not. */
@@ -64,35 +68,32 @@ public final class PortBlock implements AutoCloseable
             "no " + SIZE + " free ports in a row were found from " + FIRST + " to " + (FIRST + BLOCKS * SIZE - 1));
     }
 
-    private static PortBlock claim(final int first)
+    /** Locks the byte of the file that represents the block. Returns null if the block is locked or in use. */
+    private static synchronized PortBlock claim(final int first)
     {
         try
         {
-            final FileChannel file = FileChannel.open(LOCKS, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
-            if (isLocked(file, first) && firstTaken(first) == 0)
+            if (lockFile == null || !lockFile.isOpen())
             {
-                return new PortBlock(first, file);
+                lockFile = FileChannel.open(LOCKS, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
             }
-            file.close();
+            final FileLock lock = lockFile.tryLock(first, 1, false);
+            if (lock != null && firstTaken(first) != 0)
+            {
+                lock.release();
+                return null;
+            }
+
+            return lock == null ? null : new PortBlock(first, lock);
+        }
+        catch (final OverlappingFileLockException ex)
+        {
+            // This process has already locked it.
             return null;
         }
         catch (final IOException ex)
         {
             throw new CodedException(ErrorCode.FILE_UNWRITABLE, "cannot write " + LOCKS + ": " + ex.getMessage());
-        }
-    }
-
-    /** Locks the byte of the file that represents the block. */
-    private static boolean isLocked(final FileChannel file, final int first) throws IOException
-    {
-        try
-        {
-            return file.tryLock(first, 1, false) != null;
-        }
-        catch (final OverlappingFileLockException ex)
-        {
-            // This process has already locked it.
-            return false;
         }
     }
 
@@ -140,11 +141,11 @@ public final class PortBlock implements AutoCloseable
     @Override
     public void close()
     {
-        if (lockFile != null)
+        if (lock != null && lock.isValid())
         {
             try
             {
-                lockFile.close();
+                lock.release();
             }
             catch (final IOException ex)
             {
