@@ -11,7 +11,10 @@ import java.util.function.Supplier;
  */
 public final class Await
 {
-    private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(5);
+    private static final long POLL_MIN_NS = TimeUnit.MILLISECONDS.toNanos(5);
+    private static final long POLL_MAX_NS = TimeUnit.MILLISECONDS.toNanos(100);
+    /** The pause after a check, as a multiple of the time that the check took. */
+    private static final int PAUSE_PER_CHECK = 10;
     /** Reading the progress of all child processes takes milliseconds, which most conditions do not need. */
     private static final long UNMEASURED_MS = 500;
     private static final long WORK_NS = TimeUnit.SECONDS.toNanos(30);
@@ -25,14 +28,26 @@ public final class Await
     public static boolean within(final long timeoutMs, final BooleanSupplier condition)
     {
         final long deadlineNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMs);
-        while (!condition.getAsBoolean())
+
+        return poll(condition, () -> System.nanoTime() - deadlineNs >= 0);
+    }
+
+    /**
+     * A condition that takes long, such as one that reads status pages, is checked less often. Otherwise it would take
+     * the processors from the processes that it waits for.
+     */
+    private static boolean poll(final BooleanSupplier condition, final BooleanSupplier isLate)
+    {
+        for (long startNs = System.nanoTime(); !condition.getAsBoolean(); startNs = System.nanoTime())
         {
-            if (System.nanoTime() - deadlineNs >= 0)
+            final long pauseNs = PAUSE_PER_CHECK * (System.nanoTime() - startNs);
+            if (isLate.getAsBoolean())
             {
                 return false;
             }
-            LockSupport.parkNanos(POLL_NS);
+            LockSupport.parkNanos(Math.min(POLL_MAX_NS, Math.max(POLL_MIN_NS, pauseNs)));
         }
+
         return true;
     }
 
@@ -51,14 +66,10 @@ public final class Await
         }
         final ProgressDeadline deadline = new ProgressDeadline(
             TimeUnit.SECONDS.toNanos(seconds), ProcessHandle.current()::descendants, () -> 0);
-        while (!condition.getAsBoolean())
+        if (!poll(condition, deadline::hasPassed))
         {
-            if (deadline.hasPassed())
-            {
-                throw new IllegalStateException("not within " +
-                    TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startNs) + " s: " + what.get());
-            }
-            LockSupport.parkNanos(POLL_NS);
+            throw new IllegalStateException("not within " +
+                TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startNs) + " s: " + what.get());
         }
     }
 

@@ -9,11 +9,13 @@ import io.muster.failover.fault.environment.FaultyCluster;
 import io.muster.node.Await;
 
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 
 /** Kills the leader while it writes a snapshot, and restarts it. It then uses the snapshot before. */
 public final class KillDuringSnapshot implements Fault
 {
     private static final String UNFINISHED = "snapshot_unfinished";
+    private static final long POLL_MS = 5;
     private static final long SNAPSHOT_MS = 30_000;
 
     @Override
@@ -45,8 +47,13 @@ public final class KillDuringSnapshot implements Fault
     public String inject(final FaultyCluster cluster)
     {
         final LocalNode leader = cluster.awaitLeader();
-        IneffectiveFaultException.unless(
-            Await.within(SNAPSHOT_MS, () -> cluster.counter(leader, UNFINISHED) == 1), leader + " takes no snapshot");
+        final long deadlineNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(SNAPSHOT_MS);
+        // A snapshot is so short that the pauses of Await.within could hide it.
+        while (cluster.counter(leader, UNFINISHED) != 1)
+        {
+            IneffectiveFaultException.unless(System.nanoTime() - deadlineNs < 0, leader + " takes no snapshot");
+            Await.delay(POLL_MS);
+        }
         cluster.kill(leader);
         cluster.awaitLeaderOtherThan(leader);
         cluster.restart(leader);
