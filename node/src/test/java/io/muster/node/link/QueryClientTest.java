@@ -14,8 +14,8 @@ import io.muster.codecs.RefusalCode;
 import io.muster.codecs.StreamIds;
 import io.muster.codecs.UserFoundDecoder;
 import io.muster.codecs.UserFoundEncoder;
-import io.muster.node.Await;
 import io.muster.node.AeronFixture;
+import io.muster.node.Await;
 import io.muster.node.MasterMembers;
 import io.muster.node.Preflight;
 import io.muster.node.TestPorts;
@@ -46,7 +46,7 @@ class QueryClientTest implements QueryListener
     private final String members = "0=127.0.0.1:" + TestPorts.freeBlock() + ",1=127.0.0.1:" + TestPorts.freeBlock() +
         ",2=127.0.0.1:" + TestPorts.freeBlock();
     private final LinkSettings settings = RecordingNode.settings(
-        "master.members", members, "queries.max", "8", "queries.retry", "20ms", "queries.timeout", "500ms");
+        "master.members", members, "queries.max", "8", "queries.retry", "20ms", "queries.timeout", "20s");
     private final String resultEndpoint = "127.0.0.1:" + Preflight.resolveUdpPort("127.0.0.1", 0);
     private QueryClient queries =
         new QueryClient(settings, fixture.aeron, resultEndpoint, this, new Counters(), Capture.DISABLED.createRing());
@@ -139,6 +139,7 @@ class QueryClientTest implements QueryListener
         }
         assertFalse(sendQuery(9), "eight queries are pending");
 
+        queries.poll(System.nanoTime() + settings.queryTimeoutNs);
         await("timed out", () -> timedOut.size() == 8);
         assertTrue(sendQuery(9));
     }

@@ -166,10 +166,13 @@ class AbuseTest
         final RawPlayer player = fixture.connect();
         final byte[] foreign = PlayerFrameEncoder.checkIn(1);
         new UnsafeBuffer(foreign).putShort(4, (short)902);
+        // In one write, since the limit allows another frame every 100 ms.
+        final ByteArrayOutputStream frames = new ByteArrayOutputStream();
         for (int i = 0; i < 21; i++)
         {
-            player.sendMessage(foreign);
+            frames.writeBytes(PlayerFrameEncoder.framed(foreign));
         }
+        player.send(frames.toByteArray());
         for (int i = 0; i < 20; i++)
         {
             fixture.expectRefused(player, RefusalCode.SCHEMA_FOREIGN);

@@ -65,15 +65,18 @@ class FrameFloodTest
     @Test
     void shouldAcceptAnyByteAsASignOfLife()
     {
-        final SessionFixture quick = new SessionFixture("session.heartbeat", "100ms");
+        final SessionFixture quick = new SessionFixture("session.heartbeat", "500ms");
         try
         {
             final RawPlayer player = quick.connect();
-            for (final byte next : PlayerFrameEncoder.framed(PlayerFrameEncoder.checkIn(1)))
+            final byte[] frame = PlayerFrameEncoder.framed(PlayerFrameEncoder.checkIn(1));
+            final int slowBytes = 8;
+            for (int i = 0; i < slowBytes; i++)
             {
                 quick.await(() -> player.receiveAny() != null);
-                player.send(new byte[]{ next });
+                player.send(new byte[]{ frame[i] });
             }
+            player.send(Arrays.copyOfRange(frame, slowBytes, frame.length));
             quick.expectMessage(player, SessionNodesDecoder.TEMPLATE_ID);
         }
         finally

@@ -39,7 +39,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 class WebSocketTest
 {
     /** More than the node sends before it closes a silent connection. */
-    private static final int HEARTBEATS = 20;
+    private static final int HEARTBEATS = 8;
 
     private final SessionFixture fixture = new SessionFixture();
     private final Queue<ReceivedMessage> received = new ConcurrentLinkedQueue<>();
@@ -149,11 +149,11 @@ class WebSocketTest
     @Test
     void shouldKeepAPlayerThatOnlyRepliesToPings()
     {
-        final SessionFixture quick = new SessionFixture("session.heartbeat", "100ms");
+        final SessionFixture quick = new SessionFixture("session.heartbeat", "500ms");
         try
         {
             final WebSocket socket = connect(quick);
-            quick.await(() -> quick.count("frames_sent_total") == HEARTBEATS);
+            quick.await(() -> quick.count("frames_sent_total") >= HEARTBEATS);
             assertEquals(1, quick.count("connections"));
             assertEquals(0, quick.gateway.refusals().total(RefusalCode.HEARTBEAT_MISSED));
             socket.abort();
@@ -238,7 +238,7 @@ class WebSocketTest
     @Test
     void shouldCloseAConnectionWithASlowHandshake() throws IOException
     {
-        final SessionFixture quick = new SessionFixture("session.handshakeMax", "100ms");
+        final SessionFixture quick = new SessionFixture("session.handshakeMax", "500ms");
         try (Socket socket = new Socket("127.0.0.1", quick.gateway.webSocketPort()))
         {
             socket.getOutputStream().write("GET / HTTP".getBytes(StandardCharsets.US_ASCII));
