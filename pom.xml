@@ -102,12 +102,19 @@
         <jvm.options>--add-opens java.base/jdk.internal.misc=ALL-UNNAMED --add-opens java.base/java.util.zip=ALL-UNNAMED --add-opens java.base/java.lang.reflect=ALL-UNNAMED --add-opens java.base/sun.nio.ch=ALL-UNNAMED</jvm.options>
         <jvm.options.24>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</jvm.options.24>
         <jvm.options.here/>
+        <!--
+            Flags of commands and local nodes, which share a few cores. Only the C1 compiler: it finishes within
+            seconds, while C2 would occupy the cores for half a minute. The serial collector: the others start threads.
+        -->
+        <jvm.options.quick>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</jvm.options.quick>
 
         <!--
-            Number of test processes of a module that run at the same time. Tests that start clusters mostly wait, so
+            Number of test processes of a module that run at the same time. Tests that start clusters often wait, so
             modules with many of them have two.
         -->
         <test.processes>1</test.processes>
+        <!-- Tests that mostly control other processes replace this by jvm.options.quick, to leave them the cores. -->
+        <test.jvm.options>-XX:+UseSerialGC</test.jvm.options>
     </properties>
 
     <dependencyManagement>
@@ -408,7 +415,7 @@
                     <version>${maven.surefire.version}</version>
                     <configuration>
                         <forkCount>${test.processes}</forkCount>
-                        <argLine>${jvm.options} ${jvm.options.here} -XX:+UseSerialGC</argLine>
+                        <argLine>${jvm.options} ${jvm.options.here} ${test.jvm.options}</argLine>
                         <trimStackTrace>false</trimStackTrace>
                         <systemPropertyVariables>
                             <muster.root>${maven.multiModuleProjectDirectory}</muster.root>

@@ -13,6 +13,7 @@
 
     <properties>
         <test.processes>2</test.processes>
+        <class.cache/>
     </properties>
 
     <dependencies>
@@ -102,6 +103,11 @@
             <!-- Tests with the tag "alone" request elections, which another master may win on an overloaded machine. -->
             <plugin>
                 <artifactId>maven-surefire-plugin</artifactId>
+                <configuration>
+                    <systemPropertyVariables>
+                        <muster.classCache>${class.cache}</muster.classCache>
+                    </systemPropertyVariables>
+                </configuration>
                 <executions>
                     <execution>
                         <id>default-test</id>
@@ -117,10 +123,54 @@
                         <configuration>
                             <groups>alone</groups>
                             <forkCount>1</forkCount>
+                            <argLine>${jvm.options} ${jvm.options.here} ${jvm.options.quick}</argLine>
                         </configuration>
                     </execution>
                 </executions>
             </plugin>
         </plugins>
     </build>
+
+    <profiles>
+        <profile>
+            <!-- The tests start hundreds of JVMs. For a single test the cache would take longer than it saves. -->
+            <id>class-cache</id>
+            <activation>
+                <property>
+                    <name>!test</name>
+                </property>
+            </activation>
+            <properties>
+                <class.cache>${project.build.directory}/class-cache</class.cache>
+            </properties>
+            <build>
+                <plugins>
+                    <plugin>
+                        <artifactId>maven-antrun-plugin</artifactId>
+                        <executions>
+                            <execution>
+                                <id>cache-classes</id>
+                                <phase>process-test-classes</phase>
+                                <goals>
+                                    <goal>run</goal>
+                                </goals>
+                                <configuration>
+                                    <skip>${maven.test.skip}</skip>
+                                    <target unless="skipTests">
+                                        <delete dir="${class.cache}"/>
+                                        <java classname="io.muster.console.Muster" classpathref="maven.test.classpath"
+                                              fork="true" failonerror="true">
+                                            <jvmarg line="${jvm.options} ${jvm.options.here} ${jvm.options.quick}"/>
+                                            <sysproperty key="muster.classCache" value="${class.cache}"/>
+                                            <arg value="cache-classes"/>
+                                        </java>
+                                    </target>
+                                </configuration>
+                            </execution>
+                        </executions>
+                    </plugin>
+                </plugins>
+            </build>
+        </profile>
+    </profiles>
 </project>

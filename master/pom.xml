@@ -11,6 +11,11 @@
     <artifactId>muster-master</artifactId>
     <name>Muster master</name>
 
+    <properties>
+        <test.processes>2</test.processes>
+        <test.jvm.options>${jvm.options.quick}</test.jvm.options>
+    </properties>
+
     <dependencies>
         <dependency>
             <groupId>io.muster</groupId>

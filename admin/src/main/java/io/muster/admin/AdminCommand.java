@@ -1,6 +1,7 @@
 package io.muster.admin;
 
 import io.muster.console.command.MusterCommand;
+import io.muster.console.local.JvmCommandLine;
 import io.muster.node.error.CodedException;
 import io.muster.node.log.LogFormat;
 import io.muster.node.log.NodeLog;
@@ -57,8 +58,7 @@ public final class AdminCommand implements MusterCommand
     @Override
     public Optional<List<String>> ownJvm()
     {
-        return Optional.of(List.of("-Xms16m", "-Xmx128m", "-XX:MaxDirectMemorySize=640m", "-XX:+UseSerialGC",
-            "-XX:TieredStopAtLevel=1"));
+        return Optional.of(JvmCommandLine.quickStart("-Xms16m", "-Xmx128m", "-XX:MaxDirectMemorySize=640m"));
     }
 
     @Override

@@ -59,13 +59,13 @@ public final class Muster implements Runnable
     /** Exits with a status that {@code --help} lists. */
     public static void main(final String[] args)
     {
-        System.exit(commandLine(Boolean.getBoolean(IS_OWN_JVM)).execute(args));
+        System.exit(commandLine(Boolean.getBoolean(IS_OWN_JVM), args).execute(args));
     }
 
     /** Runs a command in this process, and returns its exit status. */
     public static int run(final PrintWriter out, final PrintWriter err, final String... args)
     {
-        final int status = commandLine(true).setOut(out).setErr(err).execute(args);
+        final int status = commandLine(true, args).setOut(out).setErr(err).execute(args);
         out.flush();
         err.flush();
         return status;
@@ -81,10 +81,15 @@ public final class Muster implements Runnable
         return JvmCommandLine.command(Muster.class, all);
     }
 
-    /** Returns the parser of all commands. @param isOwnJvm true if every command runs in this process. */
-    public static CommandLine commandLine(final boolean isOwnJvm)
+    /**
+     * Returns a parser.
+     *
+     * @param isOwnJvm  true if every command runs in this process.
+     * @param arguments that it will parse; without any it knows all commands.
+     */
+    public static CommandLine commandLine(final boolean isOwnJvm, final String... arguments)
     {
-        return CommandRegistry.addTo(new CommandLine(new Muster()))
+        return CommandRegistry.addTo(new CommandLine(new Muster()), arguments)
             .setExecutionStrategy((parsed) -> execute(parsed, isOwnJvm))
             .setParameterExceptionHandler(Muster::refuse)
             .setExecutionExceptionHandler((ex, failed, parsed) -> fail(ex, failed));

@@ -77,7 +77,8 @@ class DemoTest
     /** Temporary files are in the test's folder, since a killed process cannot delete them. */
     private MusterProcess startDemo()
     {
-        final List<String> command = JvmCommandLine.command(Muster.class, List.of("-Djava.io.tmpdir=" + folder));
+        final List<String> command = JvmCommandLine.command(Muster.class,
+            JvmCommandLine.quickStart("-Djava.io.tmpdir=" + folder));
         command.addAll(List.of("demo", "--players", "2", "--seconds", "60", "--kill-leader-at", "0"));
         final MusterProcess demo = MusterProcess.start(folder, command);
         Await.until(60, demo::text, () -> demo.out().contains("Ready after"));

@@ -39,8 +39,7 @@ public final class MusterProcess
 
     private static List<String> command(final String... arguments)
     {
-        final List<String> command = JvmCommandLine.command(Muster.class, List.of("-XX:TieredStopAtLevel=1",
-            "-XX:+UseSerialGC"));
+        final List<String> command = JvmCommandLine.command(Muster.class, JvmCommandLine.QUICK_START);
         command.addAll(List.of(arguments));
         return command;
     }
@@ -71,6 +70,16 @@ public final class MusterProcess
         {
             return fail(ex);
         }
+    }
+
+    /** Runs a benchmark without the optimizing compiler, which takes longer than the run of a test. */
+    public static MusterProcess bench(final Path folder, final int secondsMax, final String... arguments)
+    {
+        final List<String> command = Muster.inOwnJvm(List.of("-XX:TieredStopAtLevel=1"));
+        command.add("bench");
+        command.addAll(List.of(arguments));
+
+        return start(folder, command).awaitEnd(secondsMax);
     }
 
     /** Starts {@code muster}, and waits for its end. */

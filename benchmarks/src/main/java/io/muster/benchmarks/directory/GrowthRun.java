@@ -2,12 +2,12 @@ package io.muster.benchmarks.directory;
 
 import io.muster.benchmarks.directory.engine.MusterEngine;
 import io.muster.benchmarks.directory.engine.UserRow;
-import io.muster.benchmarks.directory.report.GrowthKeys;
 import io.muster.benchmarks.directory.report.EngineMeasurements;
-import io.muster.benchmarks.directory.workload.UpdateStream;
-import io.muster.benchmarks.directory.workload.WorkloadSize;
+import io.muster.benchmarks.directory.report.GrowthKeys;
 import io.muster.benchmarks.directory.workload.Population;
 import io.muster.benchmarks.directory.workload.QueryWorkload;
+import io.muster.benchmarks.directory.workload.UpdateStream;
+import io.muster.benchmarks.directory.workload.WorkloadSize;
 import io.muster.console.command.ProgressLine;
 
 import java.nio.file.Path;
@@ -42,10 +42,11 @@ final class GrowthRun
     public static void main(final String[] args)
     {
         ParentWatchdog.start();
-        new EngineBenchmark(new MusterEngine(), WARM_UP_USERS, new EngineMeasurements(),
+        final int users = Integer.parseInt(args[0]);
+        new EngineBenchmark(new MusterEngine(), Math.min(users, WARM_UP_USERS), new EngineMeasurements(),
             new ProgressLine("muster")).run();
         final GrowthRun run = new GrowthRun();
-        run.run(Integer.parseInt(args[0]));
+        run.run(users);
         run.measurements.write(Path.of(args[1]));
     }
 

@@ -65,8 +65,9 @@ final class SnapshotRun
         final Path dir = Files.createTempDirectory("muster-snapshot-");
         try (SnapshotArchive archive = new SnapshotArchive(dir))
         {
-            new SnapshotRun(WARM_UP_USERS, new EngineMeasurements(), archive).run();
-            new SnapshotRun(Integer.parseInt(args[0]), measurements, archive).run();
+            final int users = Integer.parseInt(args[0]);
+            new SnapshotRun(Math.min(users, WARM_UP_USERS), new EngineMeasurements(), archive).run();
+            new SnapshotRun(users, measurements, archive).run();
         }
         finally
         {

@@ -21,13 +21,21 @@ public final class CommandRegistry
     {
     }
 
-    /** Adds all commands on the class path to the main command. The console's own come first, the others by name. */
-    public static CommandLine addTo(final CommandLine main)
+    /**
+     * Adds the commands on the class path to the main command. The console's own come first, the others by name.
+     *
+     * @param arguments that will be parsed. If the first one names a command, only that one is added, since reading the
+     *                  annotations of all takes most of the time of a short command.
+     */
+    public static CommandLine addTo(final CommandLine main, final String... arguments)
     {
-        final List<MusterCommand> found = ServiceLoader.load(MusterCommand.class).stream()
+        final List<MusterCommand> all = ServiceLoader.load(MusterCommand.class).stream()
             .map(ServiceLoader.Provider::get)
             .sorted(Comparator.comparing(CommandRegistry::sortKey))
             .toList();
+        final List<MusterCommand> named = all.stream().filter((command) -> arguments.length > 0 &&
+            !(command instanceof CompletionCommand) && arguments[0].equals(firstWord(command))).toList();
+        final List<MusterCommand> found = named.isEmpty() ? all : named;
         found.stream().filter((command) -> command.parent().isEmpty())
             .forEach((command) -> main.addSubcommand(command));
         found.stream().filter((command) -> !command.parent().isEmpty())
@@ -36,6 +44,11 @@ public final class CommandRegistry
         complete(main);
         OptionRangeValidator.acceptSeparators(main);
         return main.setUsageHelpWidth(WIDTH);
+    }
+
+    private static String firstWord(final MusterCommand command)
+    {
+        return command.parent().isEmpty() ? command.getClass().getAnnotation(Command.class).name() : command.parent();
     }
 
     /** The sort is stable, so the console's own commands keep the order of their services file. */

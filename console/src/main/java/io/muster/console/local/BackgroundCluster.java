@@ -28,8 +28,7 @@ public final class BackgroundCluster
 {
     private static final long NODE_OFF_HEAP_BYTES = 160L << 20;
     private static final long SUPERVISOR_STOP_MS = 5_000;
-    private static final List<String> HOST_JVM_FLAGS =
-        List.of("-Xms8m", "-Xmx48m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1");
+    private static final List<String> HOST_JVM_FLAGS = JvmCommandLine.quickStart("-Xms8m", "-Xmx48m");
 
     private BackgroundCluster()
     {

@@ -192,6 +192,14 @@ public final class ClusterPlan
         return this;
     }
 
+    /** Removes all nodes but the masters. */
+    public ClusterPlan mastersOnly()
+    {
+        nodes.removeIf((spec) -> spec.kind() != ProcessKind.MASTER);
+
+        return this;
+    }
+
     boolean isCapturing()
     {
         return isCapturing;

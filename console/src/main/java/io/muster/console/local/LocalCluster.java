@@ -95,7 +95,7 @@ public final class LocalCluster implements AutoCloseable
         });
     }
 
-    /** @param onStarted called when the processes have started, before they are ready. */
+    /** @param onStarted called when the processes have started, before they are ready; and after a restart. */
     void start(final Runnable onStarted)
     {
         new NodeConfigWriter(plan).write();
@@ -105,8 +105,8 @@ public final class LocalCluster implements AutoCloseable
             nodes.forEach((node) -> node.start(endsWithParent));
             onStarted.run();
             final ProgressDeadline deadline = deadline(READY_NS);
-            awaitAll(deadline, LocalNode::isReady);
-            awaitAll(deadline, this::isHealthy);
+            awaitAll(deadline, LocalNode::isReady, onStarted);
+            awaitAll(deadline, this::isHealthy, onStarted);
             awaitLeader();
         }
         catch (final RuntimeException | Error ex)
@@ -133,7 +133,8 @@ public final class LocalCluster implements AutoCloseable
     }
 
     /** Waits for all nodes together, so that a failure is detected while others are still starting. */
-    private void awaitAll(final ProgressDeadline deadline, final Predicate<LocalNode> condition)
+    private void awaitAll(
+        final ProgressDeadline deadline, final Predicate<LocalNode> condition, final Runnable onStarted)
     {
         List<LocalNode> waiting = nodes;
         while (true)
@@ -143,7 +144,13 @@ public final class LocalCluster implements AutoCloseable
             {
                 return;
             }
-            nodes.forEach(LocalNode::failIfEnded);
+            for (final LocalNode node : nodes)
+            {
+                if (node.restartOrFailIfEnded(endsWithParent))
+                {
+                    onStarted.run();
+                }
+            }
             if (deadline.hasPassed())
             {
                 throw waiting.get(0).late();

@@ -151,6 +151,28 @@ public final class LocalNode
         }
     }
 
+    /**
+     * Acts as the supervisor while a cluster starts. On a slow machine the first leader may change while a master joins
+     * it, and that master then stops in order to be restarted.
+     *
+     * @return true if the process was restarted.
+     * @throws CodedException NODE_FAILED if it has ended for another reason.
+     */
+    boolean restartOrFailIfEnded(final boolean endsWithParent)
+    {
+        if (isAlive())
+        {
+            return false;
+        }
+        if (!logText().contains(ErrorCode.JOIN_STUCK.code()))
+        {
+            throw failure(ErrorCode.NODE_FAILED, "ended");
+        }
+        start(endsWithParent);
+
+        return true;
+    }
+
     /** Returns the failure NODE_START_TIMEOUT with the end of the node's log. */
     CodedException late()
     {
@@ -162,6 +184,12 @@ public final class LocalNode
         final List<String> lines = logText().lines().toList();
         final String end = String.join("\n", lines.subList(Math.max(0, lines.size() - LOG_LINES), lines.size()));
         return new CodedException(error, name() + " " + problem + "; its log " + spec.log() + " ends with\n" + end);
+    }
+
+    /** Returns the offset in the log, in bytes, at which the output of the current process begins. */
+    public long logBegin()
+    {
+        return logBegin;
     }
 
     /** Returns the log output of the current process. */

@@ -40,20 +40,16 @@ public enum ProcessKind
      * Returns JVM flags for a node that shares two cores with eight others.
      * <ul>
      * <li>Direct memory of a master: the size of its directories at their default limits.</li>
-     * <li>Serial collector: nodes allocate almost nothing in steady state, and other collectors start threads.</li>
-     * <li>Only the C1 compiler: it finishes within seconds, while C2 would occupy the cores for half a minute.</li>
      * <li>No shared performance data: writing the file causes pauses.</li>
      * <li>Exit on out of memory: a node that continues without one of its threads is worse than a stopped one.</li>
      * </ul>
      */
     List<String> jvmFlags()
     {
-        return List.of(
+        return JvmCommandLine.quickStart(
             "-Xms" + heapMb / 4 + "m",
             "-Xmx" + heapMb + "m",
             "-XX:MaxDirectMemorySize=" + directMb + "m",
-            "-XX:+UseSerialGC",
-            "-XX:TieredStopAtLevel=1",
             "-XX:+PerfDisableSharedMem",
             "-XX:+ExitOnOutOfMemoryError");
     }

@@ -62,7 +62,7 @@ public final class LocalAdminApi
     /** Writes the settings. Returns the command by the name of its process; empty if this build has no admin API. */
     public static Map<String, List<String>> command(final Path data)
     {
-        final CommandLine command = Muster.commandLine(true).getSubcommands().get(COMMAND);
+        final CommandLine command = Muster.commandLine(true, COMMAND).getSubcommands().get(COMMAND);
         if (command == null)
         {
             return Map.of();

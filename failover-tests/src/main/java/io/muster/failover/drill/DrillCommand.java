@@ -4,6 +4,7 @@ import io.muster.console.command.JsonFileOption;
 import io.muster.console.command.MusterCommand;
 import io.muster.console.command.OptionRange;
 import io.muster.console.load.ReportOption;
+import io.muster.console.local.JvmCommandLine;
 import io.muster.failover.fault.Fault;
 import io.muster.failover.fault.environment.FaultRequirement;
 import picocli.CommandLine.Command;
@@ -98,7 +99,7 @@ public final class DrillCommand implements MusterCommand
     @Override
     public Optional<List<String>> ownJvm()
     {
-        return isList ? Optional.empty() : Optional.of(List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"));
+        return isList ? Optional.empty() : Optional.of(JvmCommandLine.QUICK_START);
     }
 
     @Override

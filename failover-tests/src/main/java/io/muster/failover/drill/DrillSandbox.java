@@ -2,6 +2,7 @@ package io.muster.failover.drill;
 
 import io.muster.console.Muster;
 import io.muster.console.local.ForegroundProcess;
+import io.muster.console.local.JvmCommandLine;
 import io.muster.failover.fault.Fault;
 import io.muster.failover.fault.environment.FaultRequirement;
 import io.muster.failover.fault.environment.SystemTool;
@@ -52,7 +53,8 @@ final class DrillSandbox
         final List<String> command = new ArrayList<>(CORNER);
         // A JVM that starts without any IPv6 address does not use IPv6 later.
         command.addAll(List.of("sh", "-c", "ip link set lo up && exec \"$@\"", "sh"));
-        command.addAll(Muster.inOwnJvm(List.of("-D" + INSIDE + "=true", "-Dsun.net.inetaddr.ttl=1")));
+        command.addAll(
+            Muster.inOwnJvm(JvmCommandLine.quickStart("-D" + INSIDE + "=true", "-Dsun.net.inetaddr.ttl=1")));
         command.addAll(arguments);
         return ForegroundProcess.run(command);
     }

@@ -119,6 +119,7 @@ final class FaultRun
 
     private DrillResult run(final FaultyCluster cluster)
     {
+        final ErrorLogCheck logs = new ErrorLogCheck(cluster.processes().nodes(), fault.expectedLogLines());
         players = new PlayerSimulationThread(playerSettings(cluster));
         progress.showPlayers(players);
         try
@@ -132,8 +133,7 @@ final class FaultRun
             }
             violations.addAll(cluster.violations());
             new ReplicaAgreementCheck(cluster, fault.mayDiverge()).violation().ifPresent(violations::add);
-            new ErrorLogCheck(fault.expectedLogLines()).violation(cluster.processes().nodes())
-                .ifPresent(violations::add);
+            logs.violation().ifPresent(violations::add);
         }
         catch (final IneffectiveFaultException ex)
         {

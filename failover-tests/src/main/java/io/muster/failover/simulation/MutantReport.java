@@ -14,7 +14,6 @@ import io.muster.node.error.ErrorCode;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
@@ -66,14 +65,13 @@ final class MutantReport
     MutantRunner.MutantResult run(final Mutant mutant)
     {
         // Most defects are found before the optimizing compiler would save time.
-        final List<String> jvm = new ArrayList<>(JvmCommandLine.command(
-            MutantSearch.class, List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1")));
+        final List<String> jvm = JvmCommandLine.java(JvmCommandLine.QUICK_START);
         final Class<?> search = mutant.name().startsWith("match: ") ? MatchSimulation.class : MutantSearch.class;
         final String classPath =
             System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"));
         try
         {
-            return new MutantRunner(root, jvm.subList(0, jvm.indexOf("-cp")), classPath)
+            return new MutantRunner(root, jvm, classPath)
                 .run(mutant, search.getName(), SECONDS_MAX);
         }
         catch (final IllegalStateException ex)

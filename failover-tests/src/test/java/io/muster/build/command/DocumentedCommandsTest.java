@@ -19,6 +19,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 class DocumentedCommandsTest
 {
     private static final Path ROOT = Path.of(System.getProperty("muster.root", ".."));
+    private static final CommandLine PARSER = Muster.commandLine(true);
     private static final Pattern COMMAND = Pattern.compile("\\./muster ([^`\n|]+)");
     private static final Pattern OPTION = Pattern.compile("(?<= )--[a-z][a-z-]*");
 
@@ -42,7 +43,7 @@ class DocumentedCommandsTest
     @Test
     void shouldExistInTheExamplesOfAllCommands()
     {
-        assertEquals(List.of(), unknownExamples(Muster.commandLine(true)).toList());
+        assertEquals(List.of(), unknownExamples(PARSER).toList());
     }
 
     private static Stream<String> unknownExamples(final CommandLine command)
@@ -71,7 +72,7 @@ class DocumentedCommandsTest
 
     private static List<String> unknownParts(final String line)
     {
-        CommandLine command = Muster.commandLine(true);
+        CommandLine command = PARSER;
         for (final String word : line.split("[\\s,;.]+"))
         {
             final CommandLine below = command.getSubcommands().get(word);

@@ -3,7 +3,6 @@ package io.muster.failover.bench;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.muster.console.Muster;
-import io.muster.console.local.JvmCommandLine;
 import io.muster.failover.MusterProcess;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -36,8 +35,8 @@ class BenchDirectoryTest
     @Test
     void shouldMeasureEveryEngineAndFindEqualResults() throws IOException
     {
-        final MusterProcess bench = MusterProcess.run(folder, ENDS_S,
-            "bench", "directory", "--users", "2000", "--json", "bench.json", "--plot", "bench.svg");
+        final MusterProcess bench = MusterProcess.bench(folder, ENDS_S,
+            "directory", "--users", "2000", "--json", "bench.json", "--plot", "bench.svg");
 
         assertEquals(0, bench.exitStatus(), bench::text);
         final JsonNode json = json();
@@ -69,7 +68,7 @@ class BenchDirectoryTest
     void shouldReportThatRedisIsMissing() throws IOException
     {
         final List<String> command = new ArrayList<>(List.of("/usr/bin/env", "PATH=/nowhere"));
-        command.addAll(JvmCommandLine.command(Muster.class, List.of()));
+        command.addAll(Muster.inOwnJvm(List.of("-XX:TieredStopAtLevel=1")));
         command.addAll(List.of(
             "bench", "directory", "--users", "1000", "--engines", "hashMaps,redis", "--json", "bench.json"));
 

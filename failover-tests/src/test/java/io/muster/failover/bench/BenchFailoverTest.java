@@ -25,8 +25,8 @@ class BenchFailoverTest
     @Test
     void shouldKillLeadersOfBothClustersAndReportTheGaps() throws IOException
     {
-        final MusterProcess bench = MusterProcess.run(folder, ENDS_S,
-            "bench", "failover", "--rounds", "1", "--seconds", "3", "--json", "bench.json");
+        final MusterProcess bench = MusterProcess.bench(folder, ENDS_S,
+            "failover", "--rounds", "1", "--seconds", "3", "--json", "bench.json");
 
         assertEquals(0, bench.exitStatus(), bench::text);
         final JsonNode json = new ObjectMapper().readTree(folder.resolve("bench.json").toFile());

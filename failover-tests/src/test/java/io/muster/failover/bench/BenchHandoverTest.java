@@ -23,8 +23,8 @@ class BenchHandoverTest
     @Test
     void shouldMakeTheRequestedMasterTheLeaderAndLoseNoCommand() throws IOException
     {
-        final MusterProcess bench = MusterProcess.run(folder, ENDS_S,
-            "bench", "handover", "--rounds", "1", "--json", "bench.json");
+        final MusterProcess bench = MusterProcess.bench(folder, ENDS_S,
+            "handover", "--rounds", "1", "--json", "bench.json");
 
         assertEquals(0, bench.exitStatus(), bench::text);
         final JsonNode json = new ObjectMapper().readTree(folder.resolve("bench.json").toFile());

@@ -26,8 +26,8 @@ class BenchMasterTest
     @Test
     void shouldMeasureTheMasterRawAeronClusterAndRedis() throws IOException
     {
-        final MusterProcess bench = MusterProcess.run(folder, ENDS_S,
-            "bench", "master", "--seconds", "4", "--warm-up", "1", "--rate", "1000", "--json", "bench.json");
+        final MusterProcess bench = MusterProcess.bench(folder, ENDS_S,
+            "master", "--seconds", "4", "--warm-up", "1", "--rate", "1000", "--json", "bench.json");
 
         assertEquals(0, bench.exitStatus(), bench::text);
         final JsonNode json = new ObjectMapper().readTree(folder.resolve("bench.json").toFile());

@@ -24,8 +24,8 @@ class BenchReplayTest
     @Test
     void shouldMeasureEachStepAndReturnToEqualStates() throws IOException
     {
-        final MusterProcess bench = MusterProcess.run(folder, ENDS_S,
-            "bench", "replay", "--commands", "100000", "--warm-up", "1", "--json", "bench.json");
+        final MusterProcess bench = MusterProcess.bench(folder, ENDS_S,
+            "replay", "--commands", "100000", "--warm-up", "1", "--json", "bench.json");
 
         assertEquals(0, bench.exitStatus(), bench::text);
         final JsonNode json = new ObjectMapper().readTree(folder.resolve("bench.json").toFile());

@@ -3,6 +3,7 @@ package io.muster.failover.drill;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.muster.console.Muster;
+import io.muster.console.local.JvmCommandLine;
 import io.muster.failover.MusterProcess;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
@@ -96,7 +97,7 @@ class DrillTest
     private JsonNode drill(final String fault, final String... more) throws Exception
     {
         final Path json = folder.resolve(fault + ".json");
-        final List<String> command = Muster.inOwnJvm(List.of());
+        final List<String> command = Muster.inOwnJvm(JvmCommandLine.QUICK_START);
         command.addAll(List.of("drill", "--fault", fault,
             "--minutes", "0", "--players", "12", "--json", json.toString()));
         command.addAll(List.of(more));

@@ -1,9 +1,9 @@
 package io.muster.failover.history;
 
 import io.muster.console.local.ClusterPlan;
-import io.muster.console.local.ProcessKind;
 import io.muster.console.local.LocalCluster;
 import io.muster.console.local.LocalNode;
+import io.muster.console.local.ProcessKind;
 import io.muster.failover.history.record.Operation;
 import io.muster.node.Await;
 import org.junit.jupiter.api.AfterEach;
@@ -26,7 +26,7 @@ class HistoryTest
     private static final long SEED = Long.getLong("seed", System.nanoTime());
 
     private final LocalCluster cluster = new LocalCluster(
-        ClusterPlan.temporary().with(ProcessKind.MASTER, "master.createInterval", "0s"), true);
+        ClusterPlan.temporary().mastersOnly().with(ProcessKind.MASTER, "master.createInterval", "0s"), true);
     private HistoryLoad load;
 
     @BeforeEach

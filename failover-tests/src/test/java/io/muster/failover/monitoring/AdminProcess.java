@@ -2,6 +2,7 @@ package io.muster.failover.monitoring;
 
 import io.muster.console.Muster;
 import io.muster.console.local.ClusterPlan;
+import io.muster.console.local.JvmCommandLine;
 import io.muster.console.local.ProcessKind;
 import io.muster.failover.MusterProcess;
 import io.muster.node.Await;
@@ -20,7 +21,7 @@ final class AdminProcess implements AutoCloseable
 
     AdminProcess(final Path folder, final ClusterPlan plan)
     {
-        final List<String> command = Muster.inOwnJvm(List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"));
+        final List<String> command = Muster.inOwnJvm(JvmCommandLine.QUICK_START);
         command.addAll(List.of("admin", "--set", "admin.port=0", "--set", "node.log=json",
             "--set", "node.statusTokenFile=" + plan.statusTokenFile(),
             "--set", "master.members=" + plan.nodes().stream().filter((node) -> node.kind() == ProcessKind.MASTER)

@@ -1,6 +1,7 @@
 package io.muster.failover.node;
 
 import io.muster.console.local.ClusterPlan;
+import io.muster.console.local.ProcessKind;
 import io.muster.failover.FailoverTest;
 import io.muster.failover.FindTest;
 import io.muster.failover.JavaScriptPlayerTest;
@@ -25,7 +26,10 @@ class SharedClusterTest
     @BeforeAll
     static void start()
     {
-        final ClusterPlan plan = ClusterPlan.temporary();
+        // A pause of a busy machine must not start an election.
+        final ClusterPlan plan = ClusterPlan.temporary()
+            .with(ProcessKind.MASTER, "master.leaderTimeout", "2s")
+            .with(ProcessKind.MASTER, "master.canvassTimeout", "4s");
         JavaScriptPlayerTest.prepare(plan);
         cluster = new TestCluster(plan);
         cluster.start();

@@ -168,7 +168,7 @@ class StartAtBoundsTest
         try (PortBlock ports = PortBlock.claim())
         {
             final List<String> command =
-                JvmCommandLine.node(kind, List.of("-XX:TieredStopAtLevel=1", "-XX:MaxDirectMemorySize=2g"));
+                JvmCommandLine.node(kind, JvmCommandLine.quickStart("-XX:MaxDirectMemorySize=2g"));
             command.addAll(List.of("--stop-with-parent", "--set", "master.members=0=127.0.0.1:" + ports.port(0)));
             valuesOf(row).forEach((name, value) -> command.addAll(List.of("--set", name + "=" + value)));
             final MusterProcess run = MusterProcess.start(directory, command);

@@ -11,7 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** {@code muster log dump} and {@code muster replay instance} on the captures of real session and game nodes. */
-class CaptureCommandsTest extends RecordedClusterTest
+abstract class CaptureCommandsTest extends RecordedClusterTest
 {
     /** One node was stopped, one was killed, and one was still writing when its files were copied. */
     @Test

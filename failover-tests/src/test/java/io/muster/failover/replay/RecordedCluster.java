@@ -4,10 +4,10 @@ import io.muster.client.SessionNode;
 import io.muster.client.simulation.PlayerSimulationSettings;
 import io.muster.console.PlayerSimulationThread;
 import io.muster.console.local.ClusterPlan;
-import io.muster.console.local.ProcessKind;
 import io.muster.console.local.LocalCluster;
 import io.muster.console.local.LocalNode;
 import io.muster.console.local.NodeStatus;
+import io.muster.console.local.ProcessKind;
 import io.muster.node.Await;
 import org.agrona.IoUtil;
 
@@ -15,15 +15,13 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import java.util.zip.CRC32C;
 
 /**
  * The files of a cluster that has run with players, snapshots and a killed leader. At the end one follower was killed,
@@ -186,15 +184,16 @@ final class RecordedCluster
     }
 
     /** Hashes of all files. */
-    Map<String, String> hashes() throws IOException, NoSuchAlgorithmException
+    Map<String, String> hashes() throws IOException
     {
         final Map<String, String> hashes = new TreeMap<>();
         try (Stream<Path> files = Files.walk(folder))
         {
             for (final Path file : files.filter(Files::isRegularFile).toList())
             {
-                hashes.put(folder.relativize(file).toString(), HexFormat.of().formatHex(
-                    MessageDigest.getInstance("SHA-256").digest(Files.readAllBytes(file))));
+                final CRC32C checksum = new CRC32C();
+                checksum.update(Files.readAllBytes(file));
+                hashes.put(folder.relativize(file).toString(), Long.toHexString(checksum.getValue()));
             }
         }
         return hashes;

@@ -26,7 +26,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** {@code muster log} and {@code muster replay} with the recordings of a real cluster. */
-class ReplayCommandsTest extends RecordedClusterTest
+abstract class ReplayCommandsTest extends RecordedClusterTest
 {
     private static final int FRAME_HEADER_BYTES = 32;
 

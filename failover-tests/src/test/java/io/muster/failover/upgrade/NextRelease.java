@@ -3,6 +3,7 @@ package io.muster.failover.upgrade;
 import io.muster.console.Muster;
 import io.muster.console.local.JvmCommandLine;
 import io.muster.console.local.ProcessKind;
+import io.muster.node.machine.ClassCache;
 import org.agrona.IoUtil;
 
 import java.io.ByteArrayOutputStream;
@@ -89,9 +90,15 @@ public final class NextRelease
         {
             try
             {
-                final Path folder = Files.createTempDirectory("muster-next-release-");
-                Runtime.getRuntime().addShutdownHook(new Thread(() -> IoUtil.delete(folder.toFile(), true)));
-                classes = build(Path.of(System.getProperty("muster.root", "..")).toAbsolutePath().normalize(), folder);
+                final Path root = Path.of(System.getProperty("muster.root", "..")).toAbsolutePath().normalize();
+                final Path folder = folder();
+                if (Files.notExists(folder.resolve("complete")))
+                {
+                    IoUtil.delete(folder.toFile(), true);
+                    build(root, folder);
+                    Files.createFile(folder.resolve("complete"));
+                }
+                classes = folder.resolve("classes");
             }
             catch (final IOException | InterruptedException ex)
             {
@@ -101,11 +108,23 @@ public final class NextRelease
         return classes;
     }
 
+    /** Later test processes find the release in the directory of the class cache, which each build empties. */
+    private static Path folder() throws IOException
+    {
+        if (ClassCache.ofThisProcess().isPresent())
+        {
+            return ClassCache.ofThisProcess().get().directory().resolve("next-release");
+        }
+        final Path folder = Files.createTempDirectory("muster-next-release-");
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> IoUtil.delete(folder.toFile(), true)));
+
+        return folder;
+    }
+
     /** Creates a directory with the command {@code muster} of the release, for host agents and operators. */
     public static void install(final Path directory) throws IOException
     {
-        final List<String> flags =
-            List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xmx512m", "-XX:MaxDirectMemorySize=640m");
+        final List<String> flags = JvmCommandLine.quickStart("-Xmx512m", "-XX:MaxDirectMemorySize=640m");
         final StringBuilder script = new StringBuilder("#!/bin/sh\n");
         for (final ProcessKind kind : ProcessKind.values())
         {
@@ -120,6 +139,7 @@ public final class NextRelease
 
     private static String exec(final List<String> command)
     {
+        command.removeIf(ClassCache::isFlag);
         command.set(command.size() - 2, classes() + File.pathSeparator + command.get(command.size() - 2));
         return "exec '" + String.join("' '", command) + "'";
     }
@@ -142,7 +162,7 @@ public final class NextRelease
             File.pathSeparator + release;
     }
 
-    private static Path build(final Path root, final Path folder) throws IOException, InterruptedException
+    private static void build(final Path root, final Path folder) throws IOException, InterruptedException
     {
         final Path sources = folder.resolve("sources");
         for (final String module : List.of("codecs", "node", "master", "replay-tools"))
@@ -162,7 +182,7 @@ public final class NextRelease
         run(generator, "uk.co.real_logic.sbe.SbeTool", generated, schemas + "/muster.xml", schemas + "/samples.xml");
         run(generator, "io.muster.codecs.generator.FrameGenerator", generated,
             generated.toString(), schemas + "/muster.xml", schemas + "/samples.xml");
-        return compile(List.of(generated, sources.resolve("codecs/src/main"), sources.resolve("node"),
+        compile(List.of(generated, sources.resolve("codecs/src/main"), sources.resolve("node"),
             sources.resolve("master"), sources.resolve("replay-tools")), folder.resolve("classes"), "");
     }
 
@@ -183,11 +203,11 @@ public final class NextRelease
     private static void run(final Path generator, final String mainClass, final Path output, final String... arguments)
         throws IOException, InterruptedException
     {
-        final List<String> command = new ArrayList<>(JvmCommandLine.command(NextRelease.class, List.of(
-            "-XX:TieredStopAtLevel=1", "-Dsbe.output.dir=" + output, "-Dsbe.target.language=Java",
-            "-Dsbe.java.generate.interfaces=false", "-Dsbe.decode.unknown.enum.values=true")));
-        command.set(command.size() - 2, generator + File.pathSeparator + System.getProperty("java.class.path"));
-        command.set(command.size() - 1, mainClass);
+        final List<String> command = JvmCommandLine.java(JvmCommandLine.quickStart(
+            "-Dsbe.output.dir=" + output, "-Dsbe.target.language=Java",
+            "-Dsbe.java.generate.interfaces=false", "-Dsbe.decode.unknown.enum.values=true",
+            "-cp", generator + File.pathSeparator + System.getProperty("java.class.path")));
+        command.add(mainClass);
         command.addAll(List.of(arguments));
         final Path log = output.resolveSibling("generator.log");
         final Process process = new ProcessBuilder(command).redirectErrorStream(true)

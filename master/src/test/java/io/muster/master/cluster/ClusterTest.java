@@ -42,7 +42,7 @@ class ClusterTest
     @BeforeAll
     void start()
     {
-        cluster = new MasterCluster(dir, Map.of()).start();
+        cluster = new MasterCluster(dir, Map.of("master.queryWait", "3s")).start();
     }
 
     @AfterAll
@@ -124,7 +124,7 @@ class ClusterTest
         {
             node.register(1);
             node.awaitApplied();
-            node.await("a connected follower", () -> queries.isConnected() && results.isConnected());
+            awaitConnections(node, queries, results);
 
             for (int i = 0; i < 20; i++)
             {
@@ -149,7 +149,7 @@ class ClusterTest
         {
             node.register(1);
             node.awaitApplied();
-            node.await("a connected follower", () -> queries.isConnected() && results.isConnected());
+            awaitConnections(node, queries, results);
 
             for (int i = 0; i < 20; i++)
             {
@@ -167,6 +167,11 @@ class ClusterTest
             assertEquals(RefusalCode.FIELD_UNKNOWN,
                 find(queries, results, node, new FindRecordsBuilder("users").equal("colour", 1)).code);
         }
+    }
+
+    private static void awaitConnections(final ScriptedNode node, final Publication queries, final Subscription results)
+    {
+        node.await("connected replicas", () -> queries.isConnected() && results.imageCount() == MasterCluster.MEMBERS);
     }
 
     private static QueryResult find(
@@ -193,7 +198,7 @@ class ClusterTest
         {
             node.register(1);
             node.awaitApplied();
-            node.await("a connected follower", () -> queries.isConnected() && results.isConnected());
+            awaitConnections(node, queries, results);
             offer(queries, new byte[]{1, 2, 3});
             offer(queries, EncodedCommands.findUser(7, Long.MAX_VALUE, node.nodeId, 1));
 
@@ -219,9 +224,12 @@ class ClusterTest
         }
     }
 
+    /** Other events may follow that of the user: the leases of the nodes of earlier tests expire. */
     private static long lastUserId(final ScriptedNode node)
     {
-        final byte[] message = node.received.get(node.received.size() - 1).message();
+        final byte[] message = node.received.stream()
+            .filter((event) -> event.templateId() == UserEnteredDecoder.TEMPLATE_ID)
+            .reduce((earlier, later) -> later).orElseThrow().message();
         return new UserEnteredDecoder()
             .wrapAndApplyHeader(new UnsafeBuffer(message), 0, new MessageHeaderDecoder()).userId();
     }

@@ -30,7 +30,7 @@ class DivergenceTest
     @Test
     void shouldStopAReplicaThatTwoOthersContradictAndNotRestoreItsSnapshots()
     {
-        cluster = new MasterCluster(dir, Map.of("master.snapshotInterval", "1s"));
+        cluster = new MasterCluster(dir, Map.of("master.snapshotInterval", "0s", "master.lease", "600s"));
         cluster.member(2).useBuild(DivergentBuild.compile(dir, 1));
         cluster.start();
         try (ScriptedNode node = new ScriptedNode(driver.aeron, cluster.ingressEndpoints(), 1))
@@ -43,7 +43,7 @@ class DivergenceTest
             node.send(EncodedCommands.userEnter(1, "still-here"));
             node.awaitApplied();
 
-            takeSnapshotsOfADivergedState();
+            takeSnapshotsOfADivergedState(node);
             cluster.member(1).start();
             node.await("the diverged replica to stop again", () -> !cluster.member(2).isAlive());
 
@@ -58,12 +58,13 @@ class DivergenceTest
     }
 
     /** While one of the others is down, no majority can detect the error. Both replicas continue and take snapshots. */
-    private void takeSnapshotsOfADivergedState()
+    private void takeSnapshotsOfADivergedState(final ScriptedNode node)
     {
         cluster.member(1).kill();
         cluster.member(2).start();
         cluster.awaitStatus(2, "nodes", 1);
-        cluster.awaitStatus(2, "snapshots_total", cluster.status(2, "snapshots_total") + 2);
+        cluster.takeSnapshot(node);
+        cluster.takeSnapshot(node);
     }
 
     @Test

@@ -14,6 +14,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 /** Three replicas on this machine, each in a process of its own. */
 public final class MasterCluster implements AutoCloseable
 {
@@ -40,6 +42,9 @@ public final class MasterCluster implements AutoCloseable
     private MasterProcess process(final int memberId, final Path dir, final Map<String, String> settings)
     {
         final Map<String, String> all = new HashMap<>(settings);
+        // A pause of a busy machine must not start an election.
+        all.putIfAbsent("master.leaderTimeout", "2s");
+        all.putIfAbsent("master.canvassTimeout", "4s");
         all.put("master.members", IntStream.range(0, MEMBERS)
             .mapToObj((id) -> id + "=127.0.0.1:" + basePorts.get(id))
             .collect(Collectors.joining(",")));
@@ -47,14 +52,15 @@ public final class MasterCluster implements AutoCloseable
         return new MasterProcess(memberId, basePorts.get(memberId), dir, all);
     }
 
-    /** Starts all members and waits for a leader. On failure every process is killed again, and nothing is left. */
+    /** Starts all members, and waits until they apply the log. On failure every process is killed again. */
     public MasterCluster start()
     {
         try
         {
+            MasterJvm.onClusterStart();
             driverDir.toFile().mkdirs();
             processes.forEach(MasterProcess::start);
-            Await.until(PATIENCE_S, () -> "a leader; " + output(), () -> leader() >= 0 || hasEnded());
+            Await.until(PATIENCE_S, () -> "a leader; " + output(), () -> leader() >= 0 && allFollow() || hasEnded());
             if (hasEnded())
             {
                 throw new IllegalStateException("a member ended while the cluster started; " + output());
@@ -93,6 +99,11 @@ public final class MasterCluster implements AutoCloseable
             new PrintStream(OutputStream.nullOutputStream())));
         IntStream.range(0, MEMBERS).filter((id) -> processes.get(id).isAlive()).forEach((id) ->
             node.await("a snapshot of member " + id, () -> status(id, "snapshots_total") > before[id]));
+    }
+
+    private boolean allFollow()
+    {
+        return processes.stream().allMatch((member) -> member.status("applied_position", 0) > 0);
     }
 
     private boolean hasEnded()
@@ -147,6 +158,17 @@ public final class MasterCluster implements AutoCloseable
         final String digest = processes.get(memberId).digest();
         return !digest.isEmpty() && digest.equals(processes.get(otherId).digest()) &&
             status(memberId, "applied_position") >= reached;
+    }
+
+    /** Waits until a member has caught up with the leader. @param node is polled meanwhile. */
+    public void awaitEqualDigests(final ScriptedNode node, final int memberId)
+    {
+        Await.until(PATIENCE_S, () -> "an equal digest; " + output(), () ->
+        {
+            node.poll();
+            assertTrue(member(memberId).isAlive(), this::output);
+            return haveEqualDigests(memberId, awaitLeader());
+        });
     }
 
     public long status(final int memberId, final String name)

@@ -1,9 +1,7 @@
 package io.muster.master.cluster;
 
-import io.muster.master.MasterNode;
 import io.muster.node.Await;
 
-import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -23,26 +21,20 @@ import java.util.regex.Pattern;
 /** One replica in a process of its own, which can be killed, suspended and restarted. */
 public final class MasterProcess implements AutoCloseable
 {
-    private static final List<String> JVM = List.of(
-        "--add-opens", "java.base/jdk.internal.misc=ALL-UNNAMED",
-        "--add-opens", "java.base/java.util.zip=ALL-UNNAMED",
-        "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xmx384m", "-XX:MaxDirectMemorySize=640m");
-
+    private static final HttpClient HTTP = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private static final AtomicInteger TWINS = new AtomicInteger();
 
-    private final HttpClient http = HttpClient.newHttpClient();
     private final Path log;
     private final int statusPort;
-    private final List<String> command = new ArrayList<>();
+    private final List<String> arguments = new ArrayList<>();
+    private Path build;
     private Process process;
 
     public MasterProcess(final int memberId, final int basePort, final Path dir, final Map<String, String> settings)
     {
         log = dir.resolve("master-" + memberId + ".log");
         statusPort = basePort + 7;
-        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        command.addAll(JVM);
-        command.addAll(List.of("-cp", System.getProperty("java.class.path"), MasterNode.class.getName(), "--leashed"));
+        arguments.add("--leashed");
         set("master.memberId", Integer.toString(memberId));
         set("master.dir", dir.resolve("master-" + memberId).toString());
         settings.forEach(this::set);
@@ -53,7 +45,7 @@ public final class MasterProcess implements AutoCloseable
     {
         log = original.log.resolveSibling("twin-" + TWINS.incrementAndGet() + ".log");
         statusPort = original.statusPort;
-        command.addAll(original.command);
+        arguments.addAll(original.arguments);
     }
 
     public MasterProcess duplicate()
@@ -63,19 +55,20 @@ public final class MasterProcess implements AutoCloseable
 
     public void set(final String name, final String value)
     {
-        command.add("--set");
-        command.add(name + "=" + value);
+        arguments.add("--set");
+        arguments.add(name + "=" + value);
     }
 
     /** Puts the classes of another build before those of this one; null: only this build. */
     public void useBuild(final Path classes)
     {
-        final String own = System.getProperty("java.class.path");
-        command.set(command.indexOf("-cp") + 1, classes == null ? own : classes + File.pathSeparator + own);
+        build = classes;
     }
 
     public MasterProcess start()
     {
+        final List<String> command = MasterJvm.command(build);
+        command.addAll(arguments);
         try
         {
             process = new ProcessBuilder(command)
@@ -186,8 +179,8 @@ public final class MasterProcess implements AutoCloseable
         try
         {
             final HttpRequest request = HttpRequest.newBuilder(
-                URI.create("http://127.0.0.1:" + statusPort + "/status")).timeout(Duration.ofSeconds(2)).build();
-            return http.send(request, HttpResponse.BodyHandlers.ofString()).body();
+                URI.create("http://127.0.0.1:" + statusPort + "/status")).timeout(Duration.ofSeconds(10)).build();
+            return HTTP.send(request, HttpResponse.BodyHandlers.ofString()).body();
         }
         catch (final IOException ex)
         {

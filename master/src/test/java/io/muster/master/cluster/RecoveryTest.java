@@ -1,5 +1,6 @@
 package io.muster.master.cluster;
 
+import io.muster.master.cluster.disk.SnapshotFiles;
 import org.agrona.CloseHelper;
 import org.agrona.IoUtil;
 import org.junit.jupiter.api.AfterAll;

@@ -2,6 +2,7 @@ package io.muster.master.cluster;
 
 import io.aeron.archive.client.AeronArchive;
 import io.aeron.cluster.RecordingLog;
+import io.muster.master.cluster.disk.SnapshotFiles;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -37,8 +38,8 @@ class StateLostTest
     void shouldMoveItsFilesAsideAndRecoverFromTheLogOfTheOthers()
     {
         cluster = new MasterCluster(dir, Map.of(
-            "master.logTerm", "64k", "master.segment", "64k", "master.snapshotInterval", "1s",
-            "master.keepSnapshots", "0")).start();
+            "master.logTerm", "64k", "master.segment", "64k", "master.snapshotInterval", "0s",
+            "master.lease", "600s", "master.keepSnapshots", "0")).start();
         node = new ScriptedNode(driver.aeron, cluster.ingressEndpoints(), 1);
         node.register(1);
         final int member = cluster.awaitFollower();
@@ -48,8 +49,7 @@ class StateLostTest
         new SnapshotFiles(dirOf(member)).flipABitInAll();
 
         cluster.member(member).start();
-        node.await("an equal digest; " + cluster.output(), () -> cluster.haveEqualDigests(member,
-            cluster.awaitLeader()));
+        cluster.awaitEqualDigests(node, member);
         assertEquals(USERS, cluster.status(member, "users"));
         assertTrue(cluster.member(member).output().contains("M0141 M0133"), cluster.member(member).output());
         assertTrue(Files.exists(dirOf(member).resolve("set-aside").resolve("cluster")));
@@ -64,8 +64,7 @@ class StateLostTest
         }
         node.awaitApplied();
         node.await("a segment", () -> cluster.status(member, "applied_position") > SEGMENT_BYTES);
-        final long before = cluster.status(member, "snapshots_total");
-        node.await("a snapshot beyond it", () -> cluster.status(member, "snapshots_total") > before);
+        cluster.takeSnapshot(node);
     }
 
     /** Purges a segment, as an operator might to free disk space. */

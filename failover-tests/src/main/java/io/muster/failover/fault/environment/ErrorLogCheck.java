@@ -7,7 +7,9 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -36,22 +38,27 @@ public final class ErrorLogCheck
         // Aeron recovers from these by itself: elections, and operations that an election interrupts.
         "muster: (survived|\\d+ x) io\\.aeron\\.\\S+: WARN - .*");
 
+    private final Map<LocalNode, Integer> begins = new LinkedHashMap<>();
     private final List<Pattern> expected = new ArrayList<>();
 
-    /** @param patterns of whole lines that the fault is expected to cause. */
-    public ErrorLogCheck(final List<String> patterns)
+    /**
+     * @param nodes    of a cluster that has just started. Processes that have ended before are not checked.
+     * @param patterns of whole lines that the fault is expected to cause.
+     */
+    public ErrorLogCheck(final List<LocalNode> nodes, final List<String> patterns)
     {
+        nodes.forEach((node) -> begins.put(node, (int)node.logBegin()));
         ALWAYS_EXPECTED.forEach((pattern) -> expected.add(Pattern.compile(pattern)));
         patterns.forEach((pattern) -> expected.add(Pattern.compile(pattern)));
     }
 
-    /** Returns the unexpected lines in the logs of some nodes, or empty. */
-    public Optional<String> violation(final List<LocalNode> nodes)
+    /** Returns the unexpected lines in the logs of the nodes, or empty. */
+    public Optional<String> violation()
     {
         final List<String> unexpected = new ArrayList<>();
-        for (final LocalNode node : nodes)
+        for (final LocalNode node : begins.keySet())
         {
-            read(node).lines().filter(this::isUnexpected).map((line) -> node + " logged: " + line)
+            read(node, begins.get(node)).lines().filter(this::isUnexpected).map((line) -> node + " logged: " + line)
                 .forEach(unexpected::add);
         }
         return unexpected.isEmpty() ? Optional.empty() : Optional.of(unexpected.size() + " unexpected log lines: " +
@@ -68,12 +75,13 @@ public final class ErrorLogCheck
         return line.length() > SHOWN_MAX ? line.substring(0, SHOWN_MAX) + " ..." : line;
     }
 
-    /** Returns everything that the processes of a node have logged. */
-    static String read(final LocalNode node)
+    /** Returns what the processes of a node have logged, from an offset in bytes on. */
+    static String read(final LocalNode node, final int begin)
     {
         try
         {
-            return new String(Files.readAllBytes(node.spec().log()), StandardCharsets.UTF_8);
+            final byte[] bytes = Files.readAllBytes(node.spec().log());
+            return new String(bytes, begin, bytes.length - begin, StandardCharsets.UTF_8);
         }
         catch (final IOException ex)
         {

@@ -275,7 +275,7 @@ public final class FaultyCluster implements AutoCloseable
     /** Returns how often the processes of a node have logged an error with this code. */
     public long errors(final LocalNode node, final ErrorCode code)
     {
-        return ErrorLogCheck.read(node).lines().filter((line) -> line.startsWith("muster: " + code.code() +
+        return ErrorLogCheck.read(node, 0).lines().filter((line) -> line.startsWith("muster: " + code.code() +
             ' ')).count();
     }
 

@@ -11,6 +11,7 @@ import org.agrona.CloseHelper;
 import org.agrona.concurrent.UnsafeBuffer;
 
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /**
@@ -21,6 +22,7 @@ final class UncommittedTailWriter implements AutoCloseable
 {
     private static final int MESSAGE_BYTES = 1_000;
     private static final long PATIENCE_MS = 200;
+    private static final long CONNECT_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(30);
 
     private final UnsafeBuffer message = new UnsafeBuffer(new byte[MESSAGE_BYTES]);
     private final LoadClient client;
@@ -34,6 +36,7 @@ final class UncommittedTailWriter implements AutoCloseable
         cluster = AeronCluster.connect(new AeronCluster.Context()
             .aeron(client.aeron)
             .ownsAeronClient(false)
+            .messageTimeoutNs(CONNECT_TIMEOUT_NS)
             .ingressChannel("aeron:udp?term-length=1m")
             .ingressEndpoints(nodes.nodes(ProcessKind.MASTER).stream()
                 .map((node) -> node.spec().number() + "=" + node.spec().host() + ":" + node.spec().firstPort())

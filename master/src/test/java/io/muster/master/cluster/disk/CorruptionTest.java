@@ -3,7 +3,6 @@ package io.muster.master.cluster.disk;
 import io.aeron.cluster.NodeStateFile;
 import io.aeron.cluster.RecordingLog;
 import io.muster.master.cluster.MasterCluster;
-import io.muster.master.cluster.SnapshotFiles;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;

@@ -25,7 +25,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 class DiskFullTest
 {
     private static final int DISK_MIB = 96;
-    private static final long GAP_MAX_MS = 3_000;
+    /** With Aeron alone a command waits for 12 s. */
+    private static final long GAP_MAX_MS = 10_000;
 
     private final TestDriver driver = new TestDriver();
     private final List<SmallDisk> disks = new ArrayList<>();
@@ -81,8 +82,7 @@ class DiskFullTest
         assertEquals(3, cluster.member(leader).start().awaitEnd(), cluster::output);
         disks.get(leader).clear();
         cluster.member(leader).start();
-        node.await("an equal digest; " + cluster.output(), () -> cluster.haveEqualDigests(leader,
-            cluster.awaitLeader()));
+        cluster.awaitEqualDigests(node, leader);
         node.awaitEvents(UserEnteredDecoder.TEMPLATE_ID, users);
     }
 

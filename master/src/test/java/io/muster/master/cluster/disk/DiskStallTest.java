@@ -12,8 +12,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
@@ -24,9 +24,12 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 /** Tests of a leader, a follower or all replicas with a failing disk (decision 0008). */
 class DiskStallTest
 {
-    private static final long GAP_MAX_MS = 3_000;
+    private static final long LOAD_MS = 3_000;
+    /** Less than a stall, all of which a command waits if the fault is not handled. */
+    private static final long GAP_MAX_MS = 10_000;
     /** Longer than Aeron's own timeout for the archive. */
     private static final long STALL_MS = 12_000;
+    private static final long UNTIL_CLOSED_MS = 200_000;
 
     private final TestDriver driver = new TestDriver();
     private MasterCluster cluster;
@@ -78,20 +81,22 @@ class DiskStallTest
         assertGapWhile(
             SlowDisk.of(cluster.member(follower).pid(), STALL_MS), () -> node.batchesWithin(STALL_MS));
         enter(10);
-        final int leader = cluster.awaitLeader();
-        node.await("an equal digest; " + cluster.output(), () -> cluster.haveEqualDigests(follower, leader));
+        cluster.awaitEqualDigests(node, follower);
         assertTrue(cluster.member(follower).isAlive(), cluster::output);
     }
 
     @Test
     void shouldStopNoReplicaWhenAllDisksStallTogether()
     {
-        final List<SlowDisk> disks = new ArrayList<>();
+        final int leader = cluster.awaitLeader();
+        final Deque<SlowDisk> disks = new ArrayDeque<>();
         try
         {
-            for (int id = 0; id < MasterCluster.MEMBERS; id++)
+            // The leader's disk stalls last and continues first, and no sync ends in between. Otherwise the followers
+            // could be ahead of it, and it would be right to stop.
+            for (int i = 1; i <= MasterCluster.MEMBERS; i++)
             {
-                disks.add(SlowDisk.of(cluster.member(id).pid(), STALL_MS));
+                disks.push(SlowDisk.of(cluster.member((leader + i) % MasterCluster.MEMBERS).pid(), UNTIL_CLOSED_MS));
             }
             send(10);
             node.batchesWithin(STALL_MS / 2);
@@ -109,13 +114,13 @@ class DiskStallTest
         }
     }
 
-    /** Checks that commands are applied quickly while one disk fails. */
+    /** Checks that commands are applied while one disk fails. */
     private void assertGapWhile(final SlowDisk disk, final Runnable then)
     {
         try (disk)
         {
             final long startNs = System.nanoTime();
-            while (System.nanoTime() - startNs < TimeUnit.MILLISECONDS.toNanos(GAP_MAX_MS))
+            while (System.nanoTime() - startNs < TimeUnit.MILLISECONDS.toNanos(LOAD_MS))
             {
                 final long sentNs = System.nanoTime();
                 enter(1);
@@ -136,8 +141,7 @@ class DiskStallTest
     private void recover(final int member)
     {
         cluster.member(member).start();
-        final int leader = cluster.awaitLeader();
-        node.await("an equal digest; " + cluster.output(), () -> cluster.haveEqualDigests(member, leader));
+        cluster.awaitEqualDigests(node, member);
         node.awaitEvents(UserEnteredDecoder.TEMPLATE_ID, users);
     }
 

@@ -1,7 +1,6 @@
 package io.muster.master.cluster.disk;
 
 import io.muster.master.cluster.MasterCluster;
-import io.muster.master.cluster.SnapshotFiles;
 import io.muster.master.recording.ValidSnapshots;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterEach;

@@ -1,4 +1,4 @@
-package io.muster.master.cluster;
+package io.muster.master.cluster.disk;
 
 import io.aeron.archive.checksum.Checksums;
 import io.aeron.cluster.RecordingLog;
