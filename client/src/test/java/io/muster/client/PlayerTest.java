@@ -98,9 +98,9 @@ class PlayerTest
     {
         fixture.login();
         first.isHanging = true;
-        fixture.advance(1_050);
+        fixture.advance(1_400);
         assertEquals(PlayerState.ATTACHED, player.state());
-        fixture.advance(550);
+        fixture.advance(200);
         fixture.await(() -> listener.calls.contains("resumed"));
 
         assertEquals("disconnected HEARTBEAT_MISSED", listener.calls.get(1));

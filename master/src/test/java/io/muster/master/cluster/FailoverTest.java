@@ -14,6 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -118,12 +119,15 @@ class FailoverTest
     }
 
     @Test
-    void shouldRestartAKilledMemberAndRefuseASecondProcess()
+    void shouldRestartAKilledMemberAtOnceAndRefuseASecondProcess()
     {
         final int follower = cluster.awaitFollower();
         cluster.member(follower).kill();
+        final long startNs = System.nanoTime();
         cluster.member(follower).start();
         cluster.awaitStatus(follower, "witnessed_position", cluster.status(cluster.awaitLeader(), "applied_position"));
+        final long tookMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNs);
+        assertTrue(tookMs < 8_000, "it took " + tookMs + " ms, as if a mark had been waited for");
 
         final MasterProcess second = cluster.member(follower).duplicate().start();
         assertEquals(3, second.awaitEnd(), cluster.output());

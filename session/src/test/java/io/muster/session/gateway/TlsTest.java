@@ -49,7 +49,7 @@ class TlsTest
     @Test
     void shouldServePlayersOverTls()
     {
-        final SessionFixture fixture = new SessionFixture(tlsAnd("session.loginMax", "2s"));
+        final SessionFixture fixture = new SessionFixture(tlsAnd("session.loginMax", "300ms"));
         try
         {
             final CompletableFuture<int[]> received = CompletableFuture.supplyAsync(() -> converse(fixture));

@@ -238,7 +238,7 @@ class WebSocketTest
     @Test
     void shouldCloseAConnectionWithASlowHandshake() throws IOException
     {
-        final SessionFixture quick = new SessionFixture("session.handshakeMax", "500ms");
+        final SessionFixture quick = new SessionFixture("session.handshakeMax", "100ms");
         try (Socket socket = new Socket("127.0.0.1", quick.gateway.webSocketPort()))
         {
             socket.getOutputStream().write("GET / HTTP".getBytes(StandardCharsets.US_ASCII));

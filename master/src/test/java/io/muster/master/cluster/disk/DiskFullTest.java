@@ -25,8 +25,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 class DiskFullTest
 {
     private static final int DISK_MIB = 96;
-    /** With Aeron alone a command waits for 12 s. */
-    private static final long GAP_MAX_MS = 10_000;
+    private static final long GAP_MAX_MS = 3_000;
 
     private final TestDriver driver = new TestDriver();
     private final List<SmallDisk> disks = new ArrayList<>();

@@ -24,9 +24,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 /** Tests of a leader, a follower or all replicas with a failing disk (decision 0008). */
 class DiskStallTest
 {
-    private static final long LOAD_MS = 3_000;
-    /** Less than a stall, all of which a command waits if the fault is not handled. */
-    private static final long GAP_MAX_MS = 10_000;
+    private static final long GAP_MAX_MS = 3_000;
     /** Longer than Aeron's own timeout for the archive. */
     private static final long STALL_MS = 12_000;
     private static final long UNTIL_CLOSED_MS = 200_000;
@@ -114,13 +112,13 @@ class DiskStallTest
         }
     }
 
-    /** Checks that commands are applied while one disk fails. */
+    /** Checks that commands are applied quickly while one disk fails. */
     private void assertGapWhile(final SlowDisk disk, final Runnable then)
     {
         try (disk)
         {
             final long startNs = System.nanoTime();
-            while (System.nanoTime() - startNs < TimeUnit.MILLISECONDS.toNanos(LOAD_MS))
+            while (System.nanoTime() - startNs < TimeUnit.MILLISECONDS.toNanos(GAP_MAX_MS))
             {
                 final long sentNs = System.nanoTime();
                 enter(1);
