@@ -42,11 +42,10 @@ final class GrowthRun
     public static void main(final String[] args)
     {
         ParentWatchdog.start();
-        final int users = Integer.parseInt(args[0]);
-        new EngineBenchmark(new MusterEngine(), Math.min(users, WARM_UP_USERS), new EngineMeasurements(),
+        new EngineBenchmark(new MusterEngine(), WARM_UP_USERS, new EngineMeasurements(),
             new ProgressLine("muster")).run();
         final GrowthRun run = new GrowthRun();
-        run.run(users);
+        run.run(Integer.parseInt(args[0]));
         run.measurements.write(Path.of(args[1]));
     }
 

@@ -65,9 +65,8 @@ final class SnapshotRun
         final Path dir = Files.createTempDirectory("muster-snapshot-");
         try (SnapshotArchive archive = new SnapshotArchive(dir))
         {
-            final int users = Integer.parseInt(args[0]);
-            new SnapshotRun(Math.min(users, WARM_UP_USERS), new EngineMeasurements(), archive).run();
-            new SnapshotRun(users, measurements, archive).run();
+            new SnapshotRun(WARM_UP_USERS, new EngineMeasurements(), archive).run();
+            new SnapshotRun(Integer.parseInt(args[0]), measurements, archive).run();
         }
         finally
         {

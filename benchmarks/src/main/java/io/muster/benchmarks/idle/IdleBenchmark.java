@@ -35,7 +35,7 @@ final class IdleBenchmark
         try (LocalCluster cluster = new LocalCluster(plan(), true))
         {
             cluster.start();
-            await(Math.min(SETTLE_S, seconds), "waiting until the start has ended");
+            await(SETTLE_S, "waiting until the start has ended");
 
             final Map<LocalNode, ProcessorTime> before = times(cluster);
             final long startNs = System.nanoTime();
