@@ -25,7 +25,7 @@ public final class CommandRegistry
      * Adds the commands on the class path to the main command. The console's own come first, the others by name.
      *
      * @param arguments that will be parsed. If the first one names a command, only that one is added, since reading the
-     *                  annotations of all takes most of the time of a short command.
+     *                  annotations of all delays a short command.
      */
     public static CommandLine addTo(final CommandLine main, final String... arguments)
     {

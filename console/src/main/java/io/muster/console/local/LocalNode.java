@@ -166,7 +166,7 @@ public final class LocalNode
         }
         if (!logText().contains(ErrorCode.JOIN_STUCK.code()))
         {
-            throw failure(ErrorCode.NODE_FAILED, "ended");
+            failIfEnded();
         }
         start(endsWithParent);
 
