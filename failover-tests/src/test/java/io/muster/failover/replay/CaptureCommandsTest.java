@@ -4,8 +4,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
+import java.util.Collection;
 import java.util.List;
 
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.mapping;
+import static java.util.stream.Collectors.toList;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -40,8 +44,7 @@ abstract class CaptureCommandsTest extends RecordedClusterTest
     @Test
     void shouldSelectTheMessagesOfAPlayer() throws IOException
     {
-        assertEquals(0, run("log", "dump", recorded.session(1), "--json", "--type", "Login"), this::text);
-        final String name = objects().get(0).path("message").path("name").asText();
+        final String name = playerWithAGame();
 
         assertEquals(0, run("log", "dump", recorded.session(1), "--json", "--user", name), this::text);
         assertEquals("player-came", types().get(0), this::text);
@@ -56,6 +59,20 @@ abstract class CaptureCommandsTest extends RecordedClusterTest
     {
         expectRefusal(2, "M0442", "bots", "--from-capture", recorded.game(1));
         expectRefusal(2, "M0442", "bots", "--from-capture", recorded.master(0));
+    }
+
+    /** Returns the name of a player that logged in and played on one connection. Others may have changed the node. */
+    private String playerWithAGame() throws IOException
+    {
+        assertEquals(0, run("log", "dump", recorded.session(1), "--json"), this::text);
+        final Collection<List<JsonNode>> connections = objects().stream().filter((it) -> it.has("connection"))
+            .collect(groupingBy((it) -> it.path("connection").asLong(), mapping((it) -> it.path("message"), toList())))
+            .values();
+        return connections.stream()
+            .filter((messages) -> messages.stream().map((it) -> it.path("type").asText()).toList()
+                .containsAll(List.of("Input", "Output")))
+            .flatMap(List::stream).filter((it) -> it.path("type").asText().equals("Login"))
+            .findFirst().orElseThrow().path("name").asText();
     }
 
     private List<String> types() throws IOException

@@ -23,6 +23,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 /**
  * The files of a cluster that has run with players, snapshots and a killed leader. At the end one follower was killed,
  * and the other two masters were stopped in order. It also has the captures of the session and game nodes, and digests
@@ -32,6 +34,7 @@ final class RecordedCluster
 {
     private static final int PLAYERS = 24;
     private static final int GAMES = 4;
+    private static final int ROUNDS_MAX = 4;
 
     private static RecordedCluster shared;
 
@@ -73,6 +76,7 @@ final class RecordedCluster
         {
             cluster.start();
             recorded.play(cluster);
+            playOnUnusedNodes(cluster);
             recorded.endPlay(cluster, plan);
             recorded.end(cluster);
             cluster.nodes(ProcessKind.MASTER).forEach((master) ->
@@ -83,11 +87,7 @@ final class RecordedCluster
 
     private void play(final LocalCluster cluster)
     {
-        final PlayerSimulationSettings settings = new PlayerSimulationSettings();
-        settings.sessionNodes = cluster.playerEndpoints().stream().map(SessionNode::of).toList();
-        settings.players = PLAYERS;
-        settings.finishMaxNs = TimeUnit.SECONDS.toNanos(30);
-        try (PlayerSimulationThread crowd = new PlayerSimulationThread(settings))
+        try (PlayerSimulationThread crowd = players(cluster, 1))
         {
             crowd.start();
             awaitGames(crowd, GAMES);
@@ -104,6 +104,48 @@ final class RecordedCluster
                 return crowd.live().gamesFinished() >= after && digests.size() >= 3;
             });
         }
+    }
+
+    /**
+     * Adds players until every capture has games. Players choose their session node at random, and do not return to
+     * one that was too slow for their login.
+     */
+    private static void playOnUnusedNodes(final LocalCluster cluster)
+    {
+        for (int round = 2; !unusedNodes(cluster).isEmpty(); round++)
+        {
+            assertTrue(round <= ROUNDS_MAX, () -> "no games on " + unusedNodes(cluster));
+            try (PlayerSimulationThread crowd = players(cluster, round))
+            {
+                crowd.start();
+                awaitGames(crowd, GAMES);
+            }
+        }
+    }
+
+    private static List<LocalNode> unusedNodes(final LocalCluster cluster)
+    {
+        return Stream.concat(
+            withZero(cluster, ProcessKind.SESSION, "logins_total", "inputs_total", "outputs_total"),
+            withZero(cluster, ProcessKind.GAME, "inputs_applied_total")).toList();
+    }
+
+    private static Stream<LocalNode> withZero(
+        final LocalCluster cluster, final ProcessKind kind, final String... counters)
+    {
+        return cluster.nodes(kind).stream().filter((node) -> cluster.status(node)
+            .filter((status) -> Stream.of(counters).allMatch((counter) -> status.number(counter) > 0)).isEmpty());
+    }
+
+    /** Players of different seeds have different names. */
+    private static PlayerSimulationThread players(final LocalCluster cluster, final long seed)
+    {
+        final PlayerSimulationSettings settings = new PlayerSimulationSettings();
+        settings.sessionNodes = cluster.playerEndpoints().stream().map(SessionNode::of).toList();
+        settings.players = PLAYERS;
+        settings.finishMaxNs = TimeUnit.SECONDS.toNanos(30);
+        settings.seed = seed;
+        return new PlayerSimulationThread(settings);
     }
 
     /**
