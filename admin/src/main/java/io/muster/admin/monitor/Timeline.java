@@ -137,7 +137,9 @@ final class Timeline
             .filter((it) -> MOVE_THE_LEADER.contains(it.kind()) || it.text("target").equals(previous))
             .filter((it) -> !it.state().equals("refused") && it.number("beganMs") > election.path("timeMs").asLong())
             .filter((it) -> it.isActive() || Math.abs(it.number("endedMs") - electedMs) < ELECTION_MS)
-            .findFirst().map(Operation::toString)
+            .map(Operation::toString)
+            // The time of the previous election is an estimate, which may be before the operation that caused it.
+            .filter((it) -> !it.equals(election.path("detail").asText())).findFirst()
             .orElse(leaderCpuMs < 0 ? UNSEEN : failureOf(now, previous));
     }
 

@@ -141,6 +141,21 @@ class MonitorTest
     }
 
     @Test
+    void shouldAttributeOnlyOneElectionToAPromotion()
+    {
+        final List<ObjectNode> promotion = List.of(closing(1_200, "done").put("kind", "promote"));
+        final ClusterReading slow = reading(1_000, 2, 0, "follower", "leader", "follower");
+        final ClusterReading killed = reading(2_000, 3, 0, "leader", "", "follower");
+
+        final Timeline timeline = timeline(reading(0, 1, 0, "leader", "follower", "follower"),
+            new ClusterReading(slow.timeMs(), slow.processes(), Map.of(), promotion),
+            new ClusterReading(killed.timeMs(), killed.processes(), Map.of(), promotion));
+
+        assertEquals(List.of("master-1 went down", "promote op-1200"), timeline.events().stream()
+            .filter((it) -> it.path("term").asLong() > 1).map((it) -> it.path("detail").asText()).toList());
+    }
+
+    @Test
     void shouldRecordNoElectionForAnIsolatedLeader()
     {
         final ClusterReading real = reading(0, 2, 0, "", "leader", "follower");
