@@ -28,6 +28,7 @@ import java.util.function.LongSupplier;
 final class MasterBenchmark
 {
     private static final long STATUS_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(250);
+    private static final int ROUND_TRIP_ATTEMPTS = 5;
     private static final int RATE_WARM_UP_SECONDS = 3;
 
     private final MasterBenchmarkSettings settings;
@@ -150,7 +151,15 @@ final class MasterBenchmark
         load.setRate(settings.ratePerSecond(), System.nanoTime());
         driver.measure(load, Math.min(RATE_WARM_UP_SECONDS, settings.seconds()));
         roundTripNs.reset();
-        driver.measure(load, settings.seconds());
+        // A slow master may still be working on creates and joins of the full load, whose replies are not timed.
+        for (int attempt = 0; roundTripNs.getTotalCount() == 0; attempt++)
+        {
+            if (attempt == ROUND_TRIP_ATTEMPTS)
+            {
+                throw ErrorCode.CLUSTER_INCOMPLETE.exception("no timed command received a reply");
+            }
+            driver.measure(load, settings.seconds());
+        }
     }
 
     private double micros(final double percentile)
@@ -190,13 +199,14 @@ final class MasterBenchmark
     /** Reads the leader's status page, which is updated a few times a second: so it waits for an update first. */
     private JsonNode leaderStatus(final ClusterLoad load, final ReplicaProcesses replicas)
     {
-        final long settledNs = System.nanoTime() + STATUS_INTERVAL_NS;
-        driver.runWhile(load, () -> System.nanoTime() - settledNs < 0);
-        final JsonNode status = replicas.leaderStatus();
-        if (status == null)
+        final ProgressDeadline deadline = replicas.readyDeadline();
+        JsonNode status = null;
+        while (status == null)
         {
-            replicas.requireAlive();
-            throw new IllegalStateException("no replica reports that it leads");
+            requireProgress(replicas, deadline);
+            final long settledNs = System.nanoTime() + STATUS_INTERVAL_NS;
+            driver.runWhile(load, () -> System.nanoTime() - settledNs < 0);
+            status = replicas.leaderStatus();
         }
         return status;
     }

@@ -3,9 +3,11 @@ package io.muster.failover.bench;
 import io.muster.failover.bench.cluster.BenchmarkCluster;
 import io.muster.node.Await;
 import io.muster.node.error.ErrorCode;
+import org.agrona.collections.MutableLong;
 
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 
 /** The wait for a state of a cluster during a round. It shows the progress, and ends if the load has failed. */
@@ -45,6 +47,36 @@ final class ClusterWait
     void untilReady()
     {
         until("the cluster and its load were not ready", () -> cluster.load().isReady() && isWhole());
+    }
+
+    /** Returns the id of the leader. A busy machine may be in an election, or too slow for one status request. */
+    int leaderId()
+    {
+        return (int)ofLeader(cluster::leaderId);
+    }
+
+    /** Returns the term of the leader, once there is one. */
+    long term()
+    {
+        return ofLeader(cluster::term);
+    }
+
+    private long ofLeader(final LongSupplier reader)
+    {
+        final MutableLong value = new MutableLong();
+        until("no member led", () ->
+        {
+            value.set(reader.getAsLong());
+            return value.get() >= 0;
+        });
+        return value.get();
+    }
+
+    /** Waits for a reply after the present ones, which may all be from the previous leader. */
+    void untilNextReply()
+    {
+        final long replies = cluster.load().replies();
+        until("the new leader did not reply", () -> cluster.load().replies() > replies);
     }
 
     /** True if a member leads, and all members are healthy. */

@@ -22,7 +22,6 @@ final class FailoverRounds
     final RoundTimes restartPlay = new RoundTimes();
     /** Terms that no kill caused. A failed election also begins one. */
     private long needlessTerms;
-    private int leader;
     private int round;
     private int roundsMax;
     private final BenchmarkCluster cluster;
@@ -39,18 +38,14 @@ final class FailoverRounds
         roundsMax = rounds;
         wait.untilReady();
         settle();
-        wait.until("no member led", () -> cluster.term() >= 0);
-        final long firstTerm = cluster.term();
+        final long firstTerm = wait.term();
         for (round = 1; round <= rounds; round++)
         {
-            // A busy machine may be in another election at this moment.
-            wait.until("no member led", this::findLeader);
-            final int old = leader;
+            final int old = wait.leaderId();
             killed(old);
             restarted(old);
         }
-        wait.until("no member led", () -> cluster.term() >= 0);
-        needlessTerms = cluster.term() - firstTerm - rounds;
+        needlessTerms = wait.term() - firstTerm - rounds;
     }
 
     private String line()
@@ -64,18 +59,12 @@ final class FailoverRounds
         return needlessTerms;
     }
 
-    private boolean findLeader()
-    {
-        leader = cluster.leaderId();
-        return leader >= 0;
-    }
-
     private void killed(final int old)
     {
         final long killNs = System.nanoTime();
-        final long before = cluster.load().replies();
         cluster.kill(old);
-        wait.until("no other member led", () -> findLeader() && leader != old && cluster.load().replies() > before);
+        wait.until("no other member led", () -> wait.leaderId() != old);
+        wait.untilNextReply();
         settle();
         final long endNs = System.nanoTime();
         control.add(cluster.load().replyGaps().longestNs(killNs, endNs));

@@ -48,15 +48,14 @@ final class HandoverRounds
 
     private void changeLeader()
     {
-        final int old = cluster.leaderId();
+        final int old = wait.leaderId();
         final int target = (old + 1 + round % (MEMBERS - 1)) % MEMBERS;
-        final long term = cluster.term();
+        final long term = wait.term();
         final long beginNs = System.nanoTime();
         cluster.handOver(target);
         wait.until("no member led in a new term", () -> cluster.term() > term);
-        final int leader = cluster.leaderId();
-        final long replies = cluster.load().replies();
-        wait.until("the new leader did not reply", () -> cluster.load().replies() > replies);
+        final int leader = wait.leaderId();
+        wait.untilNextReply();
         settle();
         final long endNs = System.nanoTime();
         onTarget += leader == target ? 1 : 0;

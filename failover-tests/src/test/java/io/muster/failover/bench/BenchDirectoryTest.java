@@ -61,6 +61,10 @@ class BenchDirectoryTest
             assertTrue(json.path("muster").path(key).asDouble() > 0, key + json.toPrettyString());
         }
         assertEquals(0, json.path("muster").path("bytesAllocatedPerOperation").asDouble(-1), json::toPrettyString);
+        for (final String target : List.of("name lookup faster than hashMaps", "group visit faster than hashMaps"))
+        {
+            assertTrue(json.path("bars").has(target), json::toPrettyString);
+        }
         assertTrue(Files.readString(folder.resolve("bench.svg")).contains("conjunction, first 20"));
     }
 

@@ -1,6 +1,7 @@
 package io.muster.benchmarks.directory.report;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -16,6 +17,7 @@ public record PerformanceTarget(String sentence, String measured, boolean isMet)
 {
     private static final String MUSTER = "muster";
     private static final String CQENGINE = "cqengine";
+    private static final String HASH_MAPS = "hashMaps";
     private static final double BYTES_PER_GIB = 1L << 30;
 
     /** Returns all targets for which there are measurements. */
@@ -31,16 +33,23 @@ public record PerformanceTarget(String sentence, String measured, boolean isMet)
         atMost(targets, muster, "bytesPerUser", "bytes per user, all indexes included", 200);
         fasterThanOthers(targets, engines, "lookupNs", "lookup", 1);
         fasterThanOthers(targets, engines, "conjunctionNs", "conjunction", 1);
-        if (engines.containsKey(CQENGINE))
-        {
-            final Map<String, EngineMeasurements> two = Map.of(MUSTER, muster, CQENGINE, engines.get(CQENGINE));
-            fasterThanOthers(targets, two, "conjunctionNs", "conjunction", 5);
-        }
+        fasterThanOthers(targets, only(CQENGINE, engines), "conjunctionNs", "conjunction", 5);
+        fasterThanOthers(targets, only(HASH_MAPS, engines), "nameLookupNs", "name lookup", 1);
+        fasterThanOthers(targets, only(HASH_MAPS, engines), "groupVisitNsPerMember", "group visit", 1);
         atMost(targets, muster, "restoreSecondsFor10M", "seconds to restore 10 million users", 10);
         atMost(targets, muster, "snapshotPauseMsFor10M", "ms wait of a change in a snapshot of 10 million", 100);
         atMost(targets, muster, "gibibytesFor10M", "GiB for 10 million users", 3);
         atMost(targets, muster, "worstCommandMs", "ms for the worst single command, the shortest of three times", 5);
         return targets;
+    }
+
+    /** Returns the measurements of Muster, and of one other engine if it has run. */
+    private static Map<String, EngineMeasurements> only(
+        final String other, final Map<String, EngineMeasurements> engines)
+    {
+        final Map<String, EngineMeasurements> two = new HashMap<>(engines);
+        two.keySet().retainAll(List.of(MUSTER, other));
+        return two;
     }
 
     private static void atMost(
