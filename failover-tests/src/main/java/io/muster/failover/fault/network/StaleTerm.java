@@ -1,12 +1,12 @@
 package io.muster.failover.fault.network;
 
 import io.muster.console.local.ClusterPlan;
-import io.muster.console.local.ProcessKind;
 import io.muster.console.local.LocalNode;
+import io.muster.console.local.ProcessKind;
 import io.muster.failover.fault.Fault;
 import io.muster.failover.fault.IneffectiveFaultException;
-import io.muster.failover.fault.environment.FaultyCluster;
 import io.muster.failover.fault.environment.FaultRequirement;
+import io.muster.failover.fault.environment.FaultyCluster;
 import io.muster.node.Await;
 
 import java.util.Set;
@@ -113,7 +113,7 @@ public final class StaleTerm implements Fault
         {
             cluster.notifyPlayers();
             cluster.network().isolate(stale, cluster.processes().nodes());
-            final int written = tail.write(TAIL_BYTES);
+            final int written = tail.write(TAIL_BYTES_MIN, TAIL_BYTES);
             IneffectiveFaultException.unless(
                 written >= TAIL_BYTES_MIN, "the isolated leader accepted only " + written + " bytes");
         }

@@ -22,6 +22,8 @@ final class UncommittedTailWriter implements AutoCloseable
 {
     private static final int MESSAGE_BYTES = 1_000;
     private static final long PATIENCE_MS = 200;
+    /** Less than the time after which the isolated leader steps down. */
+    private static final long REQUIRED_PATIENCE_MS = 3_000;
     private static final long CONNECT_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(30);
 
     private final UnsafeBuffer message = new UnsafeBuffer(new byte[MESSAGE_BYTES]);
@@ -44,11 +46,16 @@ final class UncommittedTailWriter implements AutoCloseable
             .egressChannel("aeron:udp?term-length=64k|endpoint=" + NetworkNamespaces.ownAddress() + ":0"));
     }
 
-    /** Writes messages until the leader accepts no more, since no follower acknowledges. Returns the accepted bytes. */
-    int write(final int bytes)
+    /**
+     * Writes messages until the leader accepts no more, since no follower acknowledges. Returns the accepted bytes.
+     *
+     * @param bytesMin below this, back pressure is taken for a pause of the machine, and waited for longer.
+     */
+    int write(final int bytesMin, final int bytesMax)
     {
         int written = 0;
-        while (written < bytes && Await.within(PATIENCE_MS, () -> cluster.offer(message, 0, MESSAGE_BYTES) > 0))
+        while (written < bytesMax && Await.within(written < bytesMin ? REQUIRED_PATIENCE_MS : PATIENCE_MS,
+            () -> cluster.offer(message, 0, MESSAGE_BYTES) > 0))
         {
             written += MESSAGE_BYTES;
         }
