@@ -208,7 +208,7 @@ class BackgroundClusterTest
 
     private void shouldChangeTheLeader() throws Exception
     {
-        final String leader = cluster().leader().orElseThrow().name();
+        final String leader = cluster().awaitLeader().name();
         final String other = leader.equals("master-0") ? "master-1" : "master-0";
 
         final MusterProcess promote = changeLeader("promote", other, "--wait", "30s", "--json", "--reason", "test");

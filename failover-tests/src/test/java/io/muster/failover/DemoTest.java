@@ -10,6 +10,7 @@ import io.muster.console.load.run.Measurements;
 import io.muster.console.load.run.ServerMetric;
 import io.muster.console.local.JvmCommandLine;
 import io.muster.node.Await;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -33,6 +34,7 @@ class DemoTest
     private Path folder;
 
     @Test
+    @Tag("alone")
     void shouldHardlyDisturbPlayersWhenTheLeaderIsKilledAndAnotherIsPromoted() throws Exception
     {
         final MusterProcess demo = MusterProcess.run(folder, ENDS_S,

@@ -1,13 +1,16 @@
 package io.muster.failover;
 
+import io.muster.client.Client;
+import io.muster.client.ClientSettings;
 import io.muster.client.SessionNode;
 import io.muster.client.simulation.PlayerSimulationResult;
 import io.muster.client.simulation.PlayerSimulationSettings;
 import io.muster.console.PlayerSimulationThread;
-import io.muster.console.local.ProcessKind;
 import io.muster.console.local.LocalCluster;
 import io.muster.console.local.LocalNode;
 import io.muster.console.local.NodeStatus;
+import io.muster.console.local.ProcessKind;
+import io.muster.failover.node.TestPlayer;
 import io.muster.node.Await;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterEach;
@@ -135,6 +138,7 @@ public abstract class FailoverTest
         final LocalNode follower = cluster.nodes(ProcessKind.MASTER).stream()
             .filter((node) -> node != cluster.awaitLeader()).findFirst().orElseThrow();
         Await.until(30, () -> follower + " can stop safely", () -> cluster.probe(follower, "/stopsafe"));
+        openALobby();
 
         players.recordKill();
         cluster.nodes(ProcessKind.MASTER).stream().filter((node) -> node != follower).forEach(cluster::kill);
@@ -143,9 +147,8 @@ public abstract class FailoverTest
         assertFalse(cluster.probe(follower, "/stopsafe"));
         final List<LocalNode> others = cluster.nodes().stream()
             .filter((node) -> node.spec().kind() != ProcessKind.MASTER).toList();
-        final LocalNode game = cluster.node(ProcessKind.GAME, 1);
-        final long ticks = cluster.status(game).orElseThrow().number("ticks_total");
-        Await.until(30, () -> "games tick", () -> cluster.status(game).orElseThrow().number("ticks_total") > ticks);
+        final long ticks = ticks();
+        Await.until(30, () -> "games tick", () -> ticks() > ticks);
         others.forEach((node) -> assertTrue(cluster.probe(node, "/readyz"), node::name));
         cluster.nodes().stream().filter(LocalNode::isAlive).forEach((node) ->
             assertTrue(cluster.probe(node, "/livez") && cluster.probe(node, "/startedz"), node::name));
@@ -154,6 +157,26 @@ public abstract class FailoverTest
         killed.forEach(cluster::restart);
         killed.forEach(cluster::awaitHealthy);
         assertTrue(awaitVerdict().passed(), () -> players.result().verdict());
+    }
+
+    /** The games of the simulated players may all end. A lobby continues while its player is away. */
+    private void openALobby()
+    {
+        final ClientSettings settings = new ClientSettings();
+        settings.sessionNodes = cluster.playerEndpoints().stream().map(SessionNode::of).toList();
+        try (Client client = new Client(settings))
+        {
+            final TestPlayer host = new TestPlayer(client, "lobby-host");
+            Await.until(20, host::toString, () -> client.poll(System.nanoTime()) >= 0 && host.isWelcome());
+            host.player().create("lobby", 0);
+            Await.until(20, host::toString, () -> client.poll(System.nanoTime()) >= 0 && host.isSeated());
+        }
+    }
+
+    private long ticks()
+    {
+        return cluster.nodes(ProcessKind.GAME).stream()
+            .mapToLong((game) -> cluster.status(game).orElseThrow().number("ticks_total")).sum();
     }
 
     @Test

@@ -37,8 +37,8 @@ class DemoConsoleTest
                 assertTrue(tab.page.url().endsWith("/#/overview?span=2m"), tab.page::url);
                 tab.page.reload();
                 tab.expect(".live", "^\\s*live");
-                shouldShowTheReportOfALoadTest(browser, await(demo, "--data (\\S+)"));
                 await(demo, "(Players continue)");
+                shouldShowTheReportOfALoadTest(browser, await(demo, "--data (\\S+)"));
             }
             finally
             {

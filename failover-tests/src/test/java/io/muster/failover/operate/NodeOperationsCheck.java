@@ -129,7 +129,10 @@ final class NodeOperationsCheck
         final String finalize = "upgrade finalize " + NextRelease.VERSION + " --confirm " + NextRelease.VERSION;
         final int restartsBefore = restarts();
         operator.run("roll master-0 session-1 --build default" + QUICKLY);
-        operator.run("promote master-0 --wait 30s --yes");
+        if (cluster().awaitLeader().spec().number() != 0)
+        {
+            operator.run("promote master-0 --wait 30s --yes");
+        }
         operator.run("snapshot");
         operator.expectError(4, "M0316 master-0 runs ", finalize);
 

@@ -222,7 +222,7 @@ class WebConsoleTest
         assertFalse(session.isAlive());
         tab.press("start", "session-2").confirm();
 
-        final LocalNode follower = cluster.node(ProcessKind.MASTER, (cluster.awaitLeader().spec().number() + 1) % 3);
+        final LocalNode follower = awaitFollower();
         final long pid = follower.process().orElseThrow().pid();
         tab.open("masters").press("restart", follower.name()).confirm();
         assertTrue(cluster.isHealthy(follower));
@@ -273,13 +273,28 @@ class WebConsoleTest
         tab.press("snapshot", "").expectToast(": done").expect(".compare", "KiB in");
         operator.run("backup run --to backups");
         tab.expect("[aria-label=Backups] tbody tr", "\\d\\s*[KM]iB").page.keyboard().press("Control+k");
-        tab.enter("text", "promote " + first).confirm().expect(".lead", first + " leads");
-        assertEquals(first, cluster.awaitLeader());
+        final LocalNode next = awaitFollower();
+        tab.enter("text", "promote " + next).confirm().expect(".lead", next + " leads");
+        assertEquals(next, cluster.awaitLeader());
 
-        cluster.kill(first);
-        tab.expect(".lead", "^(?!" + first + ")master-\\d leads.*3 of").expect("[aria-label=Elections]", first +
-            " went down")
-            .inspect("masters");
+        cluster.kill(next);
+        tab.expect(".lead", "^(?!" + next + ")master-\\d leads.*3 of")
+            .expect("[aria-label=Elections]", next + " went down").inspect("masters");
+        // Only an election during which players send commands has a gap.
+        assertFalse(metrics().contains("seconds NaN"), WebConsoleTest::metrics);
+    }
+
+    private LocalNode awaitFollower()
+    {
+        return cluster.node(ProcessKind.MASTER, (cluster.awaitLeader().spec().number() + 1) % 3);
+    }
+
+    private static String metrics()
+    {
+        return HttpClient.newHttpClient().sendAsync(
+            HttpRequest.newBuilder(URI.create(LocalAdminApi.url(operator.data()) + "/metrics")).header("Authorization",
+            AccessToken.read("token", operator.data().resolve("conf/status.token")).header()).build(),
+            HttpResponse.BodyHandlers.ofString()).join().body();
     }
 
     private void shouldReplayAnElection()
@@ -351,13 +366,9 @@ class WebConsoleTest
     @Order(8)
     void shouldCountOperationsAndKeepTheElectionsWhenTheAdminProcessIsKilled()
     {
-        final String metrics = HttpClient.newHttpClient().sendAsync(
-            HttpRequest.newBuilder(URI.create(LocalAdminApi.url(operator.data()) + "/metrics")).header("Authorization",
-            AccessToken.read("token", operator.data().resolve("conf/status.token")).header()).build(),
-            HttpResponse.BodyHandlers.ofString()).join().body();
+        final String metrics = metrics();
         Stream.of("operations_total{operation=\"close_instance\",outcome=\"done\"} 1\n", "election_gap_seconds ",
             "drain_left{target=\"game-1\"} 0").forEach((line) -> assertTrue(metrics.contains(line), metrics));
-        assertFalse(metrics.contains("seconds NaN"), metrics);
 
         tab.open("masters");
         ClusterFile.read(operator.data()).orElseThrow().nodes().stream().filter((it) -> it.name().equals("admin"))
