@@ -17,36 +17,36 @@ final class FailedLogins
     private static final long PAUSE_MAX_MS = TimeUnit.MINUTES.toMillis(15);
     private static final int DOUBLINGS_MAX = 20;
 
-    private final Map<String, Entry> entries = new LinkedHashMap<>()
+    private final Map<String, Attempts> entries = new LinkedHashMap<>()
     {
         private static final long serialVersionUID = 1;
 
         @Override
-        protected boolean removeEldestEntry(final Map.Entry<String, Entry> eldest)
+        protected boolean removeEldestEntry(final Map.Entry<String, Attempts> eldest)
         {
             return size() > ENTRIES_MAX;
         }
     };
 
-    private record Entry(int failures, long untilMs)
+    private record Attempts(int failures, long untilMs)
     {
     }
 
     /** Returns the time until the client may retry, or 0. */
     synchronized long pauseMs(final String client, final long nowMs)
     {
-        final Entry entry = entries.get(client);
+        final Attempts entry = entries.get(client);
         return entry == null ? 0 : Math.max(0, entry.untilMs - nowMs);
     }
 
     synchronized void onFailure(final String client, final long nowMs)
     {
-        final Entry previous = entries.remove(client);
+        final Attempts previous = entries.remove(client);
         final boolean isOld = previous == null || nowMs - previous.untilMs > PAUSE_MAX_MS;
         final int failures = isOld ? 1 : previous.failures + 1;
         final long pauseMs = failures < FREE ? 0 :
             Math.min(PAUSE_MAX_MS, TimeUnit.SECONDS.toMillis(1) << Math.min(failures - FREE, DOUBLINGS_MAX));
-        entries.put(client, new Entry(failures, nowMs + pauseMs));
+        entries.put(client, new Attempts(failures, nowMs + pauseMs));
     }
 
     synchronized void onSuccess(final String client)
