@@ -3,8 +3,8 @@ package io.muster.master.engine.directory;
 import io.muster.codecs.InstanceState;
 import io.muster.master.engine.index.GroupIndex;
 import io.muster.master.engine.index.IndexDefinition;
-import io.muster.master.engine.index.SortedCursor;
 import io.muster.master.engine.index.SortedIndex;
+import io.muster.master.engine.index.tree.SortedCursor;
 import io.muster.master.engine.slab.Field;
 import io.muster.master.engine.slab.Slab;
 import io.muster.master.engine.table.ResultColumn;
@@ -234,7 +234,7 @@ public final class InstanceDirectory
     /** Returns the oldest running instance of a game type with a free seat and a higher id, or {@link #NONE}. */
     public int openAfter(final int type, final long id)
     {
-        cursor.seek(byOpenType, type, id + 1);
+        cursor.seek(byOpenType.tree(), type, id + 1);
         return type != 0 && cursor.slot() != NONE && cursor.value() == type ? cursor.slot() : NONE;
     }
 

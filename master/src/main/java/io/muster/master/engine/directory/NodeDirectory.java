@@ -3,14 +3,15 @@ package io.muster.master.engine.directory;
 import io.muster.codecs.NodeKind;
 import io.muster.master.engine.index.GroupIndex;
 import io.muster.master.engine.index.IndexDefinition;
-import io.muster.master.engine.index.SortedCursor;
 import io.muster.master.engine.index.SortedIndex;
+import io.muster.master.engine.index.tree.SortedCursor;
 import io.muster.master.engine.settings.EngineSettings;
 import io.muster.master.engine.slab.Slab;
 import io.muster.master.engine.table.ResultColumn;
 import io.muster.master.engine.table.Table;
 import io.muster.master.engine.table.Tables;
 
+import java.util.Arrays;
 import java.util.function.Function;
 import java.util.function.ToIntFunction;
 
@@ -29,6 +30,7 @@ public final class NodeDirectory
     private final Node[] nodes = new Node[EngineSettings.NODES_MAX];
     /** A cache of the last lookups, because each event needs one. */
     private final Node[] recents = new Node[RECENTS];
+    private final int[] recentIds = new int[RECENTS];
     private int outboxBytesMax;
     private int slotsUsed;
     private long changes;
@@ -93,6 +95,7 @@ public final class NodeDirectory
             final Node forgotten = downForLongest();
             check(forgotten != null, "directory is full");
             table.remove(forgotten.slot());
+            Arrays.fill(recents, null);
         }
 
         final int slot = table.allocate();
@@ -164,8 +167,8 @@ public final class NodeDirectory
     /** Returns the node with an id, or null. */
     public Node byId(final int nodeId)
     {
-        final Node recent = recents[nodeId & RECENTS - 1];
-        return recent != null && recent.hasId(nodeId) ? recent : seek(nodeId);
+        final int place = nodeId & RECENTS - 1;
+        return recentIds[place] == nodeId && recents[place] != null ? recents[place] : seek(nodeId);
     }
 
     private Node seek(final int nodeId)
@@ -176,6 +179,7 @@ public final class NodeDirectory
             return null;
         }
         recents[nodeId & RECENTS - 1] = nodes[slot];
+        recentIds[nodeId & RECENTS - 1] = nodeId;
         return nodes[slot];
     }
 
@@ -200,7 +204,7 @@ public final class NodeDirectory
     /** Moves a cursor to the node with the lowest load. The cursor returns slots of nodes. */
     public void seekLeastLoaded(final SortedCursor cursor)
     {
-        cursor.seek(byLoad, Long.MIN_VALUE, Long.MIN_VALUE);
+        cursor.seek(byLoad.tree(), Long.MIN_VALUE, Long.MIN_VALUE);
     }
 
     /** Returns the number of nodes of a kind, up or down. */

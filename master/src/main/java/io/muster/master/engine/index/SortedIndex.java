@@ -1,23 +1,19 @@
 package io.muster.master.engine.index;
 
+import io.muster.master.engine.index.tree.SortedTree;
 import io.muster.master.engine.slab.Field;
 import io.muster.master.engine.slab.Slab;
 
 /**
  * An index of all records sorted by a number, and by id where the number is equal.
  * <p>
- * It is a B+ tree whose branches count the entries below them, so the size of a range is known in a few steps. Full
- * branches are split on the way down. A full leaf is split only if no neighbour has room for some of its entries. A
- * leaf that is less than half full is merged with a neighbour if both fit well into one. The nodes are pages outside
- * the heap, and unused ones are kept for reuse.
+ * A record often changes several times in a row, as an instance does while its seats fill. Up to 64 changed records
+ * therefore stay outside the tree, each until another one needs its place or the index is read. No result depends on
+ * which ones do.
  */
 public final class SortedIndex implements Index
 {
-    private static final int LEVELS_MAX = 12;
-    private static final int LEAF_LOW = SortedLeaves.ENTRIES_MAX / 2;
-    private static final int LEAF_SHARED = SortedLeaves.ENTRIES_MAX * 7 / 8;
-    private static final int LEAF_GOOD = SortedLeaves.ENTRIES_MAX * 3 / 4;
-    private static final int BRANCH_GOOD = SortedBranches.CHILDREN_MAX * 3 / 4;
+    private static final int PLACE_MASK = Long.SIZE - 1;
 
     private final Slab slab;
     private final Field field;
@@ -25,14 +21,11 @@ public final class SortedIndex implements Index
     /** Bits to flip in a field before comparing: 0 except for pairs. */
     private final long sign;
     private final boolean excludesZeros;
-    private final SortedLeaves leaves = new SortedLeaves();
-    private final SortedBranches branches = new SortedBranches();
-    private final int[] path = new int[LEVELS_MAX];
-    private final int[] pathIndexes = new int[LEVELS_MAX];
-    /** Number of branch levels. At 0 the root is a leaf. */
-    private int height;
-    private int root = leaves.allocate();
-    private int count;
+    private final SortedTree tree;
+    /** The slots that are not in the tree yet, each at the place of its lowest bits. */
+    private final int[] pending = new int[Long.SIZE];
+    /** A bit for each place that has such a slot. */
+    private long pendingPlaces;
 
     /**
      * Creates an index over an empty slab.
@@ -54,6 +47,7 @@ public final class SortedIndex implements Index
         this.idField = idField;
         this.sign = sign;
         this.excludesZeros = excludesZeros;
+        tree = new SortedTree(field.bytes() <= Integer.BYTES);
     }
 
     /** Creates an index over the word that begins with a field: sorted by its upper half, then by its lower half. */
@@ -74,16 +68,14 @@ public final class SortedIndex implements Index
         return excludesZeros && slab.get(slot, field) == 0;
     }
 
-    /** Returns the number of records in the index. */
-    public int count()
+    /** Returns the tree with all records, for reading. It is complete until a record changes. */
+    public SortedTree tree()
     {
-        return count;
-    }
-
-    /** Returns the number of records in a range, both ends included. */
-    public int count(final long low, final long high)
-    {
-        return low > high ? 0 : rank(high, Long.MAX_VALUE) - rank(low, Long.MIN_VALUE);
+        for (; pendingPlaces != 0; pendingPlaces &= pendingPlaces - 1)
+        {
+            addToTree(pending[Long.numberOfTrailingZeros(pendingPlaces)]);
+        }
+        return tree;
     }
 
     /** Returns the number by which a record is sorted. */
@@ -99,65 +91,26 @@ public final class SortedIndex implements Index
         {
             return;
         }
-        final long value = valueOf(slot);
-        final long id = slab.get(slot, idField);
-        if (isFull(root, height))
+        final int place = slot & PLACE_MASK;
+        if (isTaken(place))
         {
-            raiseRoot();
+            addToTree(pending[place]);
         }
-
-        int node = root;
-        for (int level = height; level > 0; level--)
-        {
-            int at = branches.childFor(node, value, id);
-            final int child = branches.child(node, at);
-            if (isFull(child, level - 1))
-            {
-                if (level == 1)
-                {
-                    makeRoom(node, at, isAfterAll(child, value, id));
-                }
-                else
-                {
-                    splitBranch(node, at);
-                }
-                at = branches.childFor(node, value, id);
-            }
-            branches.count(node, at, branches.count(node, at) + 1);
-            node = branches.child(node, at);
-        }
-        leaves.insert(node, leaves.indexOf(node, value, id), value, id, slot);
-        count++;
+        pending[place] = slot;
+        pendingPlaces |= 1L << place;
     }
 
     @Override
     public void unlink(final int slot)
     {
-        if (isExcluded(slot))
+        final int place = slot & PLACE_MASK;
+        if (isTaken(place) && pending[place] == slot)
         {
-            return;
+            pendingPlaces &= ~(1L << place);
         }
-        final long value = valueOf(slot);
-        final long id = slab.get(slot, idField);
-        int node = root;
-        for (int depth = 0; depth < height; depth++)
+        else if (!isExcluded(slot))
         {
-            final int at = branches.childFor(node, value, id);
-            branches.count(node, at, branches.count(node, at) - 1);
-            path[depth] = node;
-            pathIndexes[depth] = at;
-            node = branches.child(node, at);
-        }
-        final int at = leaves.indexOf(node, value, id);
-        if (at == leaves.size(node) || leaves.slot(node, at) != slot)
-        {
-            throw new IllegalStateException("slot " + slot + " is not in the index");
-        }
-        leaves.remove(node, at);
-        count--;
-        if (leaves.size(node) < LEAF_LOW && height > 0)
-        {
-            shrink(node, height - 1);
+            tree.remove(valueOf(slot), slab.get(slot, idField), slot);
         }
     }
 
@@ -165,235 +118,23 @@ public final class SortedIndex implements Index
     @Override
     public void rebuild()
     {
-        final RecordSorter fill = new RecordSorter(this, slab, idField);
-        build(fill.values(), fill.ids(), fill.slots());
+        final RecordSorter sorted = new RecordSorter(this, slab, idField);
+        tree.build(sorted.values(), sorted.ids(), sorted.slots());
     }
 
     @Override
     public long bytes()
     {
-        return leaves.bytes() + branches.bytes();
+        return tree.bytes();
     }
 
-    SortedLeaves leaves()
+    private boolean isTaken(final int place)
     {
-        return leaves;
+        return (pendingPlaces & 1L << place) != 0;
     }
 
-    /** Returns the leaf that contains a key, or would contain it. */
-    int leafFor(final long value, final long id)
+    private void addToTree(final int slot)
     {
-        int node = root;
-        for (int level = height; level > 0; level--)
-        {
-            node = branches.child(node, branches.childFor(node, value, id));
-        }
-        return node;
-    }
-
-    private void build(final long[] values, final long[] ids, final int[] slots)
-    {
-        int last = root;
-        final int[] nodes = new int[slots.length / LEAF_GOOD + 2];
-        int length = 0;
-        nodes[length++] = last;
-        for (int i = 0; i < slots.length; i++)
-        {
-            if (leaves.size(last) == LEAF_GOOD)
-            {
-                final int leaf = leaves.allocate();
-                leaves.insertAfter(last, leaf);
-                last = leaf;
-                nodes[length++] = leaf;
-            }
-            leaves.insert(last, leaves.size(last), values[i], ids[i], slots[i]);
-        }
-        count = slots.length;
-        while (length > 1)
-        {
-            length = buildBranches(nodes, length);
-            height++;
-        }
-        root = nodes[0];
-    }
-
-    private int buildBranches(final int[] nodes, final int length)
-    {
-        int built = 0;
-        int branch = SortedLeaves.NONE;
-        for (int i = 0; i < length; i++)
-        {
-            final int child = nodes[i];
-            if (i % BRANCH_GOOD == 0)
-            {
-                branch = branches.allocate();
-                nodes[built++] = branch;
-            }
-            append(branch, child, height);
-        }
-        return built;
-    }
-
-    private int rank(final long value, final long id)
-    {
-        int below = 0;
-        int node = root;
-        for (int level = height; level > 0; level--)
-        {
-            final int at = branches.childFor(node, value, id);
-            below += branches.countBefore(node, at);
-            node = branches.child(node, at);
-        }
-        return below + leaves.indexOf(node, value, id);
-    }
-
-    private void raiseRoot()
-    {
-        final int raised = branches.allocate();
-        append(raised, root, height);
-        root = raised;
-        height++;
-    }
-
-    /** Makes room in a full leaf. At the end of the index the leaf stays full, which suits values that only grow. */
-    private void makeRoom(final int parent, final int at, final boolean isAtEnd)
-    {
-        final int leaf = branches.child(parent, at);
-        final int size = leaves.size(leaf);
-        if (isAtEnd)
-        {
-            splitLeaf(parent, at, size - 1);
-        }
-        else if (at + 1 < branches.size(parent) && branches.count(parent, at + 1) <= LEAF_SHARED)
-        {
-            leaves.moveToNext(leaf, (size - branches.count(parent, at + 1)) / 2);
-            updateBorder(parent, at);
-        }
-        else if (at > 0 && branches.count(parent, at - 1) <= LEAF_SHARED)
-        {
-            leaves.moveToPrevious(leaf, (size - branches.count(parent, at - 1)) / 2);
-            updateBorder(parent, at - 1);
-        }
-        else
-        {
-            splitLeaf(parent, at, size / 2);
-        }
-    }
-
-    private void splitLeaf(final int parent, final int at, final int size)
-    {
-        final int right = leaves.split(branches.child(parent, at), size);
-        branches.insert(parent, at + 1, right, 0);
-        updateBorder(parent, at);
-    }
-
-    /** Updates a parent after entries moved between two leaves. The first leaf's key stays, as a lower bound. */
-    private void updateBorder(final int parent, final int at)
-    {
-        final int right = branches.child(parent, at + 1);
-        branches.count(parent, at, leaves.size(branches.child(parent, at)));
-        branches.count(parent, at + 1, leaves.size(right));
-        branches.key(parent, at + 1, leaves.value(right, 0), leaves.id(right, 0));
-    }
-
-    private boolean isAfterAll(final int leaf, final long value, final long id)
-    {
-        return leaves.next(leaf) == SortedLeaves.NONE && leaves.indexOf(leaf, value, id) == leaves.size(leaf);
-    }
-
-    private void splitBranch(final int parent, final int at)
-    {
-        final int branch = branches.child(parent, at);
-        final int right = branches.split(branch, branches.size(branch) / 2);
-        branches.count(parent, at, branches.countOf(branch));
-        branches.insert(parent, at + 1, right, branches.countOf(right));
-        branches.key(parent, at + 1, branches.value(right, 0), branches.id(right, 0));
-    }
-
-    /** Merges a small leaf with a neighbour under the same branch, or removes an empty one. */
-    private void shrink(final int leaf, final int depth)
-    {
-        final int parent = path[depth];
-        final int at = pathIndexes[depth];
-        if (leaves.size(leaf) == 0)
-        {
-            leaves.free(leaf);
-            removeChild(depth, at);
-        }
-        else if (at + 1 < branches.size(parent) && joins(leaf, branches.child(parent, at + 1)))
-        {
-            join(depth, at);
-        }
-        else if (at > 0 && joins(leaf, branches.child(parent, at - 1)))
-        {
-            join(depth, at - 1);
-        }
-    }
-
-    private boolean joins(final int leaf, final int other)
-    {
-        return leaves.size(leaf) + leaves.size(other) <= LEAF_GOOD;
-    }
-
-    private void join(final int depth, final int at)
-    {
-        final int parent = path[depth];
-        final int left = branches.child(parent, at);
-        leaves.mergeNext(left);
-        branches.count(parent, at, leaves.size(left));
-        removeChild(depth, at + 1);
-    }
-
-    private void removeChild(final int fromDepth, final int fromAt)
-    {
-        int depth = fromDepth;
-        branches.remove(path[depth], fromAt);
-        while (branches.size(path[depth]) == 0 && depth > 0)
-        {
-            branches.free(path[depth]);
-            depth--;
-            branches.remove(path[depth], pathIndexes[depth]);
-        }
-        lowerRoot();
-    }
-
-    private void lowerRoot()
-    {
-        while (height > 0 && branches.size(root) <= 1)
-        {
-            final int lowered = root;
-            if (branches.size(lowered) == 1)
-            {
-                root = branches.child(lowered, 0);
-                height--;
-            }
-            else
-            {
-                root = leaves.allocate();
-                height = 0;
-            }
-            branches.free(lowered);
-        }
-    }
-
-    private void append(final int parent, final int child, final int childLevel)
-    {
-        final int at = branches.size(parent);
-        if (childLevel > 0)
-        {
-            branches.insert(parent, at, child, branches.countOf(child));
-            branches.key(parent, at, branches.value(child, 0), branches.id(child, 0));
-        }
-        else
-        {
-            branches.insert(parent, at, child, leaves.size(child));
-            branches.key(parent, at, leaves.value(child, 0), leaves.id(child, 0));
-        }
-    }
-
-    private boolean isFull(final int node, final int level)
-    {
-        return level == 0 ?
-            leaves.size(node) == SortedLeaves.ENTRIES_MAX : branches.size(node) == SortedBranches.CHILDREN_MAX;
+        tree.add(valueOf(slot), slab.get(slot, idField), slot);
     }
 }

@@ -229,7 +229,7 @@ public final class QueryPlan
     {
         if (sorted != null && sorted.covers(condition.low, condition.high))
         {
-            if (choose(AccessPath.RANGE, sorted, at, sorted.count(condition.low, condition.high)))
+            if (choose(AccessPath.RANGE, sorted, at, sorted.tree().count(condition.low, condition.high)))
             {
                 low = condition.low;
                 high = condition.high;
@@ -266,9 +266,9 @@ public final class QueryPlan
         final int bound = conditionOn(query, ordered);
         final long from = keyOf(bound < 0 ? Long.MIN_VALUE : query.condition(bound).low);
         final long to = keyOf(bound < 0 ? Long.MAX_VALUE : query.condition(bound).high);
-        final long perFound = readsExpected == 0 ? 1 : Math.max(1, order.count() / readsExpected);
+        final long perFound = readsExpected == 0 ? 1 : Math.max(1, order.tree().count() / readsExpected);
         final long cost = accessPath == AccessPath.ALL ? Math.min(readsExpected, query.limit()) :
-            Math.min(order.count(from, to), perFound * query.limit());
+            Math.min(order.tree().count(from, to), perFound * query.limit());
         if (choose(AccessPath.IN_ORDER, order, within == null ? bound : withinAt, cost))
         {
             low = from;

@@ -2,8 +2,8 @@ package io.muster.master.engine.query;
 
 import io.muster.master.engine.index.BitmapIndex;
 import io.muster.master.engine.index.GroupIndex;
-import io.muster.master.engine.index.SortedCursor;
 import io.muster.master.engine.index.SortedIndex;
+import io.muster.master.engine.index.tree.SortedCursor;
 import io.muster.master.engine.slab.Slab;
 import io.muster.master.engine.table.Table;
 
@@ -107,7 +107,7 @@ public final class Search
     private void scanInOrder(final SortedIndex index)
     {
         final long after = query.isContinued() ? plan.keyOf(query.afterValue()) : Long.MIN_VALUE;
-        cursor.seek(index, Math.max(plan.low(), after),
+        cursor.seek(index.tree(), Math.max(plan.low(), after),
             query.isContinued() && after >= plan.low() ? query.afterKey() + 1 : Long.MIN_VALUE);
         final int batch = Math.min(BATCH_MAX, BATCH_MIN + query.limit());
         int count = cursor.read(slots, values, ids, batch, plan.high());
@@ -196,7 +196,7 @@ public final class Search
 
     private void visitRange(final SortedIndex index)
     {
-        cursor.seek(index, plan.low(), Long.MIN_VALUE);
+        cursor.seek(index.tree(), plan.low(), Long.MIN_VALUE);
         while (cursor.slot() != Slab.NONE && cursor.value() <= plan.high())
         {
             offer(cursor.slot());

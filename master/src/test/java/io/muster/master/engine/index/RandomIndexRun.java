@@ -1,5 +1,6 @@
 package io.muster.master.engine.index;
 
+import io.muster.master.engine.index.tree.SortedCursor;
 import io.muster.master.engine.slab.Field;
 import io.muster.master.engine.slab.Slab;
 import io.muster.master.engine.table.Table;
@@ -214,7 +215,7 @@ final class RandomIndexRun
         ratings.values().forEach((byId) -> expected.addAll(byId.values()));
         final List<Integer> visited = new ArrayList<>();
         final SortedCursor cursor = new SortedCursor();
-        for (cursor.seek(index, Long.MIN_VALUE, 0); cursor.slot() != Slab.NONE; cursor.advance())
+        for (cursor.seek(index.tree(), Long.MIN_VALUE, 0); cursor.slot() != Slab.NONE; cursor.advance())
         {
             assertTrue(visited.size() < expected.size(), "no more records than there are");
             visited.add(cursor.slot());
@@ -224,7 +225,7 @@ final class RandomIndexRun
         {
             final long high = low + slots.size() % 30;
             assertEquals(ratings.subMap(low, true, high, true).values().stream().mapToInt(Map::size).sum(),
-                index.count(low, high));
+                index.tree().count(low, high));
         }
     }
 

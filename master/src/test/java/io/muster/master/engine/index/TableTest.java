@@ -1,6 +1,7 @@
 package io.muster.master.engine.index;
 
 import com.sun.management.ThreadMXBean;
+import io.muster.master.engine.index.tree.SortedCursor;
 import io.muster.master.engine.slab.Field;
 import io.muster.master.engine.slab.Slab;
 import io.muster.master.engine.table.Table;
@@ -36,7 +37,7 @@ class TableTest
 
         assertEquals(Slab.NONE, table.find(1));
         assertEquals(List.of(), groupOf(table, 7));
-        assertEquals(0, ratings(table).count());
+        assertEquals(0, ratings(table).tree().count());
         assertEquals(0, ((BitmapIndex)table.index(IndexDefinition.Kind.BITMAP, TAGS)).count(1));
         assertEquals(0, table.slab().digest());
     }
@@ -190,7 +191,7 @@ class TableTest
     {
         final SortedCursor cursor = new SortedCursor();
         final List<Integer> slots = new ArrayList<>();
-        for (cursor.seek(ratings(of), 0, 0); cursor.slot() != Slab.NONE; cursor.advance())
+        for (cursor.seek(ratings(of).tree(), 0, 0); cursor.slot() != Slab.NONE; cursor.advance())
         {
             slots.add(cursor.slot());
         }

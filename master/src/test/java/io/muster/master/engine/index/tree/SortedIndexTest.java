@@ -1,5 +1,6 @@
-package io.muster.master.engine.index;
+package io.muster.master.engine.index.tree;
 
+import io.muster.master.engine.index.SortedIndex;
 import io.muster.master.engine.slab.Field;
 import io.muster.master.engine.slab.Slab;
 import org.junit.jupiter.api.Test;
@@ -74,7 +75,8 @@ class SortedIndexTest
         }
         check("records a leaf");
         int count = 0;
-        for (int leaf = index.leafFor(Long.MIN_VALUE, 0); leaf != SortedLeaves.NONE; leaf = index.leaves().next(leaf))
+        final SortedTree tree = index.tree();
+        for (int leaf = tree.leafFor(Long.MIN_VALUE, 0); leaf != SortedLeaves.NONE; leaf = tree.leaves().next(leaf))
         {
             count++;
         }
@@ -109,9 +111,9 @@ class SortedIndexTest
 
     private void check(final String message)
     {
-        assertEquals(expected.size(), index.count(), message);
+        assertEquals(expected.size(), index.tree().count(), message);
         final SortedCursor cursor = new SortedCursor();
-        cursor.seek(index, Long.MIN_VALUE, 0);
+        cursor.seek(index.tree(), Long.MIN_VALUE, 0);
         int rank = 0;
         long value = Long.MIN_VALUE;
         for (final int slot : expected)
@@ -120,7 +122,7 @@ class SortedIndexTest
             if (slab.get(slot, VALUE) > value)
             {
                 value = slab.get(slot, VALUE);
-                assertEquals(rank, index.count(Long.MIN_VALUE, value - 1), message);
+                assertEquals(rank, index.tree().count(Long.MIN_VALUE, value - 1), message);
             }
             cursor.advance();
             rank++;

@@ -1,0 +1,2 @@
+/** Tests of the B+ tree. */
+package io.muster.master.engine.index.tree;
