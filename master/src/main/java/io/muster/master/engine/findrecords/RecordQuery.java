@@ -133,7 +133,7 @@ final class RecordQuery
         textLength = request.textLength();
         for (int at = 0; at < textLength; at += Long.BYTES)
         {
-            wordsHash = Hash64.of(wordsHash, TextKey.word(request.buffer(), textOffset + at, textLength - at));
+            wordsHash = Hash64.of(wordsHash, TextKey.word(request.buffer(), textOffset, textLength, at));
         }
         return areColumnsKnown;
     }
@@ -225,8 +225,8 @@ final class RecordQuery
             return TEXT_TOO_LONG;
         }
         final int number = searchable.gameTypes().numberOf(
-            TextKey.word(request.buffer(), textOffset, textLength),
-            TextKey.word(request.buffer(), textOffset + Long.BYTES, textLength - Long.BYTES));
+            TextKey.word(request.buffer(), textOffset, textLength, 0),
+            TextKey.word(request.buffer(), textOffset, textLength, Long.BYTES));
         query.equalTo(useField(field), number == 0 ? -1 : number);
         return NONE;
     }

@@ -9,18 +9,30 @@ import org.agrona.DirectBuffer;
 /** An index with at most one record for each text, compared byte by byte. Empty texts are not indexed. */
 public final class UniqueTextIndex implements Index, SlotHash.RecordKeys
 {
+    private static final int BYTES_MAX = 4 * Long.BYTES;
+
     private final Slab slab;
     private final Field field;
-    private long seed;
     private final SlotHash hash = new SlotHash(this);
-    private final long[] searchWords;
+    private long firstSeed;
+    private long secondSeed;
+    private long thirdSeed;
+    /** The words of the current lookup. Loops over an array of them made a lookup slower. */
+    private long first;
+    private long second;
+    private long third;
+    private long fourth;
 
-    /** Creates an index over an empty slab. */
+    /** Creates an index over an empty slab. @throws IllegalArgumentException if the field has more than 32 bytes. */
     public UniqueTextIndex(final Slab slab, final Field field)
     {
+        if (field.bytes() > BYTES_MAX)
+        {
+            throw new IllegalArgumentException(field.name() + " is longer than " + BYTES_MAX + " bytes");
+        }
         this.slab = slab;
         this.field = field;
-        searchWords = new long[field.bytes() / Long.BYTES];
+        useSeed(0);
     }
 
     /**
@@ -35,7 +47,14 @@ public final class UniqueTextIndex implements Index, SlotHash.RecordKeys
         {
             throw new IllegalStateException("there are records already");
         }
-        seed = newSeed;
+        useSeed(newSeed);
+    }
+
+    private void useSeed(final long seed)
+    {
+        firstSeed = Hash64.of(seed);
+        secondSeed = Hash64.of(firstSeed);
+        thirdSeed = Hash64.of(secondSeed);
     }
 
     /** Returns the slot of the record with a text, or {@link Slab#NONE}, as for any text longer than the field. */
@@ -45,12 +64,11 @@ public final class UniqueTextIndex implements Index, SlotHash.RecordKeys
         {
             return Slab.NONE;
         }
-        long code = seed;
-        for (int i = 0; i < searchWords.length; i++)
-        {
-            searchWords[i] = TextKey.word(text, offset + i * Long.BYTES, length - i * Long.BYTES);
-            code = searchWords[i] == 0 ? code : Hash64.of(code, searchWords[i]);
-        }
+        first = TextKey.word(text, offset, length, 0);
+        second = TextKey.word(text, offset, length, Long.BYTES);
+        third = TextKey.word(text, offset, length, 2 * Long.BYTES);
+        fourth = TextKey.word(text, offset, length, 3 * Long.BYTES);
+        final long code = hashOf(first, second, third, fourth);
         final int likely = hash.likely(code);
         return likely != Slab.NONE && matches(likely) ? likely : hash.find(code);
     }
@@ -88,26 +106,23 @@ public final class UniqueTextIndex implements Index, SlotHash.RecordKeys
     @Override
     public long hashOf(final int slot)
     {
-        long code = seed;
-        for (int i = 0; i < searchWords.length; i++)
-        {
-            final long word = slab.getLong(slot, field.offset() + i * Long.BYTES);
-            code = word == 0 ? code : Hash64.of(code, word);
-        }
-        return code;
+        return hashOf(word(slot, 0), word(slot, 1), word(slot, 2), word(slot, 3));
+    }
+
+    private long hashOf(final long one, final long two, final long three, final long four)
+    {
+        return Hash64.fold(Hash64.fold(one ^ firstSeed, two ^ secondSeed) ^ three, four ^ thirdSeed);
     }
 
     @Override
     public boolean matches(final int slot)
     {
-        for (int i = 0; i < searchWords.length; i++)
-        {
-            if (slab.getLong(slot, field.offset() + i * Long.BYTES) != searchWords[i])
-            {
-                return false;
-            }
-        }
-        return true;
+        return (word(slot, 0) ^ first | word(slot, 1) ^ second | word(slot, 2) ^ third | word(slot, 3) ^ fourth) == 0;
+    }
+
+    private long word(final int slot, final int number)
+    {
+        return number * Long.BYTES < field.bytes() ? slab.getLong(slot, field.offset() + number * Long.BYTES) : 0;
     }
 
     @Override

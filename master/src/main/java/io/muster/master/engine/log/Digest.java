@@ -1,6 +1,7 @@
 package io.muster.master.engine.log;
 
 import io.muster.codecs.MessageHeaderDecoder;
+import io.muster.master.engine.slab.Hash64;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -61,14 +62,14 @@ public final class Digest
         int index = offset;
         if (index <= end - 2 * Long.BYTES)
         {
-            hash = fold(
+            hash = Hash64.fold(
                 hash ^ buffer.getLong(index, LITTLE_ENDIAN) & firstMask,
                 FACTOR ^ buffer.getLong(index + Long.BYTES, LITTLE_ENDIAN));
             index += 2 * Long.BYTES;
         }
         for (; index <= end - 2 * Long.BYTES; index += 2 * Long.BYTES)
         {
-            hash = fold(
+            hash = Hash64.fold(
                 hash ^ buffer.getLong(index, LITTLE_ENDIAN),
                 FACTOR ^ buffer.getLong(index + Long.BYTES, LITTLE_ENDIAN));
         }
@@ -113,11 +114,6 @@ public final class Digest
 
     private static long step(final long hash, final long word)
     {
-        return fold(hash ^ word, FACTOR);
-    }
-
-    private static long fold(final long one, final long other)
-    {
-        return Math.multiplyHigh(one, other) ^ one * other;
+        return Hash64.fold(hash ^ word, FACTOR);
     }
 }

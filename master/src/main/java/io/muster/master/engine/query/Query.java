@@ -75,7 +75,7 @@ public final class Query
         condition.textLength = length;
         for (int i = 0; i < field.bytes() / Long.BYTES; i++)
         {
-            condition.words[i] = TextKey.word(text, offset + i * Long.BYTES, length - i * Long.BYTES);
+            condition.words[i] = TextKey.word(text, offset, length, i * Long.BYTES);
         }
         return this;
     }

@@ -7,7 +7,7 @@ import io.muster.master.engine.directory.GameTypeDirectory;
 import io.muster.master.engine.directory.InstanceDirectory;
 import io.muster.master.engine.directory.Node;
 import io.muster.master.engine.directory.NodeDirectory;
-import io.muster.master.engine.index.SortedCursor;
+import io.muster.master.engine.index.tree.SortedCursor;
 import io.muster.master.engine.operation.OperationDirectory;
 import io.muster.master.engine.slab.Slab;
 

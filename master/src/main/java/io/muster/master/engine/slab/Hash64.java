@@ -28,4 +28,10 @@ public final class Hash64
     {
         return of(first * GOLDEN ^ second);
     }
+
+    /** Multiplies two numbers to 128 bits and folds them to 64, as wyhash does. A factor of 0 erases the other one. */
+    public static long fold(final long one, final long other)
+    {
+        return Math.multiplyHigh(one, other) ^ one * other;
+    }
 }

@@ -274,7 +274,7 @@ public final class Slab
     {
         for (int at = 0; at < field.bytes(); at += Long.BYTES)
         {
-            putLong(slot, field.offset() + at, TextKey.word(source, sourceOffset + at, length - at));
+            putLong(slot, field.offset() + at, TextKey.word(source, sourceOffset, length, at));
         }
     }
 

@@ -12,20 +12,28 @@ public final class TextKey
     }
 
     /**
-     * Returns a word of a text.
+     * Returns a word of a text, or 0 behind its end. It may read up to seven bytes of the buffer before a short text.
      *
-     * @param remaining bytes of the text from the index on; 0 or less returns 0.
+     * @param at offset of the word in the text, a multiple of 8.
      */
-    public static long word(final DirectBuffer text, final int index, final int remaining)
+    public static long word(final DirectBuffer text, final int offset, final int length, final int at)
     {
-        if (remaining >= Long.BYTES)
+        if (offset + length < Long.BYTES)
         {
-            return text.getLong(index, LITTLE_ENDIAN);
+            return at == 0 ? shortWord(text, offset, length) : 0;
         }
+        // The load ends with the text at the latest. A branch on the length would be unpredictable.
+        final int from = Math.min(at, length - Long.BYTES);
+        final long isInText = at - length >> Integer.SIZE - 1;
+        return text.getLong(offset + from, LITTLE_ENDIAN) >>> (at - from) * Byte.SIZE & isInText;
+    }
+
+    private static long shortWord(final DirectBuffer text, final int offset, final int length)
+    {
         long word = 0;
-        for (int i = remaining - 1; i >= 0; i--)
+        for (int i = length - 1; i >= 0; i--)
         {
-            word = word << 8 | text.getByte(index + i) & 0xFF;
+            word = word << Byte.SIZE | text.getByte(offset + i) & 0xFF;
         }
         return word;
     }
