@@ -108,9 +108,9 @@ final class CqEngine implements DirectoryEngine
     }
 
     @Override
-    public long lookUp(final String name)
+    public long lookUp(final UserName name)
     {
-        return glanceAt(only(equal(NAME, name)));
+        return glanceAt(only(equal(NAME, name.text())));
     }
 
     @Override

@@ -35,7 +35,7 @@ public interface DirectoryEngine extends AutoCloseable
     long lookUp(long id);
 
     /** Returns the {@link #summaryOf} of the user with a name, or {@link #NOT_FOUND}. */
-    long lookUp(String name);
+    long lookUp(UserName name);
 
     /** Finds all members of a guild, in any order. */
     void findGuild(long guild, QueryResult result);

@@ -117,9 +117,9 @@ final class H2Engine implements DirectoryEngine
     }
 
     @Override
-    public long lookUp(final String name)
+    public long lookUp(final UserName name)
     {
-        return summaryOf(byName, name);
+        return summaryOf(byName, name.text());
     }
 
     @Override

@@ -95,9 +95,9 @@ final class HashMapsEngine implements DirectoryEngine
     }
 
     @Override
-    public long lookUp(final String name)
+    public long lookUp(final UserName name)
     {
-        return glanceAt(byName.get(name));
+        return glanceAt(byName.get(name.text()));
     }
 
     @Override

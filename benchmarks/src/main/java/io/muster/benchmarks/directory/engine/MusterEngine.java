@@ -1,10 +1,11 @@
 package io.muster.benchmarks.directory.engine;
 
-import io.muster.master.engine.index.GroupIndex;
 import io.muster.master.engine.index.IndexDefinition;
+import io.muster.master.engine.index.SortedIndex;
 import io.muster.master.engine.index.UniqueTextIndex;
-import io.muster.master.engine.query.ResultPage;
+import io.muster.master.engine.index.tree.SortedCursor;
 import io.muster.master.engine.query.Query;
+import io.muster.master.engine.query.ResultPage;
 import io.muster.master.engine.query.Search;
 import io.muster.master.engine.slab.Field;
 import io.muster.master.engine.slab.Slab;
@@ -23,7 +24,8 @@ public final class MusterEngine implements DirectoryEngine
     private static final Field STATE = USERS.number("state", 14, 1);
     private static final Field INSTANCE = USERS.number("instance", 16, 8, IndexDefinition.Kind.GROUP);
     private static final Field PARTY = USERS.number("party", 24, 8, IndexDefinition.Kind.GROUP);
-    private static final Field GUILD = USERS.number("guild", 32, 8, IndexDefinition.Kind.GROUP);
+    /** A guild is large and rarely changes. The leaves of a sorted index have the ids of its members side by side. */
+    private static final Field GUILD = USERS.number("guild", 32, 8, IndexDefinition.Kind.SORTED_NONZERO);
     private static final Field CREATED = USERS.number("created", 40, 8);
     private static final Field SEEN = USERS.number("seen", 48, 8);
     private static final Field NAME = USERS.number("name", 56, 32, IndexDefinition.Kind.UNIQUE_TEXT);
@@ -38,7 +40,8 @@ public final class MusterEngine implements DirectoryEngine
     private final Search search;
     private final Query query = new Query();
     private final UniqueTextIndex names;
-    private final GroupIndex guilds;
+    private final SortedIndex guilds;
+    private final SortedCursor cursor = new SortedCursor();
     private final UnsafeBuffer text = new UnsafeBuffer(new byte[NAME.bytes()]);
 
     /** Creates an empty table. */
@@ -48,7 +51,7 @@ public final class MusterEngine implements DirectoryEngine
         slab = table.slab();
         search = new Search(table);
         names = (UniqueTextIndex)table.index(IndexDefinition.Kind.UNIQUE_TEXT, NAME);
-        guilds = (GroupIndex)table.index(IndexDefinition.Kind.GROUP, GUILD);
+        guilds = (SortedIndex)table.index(IndexDefinition.Kind.SORTED_NONZERO, GUILD);
     }
 
     /** Returns an empty table with the definition that is measured. */
@@ -66,7 +69,7 @@ public final class MusterEngine implements DirectoryEngine
     @Override
     public String indexes()
     {
-        return "unique id, name; groups node, party, guild, instance; sorted rating, and rating within (node, state)";
+        return "unique id, name; groups node, party, instance; sorted guild, rating, rating within (node, state)";
     }
 
     @Override
@@ -121,17 +124,18 @@ public final class MusterEngine implements DirectoryEngine
     }
 
     @Override
-    public long lookUp(final String name)
+    public long lookUp(final UserName name)
     {
-        return glanceAt(names.find(text, 0, text.putStringWithoutLengthAscii(0, name)));
+        return glanceAt(names.find(name.buffer(), name.offset(), name.length()));
     }
 
     @Override
     public void findGuild(final long guild, final QueryResult result)
     {
-        for (int slot = guilds.first(guild); slot != Slab.NONE; slot = guilds.next(slot))
+        cursor.seek(guilds.tree(), guild, Long.MIN_VALUE);
+        for (; cursor.slot() != Slab.NONE && cursor.value() == guild; cursor.advance())
         {
-            result.add(slab.get(slot, ID));
+            result.add(cursor.id());
         }
     }
 

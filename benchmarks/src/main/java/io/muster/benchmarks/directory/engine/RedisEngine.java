@@ -122,10 +122,10 @@ final class RedisEngine implements DirectoryEngine
     }
 
     @Override
-    public long lookUp(final String name)
+    public long lookUp(final UserName name)
     {
         settle();
-        return summaryOf((List<?>)client.evalsha(byName, 0, name));
+        return summaryOf((List<?>)client.evalsha(byName, 0, name.text()));
     }
 
     @Override

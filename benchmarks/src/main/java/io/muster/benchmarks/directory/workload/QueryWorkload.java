@@ -1,9 +1,12 @@
 package io.muster.benchmarks.directory.workload;
 
-import io.muster.benchmarks.directory.engine.QueryResult;
 import io.muster.benchmarks.directory.engine.ConjunctionQuery;
 import io.muster.benchmarks.directory.engine.DirectoryEngine;
+import io.muster.benchmarks.directory.engine.QueryResult;
+import io.muster.benchmarks.directory.engine.UserName;
 import io.muster.benchmarks.directory.engine.UserRow;
+import io.muster.master.engine.directory.PlayerName;
+import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * The queries for every engine: lists of random users, generated before the measurement. Each method runs all queries
@@ -15,7 +18,7 @@ public final class QueryWorkload
     private static final int PICKS = 5;
 
     private final long[] ids;
-    private final String[] names;
+    private final UserName[] names;
     private final long[] guilds;
     private final int[] ratings;
     private final ConjunctionQuery[] conjunctions;
@@ -26,11 +29,10 @@ public final class QueryWorkload
     public QueryWorkload(final Population population, final WorkloadSize workload)
     {
         ids = new long[workload.lookUps()];
-        names = new String[workload.lookUps()];
+        names = names(population, workload.lookUps());
         for (int i = 0; i < ids.length; i++)
         {
             ids[i] = population.id(pick(population, i, 0));
-            names[i] = population.name(pick(population, i, 1));
         }
         guilds = new long[workload.visits()];
         for (int i = 0; i < guilds.length; i++)
@@ -51,6 +53,20 @@ public final class QueryWorkload
         }
     }
 
+    private static UserName[] names(final Population population, final int count)
+    {
+        final UnsafeBuffer buffer = new UnsafeBuffer(new byte[count * PlayerName.BYTES_MAX]);
+        final UserName[] names = new UserName[count];
+        int offset = 0;
+        for (int i = 0; i < count; i++)
+        {
+            final String text = population.name(pick(population, i, 1));
+            names[i] = new UserName(text, buffer, offset, text.length());
+            offset += buffer.putStringWithoutLengthAscii(offset, text);
+        }
+        return names;
+    }
+
     /** Looks up users by id. */
     public long lookUp(final DirectoryEngine engine)
     {
@@ -67,7 +83,7 @@ public final class QueryWorkload
     public long lookUpNames(final DirectoryEngine engine)
     {
         long sum = 0;
-        for (final String name : names)
+        for (final UserName name : names)
         {
             sum = sum * 31 + engine.lookUp(name);
         }
