@@ -7,31 +7,29 @@ import io.muster.node.error.ErrorCode;
 import io.muster.node.machine.Endpoint;
 import io.muster.node.status.AccessToken;
 
+import java.io.EOFException;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
 import java.io.UncheckedIOException;
+import java.net.HttpURLConnection;
+import java.net.Proxy;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Optional;
 
-/** An HTTP client for the nodes' status pages. */
+/**
+ * An HTTP client for the nodes' status pages. That of {@code java.net.http} would make each command slower: it loads
+ * TLS, and its selector thread delays the exit of the JVM.
+ */
 final class StatusClient
 {
-    private static final Duration CONNECT_TIMEOUT = Duration.ofMillis(500);
-    private static final Duration REPLY_TIMEOUT = Duration.ofSeconds(2);
+    private static final int CONNECT_TIMEOUT_MS = 500;
+    private static final int REPLY_TIMEOUT_MS = 2_000;
     /** A command passes through the log, and the master waits for its leader. */
-    private static final Duration COMMAND_TIMEOUT = Duration.ofSeconds(15);
-    private static final int OK = 200;
-    private static final int BAD_REQUEST = 400;
-
-    /** Shared, since each client has threads of its own. */
-    private static final HttpClient CLIENT =
-        HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(CONNECT_TIMEOUT).build();
+    private static final int COMMAND_TIMEOUT_MS = 15_000;
 
     private final ObjectMapper mapper = new ObjectMapper();
     private final Path tokenFile;
@@ -82,7 +80,7 @@ final class StatusClient
     /** Sends a query to a master and returns the reply, or empty when there is none. */
     Optional<byte[]> query(final NodeSpec spec, final byte[] query)
     {
-        return send(request(spec, "/query").POST(HttpRequest.BodyPublishers.ofByteArray(query)).build());
+        return send(spec, "/query", query, REPLY_TIMEOUT_MS).filter(Response::isOk).map(Response::body);
     }
 
     /**
@@ -93,14 +91,13 @@ final class StatusClient
      */
     Optional<String> command(final NodeSpec spec, final String path, final byte[] body)
     {
-        final Optional<HttpResponse<byte[]>> reply = reply(
-            request(spec, path).timeout(COMMAND_TIMEOUT).POST(HttpRequest.BodyPublishers.ofByteArray(body)).build());
+        final Optional<Response> reply = send(spec, path, body, COMMAND_TIMEOUT_MS);
         final String text = reply.map((it) -> new String(it.body(), StandardCharsets.UTF_8).trim()).orElse("");
-        if (reply.filter((it) -> it.statusCode() == BAD_REQUEST).isPresent())
+        if (reply.filter((it) -> it.status() == HttpURLConnection.HTTP_BAD_REQUEST).isPresent())
         {
             throw new CodedException(ErrorCode.OPTION_INVALID, text);
         }
-        return reply.filter((it) -> it.statusCode() == OK).map((it) -> text);
+        return reply.filter(Response::isOk).map((it) -> text);
     }
 
     private JsonNode parse(final byte[] body)
@@ -117,38 +114,74 @@ final class StatusClient
 
     private Optional<byte[]> get(final NodeSpec spec, final String path)
     {
-        return send(request(spec, path).build());
+        return send(spec, path, null, REPLY_TIMEOUT_MS).filter(Response::isOk).map(Response::body);
     }
 
-    private HttpRequest.Builder request(final NodeSpec spec, final String path)
-    {
-        final HttpRequest.Builder request = HttpRequest
-            .newBuilder(URI.create("http://" + Endpoint.of(spec.host(), spec.statusPort()) + path))
-            .timeout(REPLY_TIMEOUT);
-        return Files.isRegularFile(tokenFile) ?
-            request.header("Authorization", AccessToken.read("the token of ./muster up", tokenFile).header()) :
-            request;
-    }
-
-    private Optional<byte[]> send(final HttpRequest request)
-    {
-        return reply(request).filter((reply) -> reply.statusCode() == OK).map(HttpResponse::body);
-    }
-
-    private static Optional<HttpResponse<byte[]>> reply(final HttpRequest request)
+    /** Returns the reply, or empty when there is none. @param body of a POST, or null for a GET. */
+    private Optional<Response> send(final NodeSpec spec, final String path, final byte[] body, final int timeoutMs)
     {
         try
         {
-            return Optional.of(CLIENT.send(request, HttpResponse.BodyHandlers.ofByteArray()));
+            final HttpURLConnection connection = connection(spec, path);
+            connection.setReadTimeout(timeoutMs);
+            if (body != null)
+            {
+                post(connection, body);
+            }
+            return Optional.of(Response.read(connection));
         }
         catch (final IOException ex)
         {
             return Optional.empty();
         }
-        catch (final InterruptedException ex)
+    }
+
+    private HttpURLConnection connection(final NodeSpec spec, final String path) throws IOException
+    {
+        final URI uri = URI.create("http://" + Endpoint.of(spec.host(), spec.statusPort()) + path);
+        final HttpURLConnection connection = (HttpURLConnection)uri.toURL().openConnection(Proxy.NO_PROXY);
+        connection.setConnectTimeout(CONNECT_TIMEOUT_MS);
+        connection.setInstanceFollowRedirects(false);
+        if (Files.isRegularFile(tokenFile))
         {
-            Thread.currentThread().interrupt();
-            return Optional.empty();
+            connection.setRequestProperty(
+                "Authorization", AccessToken.read("the token of ./muster up", tokenFile).header());
+        }
+        return connection;
+    }
+
+    /** Streams the body. The JDK would send a buffered one again if the connection closed before the reply. */
+    private static void post(final HttpURLConnection connection, final byte[] body) throws IOException
+    {
+        connection.setDoOutput(true);
+        connection.setFixedLengthStreamingMode(body.length);
+        try (OutputStream out = connection.getOutputStream())
+        {
+            out.write(body);
+        }
+    }
+
+    private record Response(int status, byte[] body)
+    {
+        /** @throws IOException also if the body is shorter than announced, which the JDK does not report. */
+        static Response read(final HttpURLConnection connection) throws IOException
+        {
+            final int status = connection.getResponseCode();
+            try (InputStream in = status < HttpURLConnection.HTTP_BAD_REQUEST ?
+                connection.getInputStream() : connection.getErrorStream())
+            {
+                final byte[] body = in == null ? new byte[0] : in.readAllBytes();
+                if (body.length < connection.getContentLengthLong())
+                {
+                    throw new EOFException();
+                }
+                return new Response(status, body);
+            }
+        }
+
+        boolean isOk()
+        {
+            return status == HttpURLConnection.HTTP_OK;
         }
     }
 }
