@@ -4,8 +4,8 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.console.command.JsonFileOption;
 import io.muster.console.command.MusterCommand;
-import io.muster.console.command.ProgressLine;
 import io.muster.console.command.OptionRange;
+import io.muster.console.command.ProgressLine;
 import io.muster.console.command.WarmUp;
 import io.muster.master.recording.ReplicaFiles;
 import io.muster.node.error.ErrorCode;
@@ -168,9 +168,9 @@ public final class ReplayBenchmark implements MusterCommand
 
     private double dump()
     {
-        progress.update("dumping", 0, commands);
         final long beganNs = System.nanoTime();
-        final long dumped = LogDump.dumpAll(new LogReader(files), Writer.nullWriter());
+        final long dumped = LogDump.dumpAll(
+            new LogReader(files), Writer.nullWriter(), (count) -> progress.update("dumping", count, commands));
         final double dumpedEachSecond = perSecond(beganNs);
         if (dumped != commands)
         {

@@ -11,10 +11,12 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
+import java.util.function.LongConsumer;
 
 /** Prints the entries of a log: a line per command of a batch, and a line per other entry. */
 public final class LogDump
 {
+    private static final long PROGRESS_ENTRIES = 1 << 12;
     private static final DateTimeFormatter TIME =
         DateTimeFormatter.ofPattern("HH:mm:ss.SSS", Locale.ROOT).withZone(ZoneOffset.UTC);
 
@@ -25,6 +27,7 @@ public final class LogDump
     private final StringBuilder lines;
     private final MessagePrinter message;
     private final BatchedMessages batch = new BatchedMessages();
+    private LongConsumer onProgress = (count) -> {};
     private long timeMs = Long.MIN_VALUE;
     private String time;
     private long entries;
@@ -43,10 +46,16 @@ public final class LogDump
         message = new MessagePrinter(lines, isJson);
     }
 
-    /** Prints a whole log as text, for a benchmark. @return the number of commands. */
-    public static long dumpAll(final LogReader reader, final Appendable out)
+    /**
+     * Prints a whole log as text, for a benchmark.
+     *
+     * @param onProgress receives the number of commands so far, now and then.
+     * @return the number of commands.
+     */
+    public static long dumpAll(final LogReader reader, final Appendable out, final LongConsumer onProgress)
     {
         final LogDump dump = new LogDump(out, new LogFilter(null, null, 0, 0, null, true), false, Long.MAX_VALUE);
+        dump.onProgress = onProgress;
         dump.run(reader, Long.MAX_VALUE);
         return dump.commands;
     }
@@ -58,7 +67,10 @@ public final class LogDump
         {
             while (reader.next() && reader.entry().position() <= to)
             {
-                entries++;
+                if (++entries % PROGRESS_ENTRIES == 0)
+                {
+                    onProgress.accept(commands);
+                }
                 write(reader.entry());
                 text.flushIfLong();
             }
