@@ -416,6 +416,8 @@
                     <configuration>
                         <forkCount>${test.processes}</forkCount>
                         <argLine>${jvm.options} ${jvm.options.here} ${test.jvm.options}</argLine>
+                        <!-- The same on every machine, and short classes come last: no process ends long after the other. -->
+                        <runOrder>reversealphabetical</runOrder>
                         <trimStackTrace>false</trimStackTrace>
                         <systemPropertyVariables>
                             <muster.root>${maven.multiModuleProjectDirectory}</muster.root>
@@ -552,6 +554,28 @@
             <properties>
                 <jvm.options.here>${jvm.options.24}</jvm.options.here>
             </properties>
+        </profile>
+        <profile>
+            <!-- Each test process gets its own share of the cores; the script explains why. -->
+            <id>fair-share</id>
+            <activation>
+                <file>
+                    <exists>/usr/bin/setsid</exists>
+                </file>
+            </activation>
+            <build>
+                <plugins>
+                    <plugin>
+                        <artifactId>maven-surefire-plugin</artifactId>
+                        <configuration>
+                            <jvm>${maven.multiModuleProjectDirectory}/.mvn/bin/java</jvm>
+                            <environmentVariables>
+                                <JAVA_HOME>${java.home}</JAVA_HOME>
+                            </environmentVariables>
+                        </configuration>
+                    </plugin>
+                </plugins>
+            </build>
         </profile>
     </profiles>
 </project>

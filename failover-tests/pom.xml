@@ -133,28 +133,6 @@
 
     <profiles>
         <profile>
-            <!-- Each test process gets its own share of the cores; the script explains why. -->
-            <id>fair-share</id>
-            <activation>
-                <file>
-                    <exists>/usr/bin/setsid</exists>
-                </file>
-            </activation>
-            <build>
-                <plugins>
-                    <plugin>
-                        <artifactId>maven-surefire-plugin</artifactId>
-                        <configuration>
-                            <jvm>${project.basedir}/src/test/bin/java</jvm>
-                            <environmentVariables>
-                                <JAVA_HOME>${java.home}</JAVA_HOME>
-                            </environmentVariables>
-                        </configuration>
-                    </plugin>
-                </plugins>
-            </build>
-        </profile>
-        <profile>
             <!-- The tests start hundreds of JVMs. For a single test the cache would take longer than it saves. -->
             <id>class-cache</id>
             <activation>

@@ -12,6 +12,7 @@
     <name>Muster master</name>
 
     <properties>
+        <test.processes>2</test.processes>
         <test.jvm.options>${jvm.options.quick}</test.jvm.options>
     </properties>
 
