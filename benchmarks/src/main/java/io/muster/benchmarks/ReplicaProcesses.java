@@ -39,7 +39,6 @@ public final class ReplicaProcesses implements AutoCloseable
     private static final String HOST = "127.0.0.1";
     private static final int REPLICAS = 3;
     private static final int PORTS_EACH = 8;
-    private static final int STOP_SECONDS = 10;
     private static final long READY_NS = TimeUnit.SECONDS.toNanos(60);
     private static final int REPLY_TIMEOUT_MS = 1_000;
     /** Aeron's mark files. For ten seconds after a kill they prevent the start of another process. */
@@ -230,21 +229,8 @@ public final class ReplicaProcesses implements AutoCloseable
     @Override
     public void close()
     {
-        processes.forEach(Process::destroy);
-        for (final Process process : processes)
-        {
-            try
-            {
-                if (!process.waitFor(STOP_SECONDS, TimeUnit.SECONDS))
-                {
-                    process.destroyForcibly().waitFor();
-                }
-            }
-            catch (final InterruptedException ex)
-            {
-                process.destroyForcibly();
-            }
-        }
+        processes.forEach(Process::destroyForcibly);
+        processes.forEach((process) -> process.onExit().join());
         IoUtil.delete(dir.toFile(), true);
         IoUtil.delete(driverDir.toFile(), true);
         ports.close();
