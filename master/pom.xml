@@ -12,7 +12,6 @@
     <name>Muster master</name>
 
     <properties>
-        <test.processes>2</test.processes>
         <test.jvm.options>${jvm.options.quick}</test.jvm.options>
     </properties>
 

@@ -12,7 +12,7 @@ public final class TextKey
     }
 
     /**
-     * Returns a word of a text, or 0 behind its end. It may read up to seven bytes of the buffer before a short text.
+     * Returns a word of a text, or 0 behind its end. It may read up to eight bytes of the buffer before a short text.
      *
      * @param at offset of the word in the text, a multiple of 8.
      */
