@@ -6,6 +6,7 @@ import io.muster.client.Client;
 import io.muster.client.ClientSettings;
 import io.muster.client.SessionNode;
 import io.muster.console.local.BackgroundCluster;
+import io.muster.console.local.JvmCommandLine;
 import io.muster.console.local.LocalCluster;
 import io.muster.console.local.PortBlock;
 import io.muster.console.local.ProcessKind;
@@ -243,8 +244,9 @@ class FirstHourTest
     {
         final String downloaded = System.getProperty(
             "maven.repo.local", Path.of(System.getProperty("user.home"), ".m2", "repository").toString());
-        final MusterProcess build = MusterProcess.start(folder, List.of(ROOT.resolve("mvnw").toString(), "-o", "-q",
-            "-B",
+        final MusterProcess build = MusterProcess.start(folder, List.of(
+            "/usr/bin/env", "MAVEN_OPTS=" + String.join(" ", JvmCommandLine.QUICK_START),
+            ROOT.resolve("mvnw").toString(), "-o", "-q", "-B",
             "-f", folder.resolve("my-game/pom.xml").toString(), "package", "-Dmaven.repo.local=" + repository(),
             "-Dmaven.repo.local.tail=" + downloaded, "-Dmaven.repo.local.tail.ignoreAvailability=true"));
         // The client is polled meanwhile, since players would otherwise lose their connections and their seats.

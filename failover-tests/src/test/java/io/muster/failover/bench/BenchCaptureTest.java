@@ -24,7 +24,7 @@ class BenchCaptureTest
     @Test
     void shouldMeasureWithCaptureOffAndOn() throws IOException
     {
-        final MusterProcess bench = MusterProcess.run(folder, ENDS_S, "bench", "capture",
+        final MusterProcess bench = MusterProcess.bench(folder, ENDS_S, "capture",
             "--seconds", "1", "--players", "20", "--rate", "200", "--json", "bench.json");
 
         final JsonNode json = new ObjectMapper().readTree(folder.resolve("bench.json").toFile());

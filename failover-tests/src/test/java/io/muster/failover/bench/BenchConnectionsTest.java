@@ -2,6 +2,8 @@ package io.muster.failover.bench;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.muster.console.Muster;
+import io.muster.console.local.JvmCommandLine;
 import io.muster.failover.MusterProcess;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,8 +26,10 @@ class BenchConnectionsTest
     @Test
     void shouldMeasureConnectionsAndJoins() throws IOException
     {
-        final MusterProcess bench = MusterProcess.run(folder, ENDS_S,
-            "bench", "connections", "--connections", "500", "--joins", "50", "--seconds", "2", "--json", "bench.json");
+        final List<String> command = Muster.inOwnJvm(JvmCommandLine.quickStart("-Djava.net.preferIPv4Stack=true"));
+        command.addAll(List.of(
+            "bench", "connections", "--connections", "500", "--joins", "50", "--seconds", "2", "--json", "bench.json"));
+        final MusterProcess bench = MusterProcess.start(folder, command).awaitEnd(ENDS_S);
 
         assertEquals(0, bench.exitStatus(), bench::text);
         final JsonNode json = new ObjectMapper().readTree(folder.resolve("bench.json").toFile());

@@ -21,8 +21,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 final class ConsoleTab implements AutoCloseable
 {
     private static final int WAIT_MS = 60_000;
-    private static final Path IMAGES = Boolean.getBoolean("screenshots") ?
-        Path.of(System.getProperty("muster.root"), "docs", "img") : Path.of("target", "screenshots");
+    private static final Path IMAGES = Path.of(System.getProperty("muster.root"), "docs", "img");
     private static final String FINDINGS = """
         async () => (await axe.run({ resultTypes: ['violations'] })).violations
             .map(rule => `${rule.id}: ${rule.nodes[0].html} ${rule.nodes[0].failureSummary}`)
@@ -124,11 +123,19 @@ final class ConsoleTab implements AutoCloseable
         return this;
     }
 
-    /** Takes a screenshot, and checks the page. */
+    /** Checks the page, and with {@code -Dscreenshots} takes one. */
     ConsoleTab inspect(final String name)
     {
-        page.screenshot(new Page.ScreenshotOptions().setPath(IMAGES.resolve("console-" + name + ".png")));
+        screenshot(name);
         return check(name);
+    }
+
+    private void screenshot(final String name)
+    {
+        if (Boolean.getBoolean("screenshots"))
+        {
+            page.screenshot(new Page.ScreenshotOptions().setPath(IMAGES.resolve("console-" + name + ".png")));
+        }
     }
 
     /** Checks accessibility and width: wide and light, then narrow and dark. */
@@ -143,7 +150,7 @@ final class ConsoleTab implements AutoCloseable
         addFindings(name + " on a phone");
         if (name.equals("overview"))
         {
-            page.screenshot(new Page.ScreenshotOptions().setPath(IMAGES.resolve("console-phone.png")));
+            screenshot("phone");
         }
         layOut(1_440, ColorScheme.LIGHT);
         return this;

@@ -2,6 +2,7 @@ package io.muster.failover.operate;
 
 import io.muster.client.SessionNode;
 import io.muster.client.simulation.PlayerSimulationSettings;
+import io.muster.console.Muster;
 import io.muster.console.PlayerSimulationThread;
 import io.muster.console.local.BackgroundCluster;
 import io.muster.console.local.LocalCluster;
@@ -9,19 +10,28 @@ import io.muster.console.remote.LocalAdminApi;
 import io.muster.failover.MusterProcess;
 import io.muster.node.Await;
 
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** Runs commands on a cluster of {@code up}, each in a process of its own. @param folder in which it was started. */
+/**
+ * Runs commands on a cluster of {@code up}. Most run in this process, since a JVM takes longer to start than they take.
+ *
+ * @param folder in which it was started, and against which relative paths are resolved.
+ */
 record Operator(Path folder)
 {
     static final int COMMAND_S = 240;
 
     private static final int PLAYERS = 20;
+    /** Commands that start processes, add shutdown hooks, or keep the working directory in files. */
+    private static final Pattern NEEDS_PROCESS = Pattern.compile("(up|down|bots|roll|leave|backup|match rerun)\\b.*");
 
     Path data()
     {
@@ -42,9 +52,9 @@ record Operator(Path folder)
     /** Runs a command that must fail with an error that begins with a text. Returns the error. */
     String expectError(final int exitStatus, final String beginning, final String command)
     {
-        final MusterProcess run = expect(exitStatus, command);
-        assertTrue(run.err().startsWith("muster: " + beginning), run::text);
-        return run.err();
+        final CommandOutput output = expect(exitStatus, command);
+        assertTrue(output.err().startsWith("muster: " + beginning), output::toString);
+        return output.err();
     }
 
     /** Runs a command as on another machine. */
@@ -65,11 +75,31 @@ record Operator(Path folder)
         return MusterProcess.start(folder, command.split(" "));
     }
 
-    private MusterProcess expect(final int exitStatus, final String command)
+    private record CommandOutput(int exitStatus, String out, String err)
+    {
+    }
+
+    private CommandOutput expect(final int exitStatus, final String command)
+    {
+        final CommandOutput output = NEEDS_PROCESS.matcher(command).matches() ? runProcess(command) : runHere(command);
+        assertEquals(exitStatus, output.exitStatus(), () -> command + ": " + output);
+        return output;
+    }
+
+    private CommandOutput runProcess(final String command)
     {
         final MusterProcess run = start(command).awaitEnd(COMMAND_S);
-        assertEquals(exitStatus, run.exitStatus(), () -> command + ": " + run.text());
-        return run;
+        return new CommandOutput(run.exitStatus(), run.out(), run.err());
+    }
+
+    private CommandOutput runHere(final String command)
+    {
+        final String[] words = command.split(" ");
+        final StringWriter out = new StringWriter();
+        final StringWriter err = new StringWriter();
+        final int exitStatus = Muster.commandLine(true, words).registerConverter(Path.class, folder::resolve)
+            .setOut(new PrintWriter(out)).setErr(new PrintWriter(err)).execute(words);
+        return new CommandOutput(exitStatus, out.toString(), err.toString());
     }
 
     /** Carries out steps while simulated players play. They must lose nothing, and receive nothing twice. */
