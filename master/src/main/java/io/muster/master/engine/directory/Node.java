@@ -290,6 +290,12 @@ public final class Node
         outbox.limit(outboxBytesMax);
     }
 
+    /** True if this is still the node with an id. The slot may have been reused or freed. */
+    boolean hasId(final int nodeId)
+    {
+        return nodeId != 0 && nodeId() == nodeId;
+    }
+
     /** Returns the current incarnation. */
     public long incarnation()
     {

@@ -11,7 +11,6 @@ import io.muster.master.engine.table.ResultColumn;
 import io.muster.master.engine.table.Table;
 import io.muster.master.engine.table.Tables;
 
-import java.util.Arrays;
 import java.util.function.Function;
 import java.util.function.ToIntFunction;
 
@@ -30,7 +29,6 @@ public final class NodeDirectory
     private final Node[] nodes = new Node[EngineSettings.NODES_MAX];
     /** A cache of the last lookups, because each event needs one. */
     private final Node[] recents = new Node[RECENTS];
-    private final int[] recentIds = new int[RECENTS];
     private int outboxBytesMax;
     private int slotsUsed;
     private long changes;
@@ -95,7 +93,6 @@ public final class NodeDirectory
             final Node forgotten = downForLongest();
             check(forgotten != null, "directory is full");
             table.remove(forgotten.slot());
-            Arrays.fill(recents, null);
         }
 
         final int slot = table.allocate();
@@ -167,8 +164,8 @@ public final class NodeDirectory
     /** Returns the node with an id, or null. */
     public Node byId(final int nodeId)
     {
-        final int place = nodeId & RECENTS - 1;
-        return recentIds[place] == nodeId && recents[place] != null ? recents[place] : seek(nodeId);
+        final Node recent = recents[nodeId & RECENTS - 1];
+        return recent != null && recent.hasId(nodeId) ? recent : seek(nodeId);
     }
 
     private Node seek(final int nodeId)
@@ -179,7 +176,6 @@ public final class NodeDirectory
             return null;
         }
         recents[nodeId & RECENTS - 1] = nodes[slot];
-        recentIds[nodeId & RECENTS - 1] = nodeId;
         return nodes[slot];
     }
 
