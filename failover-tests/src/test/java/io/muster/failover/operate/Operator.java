@@ -13,11 +13,13 @@ import io.muster.node.Await;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /**
@@ -30,8 +32,8 @@ record Operator(Path folder)
     static final int COMMAND_S = 240;
 
     private static final int PLAYERS = 20;
-    /** Commands that start processes, add shutdown hooks, or keep the working directory in files. */
-    private static final Pattern NEEDS_PROCESS = Pattern.compile("(up|down|bots|roll|leave|backup|match rerun)\\b.*");
+    /** Commands that get a process of their own. */
+    private static final Pattern AS_PROCESS = Pattern.compile("(up|down|bots|roll|leave|backup|match rerun)\\b.*");
 
     Path data()
     {
@@ -81,7 +83,8 @@ record Operator(Path folder)
 
     private CommandOutput expect(final int exitStatus, final String command)
     {
-        final CommandOutput output = NEEDS_PROCESS.matcher(command).matches() ? runProcess(command) : runHere(command);
+        final CommandOutput output = AS_PROCESS.matcher(command).matches() ? runProcess(command) :
+            assertTimeoutPreemptively(Duration.ofSeconds(COMMAND_S), () -> runHere(command), command);
         assertEquals(exitStatus, output.exitStatus(), () -> command + ": " + output);
         return output;
     }
