@@ -416,7 +416,7 @@
                     <configuration>
                         <forkCount>${test.processes}</forkCount>
                         <argLine>${jvm.options} ${jvm.options.here} ${test.jvm.options}</argLine>
-                        <!-- The same on every machine, and short classes come last: no process ends long after the other. -->
+                        <!-- The same on every machine. The master's engine tests come first, beside other modules' tests. -->
                         <runOrder>reversealphabetical</runOrder>
                         <trimStackTrace>false</trimStackTrace>
                         <systemPropertyVariables>
