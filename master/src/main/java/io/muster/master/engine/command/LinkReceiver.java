@@ -138,7 +138,9 @@ final class LinkReceiver
         {
             return batch.count() == 0 ? ApplyResult.APPLIED : ApplyResult.DUPLICATE;
         }
+        outboxes.beginBatch();
         applyFrom(nextSeq, node);
+        outboxes.endBatch();
         return ApplyResult.APPLIED;
     }
 

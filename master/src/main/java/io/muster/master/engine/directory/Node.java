@@ -20,7 +20,9 @@ public final class Node
     private final int slot;
     private final Outbox outbox;
     private final Digest hash = new Digest();
+    private final Digest eventsHash = new Digest();
     private Registration registration;
+    private int unrecordedEvents;
     private boolean isOverflowed;
     private int startingCount;
 
@@ -139,7 +141,7 @@ public final class Node
             isOverflowed = true;
             return false;
         }
-        recordEvent(position, message, offset, length);
+        hashEvent(position, message, offset, length);
         return true;
     }
 
@@ -156,16 +158,32 @@ public final class Node
             return send(position, message, offset, length);
         }
         outbox.appendRequired(position, commandSeq(), message, offset, length);
-        recordEvent(position, message, offset, length);
+        hashEvent(position, message, offset, length);
         return true;
     }
 
-    private void recordEvent(final long position, final DirectBuffer message, final int offset, final int length)
+    private void hashEvent(final long position, final DirectBuffer message, final int offset, final int length)
     {
-        hash.restore(get(NodeFields.EVENTS_HASH) ^ position);
-        hash.addMessage(message, offset, length);
-        put(NodeFields.EVENTS_HASH, hash.value());
-        put(NodeFields.EVENT_SEQ, outbox.lastSeq());
+        eventsHash.restore((unrecordedEvents == 0 ? get(NodeFields.EVENTS_HASH) : eventsHash.value()) ^ position);
+        eventsHash.addMessage(message, offset, length);
+        unrecordedEvents++;
+    }
+
+    /** Returns the number of events that were sent since {@link #recordEvents}. */
+    public int unrecordedEvents()
+    {
+        return unrecordedEvents;
+    }
+
+    /** Puts the number and the hash of the events into the record. Must follow a send before the log entry ends. */
+    public void recordEvents()
+    {
+        if (unrecordedEvents > 0)
+        {
+            put(NodeFields.EVENTS_HASH, eventsHash.value());
+            put(NodeFields.EVENT_SEQ, outbox.lastSeq());
+            unrecordedEvents = 0;
+        }
     }
 
     /**
@@ -338,7 +356,7 @@ public final class Node
         return get(NodeFields.COMMAND_SEQ);
     }
 
-    /** Returns the number of the last event. */
+    /** Returns the number of the last recorded event. */
     public long eventSeq()
     {
         return get(NodeFields.EVENT_SEQ);

@@ -5,8 +5,12 @@ import io.muster.codecs.NodeKind;
 import io.muster.master.engine.directory.Node;
 import io.muster.master.engine.directory.NodeDirectory;
 import io.muster.master.engine.outbox.Outbox;
+import io.muster.master.engine.settings.EngineSettings;
 import io.muster.master.engine.settings.FeatureLevel;
 import org.agrona.concurrent.UnsafeBuffer;
+
+import java.util.ArrayList;
+import java.util.List;
 
 /**
  * Writes all events into the outboxes of nodes.
@@ -20,7 +24,9 @@ public final class OutboxWriter
     private final UnsafeBuffer converted = new UnsafeBuffer(new byte[Outbox.MESSAGE_BYTES_MAX]);
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
     private final FeatureLevel level;
+    private final List<Node> receivers = new ArrayList<>(EngineSettings.NODES_MAX);
     private long position;
+    private boolean isInBatch;
     private boolean isAnyOverrun;
 
     /** @param level to which events are converted. */
@@ -53,6 +59,7 @@ public final class OutboxWriter
         if (node != null && node.isUp() && !node.isOverflowed())
         {
             isAnyOverrun |= !node.send(position, message(), 0, convert(length));
+            record(node);
         }
     }
 
@@ -74,6 +81,7 @@ public final class OutboxWriter
         if (node != null && node.isUp() && !node.isOverflowed())
         {
             isAnyOverrun |= !node.sendRequired(position, message(), 0, convert(length));
+            record(node);
         }
     }
 
@@ -82,6 +90,36 @@ public final class OutboxWriter
     {
         node.discardEvents();
         node.send(position, message(), 0, convert(length));
+        record(node);
+    }
+
+    /** Begins a batch of commands. The record of a node then changes once at its end, instead of with each event. */
+    public void beginBatch()
+    {
+        isInBatch = true;
+    }
+
+    /** Ends the batch, and updates the records of the nodes that have received events. */
+    public void endBatch()
+    {
+        for (int i = 0; i < receivers.size(); i++)
+        {
+            receivers.get(i).recordEvents();
+        }
+        receivers.clear();
+        isInBatch = false;
+    }
+
+    private void record(final Node node)
+    {
+        if (!isInBatch)
+        {
+            node.recordEvents();
+        }
+        else if (node.unrecordedEvents() == 1)
+        {
+            receivers.add(node);
+        }
     }
 
     private UnsafeBuffer message()

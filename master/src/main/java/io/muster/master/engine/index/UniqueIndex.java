@@ -18,6 +18,8 @@ public final class UniqueIndex implements Index, SlotHash.RecordKeys
     private final SlotHash hash = new SlotHash(this);
     private final SlotArray array = new SlotArray((value, slot) -> hash.add(Hash64.of(value), slot));
     private long searchValue;
+    /** The result for {@link #searchValue}, since a command often needs the same record several times. */
+    private int searchSlot = Slab.NONE;
 
     /** Creates an index over an empty slab. */
     public UniqueIndex(final Slab slab, final Field field)
@@ -29,14 +31,20 @@ public final class UniqueIndex implements Index, SlotHash.RecordKeys
     /** Returns the slot of the record with a value, or {@link Slab#NONE}. */
     public int find(final long value)
     {
-        final int slot = array.get(value);
-        return slot != Slab.NONE || value == 0 ? slot : findSparse(value);
+        if (value != searchValue)
+        {
+            searchValue = value;
+            final int slot = array.get(value);
+            searchSlot = slot != Slab.NONE || value == 0 ? slot : hash.find(Hash64.of(value));
+        }
+        return searchSlot;
     }
 
     @Override
     public void link(final int slot)
     {
         final long value = slab.get(slot, field);
+        forgetSearch();
         if (value != 0 && !array.put(value, slot))
         {
             hash.add(Hash64.of(value), slot);
@@ -47,6 +55,7 @@ public final class UniqueIndex implements Index, SlotHash.RecordKeys
     public void unlink(final int slot)
     {
         final long value = slab.get(slot, field);
+        forgetSearch();
         if (value != 0 && !array.remove(value))
         {
             hash.remove(Hash64.of(value), slot);
@@ -66,6 +75,7 @@ public final class UniqueIndex implements Index, SlotHash.RecordKeys
             array.put(slab.get(slot, field), slot);
         }
         new SlotHashBuilder(hash, this, slab).fill();
+        forgetSearch();
     }
 
     @Override
@@ -93,9 +103,9 @@ public final class UniqueIndex implements Index, SlotHash.RecordKeys
         return value != 0 && array.get(value) == Slab.NONE;
     }
 
-    private int findSparse(final long value)
+    private void forgetSearch()
     {
-        searchValue = value;
-        return hash.find(Hash64.of(value));
+        searchValue = 0;
+        searchSlot = Slab.NONE;
     }
 }

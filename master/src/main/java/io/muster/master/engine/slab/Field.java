@@ -31,6 +31,14 @@ public record Field(String name, int offset, int bytes)
         return number == (bytes == Byte.BYTES ? number << spare >>> spare : number << spare >> spare);
     }
 
+    /** Returns the number in the word that contains the field. */
+    long valueIn(final long word)
+    {
+        final int spare = Long.SIZE - bytes * Byte.SIZE;
+        final long highest = word << spare - offset * Byte.SIZE; // A shift uses the lowest six bits of its distance.
+        return bytes == Byte.BYTES ? highest >>> spare : highest >> spare;
+    }
+
     /** True if the field is padded text, false if it is a number. */
     public boolean isText()
     {

@@ -131,7 +131,7 @@ public final class Slab
             final long before = UnsafeApi.getLong(record + at);
             if (before != 0)
             {
-                digest.change(digestPosition(slot, at), IS_LITTLE_ENDIAN ? before : Long.reverseBytes(before), 0);
+                digest.change(digestPosition(slot, at), littleEndian(before), 0);
                 UnsafeApi.putLong(record + at, 0);
             }
         }
@@ -207,31 +207,15 @@ public final class Slab
     /** Returns the number in a field. Fields of one byte are unsigned, wider ones are signed. */
     public long get(final int slot, final Field field)
     {
-        final int at = field.offset();
-        return switch (field.bytes())
-        {
-            case 1 -> UnsafeApi.getByte(address(slot) + at) & 0xFF;
-            case 2 -> (short)(getLong(slot, at & ~7) >>> ((at & 7) << 3));
-            case 4 -> getInt(slot, at);
-            default -> getLong(slot, at);
-        };
+        return field.valueIn(getLong(slot, field.offset() & ~7));
     }
 
     /** Changes the number in a field, and the digest. */
     public void put(final int slot, final Field field, final long value)
     {
         final int at = field.offset();
-        final int word = at & ~7;
-        if (field.bytes() == Long.BYTES)
-        {
-            putLong(slot, at, value);
-        }
-        else
-        {
-            final int shift = (at & 7) << 3;
-            final long mask = (1L << (field.bytes() << 3)) - 1 << shift;
-            putLong(slot, word, getLong(slot, word) & ~mask | value << shift & mask);
-        }
+        final int shift = (at & 7) << 3;
+        putBits(slot, at & ~7, -1L >>> Long.SIZE - (field.bytes() << 3) << shift, value << shift);
     }
 
     /** Returns the 32-bit number at an offset in a record. */
@@ -244,28 +228,39 @@ public final class Slab
     /** Changes the 32-bit number at an offset in a record, a multiple of 4. */
     public void putInt(final int slot, final int at, final int value)
     {
-        final int word = at & ~7;
         final int shift = (at & 4) << 3;
-        putLong(slot, word, getLong(slot, word) & ~(0xFFFF_FFFFL << shift) | (value & 0xFFFF_FFFFL) << shift);
+        putBits(slot, at & ~7, 0xFFFF_FFFFL << shift, (long)value << shift);
     }
 
     /** Returns the 64-bit number at an offset in a record. */
     public long getLong(final int slot, final int at)
     {
-        final long bits = UnsafeApi.getLong(address(slot) + at);
-        return IS_LITTLE_ENDIAN ? bits : Long.reverseBytes(bits);
+        return littleEndian(UnsafeApi.getLong(address(slot) + at));
     }
 
-    /** Changes the 64-bit number at an offset, a multiple of 8. Every change of a record goes through this method. */
+    /** Changes the 64-bit number at an offset, a multiple of 8. */
     public void putLong(final int slot, final int at, final long value)
     {
-        final long before = getLong(slot, at);
-        if (before != value)
+        putBits(slot, at, -1L, value);
+    }
+
+    /** Changes the bits of a word that a mask selects. Every change of a field goes through this method. */
+    private void putBits(final int slot, final int at, final long mask, final long bits)
+    {
+        final long word = address(slot) + at;
+        final long before = littleEndian(UnsafeApi.getLong(word));
+        final long after = before & ~mask | bits & mask;
+        if (before != after)
         {
             writeBeforeChange(slot);
-            digest.change(digestPosition(slot, at), before, value);
-            UnsafeApi.putLong(address(slot) + at, IS_LITTLE_ENDIAN ? value : Long.reverseBytes(value));
+            digest.change(digestPosition(slot, at), before, after);
+            UnsafeApi.putLong(word, littleEndian(after));
         }
+    }
+
+    private static long littleEndian(final long word)
+    {
+        return IS_LITTLE_ENDIAN ? word : Long.reverseBytes(word);
     }
 
     /** Changes a text field. The text is copied and padded with zeros. */
