@@ -113,8 +113,8 @@
             modules with many of them have two.
         -->
         <test.processes>1</test.processes>
-        <!-- Tests that mostly control other processes replace this by jvm.options.quick, to leave them the cores. -->
-        <test.jvm.options>-XX:+UseSerialGC</test.jvm.options>
+        <!-- Most test processes end before the C2 compiler pays off. Modules whose tests compute for long replace this. -->
+        <test.jvm.options>${jvm.options.quick}</test.jvm.options>
     </properties>
 
     <dependencyManagement>

@@ -14,7 +14,6 @@
     <properties>
         <maven.install.skip>true</maven.install.skip>
         <test.processes>2</test.processes>
-        <test.jvm.options>${jvm.options.quick}</test.jvm.options>
     </properties>
 
     <dependencies>

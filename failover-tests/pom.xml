@@ -13,6 +13,7 @@
 
     <properties>
         <test.processes>2</test.processes>
+        <test.jvm.options>-XX:+UseSerialGC</test.jvm.options>
         <class.cache/>
     </properties>
 

@@ -12,7 +12,7 @@
     <name>Muster master</name>
 
     <properties>
-        <test.jvm.options>${jvm.options.quick}</test.jvm.options>
+        <test.processes>2</test.processes>
     </properties>
 
     <dependencies>
@@ -29,4 +29,31 @@
             <artifactId>aeron-cluster</artifactId>
         </dependency>
     </dependencies>
+
+    <build>
+        <plugins>
+            <!-- Tests with the tag "alone" limit the time of an election, which a second cluster would delay. -->
+            <plugin>
+                <artifactId>maven-surefire-plugin</artifactId>
+                <executions>
+                    <execution>
+                        <id>default-test</id>
+                        <configuration>
+                            <excludedGroups>alone</excludedGroups>
+                        </configuration>
+                    </execution>
+                    <execution>
+                        <id>alone</id>
+                        <goals>
+                            <goal>test</goal>
+                        </goals>
+                        <configuration>
+                            <groups>alone</groups>
+                            <forkCount>1</forkCount>
+                        </configuration>
+                    </execution>
+                </executions>
+            </plugin>
+        </plugins>
+    </build>
 </project>

@@ -45,6 +45,9 @@ public abstract class FailoverTest
         final PlayerSimulationSettings settings = new PlayerSimulationSettings();
         settings.sessionNodes = cluster.playerEndpoints().stream().map(SessionNode::of).toList();
         settings.players = PLAYERS;
+        // The tests wait for finished games.
+        settings.thinkMinNs = TimeUnit.MILLISECONDS.toNanos(20);
+        settings.thinkMaxNs = TimeUnit.MILLISECONDS.toNanos(100);
         settings.finishMaxNs = TimeUnit.SECONDS.toNanos(30);
         players = new PlayerSimulationThread(settings);
         players.start();

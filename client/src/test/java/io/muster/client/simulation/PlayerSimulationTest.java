@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Timeout;
 
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.ToLongFunction;
 
@@ -283,7 +284,7 @@ class PlayerSimulationTest
             assertTrue(System.nanoTime() - deadlineNs < 0, () -> "timed out after " + simulation.result());
             servers.poll(System.nanoTime());
             simulation.poll(System.nanoTime());
-            Thread.onSpinWait();
+            LockSupport.parkNanos(100_000);
         }
     }
 }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.muster.console.Muster;
 import io.muster.console.local.JvmCommandLine;
+import io.muster.failover.LongTest;
 import io.muster.failover.MusterProcess;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,7 +24,7 @@ class BenchConnectionsTest
     @TempDir
     private Path folder;
 
-    @Test
+    @LongTest
     void shouldMeasureConnectionsAndJoins() throws IOException
     {
         final List<String> command = Muster.inOwnJvm(JvmCommandLine.quickStart("-Djava.net.preferIPv4Stack=true"));

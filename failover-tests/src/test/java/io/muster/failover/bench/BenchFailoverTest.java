@@ -2,6 +2,7 @@ package io.muster.failover.bench;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.muster.failover.LongTest;
 import io.muster.failover.MusterProcess;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,7 +23,7 @@ class BenchFailoverTest
     @TempDir
     private Path folder;
 
-    @Test
+    @LongTest
     void shouldKillLeadersOfBothClustersAndReportTheGaps() throws IOException
     {
         final MusterProcess bench = MusterProcess.bench(folder, ENDS_S,

@@ -2,9 +2,9 @@ package io.muster.failover.bench;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.muster.failover.LongTest;
 import io.muster.failover.MusterProcess;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
@@ -22,7 +22,7 @@ class BenchHandoverTest
     @TempDir
     private Path folder;
 
-    @Test
+    @LongTest
     void shouldMakeTheRequestedMasterTheLeaderAndLoseNoCommand() throws IOException
     {
         final MusterProcess bench = MusterProcess.bench(folder, ENDS_S,

@@ -2,8 +2,8 @@ package io.muster.failover.bench;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.muster.failover.LongTest;
 import io.muster.failover.MusterProcess;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,7 +24,7 @@ class BenchIdleTest
     @TempDir
     private Path folder;
 
-    @Test
+    @LongTest
     void shouldReportTheCoresOfEachProcessAndTheLatency() throws IOException
     {
         final MusterProcess bench =

@@ -3,8 +3,8 @@ package io.muster.failover.bench;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.muster.benchmarks.redis.RedisServer;
+import io.muster.failover.LongTest;
 import io.muster.failover.MusterProcess;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
@@ -23,7 +23,7 @@ class BenchMasterTest
     @TempDir
     private Path folder;
 
-    @Test
+    @LongTest
     void shouldMeasureTheMasterRawAeronClusterAndRedis() throws IOException
     {
         final MusterProcess bench = MusterProcess.bench(folder, ENDS_S,

@@ -4,11 +4,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.muster.console.Muster;
 import io.muster.console.local.JvmCommandLine;
+import io.muster.failover.LongTest;
 import io.muster.failover.MusterProcess;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.nio.file.Files;
@@ -42,7 +42,7 @@ class DrillTest
         assertTrue(page.contains("Passed: 12 players") && page.contains("leader-kill, injection 1</p>"));
     }
 
-    @Test
+    @LongTest
     void shouldLoseNothingWhenTheLeaderIsSuspended() throws Exception
     {
         assertNothingIsLost(drill("leader-pause"));
@@ -60,7 +60,7 @@ class DrillTest
         assertNothingIsLost(drill("power-cut-all"));
     }
 
-    @Test
+    @LongTest
     void shouldLoseNothingWhenABitOfTheLogIsFlipped() throws Exception
     {
         assertNothingIsLost(drill("log-flip"));
@@ -72,12 +72,8 @@ class DrillTest
         assertNothingIsLost(drill("stale-term"));
     }
 
-    /**
-     * Proves that the test before can fail. The players wait for lost replies until the end, so it takes a hundred
-     * seconds, too long for a build: run it with {@code -Ddrill.long=true}.
-     */
-    @Test
-    @EnabledIfSystemProperty(named = "drill.long", matches = "true")
+    /** Proves that the test before can fail. The players wait a hundred seconds for lost replies. */
+    @LongTest
     void shouldLoseEntriesCommittedByOneMasterWithoutWitnesses() throws Exception
     {
         final JsonNode row = drill("stale-term", "--set", "master.witness=false", "--players", "8");

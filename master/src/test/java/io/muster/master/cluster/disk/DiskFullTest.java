@@ -8,6 +8,7 @@ import io.muster.master.cluster.TestDriver;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -22,6 +23,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 /** Replicas on small disks: one whose disk is full stops with an error code, and restarts once there is space. */
+@Tag("alone")
 class DiskFullTest
 {
     private static final int DISK_MIB = 96;

@@ -8,6 +8,7 @@ import io.muster.master.cluster.TestDriver;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -22,6 +23,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 /** Tests of a leader, a follower or all replicas with a failing disk (decision 0008). */
+@Tag("alone")
 class DiskStallTest
 {
     private static final long GAP_MAX_MS = 3_000;
