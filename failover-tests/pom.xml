@@ -13,7 +13,6 @@
 
     <properties>
         <test.processes>2</test.processes>
-        <test.jvm.options>-XX:+UseSerialGC</test.jvm.options>
         <class.cache/>
     </properties>
 
@@ -124,7 +123,11 @@
                         <configuration>
                             <groups>alone</groups>
                             <forkCount>1</forkCount>
-                            <argLine>${jvm.options} ${jvm.options.here} ${jvm.options.quick}</argLine>
+                            <!-- For NewSeedsTest. All others still run one after another. -->
+                            <systemPropertyVariables>
+                                <junit.jupiter.execution.parallel.enabled>true</junit.jupiter.execution.parallel.enabled>
+                                <junit.jupiter.execution.parallel.config.dynamic.factor>2</junit.jupiter.execution.parallel.config.dynamic.factor>
+                            </systemPropertyVariables>
                         </configuration>
                     </execution>
                 </executions>

@@ -11,6 +11,10 @@
     <artifactId>muster-match</artifactId>
     <name>Muster match node</name>
 
+    <properties>
+        <test.jvm.options>-XX:+UseSerialGC</test.jvm.options>
+    </properties>
+
     <dependencies>
         <dependency>
             <groupId>io.muster</groupId>

@@ -11,6 +11,10 @@
     <artifactId>muster-replay-tools</artifactId>
     <name>Muster replay tools</name>
 
+    <properties>
+        <test.jvm.options>-XX:+UseSerialGC</test.jvm.options>
+    </properties>
+
     <dependencies>
         <dependency>
             <groupId>io.muster</groupId>

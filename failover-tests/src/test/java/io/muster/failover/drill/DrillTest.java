@@ -48,7 +48,7 @@ class DrillTest
         assertNothingIsLost(drill("leader-pause"));
     }
 
-    @Test
+    @LongTest
     void shouldLoseNothingWhenTheLeaderCannotSendToTheFollowers() throws Exception
     {
         assertNothingIsLost(drill("leader-unheard"));

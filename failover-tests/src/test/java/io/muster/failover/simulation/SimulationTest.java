@@ -1,41 +1,24 @@
 package io.muster.failover.simulation;
 
-import io.muster.console.Muster;
 import io.muster.failover.simulation.runtime.SimulatedFault;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** The timeout leaves room for a seed that begins in the last second of its three minutes, on a slow machine. */
-@Timeout(value = 10, unit = TimeUnit.MINUTES)
+/** Simulates fixed seeds. {@link NewSeedsTest} runs other ones in each build. */
 class SimulationTest
 {
     private static final int STEPS = 3_000;
     /** First seed to try. A commit is lost in it, unless the simulation has changed since. */
     private static final long STALE_SEED = 2040;
-
-    private final StringWriter out = new StringWriter();
-    private final StringWriter err = new StringWriter();
-
-    private int simulate(final String... arguments)
-    {
-        final List<String> words = new ArrayList<>(List.of("simulate"));
-        words.addAll(List.of(arguments));
-        return Muster.run(new PrintWriter(out), new PrintWriter(err), words.toArray(String[]::new));
-    }
 
     private static Simulation run(final long seed, final int steps)
     {
@@ -43,19 +26,6 @@ class SimulationTest
         final SimulationFailure failure = SimulationFailure.of(world, seed, steps);
         assertNull(failure, () -> failure.sentence() + "\n" + failure.command() + "\n" + failure.state());
         return world;
-    }
-
-    /**
-     * Runs new seeds each time, and prints the first. The time is {@code -Dsimulation.minutes}. One thread leaves a
-     * processor to the other test process.
-     */
-    @Test
-    void shouldHoldForNewSeeds()
-    {
-        final int status = simulate("--threads", "1", "--minutes", System.getProperty("simulation.minutes", "3"));
-
-        System.out.println(out.toString().replaceAll("(?m)^ +\\d+ s .*\n", ""));
-        assertEquals(0, status, out::toString);
     }
 
     @Test
