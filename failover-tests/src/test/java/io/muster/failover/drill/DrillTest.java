@@ -76,7 +76,7 @@ class DrillTest
     @LongTest
     void shouldLoseEntriesCommittedByOneMasterWithoutWitnesses() throws Exception
     {
-        final JsonNode row = drill("stale-term", "--set", "master.witness=false", "--players", "8");
+        final JsonNode row = drill("stale-term", "--set", "master.witness=false");
 
         assertTrue(row.path("injected").asInt() == 1 && row.path("lost").asInt() > 0, row::toPrettyString);
     }
