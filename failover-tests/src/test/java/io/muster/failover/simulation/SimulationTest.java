@@ -2,18 +2,24 @@ package io.muster.failover.simulation;
 
 import io.muster.failover.simulation.runtime.SimulatedFault;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** Simulates fixed seeds. {@link NewSeedsTest} runs other ones in each build. */
+/**
+ * Simulates fixed seeds. {@link NewSeedsTest} runs other ones in each build. The seeds that once failed take minutes on
+ * a slow machine.
+ */
+@Timeout(value = 10, unit = TimeUnit.MINUTES)
 class SimulationTest
 {
     private static final int STEPS = 3_000;
