@@ -20,7 +20,7 @@ import java.util.Locale;
 /** The option {@code --mutants}: inserts every defect, and prints a table of the invariants that found them. */
 final class MutantReport
 {
-    static final int SECONDS_MAX = 120;
+    static final int SEEDS_MAX = 200;
 
     private final Path root;
     private final PrintStream out;
@@ -44,7 +44,7 @@ final class MutantReport
         int found = 0;
         for (final Mutant mutant : mutants)
         {
-            final MutantRunner.MutantResult result = run(mutant);
+            final MutantRunner.MutantResult result = run(mutant, SEEDS_MAX);
             found += result.isFound() ? 1 : 0;
             out.printf(Locale.ROOT, "%-66s %-26s %8.1f %6d %6d%n", mutant.name(),
                 result.isFound() ? result.invariant() : "NOTHING", result.seconds(), result.seed(), result.steps());
@@ -61,8 +61,12 @@ final class MutantReport
         return found == mutants.size() ? 0 : 1;
     }
 
-    /** @throws CodedException SOURCES_DIFFER. */
-    MutantRunner.MutantResult run(final Mutant mutant)
+    /**
+     * Searches for a defect with the seeds from 1 up to a number.
+     *
+     * @throws CodedException SOURCES_DIFFER.
+     */
+    MutantRunner.MutantResult run(final Mutant mutant, final int seeds)
     {
         // Most defects are found before the optimizing compiler would save time.
         final List<String> jvm = JvmCommandLine.java(JvmCommandLine.QUICK_START);
@@ -72,7 +76,7 @@ final class MutantReport
         try
         {
             return new MutantRunner(root, jvm, classPath)
-                .run(mutant, search.getName(), SECONDS_MAX);
+                .run(mutant, search.getName(), seeds);
         }
         catch (final IllegalStateException ex)
         {

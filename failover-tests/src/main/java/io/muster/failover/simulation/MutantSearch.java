@@ -1,9 +1,8 @@
 package io.muster.failover.simulation;
 
-import java.util.concurrent.TimeUnit;
-
 /**
  * Runs seeds from 1 on until one fails, and prints the violation in one line. For a process with an inserted defect.
+ * Only numbers of seeds and steps limit the search, so its result is the same on every machine.
  */
 public final class MutantSearch
 {
@@ -11,32 +10,29 @@ public final class MutantSearch
     /** Steps of every fourth seed, since some defects need a long run. */
     private static final int STEPS_MANY = 12_000;
     private static final int MANY_EVERY = 4;
-    private static final double SHRINK_SHARE = 0.2;
+    private static final int SHRINK_RUNS_MAX = 4;
 
     private MutantSearch()
     {
     }
 
-    /** @param args the time limit in seconds. */
+    /** @param args the number of seeds. */
     public static void main(final String[] args)
     {
-        final long forNs = TimeUnit.SECONDS.toNanos(Integer.parseInt(args[0]));
-        final long startNs = System.nanoTime();
+        final int seeds = Integer.parseInt(args[0]);
         SimulationFailure failure = null;
-        for (long seed = 1; failure == null && System.nanoTime() - startNs < forNs; seed++)
+        for (long seed = 1; failure == null && seed <= seeds; seed++)
         {
             final int steps = seed % MANY_EVERY == 0 ? STEPS_MANY : STEPS;
             failure = SimulationFailure.of(Simulation.of(seed, steps), seed, steps);
         }
-        if (failure != null)
+        if (failure == null)
         {
-            final long shrinkNs = Math.max(TimeUnit.SECONDS.toNanos(1),
-                (long)(SHRINK_SHARE * (System.nanoTime() - startNs)));
-            final long foundNs = System.nanoTime();
-            final SimulationFailure shrunk =
-                new PlanShrinker(failure, () -> System.nanoTime() - foundNs > shrinkNs).run();
-            System.out.println("found " + shrunk.invariant() + ' ' + shrunk.seed() + ' ' +
-                shrunk.history().size() + ' ' + shrunk.sentence().replace('\n', ' '));
+            System.out.println("no violation in " + seeds + " seeds");
+            return;
         }
+        final SimulationFailure shrunk = new PlanShrinker(failure, (runs) -> runs >= SHRINK_RUNS_MAX).run();
+        System.out.println("found " + shrunk.invariant() + ' ' + shrunk.seed() + ' ' +
+            shrunk.history().size() + ' ' + shrunk.sentence().replace('\n', ' '));
     }
 }

@@ -4,18 +4,19 @@ import io.muster.failover.simulation.fault.SimulationPlan;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.BooleanSupplier;
+import java.util.function.IntPredicate;
 
 /** Shrinks a plan by delta debugging: removes steps as long as the same invariant is violated without them. */
 final class PlanShrinker
 {
-    private final BooleanSupplier isLate;
+    private final IntPredicate isEnough;
     private SimulationFailure smallest;
+    private int runs;
 
-    /** @param isLate returns true when the time is over. */
-    PlanShrinker(final SimulationFailure failure, final BooleanSupplier isLate)
+    /** @param isEnough receives the number of runs so far, and returns true to stop. */
+    PlanShrinker(final SimulationFailure failure, final IntPredicate isEnough)
     {
-        this.isLate = isLate;
+        this.isEnough = isEnough;
         smallest = failure;
     }
 
@@ -23,7 +24,7 @@ final class PlanShrinker
     SimulationFailure run()
     {
         int parts = 2;
-        while (!isLate.getAsBoolean() && parts <= 2 * smallest.history().size())
+        while (!isEnough.test(runs) && parts <= 2 * smallest.history().size())
         {
             parts = removeOne(Math.min(parts, Math.max(1, smallest.history().size()))) ?
                 Math.max(2, parts / 2) : 2 * parts;
@@ -34,7 +35,7 @@ final class PlanShrinker
     private boolean removeOne(final int parts)
     {
         final List<SimulationPlan.PlannedStep> steps = smallest.history();
-        for (int part = parts - 1; part >= 0 && !isLate.getAsBoolean(); part--)
+        for (int part = parts - 1; part >= 0 && !isEnough.test(runs); part--)
         {
             final List<SimulationPlan.PlannedStep> fewer = new ArrayList<>(steps.subList(0,
                 steps.size() * part / parts));
@@ -49,6 +50,7 @@ final class PlanShrinker
 
     private boolean isBrokenBy(final List<SimulationPlan.PlannedStep> steps)
     {
+        runs++;
         final Simulation simulation = Simulation.of(smallest.seed(), new SimulationPlan(steps, smallest.endNs()));
         final SimulationFailure failure = SimulationFailure.of(simulation, smallest.seed(), smallest.steps());
         final boolean isSame = failure != null && failure.invariant().equals(smallest.invariant());

@@ -47,7 +47,7 @@ final class SimulationRunner
     {
         out.println("shrinking the history, for at most a minute");
         final long deadlineNs = System.nanoTime() + SHRINK_NS;
-        final SimulationFailure shrunk = new PlanShrinker(failure, () -> System.nanoTime() - deadlineNs > 0).run();
+        final SimulationFailure shrunk = new PlanShrinker(failure, (runs) -> System.nanoTime() - deadlineNs > 0).run();
         new SimulateReport(out).print(shrunk, failure.history().size());
         return shrunk;
     }

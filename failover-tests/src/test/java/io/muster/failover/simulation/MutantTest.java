@@ -16,10 +16,11 @@ import java.util.Set;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** The simulation finds inserted defects: some of them here, all with {@code ./muster simulate --mutants}. */
+/** The simulation finds inserted defects: two here, more in {@link MutantIT}, all with {@code simulate --mutants}. */
 class MutantTest
 {
     private static final int MUTANTS_MIN = 20;
+    private static final int FIRST_SEEDS = 8;
 
     private final List<Mutant> mutants = Mutant.all();
 
@@ -36,18 +37,18 @@ class MutantTest
         assertTrue(mutants.size() >= MUTANTS_MIN);
     }
 
+    /** Nearly every history shows these defects, so a new feature, which changes the histories, needs no other seed. */
     @ParameterizedTest
-    @ValueSource(strings = {
-        "events are sent before a second replica confirms the state",
-        "a batch that was applied is applied again",
-        "a freed seat is not found",
-        "match: a ticket that has ended is placed",
-        "a node processes an event twice",
-        "a seat is not freed when its player leaves" })
-    void shouldFind(final String name)
+    @ValueSource(strings = { "a seat is not freed when its player leaves", "match: a distance is not checked" })
+    void shouldFindInTheFirstSeeds(final String name)
     {
-        final Mutant mutant = mutants.stream().filter((it) -> it.name().equals(name)).findFirst().orElseThrow();
-        final MutantRunner.MutantResult result = new MutantReport(System.out).run(mutant);
+        assertFound(name, FIRST_SEEDS);
+    }
+
+    static void assertFound(final String name, final int seeds)
+    {
+        final Mutant mutant = Mutant.all().stream().filter((it) -> it.name().equals(name)).findFirst().orElseThrow();
+        final MutantRunner.MutantResult result = new MutantReport(System.out).run(mutant, seeds);
 
         assertTrue(result.isFound(), result::sentence);
     }

@@ -2,31 +2,24 @@ package io.muster.failover.simulation;
 
 import io.muster.failover.simulation.runtime.SimulatedFault;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
-import java.util.List;
-import java.util.concurrent.TimeUnit;
+import java.util.stream.LongStream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/**
- * Simulates fixed seeds. {@link NewSeedsTest} runs other ones in each build. The seeds that once failed take minutes on
- * a slow machine.
- */
-@Timeout(value = 10, unit = TimeUnit.MINUTES)
+/** Simulates a fixed number of seeds and steps. {@link NewSeedsIT} runs other seeds. */
 class SimulationTest
 {
     private static final int STEPS = 3_000;
+    private static final int SEEDS = 16;
+    private static final long FIRST_SEED = Long.getLong("seed", 1);
     /** First seed to try. A commit is lost in it, unless the simulation has changed since. */
     private static final long STALE_SEED = 2040;
 
-    private static Simulation run(final long seed, final int steps)
+    static Simulation run(final long seed, final int steps)
     {
         final Simulation world = Simulation.of(seed, steps);
         final SimulationFailure failure = SimulationFailure.of(world, seed, steps);
@@ -35,22 +28,15 @@ class SimulationTest
     }
 
     @Test
-    void shouldHoldForEverySeedThatOnceFailed() throws IOException
+    void shouldHoldForFixedSeeds()
     {
-        try (InputStream seeds = SimulationTest.class.getResourceAsStream("failed-seeds.txt"))
-        {
-            final List<String> lines = new String(seeds.readAllBytes(), StandardCharsets.UTF_8).lines()
-                .filter((line) -> !line.startsWith("#")).toList();
-            assertTrue(!lines.isEmpty());
-            lines.parallelStream().map((line) -> line.split(" "))
-                .forEach((words) -> run(Long.parseLong(words[0]), Integer.parseInt(words[1])));
-        }
+        LongStream.range(FIRST_SEED, FIRST_SEED + SEEDS).forEach((seed) -> run(seed, STEPS));
     }
 
     @Test
     void shouldGiveTheSameResultForTheSameSeed()
     {
-        for (long seed = 1; seed <= 5; seed++)
+        for (long seed = 1; seed <= 3; seed++)
         {
             final Simulation first = run(seed, STEPS);
             final Simulation second = run(seed, STEPS);

@@ -12,7 +12,6 @@ import io.muster.failover.simulation.runtime.SimulatedFault;
 import io.muster.match.queue.MatchQueue;
 
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
@@ -66,11 +65,11 @@ public final class MatchSimulation
      */
     public static void main(final String[] args)
     {
-        final long endNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(Integer.parseInt(args[0]));
+        final int seeds = Integer.parseInt(args[0]);
         long seed = 1;
         try
         {
-            while (System.nanoTime() - endNs < 0)
+            while (seed <= seeds)
             {
                 run(seed);
                 seed++;

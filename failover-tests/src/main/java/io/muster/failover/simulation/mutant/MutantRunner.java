@@ -17,6 +17,9 @@ import javax.tools.ToolProvider;
 /** Inserts defects into copies of sources, and runs a main class with each of them. */
 public final class MutantRunner
 {
+    /** Ends a defect that makes the search hang. */
+    private static final long HANG_MINUTES = 60;
+
     private final Path root;
     private final List<String> jvm;
     private final String classPath;
@@ -50,10 +53,10 @@ public final class MutantRunner
     /**
      * Runs a main class with a defect. It must print {@code found INVARIANT SEED STEPS SENTENCE} if it finds it.
      *
-     * @param seconds time limit.
+     * @param seeds the argument of the main class.
      * @throws IllegalStateException if the defect cannot be inserted.
      */
-    public MutantResult run(final Mutant mutant, final String mainClass, final int seconds)
+    public MutantResult run(final Mutant mutant, final String mainClass, final int seeds)
     {
         try
         {
@@ -61,7 +64,7 @@ public final class MutantRunner
             try
             {
                 compile(mutant, folder);
-                return run(mutant, mainClass, folder, seconds);
+                return run(mutant, mainClass, folder, seeds);
             }
             finally
             {
@@ -105,18 +108,25 @@ public final class MutantRunner
         }
     }
 
-    private MutantResult run(final Mutant mutant, final String mainClass, final Path folder, final int seconds)
+    private MutantResult run(final Mutant mutant, final String mainClass, final Path folder, final int seeds)
         throws IOException, InterruptedException
     {
         final List<String> command = new ArrayList<>(jvm);
         command.addAll(List.of("-cp", folder + java.io.File.pathSeparator + classPath, mainClass,
-            Integer.toString(seconds)));
+            Integer.toString(seeds)));
         final Path output = folder.resolve("output");
         final long startNs = System.nanoTime();
         final Process process = new ProcessBuilder(command)
             .redirectErrorStream(true).redirectOutput(output.toFile()).start();
-        final boolean hasEnded = process.waitFor(seconds + 30L, TimeUnit.SECONDS);
-        process.destroyForcibly().waitFor();
+        final boolean hasEnded;
+        try
+        {
+            hasEnded = process.waitFor(HANG_MINUTES, TimeUnit.MINUTES);
+        }
+        finally
+        {
+            process.destroyForcibly().waitFor();
+        }
         final double tookSeconds = (System.nanoTime() - startNs) / 1e9;
         final String text = Files.readString(output, StandardCharsets.UTF_8);
         final String[] words = text.lines().filter((line) -> line.startsWith("found ")).findFirst().orElse("")

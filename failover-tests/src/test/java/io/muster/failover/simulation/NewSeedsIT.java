@@ -3,11 +3,10 @@ package io.muster.failover.simulation;
 import io.muster.console.Muster;
 import io.muster.failover.MusterProcess;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -16,27 +15,22 @@ import java.util.concurrent.TimeUnit;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-/**
- * Simulates new seeds beside the other tests with the tag "alone", which often wait. With the lowest priority it gets
- * only the processor time that they leave.
- */
-@Tag("alone")
-@Execution(ExecutionMode.CONCURRENT)
-class NewSeedsTest
+/** Simulates seeds that no earlier run has had. A failure prints the command that repeats it. */
+@Tag("simulation")
+class NewSeedsIT
 {
     private static final int ENDS_S = 600;
 
     @TempDir
     private Path folder;
 
-    /** The last seed may wait long for a processor. */
-    @Test
+    @ParameterizedTest
+    @ValueSource(strings = { "--minutes 1.5", "--match --minutes 0.5" })
     @Timeout(value = 20, unit = TimeUnit.MINUTES)
-    void shouldHoldForNewSeeds()
+    void shouldHoldForNewSeeds(final String options)
     {
-        final List<String> command = new ArrayList<>(List.of("nice", "-n", "19"));
-        command.addAll(Muster.inOwnJvm(List.of("-XX:+UseSerialGC")));
-        command.addAll(List.of("simulate", "--threads", "1", "--minutes", "5"));
+        final List<String> command = new ArrayList<>(Muster.inOwnJvm(List.of("-XX:+UseSerialGC")));
+        command.addAll(List.of(("simulate " + options).split(" ")));
 
         final MusterProcess simulation = MusterProcess.start(folder, command).awaitEnd(ENDS_S);
 
