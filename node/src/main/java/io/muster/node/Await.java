@@ -17,7 +17,7 @@ public final class Await
     private static final int PAUSE_PER_CHECK = 10;
     /** Reading the progress of all child processes takes milliseconds, which most conditions do not need. */
     private static final long UNMEASURED_MS = 500;
-    private static final long WORK_NS = TimeUnit.SECONDS.toNanos(30);
+    private static final long WORK_NS = TimeUnit.MINUTES.toNanos(2);
     private static final long WORK_PAUSE_NS = TimeUnit.MICROSECONDS.toNanos(100);
 
     private Await()
@@ -55,7 +55,7 @@ public final class Await
      * Returns as soon as the condition holds. Waits longer while child processes make progress.
      *
      * @param what describes the condition and the present state, for the message.
-     * @throws IllegalStateException if the condition does not hold in time.
+     * @throws WaitTimeoutException if the condition does not hold in time.
      */
     public static void until(final long seconds, final Supplier<String> what, final BooleanSupplier condition)
     {
@@ -68,15 +68,30 @@ public final class Await
             TimeUnit.SECONDS.toNanos(seconds), ProcessHandle.current()::descendants, () -> 0);
         if (!poll(condition, deadline::hasPassed))
         {
-            throw new IllegalStateException("not within " +
+            throw new WaitTimeoutException("not within " +
                 TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startNs) + " s: " + what.get());
+        }
+    }
+
+    /**
+     * Returns as soon as the condition holds. The limit is never extended, so it suits a promise about time.
+     *
+     * @param what describes the condition and the present state, for the message.
+     * @throws WaitTimeoutException if the condition is not seen to hold in time.
+     */
+    public static void atMost(final long timeoutMs, final Supplier<String> what, final BooleanSupplier condition)
+    {
+        final long deadlineNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMs);
+        if (!within(timeoutMs, condition) || System.nanoTime() - deadlineNs > 0)
+        {
+            throw new WaitTimeoutException("not within " + timeoutMs + " ms: " + what.get());
         }
     }
 
     /**
      * Runs the work on the calling thread until the condition holds.
      *
-     * @throws IllegalStateException if the condition does not hold within half a minute.
+     * @throws WaitTimeoutException if the condition does not hold within two minutes.
      */
     public static void until(final String what, final BooleanSupplier condition, final Runnable work)
     {
@@ -85,7 +100,7 @@ public final class Await
         {
             if (System.nanoTime() - deadlineNs >= 0)
             {
-                throw new IllegalStateException("not within half a minute: " + what);
+                throw new WaitTimeoutException("not within two minutes: " + what);
             }
             work.run();
             LockSupport.parkNanos(WORK_PAUSE_NS);

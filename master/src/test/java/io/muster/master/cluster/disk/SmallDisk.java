@@ -1,10 +1,15 @@
 package io.muster.master.cluster.disk;
 
+import org.junit.jupiter.api.Assertions;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.concurrent.TimeUnit;
+import java.util.Optional;
+
+import static org.junit.jupiter.api.Assumptions.abort;
 
 /** A small file system in memory that can be filled. It requires root. */
 final class SmallDisk implements AutoCloseable
@@ -13,7 +18,11 @@ final class SmallDisk implements AutoCloseable
 
     private final Path dir;
 
-    /** @param dir mount point, which is created if it does not exist. */
+    /**
+     * Mounts the disk, or skips the test if this machine does not allow that.
+     *
+     * @param dir mount point, which is created if it does not exist.
+     */
     SmallDisk(final Path dir, final int mebibytes)
     {
         this.dir = dir;
@@ -25,13 +34,8 @@ final class SmallDisk implements AutoCloseable
         {
             throw new UncheckedIOException(ex);
         }
-        run("mount", "-t", "tmpfs", "-o", "size=" + mebibytes + "m", "tmpfs", dir.toString());
-    }
-
-    /** True if this user may mount. */
-    static boolean isPossible()
-    {
-        return "root".equals(System.getProperty("user.name")) && Files.isExecutable(Path.of("/usr/bin/mount"));
+        run("mount", "-t", "tmpfs", "-o", "size=" + mebibytes + "m", "tmpfs", dir.toString()).ifPresent((error) ->
+            abort("a full disk needs root with the right to mount a tmpfs: " + error));
     }
 
     /** Fills the disk completely. */
@@ -75,22 +79,21 @@ final class SmallDisk implements AutoCloseable
     @Override
     public void close()
     {
-        run("umount", "-l", dir.toString());
+        run("umount", "-l", dir.toString()).ifPresent(Assertions::fail);
     }
 
-    private static void run(final String... command)
+    /** Returns the error message if the command fails. */
+    private static Optional<String> run(final String... command)
     {
         try
         {
-            final Process process = new ProcessBuilder(command).inheritIO().start();
-            if (!process.waitFor(10, TimeUnit.SECONDS) || process.exitValue() != 0)
-            {
-                throw new AssertionError(String.join(" ", command) + " failed");
-            }
+            final Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
+            final String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+            return process.waitFor() == 0 ? Optional.empty() : Optional.of(output.strip());
         }
         catch (final IOException ex)
         {
-            throw new UncheckedIOException(ex);
+            return Optional.of(ex.getMessage());
         }
         catch (final InterruptedException ex)
         {

@@ -5,6 +5,7 @@ import org.agrona.CloseHelper;
 import org.agrona.IoUtil;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -19,7 +20,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** A follower with corrupt snapshots recovers the same state as the others. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-class RecoveryTest
+@Tag("masters")
+class RecoveryIT
 {
     private static final int USERS = 50;
 

@@ -2,11 +2,14 @@ package io.muster.master.cluster;
 
 import io.muster.codecs.OperationKind;
 import io.muster.codecs.UserEnteredDecoder;
+import io.muster.node.Await;
+import io.muster.node.WaitTimeoutException;
 import io.muster.node.thread.ThreadMode;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -14,7 +17,6 @@ import org.junit.jupiter.api.io.TempDir;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -22,10 +24,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Failures of replicas. All tests use one cluster: after a test the replicas that it has stopped are started again. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-class FailoverTest
+@Tag("masters")
+class FailoverIT
 {
     private static final int USERS = 400;
     private static final int HANDOVERS = 3;
+    private static final int ELECTIONS_MAX = 9;
+    /** Less than the ten seconds for which Aeron considers the marks of a killed process to be in use. */
+    private static final long RESTART_MAX_MS = 8_000;
 
     private final TestDriver driver = new TestDriver();
     private MasterCluster cluster;
@@ -78,7 +84,10 @@ class FailoverTest
         }
     }
 
-    /** Pins the behaviour of Aeron Cluster on which a handover depends. */
+    /**
+     * Pins the behaviour of Aeron Cluster on which a handover depends. Another master wins by right if the chosen
+     * master is late or has a shorter log, so the test waits for several successful handovers in a row.
+     */
     @Test
     void shouldHandLeadershipToTheChosenMasterWithoutARestart()
     {
@@ -86,18 +95,34 @@ class FailoverTest
         {
             node.register(1);
             final List<Long> processes = processes();
-            for (int round = 1; round <= HANDOVERS; round++)
+            int inARow = 0;
+            for (int round = 1; inARow < HANDOVERS; round++)
             {
+                if (round > ELECTIONS_MAX)
+                {
+                    throw new WaitTimeoutException("not within " + ELECTIONS_MAX + " elections: " + HANDOVERS +
+                        " handovers in a row; " + cluster.output());
+                }
                 final int chosen = cluster.awaitFollower();
-                enter(node, (round - 1) * USERS, round * USERS - USERS / 2);
-                node.operate(EncodedCommands.beginOperation(round, OperationKind.PROMOTE, chosen));
-                enter(node, round * USERS - USERS / 2, round * USERS);
-                node.await("master " + chosen + " to lead", () -> cluster.status(chosen, "is_leader") == 1);
-                node.awaitEvents(UserEnteredDecoder.TEMPLATE_ID, round * USERS);
+                inARow = promote(node, round, chosen) == chosen ? inARow + 1 : 0;
             }
+
             assertEquals(processes, processes());
             assertEquals(0, cluster.status(cluster.awaitLeader(), "disagreements_total"));
         }
+    }
+
+    /** Promotes a master while users enter, and returns the winner of the election. */
+    private long promote(final ScriptedNode node, final int round, final int chosen)
+    {
+        final long term = cluster.status(cluster.awaitLeader(), "leadership_term");
+        enter(node, (round - 1) * USERS, round * USERS - USERS / 2);
+        node.operate(EncodedCommands.beginOperation(round, OperationKind.PROMOTE, chosen));
+        enter(node, round * USERS - USERS / 2, round * USERS);
+
+        node.await("an election", () -> cluster.status(chosen, "leadership_term") > term);
+        node.awaitEvents(UserEnteredDecoder.TEMPLATE_ID, round * USERS);
+        return cluster.awaitLeader();
     }
 
     private List<Long> processes()
@@ -123,11 +148,14 @@ class FailoverTest
     {
         final int follower = cluster.awaitFollower();
         cluster.member(follower).kill();
-        final long startNs = System.nanoTime();
+        final long position = cluster.status(cluster.awaitLeader(), "applied_position");
+
         cluster.member(follower).start();
-        cluster.awaitStatus(follower, "witnessed_position", cluster.status(cluster.awaitLeader(), "applied_position"));
-        final long tookMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNs);
-        assertTrue(tookMs < 8_000, "it took " + tookMs + " ms, as if a mark had been waited for");
+        Await.atMost(RESTART_MAX_MS, () -> "a restart that waits for no mark; " + cluster.output(), () ->
+        {
+            assertTrue(cluster.member(follower).isAlive(), cluster::output);
+            return cluster.status(follower, "witnessed_position") >= position;
+        });
 
         final MasterProcess second = cluster.member(follower).duplicate().start();
         assertEquals(3, second.awaitEnd(), cluster.output());

@@ -5,6 +5,7 @@ import io.aeron.cluster.RecordingLog;
 import io.muster.master.cluster.disk.SnapshotFiles;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -16,7 +17,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** A follower whose log begins after its last valid snapshot cannot recover alone. */
-class StateLostTest
+@Tag("masters")
+class StateLostIT
 {
     private static final int SEGMENT_BYTES = 64 * 1024;
     private static final int USERS = 600;

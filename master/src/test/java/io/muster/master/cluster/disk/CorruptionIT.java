@@ -6,6 +6,7 @@ import io.muster.master.cluster.MasterCluster;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,7 +28,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** A replica with corrupt files, other than its snapshots, recovers the state of the others. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-class CorruptionTest
+@Tag("disks")
+class CorruptionIT
 {
     private static final int SEGMENT_BYTES = 64 * 1024;
     private static final long FIRST_ENTRY_END = 96;

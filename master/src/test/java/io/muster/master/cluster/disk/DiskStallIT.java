@@ -23,8 +23,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 /** Tests of a leader, a follower or all replicas with a failing disk (decision 0008). */
-@Tag("alone")
-class DiskStallTest
+@Tag("disks")
+class DiskStallIT
 {
     private static final long GAP_MAX_MS = 3_000;
     /** Longer than Aeron's own timeout for the archive. */
@@ -35,7 +35,6 @@ class DiskStallTest
     private MasterCluster cluster;
     private ScriptedNode node;
     private int users;
-    private long gapMs;
 
     @TempDir
     Path dir;
@@ -60,7 +59,7 @@ class DiskStallTest
     void shouldStopALeaderWhoseDiskStallsAndRestartItAfterwards()
     {
         final int leader = cluster.awaitLeader();
-        assertGapWhile(SlowDisk.of(cluster.member(leader).pid(), STALL_MS), () -> awaitEnd(leader));
+        applyWhile(SlowDisk.of(cluster.member(leader).pid(), STALL_MS), () -> awaitEnd(leader));
         assertTrue(cluster.member(leader).output().contains("M0135"), cluster::output);
         recover(leader);
     }
@@ -69,7 +68,7 @@ class DiskStallTest
     void shouldStopALeaderWhoseDiskFailsToSync()
     {
         final int leader = cluster.awaitLeader();
-        assertGapWhile(SlowDisk.failing(cluster.member(leader).pid()), () -> awaitEnd(leader));
+        applyWhile(SlowDisk.failing(cluster.member(leader).pid()), () -> awaitEnd(leader));
         assertTrue(cluster.member(leader).output().contains("M0136"), cluster::output);
         recover(leader);
     }
@@ -78,7 +77,7 @@ class DiskStallTest
     void shouldContinueWhileTheDiskOfAFollowerStalls()
     {
         final int follower = cluster.awaitFollower();
-        assertGapWhile(
+        applyWhile(
             SlowDisk.of(cluster.member(follower).pid(), STALL_MS), () -> node.batchesWithin(STALL_MS));
         enter(10);
         cluster.awaitEqualDigests(node, follower);
@@ -114,23 +113,19 @@ class DiskStallTest
         }
     }
 
-    /** Checks that commands are applied quickly while one disk fails. */
-    private void assertGapWhile(final SlowDisk disk, final Runnable then)
+    /** Waits for one command after the other while one disk fails. Each wait times out after the promised gap. */
+    private void applyWhile(final SlowDisk disk, final Runnable then)
     {
         try (disk)
         {
             final long startNs = System.nanoTime();
             while (System.nanoTime() - startNs < TimeUnit.MILLISECONDS.toNanos(GAP_MAX_MS))
             {
-                final long sentNs = System.nanoTime();
-                enter(1);
-                final long tookMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - sentNs);
-                assertTrue(tookMs < GAP_MAX_MS, () -> "a command took " + tookMs + " ms; " + cluster.output());
-                gapMs = Math.max(gapMs, tookMs);
+                send(1);
+                node.awaitAppliedWithin(GAP_MAX_MS, cluster::output);
             }
             then.run();
         }
-        System.out.println("the longest wait was " + gapMs + " ms");
     }
 
     private void awaitEnd(final int member)

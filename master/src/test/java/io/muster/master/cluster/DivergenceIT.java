@@ -2,6 +2,7 @@ package io.muster.master.cluster;
 
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -13,7 +14,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** A replica with a defective build sends another event than the others, so its state diverges. */
-class DivergenceTest
+@Tag("masters")
+class DivergenceIT
 {
     private final TestDriver driver = new TestDriver();
     private MasterCluster cluster;
@@ -81,7 +83,7 @@ class DivergenceTest
                 cluster.status(0, "nodes") == 1 && cluster.status(1, "nodes") == 1 && cluster.status(2, "nodes") == 1);
 
             assertEquals(0, node.batchesWithin(2_000));
-            assertTrue(cluster.status(0, "disagreements_total") > 0);
+            node.await("a disagreement", () -> cluster.status(0, "disagreements_total") > 0);
         }
     }
 

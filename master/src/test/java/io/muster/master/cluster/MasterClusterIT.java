@@ -1,5 +1,6 @@
 package io.muster.master.cluster;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -11,7 +12,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** The fixture of the tests in this package: it must not leave processes behind, whatever happens to a test. */
-class MasterClusterTest
+@Tag("masters")
+class MasterClusterIT
 {
     @TempDir
     Path dir;

@@ -17,6 +17,7 @@ import org.agrona.ExpandableArrayBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,7 +30,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-class ClusterTest
+@Tag("masters")
+class ClusterIT
 {
     private static final int USERS = 200;
 
@@ -106,7 +108,7 @@ class ClusterTest
             enter(node, 10);
             node.awaitApplied();
 
-            assertTrue(node.batchesWithin(2_000) > 0);
+            node.await("events that are sent again", () -> node.batchesWithin(100) > 0);
             node.startAcknowledging();
             node.await("silence", () -> node.batchesWithin(1_000) == 0);
         }

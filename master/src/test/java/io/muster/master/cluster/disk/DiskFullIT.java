@@ -16,15 +16,13 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 /** Replicas on small disks: one whose disk is full stops with an error code, and restarts once there is space. */
-@Tag("alone")
-class DiskFullTest
+@Tag("disks")
+class DiskFullIT
 {
     private static final int DISK_MIB = 96;
     private static final long GAP_MAX_MS = 3_000;
@@ -41,7 +39,6 @@ class DiskFullTest
     @BeforeEach
     void start()
     {
-        assumeTrue(SmallDisk.isPossible(), "only the superuser can mount a small disk");
         for (int id = 0; id < MasterCluster.MEMBERS; id++)
         {
             disks.add(new SmallDisk(dir.resolve("master-" + id), DISK_MIB));
@@ -51,7 +48,8 @@ class DiskFullTest
             "node.diskMin", "1m")).start();
         node = new ScriptedNode(driver.aeron, cluster.ingressEndpoints(), 1);
         node.register(1);
-        enter(100);
+        send(100);
+        node.awaitApplied();
     }
 
     @AfterEach
@@ -67,19 +65,17 @@ class DiskFullTest
     {
         final int leader = cluster.awaitLeader();
         disks.get(leader).fill();
-        long gapMs = 0;
         while (cluster.member(leader).isAlive())
         {
-            final long sentNs = System.nanoTime();
-            enter(1);
-            final long tookMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - sentNs);
-            assertTrue(tookMs < GAP_MAX_MS, () -> "a command took " + tookMs + " ms; " + cluster.output());
-            gapMs = Math.max(gapMs, tookMs);
+            send(1);
+            node.awaitAppliedWithin(GAP_MAX_MS, cluster::output);
         }
-        System.out.println("the longest wait was " + gapMs + " ms");
+
         assertEquals(3, cluster.member(leader).awaitEnd(), cluster::output);
         assertTrue(cluster.member(leader).output().contains("M0111"), cluster::output);
 
+        send(1);
+        node.awaitAppliedWithin(GAP_MAX_MS, cluster::output);
         assertEquals(3, cluster.member(leader).start().awaitEnd(), cluster::output);
         disks.get(leader).clear();
         cluster.member(leader).start();
@@ -87,13 +83,12 @@ class DiskFullTest
         node.awaitEvents(UserEnteredDecoder.TEMPLATE_ID, users);
     }
 
-    private void enter(final int more)
+    private void send(final int more)
     {
         for (int i = 0; i < more; i++)
         {
             node.send(EncodedCommands.userEnter(users, "user-" + users));
             users++;
         }
-        node.awaitApplied();
     }
 }

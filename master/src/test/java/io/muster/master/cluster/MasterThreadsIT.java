@@ -6,6 +6,7 @@ import io.muster.master.MasterNode;
 import io.muster.node.settings.Settings;
 import io.muster.node.thread.ThreadMode;
 import org.agrona.concurrent.SystemEpochClock;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -13,16 +14,18 @@ import org.junit.jupiter.params.provider.EnumSource;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** A replica works the same with few threads and with many. It is the only member here, so it needs no others. */
-class MasterThreadsTest
+@Tag("masters")
+class MasterThreadsIT
 {
-    private static final long CLOSE_MAX_NS = TimeUnit.SECONDS.toNanos(5);
+    /** After this time Agrona interrupts an agent that does not stop. */
+    private static final long CLOSE_MAX_S = 5;
 
     private final List<Throwable> failures = new CopyOnWriteArrayList<>();
 
@@ -75,10 +78,9 @@ class MasterThreadsTest
     }
 
     private void runAndRegister(
-        final Settings settings, final TestDriver driver, final int basePort, final int incarnation)
+        final Settings settings, final TestDriver driver, final int basePort, final int incarnation) throws Exception
     {
         final MasterNode master = new MasterNode(settings);
-        long closeNs = 0;
         try
         {
             master.start(failures::add);
@@ -87,12 +89,10 @@ class MasterThreadsTest
                 node.register(incarnation);
                 node.awaitApplied();
             }
-            closeNs = System.nanoTime();
         }
         finally
         {
-            master.close();
+            CompletableFuture.runAsync(master::close).get(CLOSE_MAX_S, TimeUnit.SECONDS);
         }
-        assertTrue(System.nanoTime() - closeNs < CLOSE_MAX_NS, "the replica did not close in time");
     }
 }

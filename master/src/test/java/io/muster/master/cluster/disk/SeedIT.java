@@ -1,6 +1,7 @@
 package io.muster.master.cluster.disk;
 
 import io.muster.master.cluster.MasterCluster;
+import io.muster.node.Await;
 import org.agrona.CloseHelper;
 import org.agrona.IoUtil;
 import org.junit.jupiter.api.AfterAll;
@@ -8,6 +9,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
@@ -16,7 +18,6 @@ import org.junit.jupiter.api.io.TempDir;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -28,9 +29,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-class SeedTest
+@Tag("disks")
+class SeedIT
 {
-    private static final long RECOVERY_MAX_S = 60;
+    private static final long RECOVERY_MAX_MS = 60_000;
 
     @TempDir
     static Path dir;
@@ -143,12 +145,14 @@ class SeedTest
     private String recover(final int member)
     {
         final int outputBefore = cluster.member(member).output().length();
-        final long startNs = System.nanoTime();
         cluster.member(member).start();
-        loaded.awaitEqualDigests(member, cluster.awaitLeader());
-        final long tookMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNs);
-        System.out.println("back after " + tookMs + " ms");
-        assertTrue(tookMs < TimeUnit.SECONDS.toMillis(RECOVERY_MAX_S), "it took " + tookMs + " ms");
+        Await.atMost(RECOVERY_MAX_MS, () -> "an equal digest; " + cluster.output(), () ->
+        {
+            loaded.node.poll();
+            assertTrue(cluster.member(member).isAlive(), cluster::output);
+            return cluster.haveEqualDigests(member, cluster.awaitLeader());
+        });
+
         assertEquals(loaded.users(), cluster.status(member, "users"));
         assertEquals(0, cluster.status(member, "disagreements_total"));
         loaded.enter(10);

@@ -5,6 +5,7 @@ import io.muster.master.recording.ValidSnapshots;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -18,7 +19,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Old snapshots and the log before them are deleted, but everything that recovery needs is retained. */
-class PurgeTest
+@Tag("disks")
+class PurgeIT
 {
     private LoadedCluster loaded;
     private MasterCluster cluster;
