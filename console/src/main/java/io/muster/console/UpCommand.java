@@ -16,6 +16,7 @@ import picocli.CommandLine.Spec;
 
 import java.io.PrintWriter;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -33,6 +34,7 @@ import java.util.concurrent.TimeUnit;
     footer = {
         "  ./muster up                         data in ./data, logs in ./logs, ports from 20000",
         "  ./muster up --games my-game/target/my-game.jar       with your own game",
+        "  ./muster up --set game.workers=2 --set master.snapshotInterval=1m",
         "  ./muster up --first-port 30000 --data /tmp/other --logs /tmp/other-logs"
     })
 public final class UpCommand implements MusterCommand
@@ -64,6 +66,12 @@ public final class UpCommand implements MusterCommand
     @Mixin
     private GameJarsOption games;
 
+    @Option(
+        names = "--set",
+        paramLabel = "NAME=VALUE",
+        description = "a setting of every node that has it, until `muster down`; may be repeated")
+    private Map<String, String> settings = new LinkedHashMap<>();
+
     @Option(names = "--no-restart", description = "do not restart nodes that stop")
     private boolean isUnsupervised;
 
@@ -74,7 +82,8 @@ public final class UpCommand implements MusterCommand
         final PrintWriter out = spec.commandLine().getOut();
         out.println("Starting three masters, and two session, game and match nodes each ...");
         out.flush();
-        final LocalCluster cluster = BackgroundCluster.start(dataOption.data, logs, firstPort, games.setting());
+        final LocalCluster cluster =
+            BackgroundCluster.start(dataOption.data, logs, firstPort, games.setting(), settings);
         final Map<String, List<String>> admin = LocalAdminApi.command(dataOption.data);
         if (isUnsupervised)
         {

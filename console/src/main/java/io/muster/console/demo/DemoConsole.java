@@ -12,6 +12,7 @@ import io.muster.node.error.ErrorCode;
 import io.muster.node.status.AccessToken;
 
 import java.nio.file.Path;
+import java.util.Map;
 
 /** The cluster of {@code demo --console}. It is supervised like that of {@code up}, but ends with this process. */
 final class DemoConsole
@@ -27,7 +28,7 @@ final class DemoConsole
     {
         final Path data = plan.data();
         Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(data), "stop-demo"));
-        BackgroundCluster.start(data, plan.logs(), plan.nodes().get(0).firstPort(), games);
+        BackgroundCluster.start(data, plan.logs(), plan.nodes().get(0).firstPort(), games, Map.of());
         BackgroundCluster.supervise(data, LocalAdminApi.command(data));
         final AdminClient api = new AdminClient(LocalAdminApi.url(data), LocalAdminApi.tokenFile(data), null);
         if (!Await.within(ADMIN_START_MS, () -> replies(api)))

@@ -37,12 +37,13 @@ public final class BackgroundCluster
     /**
      * Starts a cluster that keeps running when this process exits.
      *
-     * @param games jars in the format of the setting {@code game.jars}; may be empty.
+     * @param games    jars in the format of the setting {@code game.jars}; may be empty.
+     * @param settings values by name, each for the kinds of node that have the setting.
      * @throws CodedException ALREADY_UP, FILE_UNWRITABLE, NODE_FAILED, NODE_START_TIMEOUT or LEADER_MISSING.
-     * @throws CodedException PORT_IN_USE or MEMORY_SHORT.
+     * @throws CodedException PORT_IN_USE, MEMORY_SHORT, or the error of a setting; then nothing has started.
      */
     public static LocalCluster start(
-        final Path data, final Path logs, final int firstPort, final String games)
+        final Path data, final Path logs, final int firstPort, final String games, final Map<String, String> settings)
     {
         refuseSecond(data);
         final ClusterPlan plan =
@@ -54,6 +55,7 @@ public final class BackgroundCluster
                 throw new CodedException(ErrorCode.PORT_IN_USE,
                     "port " + port + " is in use; free it, or choose other ports with --first-port");
             });
+        new GivenSettings(plan, settings).addToPlan();
         requireMemory(plan);
         final LocalCluster cluster = new LocalCluster(plan, false);
         cluster.start(() -> fileOf(cluster, logs, firstPort).write(data));

@@ -1,5 +1,6 @@
 package io.muster.console.local;
 
+import com.fasterxml.jackson.databind.node.TextNode;
 import io.muster.client.simulation.PlayerSimulation;
 import io.muster.node.NodeSettings;
 import io.muster.node.error.CodedException;
@@ -17,6 +18,7 @@ import java.security.SecureRandom;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
@@ -27,6 +29,10 @@ final class NodeConfigWriter
 {
     /** Limit of players of a session node. All of them may be simulated, and so connect from one address. */
     private static final String PLAYERS_MAX = "50000";
+
+    /** The settings that are written here and may be changed. */
+    private static final Set<String> DEFAULTS = Set.of("node.mtu", "node.threads", "session.playerHost",
+        "session.drainSettle", "session.connectionsMax", "session.addressConnectionsMax", "match.queueDir");
 
     private static final int SECRET_BYTES = 32;
 
@@ -91,7 +97,25 @@ final class NodeConfigWriter
         }
     }
 
+    /** True if the setting gives a node its id, its addresses or its files, which other processes rely on. */
+    boolean isFixed(final String setting)
+    {
+        return !DEFAULTS.contains(setting) &&
+            plan.nodes().stream().anyMatch((spec) -> lines(spec).containsKey(setting));
+    }
+
     private String text(final NodeSpec spec)
+    {
+        final Map<String, String> lines = lines(spec);
+        lines.putAll(plan.settings(spec.kind()));
+        return "# " + spec.name() + ". To describe the settings: ./muster node " + spec.kind().word() +
+            " --config " + spec.config().getFileName() + " --print-settings\n" +
+            lines.entrySet().stream()
+                .map((line) -> line.getKey() + " = " + line.getValue() + "\n")
+                .collect(Collectors.joining());
+    }
+
+    private Map<String, String> lines(final NodeSpec spec)
     {
         final Map<String, String> lines = new LinkedHashMap<>();
         lines.put("node.host", quoted(spec.host()));
@@ -111,12 +135,7 @@ final class NodeConfigWriter
             case GAME -> nodeLines(spec);
             case MATCH -> matchLines(spec);
         });
-        lines.putAll(plan.settings(spec.kind()));
-        return "# " + spec.name() + ". To describe the settings: ./muster node " + spec.kind().word() +
-            " --config " + spec.config().getFileName() + " --print-settings\n" +
-            lines.entrySet().stream()
-                .map((line) -> line.getKey() + " = " + line.getValue() + "\n")
-                .collect(Collectors.joining());
+        return lines;
     }
 
     /** Each process sees all processors of the machine, but has to share them with the others. */
@@ -174,9 +193,9 @@ final class NodeConfigWriter
             .collect(Collectors.joining(","));
     }
 
-    /** Returns a quoted HOCON string. */
+    /** Returns a quoted HOCON string, which has the syntax of JSON. */
     static String quoted(final String text)
     {
-        return '"' + text.replace("\\", "\\\\").replace("\"", "\\\"") + '"';
+        return TextNode.valueOf(text).toString();
     }
 }
