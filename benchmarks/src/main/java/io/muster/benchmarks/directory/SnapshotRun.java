@@ -2,6 +2,7 @@ package io.muster.benchmarks.directory;
 
 import io.muster.benchmarks.directory.report.EngineMeasurements;
 import io.muster.benchmarks.directory.workload.Population;
+import io.muster.codecs.ClusterSetting;
 import io.muster.console.command.ProgressLine;
 import io.muster.master.engine.directory.Directories;
 import io.muster.master.engine.directory.UserDirectory;
@@ -166,7 +167,11 @@ final class SnapshotRun
 
     private Directories newDirectories()
     {
-        return new Directories(new EngineSettings(NODES_MAX, users, INSTANCES_MAX, OUTBOX_BYTES_MAX, 1, 1, 1, 1, 0));
+        return new Directories(EngineSettings.DEFAULT
+            .with(ClusterSetting.NODES_MAX, NODES_MAX)
+            .with(ClusterSetting.USERS_MAX, users)
+            .with(ClusterSetting.INSTANCES_MAX, INSTANCES_MAX)
+            .with(ClusterSetting.OUTBOX_BYTES_MAX, OUTBOX_BYTES_MAX));
     }
 
     private void fill(final Directories directories)

@@ -92,7 +92,7 @@ final class SettingsCommands
         }
         try
         {
-            ClusterSettings.of(values);
+            EngineSettings.of(values);
             return true;
         }
         catch (final ArithmeticException | IllegalArgumentException outOfRange)

@@ -1,5 +1,6 @@
 package io.muster.master.settings;
 
+import io.muster.codecs.ClusterSetting;
 import io.muster.master.engine.settings.EngineSettings;
 import io.muster.node.settings.SettingDescription;
 import io.muster.node.settings.Settings;
@@ -30,20 +31,27 @@ public final class EngineSettingsParser
             "master.outboxMax", base.outboxBytesMax() / 1024 + "k", "64k", "1g", "unacknowledged events of a node");
         settings.require(outboxBytesMax >= nodesMax * EngineSettings.NODE_UP_BYTES_MAX,
             "master.outboxMax must have 600 bytes for each of master.nodesMax, to announce all nodes to a new one");
-        return new EngineSettings(
-            nodesMax,
-            settings.count("master.usersMax", base.usersMax(), 1, 1 << 26, "users; more are refused"),
-            settings.count("master.instancesMax", base.instancesMax(), 1, 1 << 26, "instances; more are refused"),
-            outboxBytesMax,
-            ms(settings.durationNs(
-                "master.lease", text(base.leaseMs()), "1s", "600s", "silence after which a node is declared down")),
-            ms(settings.durationNs(
-                "master.grace", text(base.graceMs()), "1s", "24h", "how long a disconnected user keeps its seat")),
-            ms(settings.durationNs(
-                "master.startTimeout", text(base.startTimeoutMs()), "1s", "600s", "time to start an instance")),
-            ms(settings.durationNs("master.silenceMax",
-                text(base.silenceMaxMs()), "100ms", "60s", "longer outages of the master do not expire leases")),
-            ms(settings.durationNs("master.createInterval", text(base.createIntervalMs()), "0s", "1h",
+        final int usersMax = settings.count("master.usersMax", base.usersMax(), 1, 1 << 26, "users; more are refused");
+        final int instancesMax =
+            settings.count("master.instancesMax", base.instancesMax(), 1, 1 << 26, "instances; more are refused");
+
+        // The limit of nodes and the size of outboxes are valid only together.
+        final long[] values = base.values();
+        values[ClusterSetting.NODES_MAX.value()] = nodesMax;
+        values[ClusterSetting.OUTBOX_BYTES_MAX.value()] = outboxBytesMax;
+        return EngineSettings.of(values)
+            .with(ClusterSetting.USERS_MAX, usersMax)
+            .with(ClusterSetting.INSTANCES_MAX, instancesMax)
+            .with(ClusterSetting.LEASE_MS, ms(settings.durationNs(
+                "master.lease", text(base.leaseMs()), "1s", "600s", "silence after which a node is declared down")))
+            .with(ClusterSetting.GRACE_MS, ms(settings.durationNs(
+                "master.grace", text(base.graceMs()), "1s", "24h", "how long a disconnected user keeps its seat")))
+            .with(ClusterSetting.START_TIMEOUT_MS, ms(settings.durationNs(
+                "master.startTimeout", text(base.startTimeoutMs()), "1s", "600s", "time to start an instance")))
+            .with(ClusterSetting.SILENCE_MAX_MS, ms(settings.durationNs("master.silenceMax",
+                text(base.silenceMaxMs()), "100ms", "60s", "longer outages of the master do not expire leases")))
+            .with(ClusterSetting.CREATE_INTERVAL_MS, ms(settings.durationNs(
+                "master.createInterval", text(base.createIntervalMs()), "0s", "1h",
                 "mean time between two instances of one creator; ten may follow at once; 0s: no limit")));
     }
 

@@ -1,6 +1,7 @@
 package io.muster.master.engine;
 
 import com.sun.management.ThreadMXBean;
+import io.muster.codecs.ClusterSetting;
 import io.muster.master.engine.workload.SyntheticLog;
 import io.muster.master.engine.workload.SyntheticLogWriter;
 import io.muster.master.engine.settings.EngineSettings;
@@ -14,8 +15,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 class AllocationTest
 {
     /** So few instances that all of them were in use before the measurement. */
-    private static final EngineSettings SETTINGS =
-        new EngineSettings(8, 1_000, 150, 1024 * 1024, 5_000, 15_000, 10_000, 1_000, 0);
+    private static final EngineSettings SETTINGS = EngineSettings.DEFAULT
+        .with(ClusterSetting.NODES_MAX, 8)
+        .with(ClusterSetting.USERS_MAX, 1_000)
+        .with(ClusterSetting.INSTANCES_MAX, 150)
+        .with(ClusterSetting.CREATE_INTERVAL_MS, 0);
 
     @Test
     void shouldAllocateNothingOnceItHasGrown()

@@ -1,5 +1,6 @@
 package io.muster.master.engine;
 
+import io.muster.codecs.ClusterSetting;
 import io.muster.codecs.FindUserEncoder;
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.MessageHeaderEncoder;
@@ -8,7 +9,6 @@ import io.muster.codecs.RefusalCode;
 import io.muster.codecs.UserFoundDecoder;
 import io.muster.master.engine.findrecords.FindRecordsBuilder;
 import io.muster.master.engine.findrecords.QueryResult;
-import io.muster.master.engine.settings.EngineSettings;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 
@@ -91,7 +91,11 @@ class EngineQueryTest
     @Test
     void shouldReturnAHundredInstancesInOneResult()
     {
-        final TestLog large = new TestLog(new EngineSettings(4, 200, 200, 1 << 20, 3_000, 10_000, 2_000, 1_000, 1_000));
+        final TestLog large = new TestLog(TestLog.SETTINGS
+            .with(ClusterSetting.NODES_MAX, 4)
+            .with(ClusterSetting.USERS_MAX, 200)
+            .with(ClusterSetting.INSTANCES_MAX, 200)
+            .with(ClusterSetting.OUTBOX_BYTES_MAX, 1 << 20));
         final TestNode players = TestNode.session(large, 1).up();
         final TestNode games = TestNode.game(large, 2, 200, "arena").up();
         for (int i = 1; i <= 101; i++)

@@ -1,6 +1,7 @@
 package io.muster.master.engine;
 
 import io.muster.codecs.BooleanType;
+import io.muster.codecs.ClusterSetting;
 import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.codecs.RaiseFeatureLevelEncoder;
 import io.muster.codecs.RevokeKeysEncoder;
@@ -18,8 +19,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 public final class TestLog
 {
     /** Limits low enough to be reached. */
-    public static final EngineSettings SETTINGS =
-        new EngineSettings(5, 12, 6, EngineSettings.OUTBOX_BYTES_MIN, 3_000, 10_000, 2_000, 1_000, 1_000);
+    public static final EngineSettings SETTINGS = EngineSettings.DEFAULT
+        .with(ClusterSetting.NODES_MAX, 5)
+        .with(ClusterSetting.USERS_MAX, 12)
+        .with(ClusterSetting.INSTANCES_MAX, 6)
+        .with(ClusterSetting.OUTBOX_BYTES_MAX, EngineSettings.OUTBOX_BYTES_MIN)
+        .with(ClusterSetting.LEASE_MS, 3_000)
+        .with(ClusterSetting.GRACE_MS, 10_000)
+        .with(ClusterSetting.START_TIMEOUT_MS, 2_000);
 
     private static final long TICK_MS = 100;
 

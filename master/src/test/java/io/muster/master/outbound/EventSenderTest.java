@@ -7,6 +7,7 @@ import io.aeron.Subscription;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
 import io.aeron.logbuffer.FragmentHandler;
+import io.muster.codecs.ClusterSetting;
 import io.muster.codecs.EventBatchDecoder;
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.StreamIds;
@@ -42,8 +43,11 @@ class EventSenderTest
         .dirDeleteOnShutdown(true));
     private final Aeron aeron = Aeron.connect(new Aeron.Context().aeronDirectoryName(driver.aeronDirectoryName()));
     private final Subscription node = aeron.addSubscription("aeron:udp?endpoint=127.0.0.1:0", StreamIds.EVENTS);
-    private final Engine engine = new Engine(
-        new EngineSettings(4, 64, 64, 64 * 1024, 5_000, 15_000, 10_000, 1_000, 1_000));
+    private final Engine engine = new Engine(EngineSettings.DEFAULT
+        .with(ClusterSetting.NODES_MAX, 4)
+        .with(ClusterSetting.USERS_MAX, 64)
+        .with(ClusterSetting.INSTANCES_MAX, 64)
+        .with(ClusterSetting.OUTBOX_BYTES_MAX, 64 * 1024));
     private final OutboundCounters counters = new OutboundCounters(new Counters());
     private final NodeChannels channels = new NodeChannels(aeron, engine.nodes(), counters);
     private final EventSender sender = new EventSender(

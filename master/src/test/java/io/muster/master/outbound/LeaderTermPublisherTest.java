@@ -1,5 +1,6 @@
 package io.muster.master.outbound;
 
+import io.muster.codecs.ClusterSetting;
 import io.muster.codecs.LeaderTermDecoder;
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.master.cluster.EncodedCommands;
@@ -19,8 +20,11 @@ class LeaderTermPublisherTest
 {
     private static final int NODE_ID = 7;
 
-    private final Engine engine = new Engine(
-        new EngineSettings(4, 64, 64, 64 * 1024, 5_000, 15_000, 10_000, 1_000, 1_000));
+    private final Engine engine = new Engine(EngineSettings.DEFAULT
+        .with(ClusterSetting.NODES_MAX, 4)
+        .with(ClusterSetting.USERS_MAX, 64)
+        .with(ClusterSetting.INSTANCES_MAX, 64)
+        .with(ClusterSetting.OUTBOX_BYTES_MAX, 64 * 1024));
     private final SinglePublication publication = new SinglePublication();
     private final LeaderTermPublisher publisher = new LeaderTermPublisher(engine.nodes(), publication);
 

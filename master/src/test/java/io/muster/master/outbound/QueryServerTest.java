@@ -5,6 +5,7 @@ import io.aeron.CommonContext;
 import io.aeron.ExclusivePublication;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
+import io.muster.codecs.ClusterSetting;
 import io.muster.codecs.StreamIds;
 import io.muster.master.cluster.EncodedCommands;
 import io.muster.master.engine.Engine;
@@ -38,7 +39,12 @@ class QueryServerTest
         .dirDeleteOnShutdown(true));
     private final Aeron aeron = Aeron.connect(new Aeron.Context().aeronDirectoryName(driver.aeronDirectoryName()));
     private final Engine engine =
-        new Engine(new EngineSettings(4, 1 << 16, 64, 16 * 1024 * 1024, 5_000, 15_000, 10_000, 1_000, 0));
+        new Engine(EngineSettings.DEFAULT
+            .with(ClusterSetting.NODES_MAX, 4)
+            .with(ClusterSetting.USERS_MAX, 1 << 16)
+            .with(ClusterSetting.INSTANCES_MAX, 64)
+            .with(ClusterSetting.OUTBOX_BYTES_MAX, 16 * 1024 * 1024)
+            .with(ClusterSetting.CREATE_INTERVAL_MS, 0));
     private final OutboundCounters counters = new OutboundCounters(new Counters());
     private final QueryServer server = new QueryServer(
         aeron, new OutboundSettings(1, 0, CHANNEL, 16, TimeUnit.SECONDS.toNanos(60)), engine,

@@ -10,6 +10,7 @@ import io.aeron.archive.codecs.SourceLocation;
 import io.aeron.archive.status.RecordingPos;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
+import io.muster.codecs.ClusterSetting;
 import io.muster.master.engine.Engine;
 import io.muster.master.engine.TestLog;
 import io.muster.master.engine.TestNode;
@@ -40,8 +41,10 @@ class BackgroundSnapshotTest
     private static final String CONTROL = "aeron:ipc?term-length=64k";
     private static final int STREAM_ID = 106;
     private static final int USERS = 300;
-    private static final EngineSettings SETTINGS =
-        new EngineSettings(4, 3 * USERS, 1, EngineSettings.OUTBOX_BYTES_MIN, 3_000, 10_000, 2_000, 1_000, 1_000);
+    private static final EngineSettings SETTINGS = TestLog.SETTINGS
+        .with(ClusterSetting.NODES_MAX, 4)
+        .with(ClusterSetting.USERS_MAX, 3 * USERS)
+        .with(ClusterSetting.INSTANCES_MAX, 1);
 
     @TempDir
     Path dir;

@@ -1,5 +1,6 @@
 package io.muster.failover.simulation.fault;
 
+import io.muster.codecs.ClusterSetting;
 import io.muster.failover.simulation.log.LogSettings;
 import io.muster.failover.simulation.runtime.SeededRandom;
 import io.muster.failover.simulation.runtime.NetworkConditions;
@@ -41,15 +42,15 @@ public record SimulationShape(
     {
         final int players = PLAYERS[random.below(PLAYERS.length)];
         final boolean isTight = random.below(3) == 0;
-        final EngineSettings engine = new EngineSettings(
-            16,
-            isTight ? players * 9 / 10 + 1 : players * 2,
-            isTight ? Math.max(2, players / 8) : players,
-            OUTBOX_BYTES[random.below(OUTBOX_BYTES.length)],
-            1_500 + 500L * random.below(3),
-            2_000 + 1_000L * random.below(3),
-            1_000,
-            1_000, isTight ? 1_000 : 0);
+        final EngineSettings engine = EngineSettings.DEFAULT
+            .with(ClusterSetting.NODES_MAX, 16)
+            .with(ClusterSetting.USERS_MAX, isTight ? players * 9 / 10 + 1 : players * 2)
+            .with(ClusterSetting.INSTANCES_MAX, isTight ? Math.max(2, players / 8) : players)
+            .with(ClusterSetting.OUTBOX_BYTES_MAX, OUTBOX_BYTES[random.below(OUTBOX_BYTES.length)])
+            .with(ClusterSetting.LEASE_MS, 1_500 + 500L * random.below(3))
+            .with(ClusterSetting.GRACE_MS, 2_000 + 1_000L * random.below(3))
+            .with(ClusterSetting.START_TIMEOUT_MS, 1_000)
+            .with(ClusterSetting.CREATE_INTERVAL_MS, isTight ? 1_000 : 0);
         final boolean isTermBlind = random.below(10) < 7;
         final int datagramBytes = DATAGRAM_BYTES[random.below(DATAGRAM_BYTES.length)];
         final int witnessMax = WITNESS_MAX[random.below(WITNESS_MAX.length)];

@@ -1,5 +1,6 @@
 package io.muster.failover.simulation.match;
 
+import io.muster.codecs.ClusterSetting;
 import io.muster.codecs.Keyword;
 import io.muster.codecs.LogTimeDecoder;
 import io.muster.codecs.MessageHeaderDecoder;
@@ -83,8 +84,14 @@ final class MatchWorld implements LogObserver, NodeObserver
         final MatchSettings settings = new MatchSettings(Settings.of(null, Map.of("match.splitTickets", "400",
             "match.splitRate", "2", "match.mergeAfter", "20s", "match.ticketsMax", String.valueOf(ticketsMax))));
         random = new SeededRandom(seed);
-        final LogSettings log = new LogSettings(new EngineSettings(16, 1_000, 1_000, 1 << 20, 2_000, 60_000, 1_000,
-            1_000, 0), false, 1_376, 4_096, 3 * MS, false);
+        final LogSettings log = new LogSettings(EngineSettings.DEFAULT
+            .with(ClusterSetting.NODES_MAX, 16)
+            .with(ClusterSetting.USERS_MAX, 1_000)
+            .with(ClusterSetting.INSTANCES_MAX, 1_000)
+            .with(ClusterSetting.LEASE_MS, 2_000)
+            .with(ClusterSetting.GRACE_MS, 60_000)
+            .with(ClusterSetting.START_TIMEOUT_MS, 1_000)
+            .with(ClusterSetting.CREATE_INTERVAL_MS, 0), false, 1_376, 4_096, 3 * MS, false);
         cluster = new SimulatedCluster(log, schedule, new SimulatedNetwork(schedule, random.split(), counters,
             NetworkConditions.RELIABLE), counters, random.split(), this);
         final SimulationContext context = new SimulationContext(schedule, cluster, this, counters);

@@ -140,7 +140,7 @@ public final class ClusterSettings
         {
             values[(int)slab.get(slot, ID)] = slab.get(slot, VALUE);
         }
-        inForce = override.apply(of(values));
+        inForce = override.apply(EngineSettings.of(values));
         clusterId = values[ClusterSetting.CLUSTER_ID.value()];
         level.set((int)values[ClusterSetting.FEATURE_LEVEL.value()]);
     }
@@ -148,39 +148,9 @@ public final class ClusterSettings
     /** Returns the values by the number of their {@link ClusterSetting}. */
     public static long[] valuesOf(final EngineSettings settings, final long clusterId, final int featureLevel)
     {
-        return new long[]{
-            0,
-            settings.nodesMax(),
-            settings.usersMax(),
-            settings.instancesMax(),
-            settings.outboxBytesMax(),
-            settings.leaseMs(),
-            settings.graceMs(),
-            settings.startTimeoutMs(),
-            settings.silenceMaxMs(),
-            clusterId,
-            settings.createIntervalMs(),
-            featureLevel
-        };
-    }
-
-    /**
-     * Returns the limits and times from an array like that of {@link #valuesOf}.
-     *
-     * @throws ArithmeticException      if a limit is no int.
-     * @throws IllegalArgumentException if a value is out of range.
-     */
-    public static EngineSettings of(final long[] values)
-    {
-        return new EngineSettings(
-            Math.toIntExact(values[ClusterSetting.NODES_MAX.value()]),
-            Math.toIntExact(values[ClusterSetting.USERS_MAX.value()]),
-            Math.toIntExact(values[ClusterSetting.INSTANCES_MAX.value()]),
-            Math.toIntExact(values[ClusterSetting.OUTBOX_BYTES_MAX.value()]),
-            values[ClusterSetting.LEASE_MS.value()],
-            values[ClusterSetting.GRACE_MS.value()],
-            values[ClusterSetting.START_TIMEOUT_MS.value()],
-            values[ClusterSetting.SILENCE_MAX_MS.value()],
-            values[ClusterSetting.CREATE_INTERVAL_MS.value()]);
+        final long[] values = settings.values();
+        values[ClusterSetting.CLUSTER_ID.value()] = clusterId;
+        values[ClusterSetting.FEATURE_LEVEL.value()] = featureLevel;
+        return values;
     }
 }

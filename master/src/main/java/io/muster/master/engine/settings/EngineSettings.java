@@ -1,5 +1,7 @@
 package io.muster.master.engine.settings;
 
+import io.muster.codecs.ClusterSetting;
+
 /**
  * The engine's limits and times. They must be equal on all replicas, because results depend on them.
  *
@@ -76,6 +78,61 @@ public record EngineSettings(
         check(startTimeoutMs > 0, "startTimeoutMs is positive");
         check(silenceMaxMs > 0, "silenceMaxMs is positive");
         check(createIntervalMs >= 0 && createIntervalMs <= CREATE_INTERVAL_MS_MAX, "createIntervalMs is 0 to an hour");
+    }
+
+    /**
+     * Returns the settings from an array like that of {@link #values}.
+     *
+     * @throws ArithmeticException      if a limit is no int.
+     * @throws IllegalArgumentException if a value is out of range.
+     */
+    public static EngineSettings of(final long[] values)
+    {
+        return new EngineSettings(
+            Math.toIntExact(values[ClusterSetting.NODES_MAX.value()]),
+            Math.toIntExact(values[ClusterSetting.USERS_MAX.value()]),
+            Math.toIntExact(values[ClusterSetting.INSTANCES_MAX.value()]),
+            Math.toIntExact(values[ClusterSetting.OUTBOX_BYTES_MAX.value()]),
+            values[ClusterSetting.LEASE_MS.value()],
+            values[ClusterSetting.GRACE_MS.value()],
+            values[ClusterSetting.START_TIMEOUT_MS.value()],
+            values[ClusterSetting.SILENCE_MAX_MS.value()],
+            values[ClusterSetting.CREATE_INTERVAL_MS.value()]);
+    }
+
+    /** Returns the values by the number of their {@link ClusterSetting}. The cluster id and the feature level are 0. */
+    public long[] values()
+    {
+        return new long[]{
+            0,
+            nodesMax,
+            usersMax,
+            instancesMax,
+            outboxBytesMax,
+            leaseMs,
+            graceMs,
+            startTimeoutMs,
+            silenceMaxMs,
+            0,
+            createIntervalMs,
+            0
+        };
+    }
+
+    /**
+     * Returns a copy with another value of one setting. Code outside this file begins with {@link #DEFAULT} and never
+     * calls the constructor, so that a new setting changes no caller.
+     *
+     * @throws ArithmeticException      if a limit is no int.
+     * @throws IllegalArgumentException if the value is out of range, or the setting is no limit or time.
+     */
+    public EngineSettings with(final ClusterSetting setting, final long value)
+    {
+        final long[] values = values();
+        check(setting.value() < values.length && setting != ClusterSetting.CLUSTER_ID &&
+            setting != ClusterSetting.FEATURE_LEVEL, setting + " is no limit or time");
+        values[setting.value()] = value;
+        return of(values);
     }
 
     /** Returns the limit of records in the mailboxes of all users together: at least one for each user. */

@@ -1,5 +1,6 @@
 package io.muster.master.engine.command;
 
+import io.muster.codecs.ClusterSetting;
 import io.muster.master.engine.TestLog;
 import io.muster.master.engine.TestNode;
 import io.muster.master.engine.directory.Node;
@@ -15,8 +16,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 /** Tests many players that create and leave instances while a game node is slow. */
 class ChurnTest
 {
-    private static final EngineSettings SETTINGS =
-        new EngineSettings(5, 2_000, 2_000, EngineSettings.OUTBOX_BYTES_MIN, 3_000, 10_000, 2_000, 1_000, 1_000);
+    private static final EngineSettings SETTINGS = TestLog.SETTINGS
+        .with(ClusterSetting.USERS_MAX, 2_000)
+        .with(ClusterSetting.INSTANCES_MAX, 2_000);
 
     private final TestLog log = new TestLog(SETTINGS);
     private final TestNode session = TestNode.session(log, 1).up();

@@ -1,12 +1,12 @@
 package io.muster.master.engine.command;
 
+import io.muster.codecs.ClusterSetting;
 import io.muster.codecs.GameTypes;
 import io.muster.master.engine.BatchBuilder;
 import io.muster.master.engine.TestLog;
 import io.muster.master.engine.TestNode;
 import io.muster.master.engine.directory.GameTypeDirectory;
 import io.muster.master.engine.directory.Registration;
-import io.muster.master.engine.settings.EngineSettings;
 import org.junit.jupiter.api.Test;
 
 import java.util.List;
@@ -46,8 +46,9 @@ class GameTypesTest
     @Test
     void shouldRefuseNewGameTypesWhileAllOthersAreInUse()
     {
-        final TestLog log = new TestLog(
-            new EngineSettings(256, 12, 6, 256 * 1024, 3_000, 10_000, 2_000, 1_000, 1_000));
+        final TestLog log = new TestLog(TestLog.SETTINGS
+            .with(ClusterSetting.OUTBOX_BYTES_MAX, 256 * 1024)
+            .with(ClusterSetting.NODES_MAX, 256));
         for (int id = 1; id <= FULL; id++)
         {
             assertEquals(ApplyResult.APPLIED, log.apply(batch.start(id, 1, 1, 0).registerGame(id, 1, gamesOf(id))));

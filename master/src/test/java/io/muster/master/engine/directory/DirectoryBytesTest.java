@@ -1,5 +1,6 @@
 package io.muster.master.engine.directory;
 
+import io.muster.codecs.ClusterSetting;
 import io.muster.master.engine.mailbox.MailboxMessage;
 import io.muster.master.engine.mailbox.Mailboxes;
 import io.muster.master.engine.settings.EngineSettings;
@@ -17,8 +18,11 @@ class DirectoryBytesTest
 {
     private static final int COUNT_MAX = 200_000;
 
-    private final Directories directories = new Directories(new EngineSettings(4, COUNT_MAX, COUNT_MAX, 64 * 1024, 1,
-        1, 1, 1, 0));
+    private final Directories directories = new Directories(EngineSettings.DEFAULT
+        .with(ClusterSetting.NODES_MAX, 4)
+        .with(ClusterSetting.USERS_MAX, COUNT_MAX)
+        .with(ClusterSetting.INSTANCES_MAX, COUNT_MAX)
+        .with(ClusterSetting.OUTBOX_BYTES_MAX, 64 * 1024));
     private final Node node = directories.nodes().open(1, 1, new Registration(
         99, "localhost:1", "localhost:2", new RolePart.GamePart(List.of())), 0);
 

@@ -1,5 +1,6 @@
 package io.muster.master.engine.directory;
 
+import io.muster.codecs.ClusterSetting;
 import io.muster.master.engine.settings.EngineSettings;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -22,9 +23,13 @@ class InstanceDirectoryTest
     private static final int ARENA = 1;
     private static final int CHESS = 2;
     private static final int[] SEATS_MAX = { 0, 4, 2 };
+    private static final EngineSettings SETTINGS = EngineSettings.DEFAULT
+        .with(ClusterSetting.NODES_MAX, NODES_MAX)
+        .with(ClusterSetting.USERS_MAX, 4)
+        .with(ClusterSetting.INSTANCES_MAX, INSTANCES_MAX)
+        .with(ClusterSetting.OUTBOX_BYTES_MAX, 64 * 1024);
 
-    private final Directories directories = new Directories(new EngineSettings(NODES_MAX, 4, INSTANCES_MAX, 64 * 1024,
-        1, 1, 1, 1, 0));
+    private final Directories directories = new Directories(SETTINGS);
     private final NodeDirectory nodes = directories.nodes();
     private final InstanceDirectory instances = directories.instances();
 
@@ -90,8 +95,7 @@ class InstanceDirectoryTest
     {
         runRandomly(new Random(42), 10_000);
 
-        final InstanceDirectory restored = new Directories(new EngineSettings(NODES_MAX, 4, INSTANCES_MAX, 64 * 1024,
-            1, 1, 1, 1, 0)).instances();
+        final InstanceDirectory restored = new Directories(SETTINGS).instances();
         SlabCopy.restore(instances.table(), restored.table());
         restored.table().restoreNextId(instances.table().nextId());
 

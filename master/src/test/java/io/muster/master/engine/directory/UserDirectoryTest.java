@@ -1,5 +1,6 @@
 package io.muster.master.engine.directory;
 
+import io.muster.codecs.ClusterSetting;
 import io.muster.master.engine.settings.EngineSettings;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -20,9 +21,13 @@ class UserDirectoryTest
     private static final int USERS_MAX = 300;
     private static final int NODES_MAX = 2;
     private static final long INSTANCE = 5;
+    private static final EngineSettings SETTINGS = EngineSettings.DEFAULT
+        .with(ClusterSetting.NODES_MAX, NODES_MAX)
+        .with(ClusterSetting.USERS_MAX, USERS_MAX)
+        .with(ClusterSetting.INSTANCES_MAX, 4)
+        .with(ClusterSetting.OUTBOX_BYTES_MAX, 64 * 1024);
 
-    private final Directories directories = new Directories(new EngineSettings(NODES_MAX, USERS_MAX, 4, 64 * 1024, 1,
-        1, 1, 1, 0));
+    private final Directories directories = new Directories(SETTINGS);
     private final NodeDirectory nodes = directories.nodes();
     private final UserDirectory users = directories.users();
     private final DirectBuffer[] names = new DirectBuffer[USERS_MAX + 1];
@@ -81,7 +86,7 @@ class UserDirectoryTest
     {
         runRandomly(new Random(42), 0, 20_000);
 
-        final Directories copy = new Directories(new EngineSettings(NODES_MAX, USERS_MAX, 4, 64 * 1024, 1, 1, 1, 1, 0));
+        final Directories copy = new Directories(SETTINGS);
         final UserDirectory restored = copy.users();
         SlabCopy.restore(users.table(), restored.table());
         restored.table().restoreNextId(users.table().nextId());
@@ -156,8 +161,7 @@ class UserDirectoryTest
     @Test
     void shouldFindTheSameUsersWithAnySeed()
     {
-        final Directories seeded = new Directories(
-            new EngineSettings(NODES_MAX, USERS_MAX, 4, 64 * 1024, 1, 1, 1, 1, 0));
+        final Directories seeded = new Directories(SETTINGS);
         seeded.users().seedNames(42);
         for (int i = 0; i < USERS_MAX; i++)
         {
@@ -175,7 +179,7 @@ class UserDirectoryTest
     @Test
     void shouldNameADifferenceByTableSlotAndField()
     {
-        final Directories copy = new Directories(new EngineSettings(NODES_MAX, USERS_MAX, 4, 64 * 1024, 1, 1, 1, 1, 0));
+        final Directories copy = new Directories(SETTINGS);
         users.open(70, names[7], 5);
         users.open(71, names[8], 5);
         SlabCopy.restore(nodes.table(), copy.nodes().table());

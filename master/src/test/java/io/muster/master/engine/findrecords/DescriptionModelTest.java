@@ -1,10 +1,10 @@
 package io.muster.master.engine.findrecords;
 
+import io.muster.codecs.ClusterSetting;
 import io.muster.codecs.RefusalCode;
 import io.muster.master.engine.Engine;
 import io.muster.master.engine.TestLog;
 import io.muster.master.engine.TestNode;
-import io.muster.master.engine.settings.EngineSettings;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -43,8 +43,14 @@ class DescriptionModelTest
         }
     }
 
-    private final TestLog log = new TestLog(
-        new EngineSettings(5, 2_000, 100, 1 << 20, 1_000_000, 1_000_000, 1_000_000, 1_000, 0));
+    private final TestLog log = new TestLog(TestLog.SETTINGS
+        .with(ClusterSetting.USERS_MAX, 2_000)
+        .with(ClusterSetting.INSTANCES_MAX, 100)
+        .with(ClusterSetting.OUTBOX_BYTES_MAX, 1 << 20)
+        .with(ClusterSetting.LEASE_MS, 1_000_000)
+        .with(ClusterSetting.GRACE_MS, 1_000_000)
+        .with(ClusterSetting.START_TIMEOUT_MS, 1_000_000)
+        .with(ClusterSetting.CREATE_INTERVAL_MS, 0));
     private final TestNode session = TestNode.session(log, 1).up();
     private final TestNode game = TestNode.game(log, 2, 100, "arena").up();
     private final Map<Long, Described> model = new TreeMap<>();

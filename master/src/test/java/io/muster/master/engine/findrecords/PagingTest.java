@@ -1,10 +1,10 @@
 package io.muster.master.engine.findrecords;
 
+import io.muster.codecs.ClusterSetting;
 import io.muster.codecs.RefusalCode;
 import io.muster.master.engine.Engine;
 import io.muster.master.engine.TestLog;
 import io.muster.master.engine.TestNode;
-import io.muster.master.engine.settings.EngineSettings;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -23,8 +23,10 @@ class PagingTest
 {
     private static final int SESSION = 1;
 
-    private final TestLog log = new TestLog(
-        new EngineSettings(5, 120_000, 6, 1 << 20, 3_000, 10_000, 2_000, 1_000, 0));
+    private final TestLog log = new TestLog(TestLog.SETTINGS
+        .with(ClusterSetting.USERS_MAX, 120_000)
+        .with(ClusterSetting.OUTBOX_BYTES_MAX, 1 << 20)
+        .with(ClusterSetting.CREATE_INTERVAL_MS, 0));
     private final TestNode session = TestNode.session(log, SESSION).up();
     private final Set<Integer> userIds = new HashSet<>();
     private int entered;

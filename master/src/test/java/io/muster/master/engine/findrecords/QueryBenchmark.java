@@ -1,9 +1,9 @@
 package io.muster.master.engine.findrecords;
 
+import io.muster.codecs.ClusterSetting;
 import io.muster.master.engine.Engine;
 import io.muster.master.engine.TestLog;
 import io.muster.master.engine.TestNode;
-import io.muster.master.engine.settings.EngineSettings;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -21,8 +21,14 @@ final class QueryBenchmark
 
     public static void main(final String[] args)
     {
-        final TestLog log = new TestLog(
-            new EngineSettings(5, 200_000, 60_000, 16 << 20, 1_000_000, 1_000_000, 1_000_000, 1_000, 0));
+        final TestLog log = new TestLog(TestLog.SETTINGS
+            .with(ClusterSetting.USERS_MAX, 200_000)
+            .with(ClusterSetting.INSTANCES_MAX, 60_000)
+            .with(ClusterSetting.OUTBOX_BYTES_MAX, 16 << 20)
+            .with(ClusterSetting.LEASE_MS, 1_000_000)
+            .with(ClusterSetting.GRACE_MS, 1_000_000)
+            .with(ClusterSetting.START_TIMEOUT_MS, 1_000_000)
+            .with(ClusterSetting.CREATE_INTERVAL_MS, 0));
         final TestNode session = TestNode.session(log, 1).up();
         final TestNode game = TestNode.game(log, 2, 60_000, "arena").up();
         game.exchange((it) -> it.declare("arena", "map:word", "rating:number", "#ranked"));

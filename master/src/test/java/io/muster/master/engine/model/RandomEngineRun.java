@@ -1,5 +1,6 @@
 package io.muster.master.engine.model;
 
+import io.muster.codecs.ClusterSetting;
 import io.muster.master.engine.BatchBuilder;
 import io.muster.master.engine.Engine;
 import io.muster.master.engine.TestLog;
@@ -21,8 +22,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 final class RandomEngineRun
 {
     /** Limits so low that each of them is reached. */
-    static final EngineSettings SETTINGS =
-        new EngineSettings(5, 8, 3, EngineSettings.OUTBOX_BYTES_MIN, 3_000, 10_000, 2_000, 1_000, 1_000);
+    static final EngineSettings SETTINGS = EngineSettings.DEFAULT
+        .with(ClusterSetting.NODES_MAX, 5)
+        .with(ClusterSetting.USERS_MAX, 8)
+        .with(ClusterSetting.INSTANCES_MAX, 3)
+        .with(ClusterSetting.OUTBOX_BYTES_MAX, EngineSettings.OUTBOX_BYTES_MIN)
+        .with(ClusterSetting.LEASE_MS, 3_000)
+        .with(ClusterSetting.GRACE_MS, 10_000)
+        .with(ClusterSetting.START_TIMEOUT_MS, 2_000);
 
     private static final int SESSIONS = 2;
     private static final int NODES = 5;

@@ -1,5 +1,6 @@
 package io.muster.master.engine.model;
 
+import io.muster.codecs.ClusterSetting;
 import io.muster.master.engine.settings.EngineSettings;
 import io.muster.master.settings.EngineSettingsParser;
 import io.muster.node.error.CodedException;
@@ -25,8 +26,8 @@ class SettingsBoundsTest
     private static final int STEPS = 300;
 
     /** Few nodes, so that the smallest outbox is valid. */
-    private static final EngineSettings BASE = new EngineSettings(
-        16, 1_000_000, 100_000, 1024 * 1024, 5_000, 15_000, 10_000, 1_000, 1_000);
+    private static final EngineSettings BASE = EngineSettings.DEFAULT
+        .with(ClusterSetting.NODES_MAX, 16);
 
     /** The lowest and the highest value of each setting, and sizes that are no power of two. Five nodes register. */
     private static final Map<String, List<String>> BOUNDS = Map.of(

@@ -3,6 +3,7 @@ package io.muster.master.engine.operation;
 import io.muster.codecs.BeginOperationEncoder;
 import io.muster.codecs.BooleanType;
 import io.muster.codecs.CancelOperationEncoder;
+import io.muster.codecs.ClusterSetting;
 import io.muster.codecs.DeadlineAction;
 import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.codecs.OperationKind;
@@ -13,7 +14,6 @@ import io.muster.master.engine.TestNode;
 import io.muster.master.engine.command.ApplyResult;
 import io.muster.master.engine.findrecords.FindRecordsBuilder;
 import io.muster.master.engine.findrecords.QueryResult;
-import io.muster.master.engine.settings.EngineSettings;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -160,8 +160,8 @@ class DrainTest
     @Test
     void shouldRefuseWithBothNumbersWhenTheOthersAreTooFull()
     {
-        final TestLog small = new TestLog(new EngineSettings(
-            5, 2_000, 6, EngineSettings.OUTBOX_BYTES_MIN, 3_000, 10_000, 2_000, 1_000, 1_000));
+        final TestLog small = new TestLog(TestLog.SETTINGS
+            .with(ClusterSetting.USERS_MAX, 2_000));
         TestNode.session(small, 2).up();
         final TestNode large = TestNode.session(small, 1).up();
         for (int i = 1; i <= 1_001; i++)

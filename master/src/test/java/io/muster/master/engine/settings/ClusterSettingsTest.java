@@ -84,9 +84,7 @@ class ClusterSettingsTest
     void shouldBeOverriddenByAReplay()
     {
         final long digest = engine.digest();
-        engine.override((inForce) -> new EngineSettings(inForce.nodesMax(), 9, inForce.instancesMax(),
-            inForce.outboxBytesMax(), inForce.leaseMs(), inForce.graceMs(), inForce.startTimeoutMs(),
-            inForce.silenceMaxMs(), inForce.createIntervalMs()));
+        engine.override((inForce) -> inForce.with(ClusterSetting.USERS_MAX, 9));
 
         assertEquals(digest, engine.digest());
         change(0, ClusterSetting.USERS_MAX, 7);

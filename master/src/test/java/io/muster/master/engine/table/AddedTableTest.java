@@ -1,5 +1,6 @@
 package io.muster.master.engine.table;
 
+import io.muster.codecs.ClusterSetting;
 import io.muster.codecs.RefusalCode;
 import io.muster.master.engine.Engine;
 import io.muster.master.engine.directory.Directories;
@@ -116,6 +117,10 @@ class AddedTableTest
 
     private static Directories newDirectories()
     {
-        return new Directories(new EngineSettings(4, 4, 4, 64 * 1024, 1, 1, 1, 1, 0));
+        return new Directories(EngineSettings.DEFAULT
+            .with(ClusterSetting.NODES_MAX, 4)
+            .with(ClusterSetting.USERS_MAX, 4)
+            .with(ClusterSetting.INSTANCES_MAX, 4)
+            .with(ClusterSetting.OUTBOX_BYTES_MAX, 64 * 1024));
     }
 }
