@@ -14,7 +14,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -30,15 +29,17 @@ final class ProtocolPage
     /** A line of prose, up to a blank. No line begins with a character that could start a list, heading or quote. */
     private static final Pattern LINE = Pattern.compile("(.{1,116})(?: (?![-+*#>|\\d])|$)");
 
-    private static final Map<String, String> ENDS = Map.of(
-        "player", "players",
-        "session", "session nodes",
-        "game", "game nodes",
-        "master", "the master",
-        "replica", "the master's replicas",
-        "node", "every node",
-        "capture", "capture files",
-        "client", "query clients");
+    /** The senders and receivers of the schemas with their names in headings. A heading names them in this order. */
+    private static final List<Map.Entry<String, String>> ENDS = List.of(
+        Map.entry("player", "players"),
+        Map.entry("node", "every node"),
+        Map.entry("session", "session nodes"),
+        Map.entry("game", "game nodes"),
+        Map.entry("match", "match nodes"),
+        Map.entry("client", "query clients"),
+        Map.entry("master", "the master"),
+        Map.entry("replica", "the master's replicas"),
+        Map.entry("capture", "capture files"));
 
     private final StringBuilder page = new StringBuilder();
 
@@ -84,22 +85,29 @@ final class ProtocolPage
     private static Map<String, List<Message>> bySection(final List<Message> messages)
     {
         return messages.stream().collect(Collectors.groupingBy(
-            (message) ->
-            {
-                final TreeSet<String> ends = new TreeSet<>((a, b) -> rank(a) - rank(b));
-                ends.add(SchemaFile.sender(message).split(",")[0]);
-                ends.add(SchemaFile.receiver(message));
-                return ends.size() == 1 ?
-                    "Among " + ENDS.get(ends.first()) :
-                    "Between " + ENDS.get(ends.first()) + " and " + ENDS.get(ends.last());
-            },
+            (message) -> heading(SchemaFile.sender(message), SchemaFile.receiver(message)),
             LinkedHashMap::new,
             Collectors.toList()));
     }
 
+    /** Returns the heading of a message's section. Of several senders or receivers, the first decides. */
+    static String heading(final String senders, final String receivers)
+    {
+        final int sender = rank(senders.split(",")[0]);
+        final int receiver = rank(receivers.split(",")[0]);
+        final String first = ENDS.get(Math.min(sender, receiver)).getValue();
+        final String second = ENDS.get(Math.max(sender, receiver)).getValue();
+        return sender == receiver ? "Internal to " + first : "Between " + first + " and " + second;
+    }
+
     private static int rank(final String end)
     {
-        return List.of("player", "node", "session", "game", "client", "master", "replica", "capture").indexOf(end);
+        final int rank = ENDS.stream().map(Map.Entry::getKey).toList().indexOf(end);
+        if (rank < 0)
+        {
+            throw new IllegalArgumentException("add the sender or receiver '" + end + "' to ProtocolPage.ENDS");
+        }
+        return rank;
     }
 
     private void message(final Message message)
