@@ -9,34 +9,62 @@
  * calls {@link io.muster.client.Client#poll} in its own loop, which calls the listeners. One thread owns a client, its
  * players and all objects below them. The following player is complete; it moves east until the round ends:
  * <pre>{@code
- * final ClientSettings settings = new ClientSettings();
- * settings.sessionNodes = List.of(SessionNode.of("127.0.0.1:7000"));
- * final UnsafeBuffer east = ...; // An input of the game, at most 1,024 bytes.
+ * import io.muster.client.*;
+ * import io.muster.codecs.SeatReason;
+ * import io.muster.codecs.samples.ArenaMoveEncoder;
+ * import io.muster.codecs.samples.MessageHeaderEncoder;
+ * import org.agrona.concurrent.UnsafeBuffer;
  *
- * try (Client client = new Client(settings))
+ * import java.util.List;
+ *
+ * public final class EastwardPlayer implements PlayerListener
  * {
- *     final Player player = client.player(new PlayerListener()
+ *     private final UnsafeBuffer east =
+ *         new UnsafeBuffer(new byte[MessageHeaderEncoder.ENCODED_LENGTH + ArenaMoveEncoder.BLOCK_LENGTH]);
+ *
+ *     EastwardPlayer()
  *     {
- *         public void onWelcome(final Player player, final boolean resumed)
+ *         new ArenaMoveEncoder().wrapAndApplyHeader(east, 0, new MessageHeaderEncoder()).dx((byte)1).dy((byte)0);
+ *     }
+ *
+ *     public static void main(final String[] args)
+ *     {
+ *         final ClientSettings settings = new ClientSettings();
+ *         settings.sessionNodes = List.of(SessionNode.of("127.0.0.1:20033")); // session-1 of ./muster up
+ *         try (Client client = new Client(settings))
+ *         {
+ *             final Player player = client.player(new EastwardPlayer());
+ *             player.login("ada");
+ *             while (player.state() != PlayerState.CLOSED)
+ *             {
+ *                 if (client.poll(System.nanoTime()) == 0)
+ *                 {
+ *                     client.await(10);
+ *                 }
+ *             }
+ *         }
+ *     }
+ *
+ *     @Override
+ *     public void onWelcome(final Player player, final boolean resumed)
+ *     {
+ *         if (!resumed)
  *         {
  *             player.create("arena", 0);
  *         }
+ *     }
  *
- *         public void onOutput(final Player player, final Output output)
- *         {
- *             player.input(east, 0, east.capacity());
- *         }
- *
- *         public void onSeatClosed(
- *             final Player player, final long requestSeq, final long instanceId, final LeaveReason reason)
- *         {
- *             player.logout();
- *         }
- *     });
- *     player.login("ada");
- *     while (player.state() != PlayerState.CLOSED)
+ *     @Override
+ *     public void onOutput(final Player player, final Output output)
  *     {
- *         idleStrategy.idle(client.poll(System.nanoTime()));
+ *         player.input(east, 0, east.capacity());
+ *     }
+ *
+ *     @Override
+ *     public void onSeatClosed(
+ *         final Player player, final long requestSeq, final long instanceId, final SeatReason reason)
+ *     {
+ *         player.logout();
  *     }
  * }
  * }</pre>
