@@ -22,8 +22,9 @@ import java.util.function.UnaryOperator;
 /**
  * The status page of a process over HTTP: {@code /status} (one flat JSON object), {@code /metrics} (Prometheus text)
  * and the probes {@code /startedz}, {@code /livez}, {@code /readyz} and {@code /stopsafe} (200 or 503). A replica also
- * has {@code /query}, which accepts a query message and returns the message with its result. Only the probes and {@code
- * /replica} are available without the token. The page has threads of its own. With port 0 there is no page.
+ * has {@code /query}, which accepts a query message and returns the message with its result. Only the probes, the
+ * deprecated {@code /health} and {@code /replica} are available without the token. The page has threads of its own.
+ * With port 0 there is no page.
  */
 public final class StatusPage implements AutoCloseable
 {
@@ -165,7 +166,8 @@ public final class StatusPage implements AutoCloseable
             .get("/status", (request) -> PageReply.of(200, JSON_TYPE, status()))
             .get("/settings", (request) ->
                 PageReply.of(200, JSON_TYPE, JSON.writeValueAsString(descriptions.get()) + "\n"))
-            .get("/metrics", (request) -> PageReply.of(200, METRICS, metrics()));
+            .get("/metrics", (request) -> PageReply.of(200, METRICS, metrics()))
+            .getPublic("/health", (request) -> health());
         if (probes != null)
         {
             pages.getPublic("/startedz", (request) -> probe("started", probes.startProblem()))
@@ -214,6 +216,13 @@ public final class StatusPage implements AutoCloseable
             return PageReply.of(503, "no result now; retry, or query another replica\n");
         }
         return result.length == 0 ? PageReply.of(400, "not a valid query\n") : new PageReply(200, MESSAGE, result);
+    }
+
+    /** The deprecated predecessor of {@code /readyz}. A draining or full node is healthy, but not ready. */
+    private PageReply health()
+    {
+        return problem.get() == null && isHealthy.getAsBoolean() ?
+            PageReply.of(200, "healthy\n") : PageReply.of(503, "not healthy\n");
     }
 
     private static PageReply probe(final String word, final String reason)

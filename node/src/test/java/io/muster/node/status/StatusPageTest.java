@@ -7,6 +7,7 @@ import io.muster.node.error.ErrorCode;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
 import java.net.ServerSocket;
@@ -14,6 +15,9 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
@@ -58,6 +62,23 @@ class StatusPageTest
         assertEquals("not ready: no master leads\n", get("/readyz").body());
         assertEquals(503, get("/readyz").statusCode());
         assertEquals("not safe: 7 users are left\n", get("/stopsafe").body());
+    }
+
+    @Test
+    void shouldAnswerTheDeprecatedHealthRouteWithoutTheToken(@TempDir final Path directory) throws Exception
+    {
+        final Path token = Files.writeString(directory.resolve("token"), "0123456789abcdef".repeat(2));
+        Files.setPosixFilePermissions(token, PosixFilePermissions.fromString("rw-------"));
+        page.close();
+        page = new StatusPage(new StatusSettings(HOST, port, token.toString()), new Counters(), isHealthy::get)
+            .start();
+
+        assertEquals(401, get("/status").statusCode());
+        assertEquals(200, get("/health").statusCode());
+        assertEquals("healthy\n", get("/health").body());
+        isHealthy.set(false);
+        assertEquals(503, get("/health").statusCode());
+        assertEquals("not healthy\n", get("/health").body());
     }
 
     private static final class FakeProbes implements Probes
