@@ -6,6 +6,7 @@ import io.muster.codecs.UserEnteredDecoder;
 import io.muster.codecs.UserLeftDecoder;
 import io.muster.codecs.UserMovedDecoder;
 import io.muster.session.backend.CommandPublisher;
+import io.muster.session.feature.Feature;
 import io.muster.session.key.UserKeys;
 import io.muster.session.player.Player;
 import io.muster.session.player.PlayerPublisher;
@@ -28,7 +29,7 @@ import static io.muster.session.player.PlayerState.REATTACHING;
  * through the master. Each user is attached again by its proven id once the node is registered. A connection is closed
  * only if the master has deleted its user in the meantime.
  */
-final class AttachedUsers
+final class AttachedUsers implements Feature
 {
     private final Consumer<Player> onLinkDown = this::onLinkDown;
 
@@ -103,18 +104,24 @@ final class AttachedUsers
         closeDetached(event.connectionId(), event.userId(), LOGGED_OUT);
     }
 
-    /** Handles the registration of this node. */
-    void linkUp()
+    @Override
+    public void onRegistered()
     {
         commands.leaves().resend();
     }
 
-    /** Handles the loss of the link: the master has detached all users of this node and dropped unapplied commands. */
-    void onLinkLost()
+    @Override
+    public void onLinkLost()
     {
         counters.linkDowns.increment();
         commands.clear();
         players.visitAll(onLinkDown);
+    }
+
+    @Override
+    public void sweep(final long nowNs)
+    {
+        commands.leaves().sweep(nowNs);
     }
 
     private void welcome(final Player player, final UserEnteredDecoder event)

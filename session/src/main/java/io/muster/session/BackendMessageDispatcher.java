@@ -1,16 +1,20 @@
 package io.muster.session;
 
+import io.muster.codecs.LogTimeDecoder;
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.NodeDrainingDecoder;
 import io.muster.codecs.NodeGoneDecoder;
 import io.muster.codecs.NodeUpDecoder;
 import io.muster.codecs.QueryRefusedDecoder;
+import io.muster.codecs.QueueChangedDecoder;
 import io.muster.codecs.RecordsFoundDecoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.SeatAttachedDecoder;
 import io.muster.codecs.SeatOutputDecoder;
 import io.muster.codecs.SeatRefusedDecoder;
 import io.muster.codecs.SeatStateDecoder;
+import io.muster.codecs.TicketChangedDecoder;
+import io.muster.codecs.TicketUpdateDecoder;
 import io.muster.codecs.UserEnteredDecoder;
 import io.muster.codecs.UserFoundDecoder;
 import io.muster.codecs.UserLeftDecoder;
@@ -22,17 +26,17 @@ import io.muster.codecs.UserUnseatedDecoder;
 import io.muster.codecs.frame.Flow;
 import io.muster.codecs.frame.FrameSchema;
 import io.muster.session.backend.BackendListener;
-import io.muster.session.drain.NodeDrain;
 import io.muster.session.player.Player;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.status.AtomicCounter;
 
 import static io.muster.codecs.frame.MusterFrames.FRAMES;
 
-/** Dispatches the messages of the master, its replicas and the game nodes. */
+/** Dispatches the messages of the master, its replicas, the game nodes and the match nodes. */
 final class BackendMessageDispatcher implements BackendListener
 {
-    private static final Flow PACKETS = Flow.of("game>session");
+    private static final Flow PACKETS = Flow.of("game,match>session");
+    private static final Flow RESULTS_FOR_PLAYERS = Flow.of("replica>player");
 
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final NodeUpDecoder nodeUp = new NodeUpDecoder();
@@ -52,48 +56,30 @@ final class BackendMessageDispatcher implements BackendListener
     private final SeatOutputDecoder seatOutput = new SeatOutputDecoder();
     private final SeatStateDecoder seatState = new SeatStateDecoder();
     private final SeatRefusedDecoder seatRefused = new SeatRefusedDecoder();
+    private final QueueChangedDecoder queueChanged = new QueueChangedDecoder();
+    private final LogTimeDecoder logTime = new LogTimeDecoder();
+    private final TicketChangedDecoder ticketChanged = new TicketChangedDecoder();
+    private final TicketUpdateDecoder ticketUpdate = new TicketUpdateDecoder();
 
-    private final PeerNodes nodes;
-    private final LoginHandler logins;
-    private final AttachedUsers users;
-    private final RequestForwarder requests;
-    private final PlayerQueryHandler queries;
-    private final SeatHandler seats;
-    private final NodeDrain drain;
+    private final SessionFeatures features;
     private final AtomicCounter unknown;
 
-    BackendMessageDispatcher(
-        final PeerNodes nodes,
-        final LoginHandler logins,
-        final AttachedUsers users,
-        final RequestForwarder requests,
-        final PlayerQueryHandler queries,
-        final SeatHandler seats,
-        final NodeDrain drain,
-        final AtomicCounter unknown)
+    BackendMessageDispatcher(final SessionFeatures features, final AtomicCounter unknown)
     {
-        this.drain = drain;
-        this.nodes = nodes;
-        this.logins = logins;
-        this.users = users;
-        this.requests = requests;
-        this.queries = queries;
-        this.seats = seats;
+        this.features = features;
         this.unknown = unknown;
     }
 
     @Override
     public void onRegistered(final long leaseMs)
     {
-        nodes.onRegistered();
-        drain.onRegistered();
-        users.linkUp();
+        features.onRegistered();
     }
 
     @Override
     public void onDown(final RefusalCode code)
     {
-        users.onLinkLost();
+        features.onLinkLost();
     }
 
     @Override
@@ -101,33 +87,51 @@ final class BackendMessageDispatcher implements BackendListener
     {
         switch (templateId)
         {
-            case NodeUpDecoder.TEMPLATE_ID -> nodes.on(nodeUp.wrapAndApplyHeader(buffer, offset, header));
-            case NodeGoneDecoder.TEMPLATE_ID -> nodes.on(nodeGone.wrapAndApplyHeader(buffer, offset, header));
+            case NodeUpDecoder.TEMPLATE_ID -> features.nodes.on(nodeUp.wrapAndApplyHeader(buffer, offset, header));
+            case NodeGoneDecoder.TEMPLATE_ID ->
+                features.onNodeGone(nodeGone.wrapAndApplyHeader(buffer, offset, header).nodeId());
             case NodeDrainingDecoder.TEMPLATE_ID -> on(nodeDraining.wrapAndApplyHeader(buffer, offset, header));
             case UserEnteredDecoder.TEMPLATE_ID -> on(userEntered.wrapAndApplyHeader(buffer, offset, header));
-            case UserRefusedDecoder.TEMPLATE_ID -> logins.on(userRefused.wrapAndApplyHeader(buffer, offset, header));
-            case UserMovedDecoder.TEMPLATE_ID -> users.on(userMoved.wrapAndApplyHeader(buffer, offset, header));
-            case UserLeftDecoder.TEMPLATE_ID -> users.on(userLeft.wrapAndApplyHeader(buffer, offset, header));
-            case UserMessageDecoder.TEMPLATE_ID -> requests.on(userMessage.wrapAndApplyHeader(buffer, offset, header));
-            case UserSeatedDecoder.TEMPLATE_ID -> seats.on(userSeated.wrapAndApplyHeader(buffer, offset, header));
-            case UserUnseatedDecoder.TEMPLATE_ID -> seats.on(userUnseated.wrapAndApplyHeader(buffer, offset, header));
+            case UserRefusedDecoder.TEMPLATE_ID ->
+                features.logins.on(userRefused.wrapAndApplyHeader(buffer, offset, header));
+            case UserMovedDecoder.TEMPLATE_ID ->
+                features.users.on(userMoved.wrapAndApplyHeader(buffer, offset, header));
+            case UserLeftDecoder.TEMPLATE_ID -> features.users.on(userLeft.wrapAndApplyHeader(buffer, offset, header));
+            case UserMessageDecoder.TEMPLATE_ID ->
+                features.requests.on(userMessage.wrapAndApplyHeader(buffer, offset, header));
+            case UserSeatedDecoder.TEMPLATE_ID -> on(userSeated.wrapAndApplyHeader(buffer, offset, header));
+            case UserUnseatedDecoder.TEMPLATE_ID ->
+                features.seats.on(userUnseated.wrapAndApplyHeader(buffer, offset, header));
+            case QueueChangedDecoder.TEMPLATE_ID ->
+                features.tickets.on(queueChanged.wrapAndApplyHeader(buffer, offset, header));
+            case LogTimeDecoder.TEMPLATE_ID -> features.tickets.on(logTime.wrapAndApplyHeader(buffer, offset, header));
+            case TicketChangedDecoder.TEMPLATE_ID ->
+                features.tickets.on(ticketChanged.wrapAndApplyHeader(buffer, offset, header));
             default -> unknown.increment();
         }
     }
 
     private void on(final NodeDrainingDecoder event)
     {
-        nodes.on(event);
-        drain.on(event);
+        features.nodes.on(event);
+        features.drain.on(event);
     }
 
     private void on(final UserEnteredDecoder event)
     {
-        final Player player = users.on(event);
+        final Player player = features.users.on(event);
         if (player != null)
         {
-            seats.onUserEntered(player, event);
-            requests.onUserEntered(player, event);
+            features.onUserEntered(player, event);
+        }
+    }
+
+    private void on(final UserSeatedDecoder event)
+    {
+        final Player player = features.players.byUser(event.userId());
+        if (player != null)
+        {
+            features.onUserSeated(player, event);
         }
     }
 
@@ -137,18 +141,32 @@ final class BackendMessageDispatcher implements BackendListener
         switch (templateId)
         {
             case RecordsFoundDecoder.TEMPLATE_ID ->
-                queries.on(recordsFound.wrapAndApplyHeader(buffer, offset, header));
-            case UserFoundDecoder.TEMPLATE_ID -> queries.on(userFound.wrapAndApplyHeader(buffer, offset, header));
+                features.queries.on(recordsFound.wrapAndApplyHeader(buffer, offset, header));
+            case UserFoundDecoder.TEMPLATE_ID ->
+                features.queries.on(userFound.wrapAndApplyHeader(buffer, offset, header));
             case QueryRefusedDecoder.TEMPLATE_ID ->
-                queries.on(queryRefused.wrapAndApplyHeader(buffer, offset, header));
-            default -> unknown.increment();
+                features.queries.on(queryRefused.wrapAndApplyHeader(buffer, offset, header));
+            default -> forwardResult(buffer, offset, length);
+        }
+    }
+
+    /** Forwards a result that the schema addresses to the player, without decoding it. */
+    private void forwardResult(final DirectBuffer buffer, final int offset, final int length)
+    {
+        if (FRAMES.check(RESULTS_FOR_PLAYERS, buffer, offset, length) == RefusalCode.NONE)
+        {
+            features.queries.onResult(buffer, offset, length);
+        }
+        else
+        {
+            unknown.increment();
         }
     }
 
     @Override
     public void onQueryTimeout(final long queryId)
     {
-        queries.onTimeout(queryId);
+        features.queries.onTimeout(queryId);
     }
 
     @Override
@@ -161,10 +179,16 @@ final class BackendMessageDispatcher implements BackendListener
         }
         switch (FrameSchema.templateId(buffer, offset))
         {
-            case SeatOutputDecoder.TEMPLATE_ID -> seats.on(seatOutput.wrapAndApplyHeader(buffer, offset, header));
-            case SeatStateDecoder.TEMPLATE_ID -> seats.on(seatState.wrapAndApplyHeader(buffer, offset, header));
-            case SeatAttachedDecoder.TEMPLATE_ID -> seats.on(seatAttached.wrapAndApplyHeader(buffer, offset, header));
-            case SeatRefusedDecoder.TEMPLATE_ID -> seats.on(seatRefused.wrapAndApplyHeader(buffer, offset, header));
+            case SeatOutputDecoder.TEMPLATE_ID ->
+                features.seats.on(seatOutput.wrapAndApplyHeader(buffer, offset, header));
+            case SeatStateDecoder.TEMPLATE_ID ->
+                features.seats.on(seatState.wrapAndApplyHeader(buffer, offset, header));
+            case SeatAttachedDecoder.TEMPLATE_ID ->
+                features.seats.on(seatAttached.wrapAndApplyHeader(buffer, offset, header));
+            case SeatRefusedDecoder.TEMPLATE_ID ->
+                features.seats.on(seatRefused.wrapAndApplyHeader(buffer, offset, header));
+            case TicketUpdateDecoder.TEMPLATE_ID ->
+                features.tickets.on(ticketUpdate.wrapAndApplyHeader(buffer, offset, header));
             default -> unknown.increment();
         }
     }

@@ -7,6 +7,8 @@ import io.muster.session.player.PlayerPublisher;
 import io.muster.session.player.PlayerState;
 import io.muster.session.player.Players;
 
+import java.util.function.Consumer;
+
 /**
  * Closes connections and detaches their users from the master and the game node. Owned by the session agent's thread.
  */
@@ -16,23 +18,28 @@ final class ConnectionCloser
     private final PlayerPublisher publisher;
     private final CommandPublisher commands;
     private final SeatHandler seats;
+    private final Consumer<Player> onClosed;
 
+    /** @param onClosed called once for each connection with a user, before the user is removed. */
     ConnectionCloser(
         final Players players,
         final PlayerPublisher publisher,
         final CommandPublisher commands,
-        final SeatHandler seats)
+        final SeatHandler seats,
+        final Consumer<Player> onClosed)
     {
         this.players = players;
         this.publisher = publisher;
         this.commands = commands;
         this.seats = seats;
+        this.onClosed = onClosed;
     }
 
     /** Handles the loss of a connection. The master keeps its user for the grace time. */
     void onConnectionLost(final Player player)
     {
         detach(player);
+        removeUser(player);
         players.close(player);
     }
 
@@ -46,7 +53,7 @@ final class ConnectionCloser
     /** Closes a connection whose user the master has detached or forgotten. */
     void closeDetached(final Player player, final RefusalCode code)
     {
-        players.removeUser(player);
+        removeUser(player);
         if (player.closeCode == RefusalCode.NONE)
         {
             player.closeCode = code;
@@ -60,8 +67,17 @@ final class ConnectionCloser
         if (player.closeCode != RefusalCode.NONE)
         {
             detach(player);
-            players.removeUser(player);
+            removeUser(player);
             retry(player);
+        }
+    }
+
+    private void removeUser(final Player player)
+    {
+        if (player.userId() != 0)
+        {
+            onClosed.accept(player);
+            players.removeUser(player);
         }
     }
 

@@ -3,6 +3,7 @@ package io.muster.session;
 import io.muster.codecs.EventAckDecoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.session.backend.CommandPublisher;
+import io.muster.session.feature.Feature;
 import io.muster.session.player.Player;
 import io.muster.session.player.PlayerPublisher;
 import io.muster.session.player.PlayerState;
@@ -15,7 +16,7 @@ import java.util.concurrent.TimeUnit;
  * collected: the next request of the player contains them. Without a request they are sent after two seconds, or after
  * 16 messages. Owned by the session agent's thread.
  */
-final class EventAckCollector
+final class EventAckCollector implements Feature
 {
     private static final long DELAY_NS = TimeUnit.SECONDS.toNanos(2);
     /** A quarter of the messages that the master stores for a user. */
@@ -50,9 +51,10 @@ final class EventAckCollector
     }
 
     /** Sends an acknowledgement that is due. */
-    void sweep(final Player player)
+    @Override
+    public void sweep(final Player player, final long nowNs)
     {
-        if (player.ack.isDue(clock.nanoTime(), DELAY_NS, EVENTS_MAX) &&
+        if (player.ack.isDue(nowNs, DELAY_NS, EVENTS_MAX) &&
             player.state() == PlayerState.LOGGED_IN && commands.hasRoom())
         {
             commands.userAck(player);

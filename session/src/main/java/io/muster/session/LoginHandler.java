@@ -6,6 +6,7 @@ import io.muster.codecs.RefusalCode;
 import io.muster.codecs.ResumeDecoder;
 import io.muster.codecs.UserRefusedDecoder;
 import io.muster.session.backend.CommandPublisher;
+import io.muster.session.feature.Feature;
 import io.muster.session.key.UserKeys;
 import io.muster.session.name.CheckedName;
 import io.muster.session.name.NameRules;
@@ -21,17 +22,17 @@ import static io.muster.codecs.RefusalCode.NONE;
 import static io.muster.codecs.RefusalCode.NOT_LOGGED_IN;
 import static io.muster.codecs.RefusalCode.TEMPLATE_UNKNOWN;
 import static io.muster.codecs.RefusalCode.USER_MOVED;
+import static io.muster.session.player.PlayerState.CONNECTED;
 import static io.muster.session.player.PlayerState.LOGGED_IN;
 import static io.muster.session.player.PlayerState.LOGGING_IN;
 import static io.muster.session.player.PlayerState.LOGGING_OUT;
 import static io.muster.session.player.PlayerState.REATTACHING;
-import static io.muster.session.player.PlayerState.CONNECTED;
 
 /**
  * Handles Login, Resume and Logout, and the deadlines of connections that have not logged in. The master decides about
  * logins; {@link AttachedUsers} handles the users that it has accepted. Owned by the session agent's thread.
  */
-final class LoginHandler
+final class LoginHandler implements Feature
 {
     private final byte[] givenName = new byte[NameRules.GIVEN_BYTES_MAX];
 
@@ -198,9 +199,10 @@ final class LoginHandler
     }
 
     /** Closes connections whose deadline has passed, and sends UserEnter for logins that have not been sent yet. */
-    void sweep(final Player player)
+    @Override
+    public void sweep(final Player player, final long nowNs)
     {
-        final boolean isLate = clock.nanoTime() - player.deadlineNs > 0;
+        final boolean isLate = nowNs - player.deadlineNs > 0;
         if (player.state() == CONNECTED && isLate)
         {
             closer.close(player, LOGIN_TOO_LATE);

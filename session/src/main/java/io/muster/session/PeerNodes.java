@@ -3,10 +3,10 @@ package io.muster.session;
 import io.muster.codecs.BooleanType;
 import io.muster.codecs.CheckInDecoder;
 import io.muster.codecs.NodeDrainingDecoder;
-import io.muster.codecs.NodeGoneDecoder;
 import io.muster.codecs.NodeUpDecoder;
 import io.muster.node.link.NodeRegistration.SessionPart;
 import io.muster.session.backend.Backend;
+import io.muster.session.feature.Feature;
 import io.muster.session.player.Player;
 import io.muster.session.player.PlayerPublisher;
 import io.muster.session.player.SessionNodeList;
@@ -22,7 +22,7 @@ import java.util.concurrent.TimeUnit;
  * After a loss of the link the master reports all nodes again. Known nodes are kept in the meantime, so that games
  * continue. A node that is not reported again within ten seconds is removed.
  */
-final class PeerNodes
+final class PeerNodes implements Feature
 {
     private static final long CONFIRM_NS = TimeUnit.SECONDS.toNanos(10);
 
@@ -82,13 +82,15 @@ final class PeerNodes
         sessionNodes.setDraining(event.nodeId(), event.isDraining() == BooleanType.TRUE);
     }
 
-    void on(final NodeGoneDecoder event)
+    @Override
+    public void onNodeGone(final int nodeId)
     {
-        remove(event.nodeId());
+        remove(nodeId);
     }
 
     /** This incarnation is registered, and the master will report all nodes that are up. */
-    void onRegistered()
+    @Override
+    public void onRegistered()
     {
         unconfirmed.addAll(known);
         sessionNodes.setDraining(sessionNodes.ownNodeId(), false);
@@ -96,7 +98,8 @@ final class PeerNodes
     }
 
     /** Removes nodes that were not reported again in time. */
-    void sweep(final long nowNs)
+    @Override
+    public void sweep(final long nowNs)
     {
         if (!unconfirmed.isEmpty() && nowNs - confirmNs > 0)
         {

@@ -1,5 +1,7 @@
 package io.muster.session;
 
+import io.muster.codecs.AnswerMatchDecoder;
+import io.muster.codecs.CancelTicketDecoder;
 import io.muster.codecs.CheckInDecoder;
 import io.muster.codecs.DescribeUserDecoder;
 import io.muster.codecs.EventAckDecoder;
@@ -11,9 +13,9 @@ import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.OutputAckDecoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.ResumeDecoder;
+import io.muster.codecs.SubmitTicketDecoder;
 import io.muster.session.frame.FrameKind;
 import io.muster.session.player.Player;
-import io.muster.session.player.Players;
 import io.muster.session.ring.InboundListener;
 import org.agrona.DirectBuffer;
 
@@ -32,55 +34,39 @@ final class PlayerMessageDispatcher implements InboundListener
     private final InputDecoder input = new InputDecoder();
     private final OutputAckDecoder outputAck = new OutputAckDecoder();
     private final EventAckDecoder eventAck = new EventAckDecoder();
+    private final SubmitTicketDecoder submitTicket = new SubmitTicketDecoder();
+    private final CancelTicketDecoder cancelTicket = new CancelTicketDecoder();
+    private final AnswerMatchDecoder answerMatch = new AnswerMatchDecoder();
 
-    private final Players players;
-    private final PeerNodes nodes;
-    private final LoginHandler logins;
-    private final RequestForwarder requests;
-    private final EventAckCollector acks;
-    private final PlayerQueryHandler queries;
-    private final SeatHandler seats;
+    private final SessionFeatures features;
 
-    PlayerMessageDispatcher(
-        final Players players,
-        final PeerNodes nodes,
-        final LoginHandler logins,
-        final RequestForwarder requests,
-        final EventAckCollector acks,
-        final PlayerQueryHandler queries,
-        final SeatHandler seats)
+    PlayerMessageDispatcher(final SessionFeatures features)
     {
-        this.players = players;
-        this.nodes = nodes;
-        this.logins = logins;
-        this.requests = requests;
-        this.acks = acks;
-        this.queries = queries;
-        this.seats = seats;
+        this.features = features;
     }
 
     @Override
     public void onOpened(final long connectionId)
     {
-        logins.onConnected(connectionId);
+        features.logins.onConnected(connectionId);
     }
 
     @Override
     public void onClosed(final long connectionId)
     {
-        logins.onConnectionLost(connectionId);
+        features.logins.onConnectionLost(connectionId);
     }
 
     @Override
     public void onLoggedOut(final long connectionId)
     {
-        logins.onLoggedOut(connectionId);
+        features.logins.onLoggedOut(connectionId);
     }
 
     @Override
     public void onFrame(final long connectionId, final DirectBuffer buffer, final int offset, final int length)
     {
-        final Player player = players.byConnection(connectionId);
+        final Player player = features.players.byConnection(connectionId);
         if (player == null || player.closeCode != RefusalCode.NONE)
         {
             return; // The player had not received the Closing message yet.
@@ -89,29 +75,49 @@ final class PlayerMessageDispatcher implements InboundListener
         player.schemaVersion = header.version();
         switch (header.templateId())
         {
-            case CheckInDecoder.TEMPLATE_ID -> nodes.on(player, checkIn.wrapAndApplyHeader(buffer, offset, header));
-            case LoginDecoder.TEMPLATE_ID -> logins.on(player, login.wrapAndApplyHeader(buffer, offset, header));
-            case ResumeDecoder.TEMPLATE_ID -> logins.on(player, resume.wrapAndApplyHeader(buffer, offset, header));
-            case LogoutDecoder.TEMPLATE_ID -> logins.on(player, logout.wrapAndApplyHeader(buffer, offset, header));
-            case FindDecoder.TEMPLATE_ID -> queries.on(player, find.wrapAndApplyHeader(buffer, offset, header));
+            case CheckInDecoder.TEMPLATE_ID ->
+                features.nodes.on(player, checkIn.wrapAndApplyHeader(buffer, offset, header));
+            case LoginDecoder.TEMPLATE_ID ->
+                features.logins.on(player, login.wrapAndApplyHeader(buffer, offset, header));
+            case ResumeDecoder.TEMPLATE_ID ->
+                features.logins.on(player, resume.wrapAndApplyHeader(buffer, offset, header));
+            case LogoutDecoder.TEMPLATE_ID ->
+                features.logins.on(player, logout.wrapAndApplyHeader(buffer, offset, header));
+            case FindDecoder.TEMPLATE_ID ->
+                features.queries.on(player, find.wrapAndApplyHeader(buffer, offset, header));
             case DescribeUserDecoder.TEMPLATE_ID ->
-                queries.on(player, describeUser.wrapAndApplyHeader(buffer, offset, header));
-            case InputDecoder.TEMPLATE_ID -> seats.on(player, input.wrapAndApplyHeader(buffer, offset, header));
+                features.queries.on(player, describeUser.wrapAndApplyHeader(buffer, offset, header));
+            case InputDecoder.TEMPLATE_ID ->
+                features.seats.on(player, input.wrapAndApplyHeader(buffer, offset, header));
             case OutputAckDecoder.TEMPLATE_ID ->
-                seats.on(player, outputAck.wrapAndApplyHeader(buffer, offset, header));
-            case EventAckDecoder.TEMPLATE_ID -> acks.on(player, eventAck.wrapAndApplyHeader(buffer, offset, header));
-            default -> onOther(player, buffer, offset, length);
+                features.seats.on(player, outputAck.wrapAndApplyHeader(buffer, offset, header));
+            case EventAckDecoder.TEMPLATE_ID ->
+                features.acks.on(player, eventAck.wrapAndApplyHeader(buffer, offset, header));
+            case SubmitTicketDecoder.TEMPLATE_ID ->
+                features.tickets.on(player, submitTicket.wrapAndApplyHeader(buffer, offset, header));
+            case CancelTicketDecoder.TEMPLATE_ID ->
+                features.tickets.on(player, cancelTicket.wrapAndApplyHeader(buffer, offset, header));
+            case AnswerMatchDecoder.TEMPLATE_ID ->
+                features.tickets.on(player, answerMatch.wrapAndApplyHeader(buffer, offset, header));
+            default -> forward(player, buffer, offset, length);
         }
     }
 
-    /** Forwards messages for the master without decoding them. */
-    private void onOther(final Player player, final DirectBuffer buffer, final int offset, final int length)
+    /** Forwards a message to the receiver that the schema names, without decoding it. */
+    private void forward(final Player player, final DirectBuffer buffer, final int offset, final int length)
     {
-        if (FrameKind.of(header.templateId()) != FrameKind.REQUEST)
+        final FrameKind kind = FrameKind.of(header.templateId());
+        if (kind == FrameKind.REQUEST)
         {
-            logins.rejectUnknown(player);
-            return;
+            features.requests.onRequest(player, buffer, offset, length);
         }
-        requests.onRequest(player, buffer, offset, length);
+        else if (kind == FrameKind.QUERY)
+        {
+            features.queries.onQuery(player, buffer, offset, length);
+        }
+        else
+        {
+            features.logins.rejectUnknown(player);
+        }
     }
 }

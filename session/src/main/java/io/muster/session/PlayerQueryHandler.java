@@ -2,6 +2,7 @@ package io.muster.session;
 
 import io.muster.codecs.DescribeUserDecoder;
 import io.muster.codecs.FindDecoder;
+import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.QueryRefusedDecoder;
 import io.muster.codecs.RecordsFoundDecoder;
 import io.muster.codecs.RefusalCode;
@@ -11,16 +12,29 @@ import io.muster.session.backend.QueryPublisher;
 import io.muster.session.player.Player;
 import io.muster.session.player.PlayerPublisher;
 import io.muster.session.player.Players;
+import org.agrona.DirectBuffer;
 import org.agrona.concurrent.NanoClock;
+
+import java.nio.ByteOrder;
 
 import static io.muster.codecs.RefusalCode.MASTER_UNAVAILABLE;
 import static io.muster.codecs.RefusalCode.NONE;
 import static io.muster.codecs.RefusalCode.NOT_LOGGED_IN;
 import static io.muster.codecs.RefusalCode.RATE_LIMITED;
 
-/** Forwards queries of players to the replicas, and the results back. Owned by the session agent's thread. */
+/**
+ * Forwards queries of players to the replicas, and the results back. Owned by the session agent's thread.
+ * <p>
+ * A query {@code player>replica} is forwarded unread. It begins with {@code queryId}, {@code position}, {@code userId}
+ * and {@code nodeId}, as FindUser does, and this node fills them in. Its result {@code replica>player} begins with
+ * {@code queryId} and {@code position}. Only Find and DescribeUser are translated, because released replicas and
+ * players know different messages for them.
+ */
 final class PlayerQueryHandler
 {
+    private static final int QUERY_ID_OFFSET = MessageHeaderDecoder.ENCODED_LENGTH;
+    private static final int POSITION_OFFSET = QUERY_ID_OFFSET + Long.BYTES;
+
     private final NanoClock clock;
     private final Players players;
     private final PlayerPublisher publisher;
@@ -44,6 +58,21 @@ final class PlayerQueryHandler
         this.playerQueriesMax = playerQueriesMax;
     }
 
+    /** Forwards a query for a replica. */
+    void onQuery(final Player player, final DirectBuffer buffer, final int offset, final int length)
+    {
+        final long playerQueryId = buffer.getLong(offset + QUERY_ID_OFFSET, ByteOrder.LITTLE_ENDIAN);
+        if (length > QueryPublisher.QUERY_BYTES_MAX)
+        {
+            publisher.queryRefused(player, RefusalCode.FRAME_TOO_LARGE, playerQueryId);
+        }
+        else if (mayQuery(player, playerQueryId))
+        {
+            final long nowNs = clock.nanoTime();
+            onSent(player, playerQueryId, queries.forward(player, playerQueryId, buffer, offset, length, nowNs));
+        }
+    }
+
     void on(final Player player, final FindDecoder message)
     {
         if (mayQuery(player, message.queryId()))
@@ -63,10 +92,9 @@ final class PlayerQueryHandler
 
     void on(final RecordsFoundDecoder result)
     {
-        final Player player = playerOf(result.queryId());
+        final Player player = playerOf(result.queryId(), result.position());
         if (player != null)
         {
-            player.position = Math.max(player.position, result.position());
             publisher.found(player, pending.playerQueryId(result.queryId()), result);
         }
         close(result.queryId());
@@ -74,13 +102,29 @@ final class PlayerQueryHandler
 
     void on(final UserFoundDecoder result)
     {
-        final Player player = playerOf(result.queryId());
+        final Player player = playerOf(result.queryId(), result.position());
         if (player != null)
         {
-            player.position = Math.max(player.position, result.position());
             publisher.userDescribed(player, pending.playerQueryId(result.queryId()), result);
         }
         close(result.queryId());
+    }
+
+    /** Forwards a result for the player. */
+    void onResult(final DirectBuffer buffer, final int offset, final int length)
+    {
+        final long queryId = buffer.getLong(offset + QUERY_ID_OFFSET, ByteOrder.LITTLE_ENDIAN);
+        if (length > PlayerPublisher.RESULT_BYTES_MAX)
+        {
+            refuse(queryId, RefusalCode.FRAME_TOO_LARGE);
+            return;
+        }
+        final Player player = playerOf(queryId, buffer.getLong(offset + POSITION_OFFSET, ByteOrder.LITTLE_ENDIAN));
+        if (player != null)
+        {
+            publisher.queryResult(player, pending.playerQueryId(queryId), buffer, offset, length);
+        }
+        close(queryId);
     }
 
     void on(final QueryRefusedDecoder result)
@@ -127,7 +171,7 @@ final class PlayerQueryHandler
 
     private void refuse(final long queryId, final RefusalCode code)
     {
-        final Player player = playerOf(queryId);
+        final Player player = playerOf(queryId, 0);
         if (player != null)
         {
             publisher.queryRefused(player, code, pending.playerQueryId(queryId));
@@ -135,8 +179,12 @@ final class PlayerQueryHandler
         close(queryId);
     }
 
-    /** Returns the player that sent the query, or null if it has disconnected or the query is not pending. */
-    private Player playerOf(final long queryId)
+    /**
+     * Returns the player that sent the query, or null if it has disconnected or the query is not pending.
+     *
+     * @param position of the result, or 0 for a refusal.
+     */
+    private Player playerOf(final long queryId, final long position)
     {
         if (!pending.contains(queryId))
         {
@@ -146,6 +194,7 @@ final class PlayerQueryHandler
         if (player != null)
         {
             player.queries--;
+            player.position = Math.max(player.position, position);
         }
         return player;
     }

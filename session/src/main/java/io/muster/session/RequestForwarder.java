@@ -5,6 +5,7 @@ import io.muster.codecs.RefusalCode;
 import io.muster.codecs.UserEnteredDecoder;
 import io.muster.codecs.UserMessageDecoder;
 import io.muster.session.backend.CommandPublisher;
+import io.muster.session.feature.Feature;
 import io.muster.session.player.PendingRequest;
 import io.muster.session.player.PendingRequests;
 import io.muster.session.player.Player;
@@ -23,7 +24,7 @@ import java.util.function.BiConsumer;
  * A player may have eight pending requests, which are sent in order. After a loss of the link they are sent again once
  * the user is attached, except for those that the master has already applied.
  */
-final class RequestForwarder
+final class RequestForwarder implements Feature
 {
     private final BiConsumer<Player, PendingRequest> send = this::send;
 
@@ -59,7 +60,8 @@ final class RequestForwarder
     }
 
     /** Sends requests again that were lost with the link. */
-    void onUserEntered(final Player player, final UserEnteredDecoder event)
+    @Override
+    public void onUserEntered(final Player player, final UserEnteredDecoder event)
     {
         pending.removeApplied(player, event.requestSeq());
         pending.visit(player, send);

@@ -12,6 +12,7 @@ import io.muster.codecs.UserEnteredDecoder;
 import io.muster.codecs.UserSeatedDecoder;
 import io.muster.codecs.UserUnseatedDecoder;
 import io.muster.session.backend.GameNodePublisher;
+import io.muster.session.feature.Feature;
 import io.muster.session.player.Player;
 import io.muster.session.player.PlayerPublisher;
 import io.muster.session.player.Players;
@@ -22,7 +23,7 @@ import org.agrona.concurrent.NanoClock;
  * Manages the seats of players, and forwards packets between players and their game nodes. AttachSeat is repeated until
  * the game node replies, since packets may be lost. Owned by the session agent's thread; allocates nothing.
  */
-final class SeatHandler
+final class SeatHandler implements Feature
 {
     private final NanoClock clock;
     private final Players players;
@@ -110,7 +111,8 @@ final class SeatHandler
     }
 
     /** The user is attached; the event contains its present seat. */
-    void onUserEntered(final Player player, final UserEnteredDecoder event)
+    @Override
+    public void onUserEntered(final Player player, final UserEnteredDecoder event)
     {
         final Seat seat = player.seat;
         seat.attachment = event.attachment();
@@ -126,10 +128,10 @@ final class SeatHandler
     }
 
     /** The user has a new seat; its inputs are forwarded to that game node from now on. */
-    void on(final UserSeatedDecoder event)
+    @Override
+    public void onUserSeated(final Player player, final UserSeatedDecoder event)
     {
-        final Player player = players.byUser(event.userId());
-        if (player != null && event.eventSeq() > player.seat.eventSeq)
+        if (event.eventSeq() > player.seat.eventSeq)
         {
             player.seat.eventSeq = event.eventSeq();
             take(player, event.instanceId(), event.gameNodeId());
@@ -170,7 +172,8 @@ final class SeatHandler
     }
 
     /** Repeats AttachSeat if there is no reply. */
-    void sweep(final Player player, final long nowNs)
+    @Override
+    public void sweep(final Player player, final long nowNs)
     {
         final Seat seat = player.seat;
         if (seat.isTaken() && !seat.isAttached && nowNs - seat.attachRetryNs >= 0)

@@ -2,22 +2,10 @@ package io.muster.session;
 
 import io.muster.codecs.RefusalCode;
 import io.muster.session.backend.Backend;
-import io.muster.session.backend.CommandPublisher;
-import io.muster.session.backend.GameNodePublisher;
-import io.muster.session.backend.PendingPlayerQueries;
-import io.muster.session.backend.QueryPublisher;
-import io.muster.session.drain.NodeDrain;
-import io.muster.session.drain.PlayerMover;
-import io.muster.session.frame.RefusalPublisher;
 import io.muster.session.key.UserKeys;
 import io.muster.session.player.Player;
-import io.muster.session.player.PlayerPublisher;
-import io.muster.session.player.Players;
 import io.muster.session.player.SessionNodeList;
 import io.muster.session.ring.FrameRings;
-import io.muster.session.ticket.TicketAdapter;
-import io.muster.session.ticket.TicketHandler;
-import io.muster.session.ticket.TicketPublisher;
 import org.agrona.concurrent.Agent;
 
 import java.util.concurrent.TimeUnit;
@@ -44,16 +32,9 @@ public final class SessionAgent implements Agent
     private final FrameRings rings;
     private final Backend backend;
     private final SessionCounters counters;
-    private final CommandPublisher commands;
-    private final Players players;
-    private final PeerNodes peerNodes;
-    private final SeatHandler seats;
-    private final ConnectionCloser closer;
-    private final LoginHandler logins;
-    private final EventAckCollector acks;
-    private final TicketHandler tickets;
-    private final TicketAdapter messages;
-    private final NodeDrain drain;
+    private final SessionFeatures features;
+    private final PlayerMessageDispatcher playerMessages;
+    private final BackendMessageDispatcher backendMessages;
     private long nextSweepNs;
 
     /**
@@ -73,30 +54,9 @@ public final class SessionAgent implements Agent
         this.rings = rings;
         this.backend = backend;
         this.counters = counters;
-        final int nodeId = sessionNodes.ownNodeId();
-        final PlayerPublisher publisher = new PlayerPublisher(rings.outbound(),
-            new RefusalPublisher(counters.refusals), settings.gateway.heartbeatMs, counters.outputsDropped);
-        final PendingPlayerQueries pending = new PendingPlayerQueries(backend.queriesMax());
-
-        commands = new CommandPublisher(backend, settings.gateway.connectionsMax);
-        players = new Players(settings.gateway.eventLoops, settings.gateway.slotsPerLoop());
-        peerNodes = new PeerNodes(clock, backend, sessionNodes, publisher, counters);
-        final GameNodePublisher play = new GameNodePublisher(backend, nodeId, settings.gateway.connectionsMax);
-        seats = new SeatHandler(clock, players, publisher, play, counters, settings.attachRetryNs);
-        closer = new ConnectionCloser(players, publisher, commands, seats);
-        logins = new LoginHandler(settings, clock, players, publisher, keys, commands, closer);
-        final RequestForwarder requests = new RequestForwarder(players, publisher, commands);
-        acks = new EventAckCollector(clock, publisher, commands);
-        final PlayerQueryHandler queries = new PlayerQueryHandler(clock, players, publisher,
-            new QueryPublisher(backend, pending, nodeId), pending, settings.playerQueriesMax);
-        tickets = new TicketHandler(clock, players, keys, new TicketPublisher(backend, publisher, nodeId));
-        drain = new NodeDrain(clock, players, new PlayerMover(publisher, sessionNodes,
-            (player) -> closer.close(player, RefusalCode.NODE_STOPPING)), commands, settings.drainSettleNs);
-        messages = new TicketAdapter(tickets, players,
-            new PlayerMessageDispatcher(players, peerNodes, logins, requests, acks, queries, seats),
-            new BackendMessageDispatcher(peerNodes, logins,
-                new AttachedUsers(clock, players, publisher, keys, commands, closer, counters),
-                requests, queries, seats, drain, counters.messagesUnknown));
+        features = new SessionFeatures(settings, clock, rings.outbound(), backend, sessionNodes, keys, counters);
+        playerMessages = new PlayerMessageDispatcher(features);
+        backendMessages = new BackendMessageDispatcher(features, counters.messagesUnknown);
         nextSweepNs = clock.nanoTime();
     }
 
@@ -109,7 +69,7 @@ public final class SessionAgent implements Agent
     public int doWork()
     {
         clock.update();
-        return commands.retry() + seats.retry() + backend.poll(clock.nanoTime(), messages) +
+        return features.commands.retry() + features.seats.retry() + backend.poll(clock.nanoTime(), backendMessages) +
             pollPlayers() + sweep() + wake();
     }
 
@@ -117,7 +77,7 @@ public final class SessionAgent implements Agent
     @Override
     public void onClose()
     {
-        players.visitAll(stopPlayer);
+        features.players.visitAll(stopPlayer);
         wake();
         backend.close();
     }
@@ -140,9 +100,14 @@ public final class SessionAgent implements Agent
         return counters.draining.get() == 1;
     }
 
+    SessionFeatures features()
+    {
+        return features;
+    }
+
     private int pollPlayers()
     {
-        return rings.inbound().poll(messages, FRAMES_MAX);
+        return rings.inbound().poll(playerMessages, FRAMES_MAX);
     }
 
     /** Handles deadlines and retries. */
@@ -154,14 +119,10 @@ public final class SessionAgent implements Agent
             return 0;
         }
         nextSweepNs = nowNs + SWEEP_NS;
-        peerNodes.sweep(nowNs);
-        commands.leaves().sweep(nowNs);
-        players.sweep(SWEEP_STEPS, sweepPlayer);
-        drain.sweep(nowNs);
-        tickets.sweep();
-        counters.tickets.setOrdered(tickets.count());
-        counters.draining.setOrdered(drain.isDraining() ? 1 : 0);
-        counters.users.setOrdered(players.users());
+        features.sweep(nowNs);
+        features.players.sweep(SWEEP_STEPS, sweepPlayer);
+        counters.draining.setOrdered(features.drain.isDraining() ? 1 : 0);
+        counters.users.setOrdered(features.players.users());
         counters.registered.setOrdered(backend.isRegistered() ? 1 : 0);
         return 0;
     }
@@ -170,20 +131,17 @@ public final class SessionAgent implements Agent
     {
         if (player.closeCode != RefusalCode.NONE)
         {
-            closer.sweep(player);
+            features.closer.sweep(player);
         }
         else
         {
-            seats.sweep(player, clock.nanoTime());
-            logins.sweep(player);
-            acks.sweep(player);
-            drain.sweep(player);
+            features.sweep(player, clock.nanoTime());
         }
     }
 
     private void stop(final Player player)
     {
-        closer.closeDetached(player, RefusalCode.NODE_STOPPING);
+        features.closer.closeDetached(player, RefusalCode.NODE_STOPPING);
     }
 
     private int wake()

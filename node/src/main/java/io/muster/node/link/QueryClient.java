@@ -33,7 +33,7 @@ public final class QueryClient implements AutoCloseable
     /** Maximum length of a query, header included. */
     public static final int QUERY_BYTES_MAX = 512;
 
-    private static final Flow RESULTS = Flow.of("replica>client");
+    private static final Flow RESULTS = Flow.of("replica>client,player");
     private static final int FRAGMENT_LIMIT = 32;
     private static final int SCANS_PER_RETRY = 4;
 

@@ -9,6 +9,7 @@ import io.muster.codecs.GameTypes;
 import io.muster.codecs.Keyword;
 import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.session.player.Player;
+import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
@@ -18,12 +19,14 @@ import org.agrona.concurrent.UnsafeBuffer;
  */
 public final class QueryPublisher
 {
+    /** Maximum length of a query; a longer one is refused. */
+    public static final int QUERY_BYTES_MAX = 512;
+
     private static final long INSTANCES = Keyword.of("instances");
     private static final long OPEN_TYPE = Keyword.of("open-type");
     private static final long ID = Keyword.of("id");
     private static final long SEATS_TAKEN = Keyword.of("seats-taken");
     private static final long SEATS_MAX = Keyword.of("seats-max");
-    private static final int QUERY_BYTES_MAX = 512;
 
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
     private final FindRecordsEncoder findRecords = new FindRecordsEncoder();
@@ -99,17 +102,40 @@ public final class QueryPublisher
     /** Reads the player's own user. Returns false if too many queries are pending. */
     public boolean findUser(final Player player, final long playerQueryId, final long nowNs)
     {
+        findUser.wrapAndApplyHeader(buffer, 0, header);
+        return sendAs(player, playerQueryId, findUser.encodedLength(), nowNs);
+    }
+
+    /**
+     * Forwards a query of at most {@link #QUERY_BYTES_MAX} without decoding it. Returns false if too many queries are
+     * pending.
+     */
+    public boolean forward(
+        final Player player,
+        final long playerQueryId,
+        final DirectBuffer query,
+        final int offset,
+        final int length,
+        final long nowNs)
+    {
+        buffer.putBytes(0, query, offset, length);
+        return sendAs(player, playerQueryId, length - MessageHeaderEncoder.ENCODED_LENGTH, nowNs);
+    }
+
+    /** Overwrites the four fields of FindUser with which the query begins, so a player cannot ask as another user. */
+    private boolean sendAs(final Player player, final long playerQueryId, final int bodyLength, final long nowNs)
+    {
         final long queryId = pending.add(player.connectionId(), playerQueryId);
         if (queryId == 0)
         {
             return false;
         }
-        findUser.wrapAndApplyHeader(buffer, 0, header)
+        findUser.wrap(buffer, MessageHeaderEncoder.ENCODED_LENGTH)
             .queryId(queryId)
             .position(positionOf(player))
             .userId(player.userId())
             .nodeId(nodeId);
-        return send(queryId, findUser.encodedLength(), nowNs);
+        return send(queryId, bodyLength, nowNs);
     }
 
     private long positionOf(final Player player)

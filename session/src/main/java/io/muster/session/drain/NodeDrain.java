@@ -3,6 +3,7 @@ package io.muster.session.drain;
 import io.muster.codecs.BooleanType;
 import io.muster.codecs.NodeDrainingDecoder;
 import io.muster.session.backend.CommandPublisher;
+import io.muster.session.feature.Feature;
 import io.muster.session.player.Player;
 import io.muster.session.player.PlayerState;
 import io.muster.session.player.Players;
@@ -15,7 +16,7 @@ import java.util.concurrent.TimeUnit;
  * Moves the players of this node while it is drained: evenly over the time that the operator chose, and those without a
  * seat first. Each is disconnected only for as long as its reconnect takes. Reports the rest to the master.
  */
-public final class NodeDrain
+public final class NodeDrain implements Feature
 {
     private static final long REPORT_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(250);
     /** Event loops send the last messages and close the sockets within this time. */
@@ -61,6 +62,7 @@ public final class NodeDrain
     }
 
     /** Handles a new registration. The master then reports all drains again. */
+    @Override
     public void onRegistered()
     {
         isDraining = false;
@@ -85,6 +87,7 @@ public final class NodeDrain
     }
 
     /** Moves the players that are due, and reports the rest. Called at an interval. */
+    @Override
     public void sweep(final long nowNs)
     {
         if (!isDraining)
@@ -104,7 +107,8 @@ public final class NodeDrain
     }
 
     /** Moves a player that has connected since: a load balancer may not have noticed the drain. */
-    public void sweep(final Player player)
+    @Override
+    public void sweep(final Player player, final long nowNs)
     {
         if (isDraining && isMoving && player.state() == PlayerState.CONNECTED)
         {

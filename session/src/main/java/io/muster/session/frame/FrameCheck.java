@@ -1,7 +1,6 @@
 package io.muster.session.frame;
 
 import io.muster.codecs.ConditionTest;
-import io.muster.codecs.DescribeUserDecoder;
 import io.muster.codecs.FindDecoder;
 import io.muster.codecs.InputDecoder;
 import io.muster.codecs.LoginDecoder;
@@ -22,7 +21,7 @@ import static io.muster.codecs.frame.MusterFrames.FRAMES;
 
 /**
  * Checks that a frame is exactly one message that a player may send, and that its numbers are in range. Of messages for
- * the master only the format and the {@code requestSeq} are checked; the master checks the rest.
+ * the master or a replica only the format and the number are checked; the receiver checks the rest.
  * <p>
  * Each instance belongs to one thread. Allocates nothing and never throws.
  */
@@ -31,7 +30,7 @@ public final class FrameCheck
     /** Maximum number of instances in the result of a search. */
     public static final int FIND_INSTANCES_MAX = 100;
 
-    private static final Flow RECEIVED = Flow.of("player>session,master");
+    private static final Flow RECEIVED = Flow.of("player>session,master,replica");
     /** Compared by name, since only the master decodes this message. */
     private static final String CREATE = "Create";
     private static final int NUMBER_OFFSET = MessageHeaderDecoder.ENCODED_LENGTH;
@@ -40,7 +39,6 @@ public final class FrameCheck
     private final LoginDecoder login = new LoginDecoder();
     private final ResumeDecoder resume = new ResumeDecoder();
     private final FindDecoder find = new FindDecoder();
-    private final DescribeUserDecoder describeUser = new DescribeUserDecoder();
     private final InputDecoder input = new InputDecoder();
     private final OutputAckDecoder outputAck = new OutputAckDecoder();
 
@@ -65,6 +63,10 @@ public final class FrameCheck
         }
         templateId = FrameSchema.templateId(buffer, offset);
         kind = FrameKind.of(templateId);
+        if (kind == null)
+        {
+            return RefusalCode.TEMPLATE_UNKNOWN;
+        }
         if (kind.isNumbered())
         {
             number = buffer.getLong(offset + NUMBER_OFFSET, ByteOrder.LITTLE_ENDIAN);
@@ -103,10 +105,9 @@ public final class FrameCheck
             case LoginDecoder.TEMPLATE_ID -> check(login.wrapAndApplyHeader(buffer, offset, header));
             case ResumeDecoder.TEMPLATE_ID -> check(resume.wrapAndApplyHeader(buffer, offset, header));
             case FindDecoder.TEMPLATE_ID -> check(find.wrapAndApplyHeader(buffer, offset, header));
-            case DescribeUserDecoder.TEMPLATE_ID -> check(describeUser.wrapAndApplyHeader(buffer, offset, header));
             case InputDecoder.TEMPLATE_ID -> check(input.wrapAndApplyHeader(buffer, offset, header));
             case OutputAckDecoder.TEMPLATE_ID -> check(outputAck.wrapAndApplyHeader(buffer, offset, header));
-            default -> malformedUnless(kind != FrameKind.REQUEST || number > 0);
+            default -> malformedUnless(!kind.isNumbered() || number > 0);
         };
     }
 
@@ -140,11 +141,6 @@ public final class FrameCheck
             isWellFormed &= test >= ConditionTest.EQUAL.value() && test <= ConditionTest.TAGGED.value();
         }
         return malformedUnless(isWellFormed);
-    }
-
-    private static RefusalCode check(final DescribeUserDecoder message)
-    {
-        return malformedUnless(message.queryId() > 0);
     }
 
     private static RefusalCode check(final InputDecoder message)

@@ -4,9 +4,12 @@ import io.muster.codecs.AnswerMatchDecoder;
 import io.muster.codecs.CancelTicketDecoder;
 import io.muster.codecs.CheckInDecoder;
 import io.muster.codecs.DescribeUserDecoder;
+import io.muster.codecs.EventAckDecoder;
 import io.muster.codecs.FindDecoder;
+import io.muster.codecs.InputDecoder;
 import io.muster.codecs.LoginDecoder;
 import io.muster.codecs.LogoutDecoder;
+import io.muster.codecs.OutputAckDecoder;
 import io.muster.codecs.PlayerHeartbeatDecoder;
 import io.muster.codecs.ResumeDecoder;
 import io.muster.codecs.SubmitTicketDecoder;
@@ -33,8 +36,12 @@ public enum FrameKind
     PLAY;
 
     private static final Flow TO_MASTER = Flow.of("player>master");
+    private static final Flow TO_REPLICA = Flow.of("player>replica");
 
-    /** Returns the kind of a message that players may send. */
+    /**
+     * Returns the kind of a message that players may send. The schema decides for messages that are forwarded unread. A
+     * message for the session node must be listed here; otherwise the result is null, and the message is refused.
+     */
     public static FrameKind of(final int templateId)
     {
         return switch (templateId)
@@ -45,8 +52,18 @@ public enum FrameKind
             case FindDecoder.TEMPLATE_ID, DescribeUserDecoder.TEMPLATE_ID -> QUERY;
             case SubmitTicketDecoder.TEMPLATE_ID, CancelTicketDecoder.TEMPLATE_ID,
                 AnswerMatchDecoder.TEMPLATE_ID -> TICKET;
-            default -> TO_MASTER.admits(FRAMES.flowOf(templateId)) ? REQUEST : PLAY;
+            case InputDecoder.TEMPLATE_ID, OutputAckDecoder.TEMPLATE_ID, EventAckDecoder.TEMPLATE_ID -> PLAY;
+            default -> ofForwarded(FRAMES.flowOf(templateId));
         };
+    }
+
+    static FrameKind ofForwarded(final Flow flow)
+    {
+        if (TO_MASTER.admits(flow))
+        {
+            return REQUEST;
+        }
+        return TO_REPLICA.admits(flow) ? QUERY : null;
     }
 
     /** True if messages of this kind begin with a number, which their refusal repeats. */

@@ -1,4 +1,4 @@
-package io.muster.session.ticket;
+package io.muster.session.match;
 
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.SubmitTicketDecoder;
@@ -16,7 +16,7 @@ final class OpenTicket
     final LongArrayList party = new LongArrayList();
     final ExpandableArrayBuffer attributes = new ExpandableArrayBuffer();
     Player player;
-    long connectionId;
+    TicketFacts facts;
     long userId;
     long ticketId;
     long eventSeq;
@@ -71,10 +71,15 @@ final class OpenTicket
         }
     }
 
-    OpenTicket open(final Player owner, final long newTicketId, final long newEventSeq, final long nowNs)
+    OpenTicket open(
+        final Player owner,
+        final TicketFacts ownerFacts,
+        final long newTicketId,
+        final long newEventSeq,
+        final long nowNs)
     {
         player = owner;
-        connectionId = owner.connectionId();
+        facts = ownerFacts;
         userId = owner.userId();
         ticketId = newTicketId;
         eventSeq = newEventSeq;
@@ -149,9 +154,9 @@ final class OpenTicket
     /** Returns the most advanced state among its queues. */
     TicketState state()
     {
-        if (player.ticket.matchId != 0 || proposal != null)
+        if (facts.matchId != 0 || proposal != null)
         {
-            return player.ticket.matchId != 0 ? TicketState.PLACING : TicketState.PROPOSED;
+            return facts.matchId != 0 ? TicketState.PLACING : TicketState.PROPOSED;
         }
         TicketState state = TicketState.SENT;
         for (int i = 0; i < entryCount; i++)

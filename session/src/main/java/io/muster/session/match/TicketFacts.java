@@ -1,17 +1,17 @@
-package io.muster.session.player;
+package io.muster.session.match;
 
 /** The facts about a user's tickets that the master has reported. */
-public final class TicketFacts
+final class TicketFacts
 {
     /** Tickets with a lower event number have ended. */
-    public long epoch;
-    public long ratingKey;
+    long epoch;
+    long ratingKey;
     /** The match whose seat the user waits for, or 0. */
-    public long matchId;
+    long matchId;
     /** The last match that gave it a seat on this connection, or 0. */
-    public long lastMatchId;
+    long lastMatchId;
 
-    public void change(final long newEpoch, final long newMatchId)
+    void change(final long newEpoch, final long newMatchId)
     {
         lastMatchId = newEpoch > epoch && matchId != 0 ? matchId : lastMatchId;
         epoch = Math.max(epoch, newEpoch);

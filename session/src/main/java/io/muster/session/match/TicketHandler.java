@@ -1,24 +1,32 @@
-package io.muster.session.ticket;
+package io.muster.session.match;
 
 import io.muster.codecs.AnswerMatchDecoder;
 import io.muster.codecs.BooleanType;
 import io.muster.codecs.CancelTicketDecoder;
 import io.muster.codecs.LogTimeDecoder;
+import io.muster.codecs.QueueChangedDecoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.SubmitTicketDecoder;
+import io.muster.codecs.TicketChangedDecoder;
 import io.muster.codecs.TicketState;
 import io.muster.codecs.TicketUpdateDecoder;
+import io.muster.codecs.UserEnteredDecoder;
+import io.muster.codecs.UserSeatedDecoder;
 import io.muster.codecs.frame.Flow;
 import io.muster.codecs.match.TextHash;
 import io.muster.codecs.match.TicketClock;
+import io.muster.session.backend.Backend;
+import io.muster.session.feature.Feature;
 import io.muster.session.key.UserKeys;
+import io.muster.session.match.OpenTicket.QueueEntry;
 import io.muster.session.player.Player;
+import io.muster.session.player.PlayerPublisher;
 import io.muster.session.player.PlayerState;
 import io.muster.session.player.Players;
-import io.muster.session.ticket.OpenTicket.QueueEntry;
 import org.agrona.collections.Long2ObjectHashMap;
 import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.agrona.concurrent.status.AtomicCounter;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -31,7 +39,7 @@ import static io.muster.codecs.frame.MusterFrames.FRAMES;
  * Handles the life of tickets. A user has at most one. It ends only in the log, by a seat or by EndTicket, so its
  * player gets exactly one outcome.
  */
-public final class TicketHandler
+public final class TicketHandler implements Feature
 {
     private static final Flow ATTRIBUTES = Flow.of("player>match");
     /** Each ticket is visited once in so many sweeps. */
@@ -48,24 +56,30 @@ public final class TicketHandler
     private final UserKeys keys;
     private final TicketPublisher publisher;
     private final TicketRouter router;
+    private final TicketFacts[] factsBySlot;
+    private final AtomicCounter openCount;
     private int cursor;
 
-    public TicketHandler(final NanoClock clock, final Players players, final UserKeys keys,
-        final TicketPublisher publisher)
+    /** @param openCount receives the number of open tickets. */
+    public TicketHandler(
+        final NanoClock clock,
+        final Players players,
+        final PlayerPublisher playerPublisher,
+        final UserKeys keys,
+        final Backend backend,
+        final int nodeId,
+        final AtomicCounter openCount)
     {
         this.clock = clock;
         this.players = players;
         this.keys = keys;
-        this.publisher = publisher;
+        this.openCount = openCount;
+        publisher = new TicketPublisher(backend, playerPublisher, nodeId);
         router = new TicketRouter(publisher);
+        factsBySlot = new TicketFacts[players.slots()];
     }
 
-    public int count()
-    {
-        return open.size();
-    }
-
-    void on(final Player player, final SubmitTicketDecoder message)
+    public void on(final Player player, final SubmitTicketDecoder message)
     {
         final boolean isNew = ticketOf(player) == null;
         final OpenTicket ticket = admit(player, message.ticketId(), message.eventSeq());
@@ -86,7 +100,7 @@ public final class TicketHandler
         final OpenTicket known = ticketOf(player);
         final RefusalCode refusal = !player.state().isLoggedIn() ? RefusalCode.NOT_LOGGED_IN : ticketId <= 0 ||
             eventSeq > Math.max(player.eventSeq, player.seat.eventSeq) ? RefusalCode.FRAME_MALFORMED :
-            eventSeq < player.ticket.epoch ? RefusalCode.TICKET_STALE : known != null && known.ticketId != ticketId ?
+            eventSeq < factsOf(player).epoch ? RefusalCode.TICKET_STALE : known != null && known.ticketId != ticketId ?
             RefusalCode.TICKET_OPEN : RefusalCode.NONE;
         if (refusal != RefusalCode.NONE)
         {
@@ -97,8 +111,8 @@ public final class TicketHandler
         {
             return known;
         }
-        final OpenTicket ticket = (spare.isEmpty() ? new OpenTicket() : spare.pop()).open(player, ticketId, eventSeq,
-            clock.nanoTime());
+        final OpenTicket ticket = (spare.isEmpty() ? new OpenTicket() : spare.pop()).open(
+            player, factsOf(player), ticketId, eventSeq, clock.nanoTime());
         ticket.index = open.size();
         open.add(ticket);
         byUser.put(ticket.userId, ticket);
@@ -142,7 +156,7 @@ public final class TicketHandler
         }
     }
 
-    void on(final Player player, final CancelTicketDecoder message)
+    public void on(final Player player, final CancelTicketDecoder message)
     {
         final OpenTicket ticket = admit(player, message.ticketId(), message.eventSeq());
         if (ticket != null)
@@ -151,7 +165,7 @@ public final class TicketHandler
         }
     }
 
-    void on(final Player player, final AnswerMatchDecoder message)
+    public void on(final Player player, final AnswerMatchDecoder message)
     {
         final OpenTicket ticket = ticketOf(player);
         if (ticket == null || ticket.proposal == null || ticket.proposedMatchId != message.matchId())
@@ -170,9 +184,9 @@ public final class TicketHandler
         }
     }
 
-    void on(final TicketUpdateDecoder packet)
+    public void on(final TicketUpdateDecoder packet)
     {
-        final OpenTicket ticket = ticketOf(players.byUser(packet.userId()));
+        final OpenTicket ticket = byUser.get(packet.userId());
         final QueueEntry entry = ticket == null || ticket.eventSeq != packet.eventSeq() ? null :
             ticket.entryOf(packet.queue());
         if (entry == null || !entry.holders.containsInt(packet.nodeId()))
@@ -256,18 +270,46 @@ public final class TicketHandler
         }
     }
 
-    /** The master has changed the ticket of a user, or has attached the user. */
-    void onChanged(final long userId, final long ticketEpoch, final long matchId)
+    public void on(final QueueChangedDecoder event)
     {
-        final Player player = players.byUser(userId);
-        if (player == null)
+        router.on(event);
+    }
+
+    public void on(final LogTimeDecoder event)
+    {
+        logClock.onLogTime(event.nowMs(), clock.nanoTime());
+    }
+
+    public void on(final TicketChangedDecoder event)
+    {
+        final Player player = players.byUser(event.userId());
+        if (player != null)
         {
-            return;
+            onChanged(player, event.ticketEpoch(), event.matchId());
         }
-        final boolean isReturned = player.ticket.matchId != 0 && matchId == 0;
-        player.ticket.change(ticketEpoch, matchId);
+    }
+
+    @Override
+    public void onUserEntered(final Player player, final UserEnteredDecoder event)
+    {
+        factsOf(player).ratingKey = event.ratingKey();
+        onChanged(player, event.ticketEpoch(), event.matchId());
+    }
+
+    @Override
+    public void onUserSeated(final Player player, final UserSeatedDecoder event)
+    {
+        onChanged(player, event.eventSeq(), 0);
+    }
+
+    /** The master has changed the ticket of a user, or has attached the user. */
+    private void onChanged(final Player player, final long ticketEpoch, final long matchId)
+    {
+        final TicketFacts facts = factsOf(player);
+        final boolean isReturned = facts.matchId != 0 && matchId == 0;
+        facts.change(ticketEpoch, matchId);
         final OpenTicket ticket = ticketOf(player);
-        if (ticket != null && ticket.eventSeq < player.ticket.epoch)
+        if (ticket != null && ticket.eventSeq < facts.epoch)
         {
             close(ticket);
         }
@@ -281,7 +323,8 @@ public final class TicketHandler
         }
     }
 
-    void onNodeGone(final int nodeId)
+    @Override
+    public void onNodeGone(final int nodeId)
     {
         for (int i = 0; i < open.size(); i++)
         {
@@ -292,39 +335,41 @@ public final class TicketHandler
         }
     }
 
-    void on(final LogTimeDecoder event)
+    @Override
+    public void onRegistered()
     {
-        logClock.onLogTime(event.nowMs(), clock.nanoTime());
+        router.clear();
     }
 
-    TicketRouter router()
+    /** Withdraws the ticket without ending it. The player submits the ticket again on its next connection. */
+    @Override
+    public void onClosed(final Player player)
     {
-        return router;
+        final OpenTicket ticket = ticketOf(player);
+        if (ticket != null)
+        {
+            close(ticket);
+        }
+        factsOf(player).clear();
     }
 
     /** Visits a tenth of the tickets. */
-    public void sweep()
+    @Override
+    public void sweep(final long nowNs)
     {
         publisher.retry();
-        for (int left = (open.size() + SWEEP_STEPS - 1) / SWEEP_STEPS; left > 0 && !open.isEmpty(); left--)
+        for (int left = (open.size() + SWEEP_STEPS - 1) / SWEEP_STEPS; left > 0; left--)
         {
             cursor = cursor <= 0 || cursor > open.size() ? open.size() - 1 : cursor - 1;
-            final OpenTicket ticket = open.get(cursor);
-            if (players.byUser(ticket.userId) == ticket.player && ticket.player.connectionId() == ticket.connectionId)
-            {
-                update(ticket);
-            }
-            else
-            {
-                close(ticket);
-            }
+            update(open.get(cursor));
         }
+        openCount.setOrdered(open.size());
     }
 
     private void update(final OpenTicket ticket)
     {
         final long nowNs = clock.nanoTime();
-        if (ticket.player.ticket.matchId != 0 || ticket.player.state() != PlayerState.LOGGED_IN)
+        if (ticket.facts.matchId != 0 || ticket.player.state() != PlayerState.LOGGED_IN)
         {
             router.withdraw(ticket);
         }
@@ -367,16 +412,19 @@ public final class TicketHandler
         }
     }
 
-    /** The ticket of an earlier connection is closed. Its player submits it again. */
     private OpenTicket ticketOf(final Player player)
     {
-        final OpenTicket ticket = player == null ? null : byUser.get(player.userId());
-        if (ticket != null && ticket.connectionId != player.connectionId())
+        return byUser.get(player.userId());
+    }
+
+    /** Allocates only for a slot that was never used before. */
+    private TicketFacts factsOf(final Player player)
+    {
+        if (factsBySlot[player.slot()] == null)
         {
-            close(ticket);
-            return null;
+            factsBySlot[player.slot()] = new TicketFacts();
         }
-        return ticket;
+        return factsBySlot[player.slot()];
     }
 
     private void close(final OpenTicket ticket)

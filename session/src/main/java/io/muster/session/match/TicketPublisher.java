@@ -1,4 +1,4 @@
-package io.muster.session.ticket;
+package io.muster.session.match;
 
 import io.muster.codecs.BooleanType;
 import io.muster.codecs.EndTicketEncoder;
@@ -23,7 +23,7 @@ import java.util.concurrent.TimeUnit;
  * Sends the messages about tickets to match nodes, to the master and to players. Offers and ends are repeated by the
  * caller, so they are dropped under back-pressure.
  */
-public final class TicketPublisher
+final class TicketPublisher
 {
     private static final DirectBuffer NO_DETAIL = new UnsafeBuffer(new byte[0]);
     /** Beyond these limits a ticket stays at its match node until its lease expires. */
@@ -45,7 +45,7 @@ public final class TicketPublisher
     {
     }
 
-    public TicketPublisher(final Backend backend, final PlayerPublisher players, final int ownNodeId)
+    TicketPublisher(final Backend backend, final PlayerPublisher players, final int ownNodeId)
     {
         this.backend = backend;
         this.players = players;
@@ -60,7 +60,7 @@ public final class TicketPublisher
         }
         final OfferTicketEncoder.PartyEncoder party = offer.wrapAndApplyHeader(buffer, 0, header).userId(ticket.userId)
             .eventSeq(ticket.eventSeq).queue(entry.queue).createdMs(ticket.createdMs)
-            .ratingKey(ticket.player.ticket.ratingKey).lastMatchId(ticket.player.ticket.lastMatchId).acceptedMatchId(
+            .ratingKey(ticket.facts.ratingKey).lastMatchId(ticket.facts.lastMatchId).acceptedMatchId(
             ticket.proposal == entry && ticket.isAccepted ? ticket.proposedMatchId : 0).nodeId(ownNodeId).queueVersion(
             entry.version).isRouted(entry.isRouted ? BooleanType.TRUE : BooleanType.FALSE)
             .isGuest(nodeId == entry.homeNodeId ? BooleanType.FALSE : BooleanType.TRUE).partyCount(ticket.party.size());
@@ -106,7 +106,7 @@ public final class TicketPublisher
     {
         final boolean isProposed = ticket.state() == TicketState.PROPOSED;
         status.wrapAndApplyHeader(buffer, 0, header).ticketId(ticket.ticketId).createdMs(ticket.createdMs)
-            .proof(ticket.proof).matchId(isProposed ? ticket.proposedMatchId : ticket.player.ticket.matchId)
+            .proof(ticket.proof).matchId(isProposed ? ticket.proposedMatchId : ticket.facts.matchId)
             .waitedMs((int)Math.max(0, nowMs - ticket.createdMs)).expectedWaitMs(ticket.expectedWaitMs())
             .answerWithinMs(isProposed ? (int)Math.max(0, TimeUnit.NANOSECONDS.toMillis(ticket.answerUntilNs - nowNs)) :
             0).code(RefusalCode.NONE).state(ticket.state()).putDetail(NO_DETAIL, 0, 0);

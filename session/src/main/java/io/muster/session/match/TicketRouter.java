@@ -1,4 +1,4 @@
-package io.muster.session.ticket;
+package io.muster.session.match;
 
 import io.muster.codecs.QueueChangedDecoder;
 import io.muster.codecs.QueueState;
@@ -8,7 +8,7 @@ import io.muster.codecs.match.QueueRoute;
 import io.muster.codecs.match.Ranges;
 import io.muster.codecs.match.TextHash;
 import io.muster.codecs.match.TicketPoints;
-import io.muster.session.ticket.OpenTicket.QueueEntry;
+import io.muster.session.match.OpenTicket.QueueEntry;
 import org.agrona.collections.IntArrayList;
 import org.agrona.collections.Long2ObjectHashMap;
 import org.agrona.concurrent.UnsafeBuffer;

@@ -11,7 +11,6 @@ public final class Player
 {
     public final EventAckState ack = new EventAckState();
     public final Seat seat = new Seat();
-    public final TicketFacts ticket = new TicketFacts();
     /** The name of a login until the master has replied; null if the user is proven. */
     public CheckedName name;
     public long clientId;
@@ -50,6 +49,12 @@ public final class Player
     {
         this.players = players;
         this.slot = slot;
+    }
+
+    /** Returns the index under which a feature keeps its state of this connection, below {@link Players#slots}. */
+    public int slot()
+    {
+        return slot;
     }
 
     public long connectionId()
@@ -105,7 +110,6 @@ public final class Player
         state = PlayerState.CONNECTED;
         ack.reset(0);
         seat.clear();
-        ticket.clear();
         return this;
     }
 }

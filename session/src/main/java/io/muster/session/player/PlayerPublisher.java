@@ -23,6 +23,8 @@ import io.muster.session.ring.OutboundRings;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.status.AtomicCounter;
 
+import java.nio.ByteOrder;
+
 import static io.muster.codecs.MessageHeaderEncoder.ENCODED_LENGTH;
 
 /**
@@ -36,6 +38,9 @@ public final class PlayerPublisher
 {
     /** Maximum length of an output's payload; longer ones are dropped. */
     public static final int PAYLOAD_BYTES_MAX = 4096;
+
+    /** Maximum length of a query's result that is forwarded unread; the query of a longer one is refused. */
+    public static final int RESULT_BYTES_MAX = 4096;
 
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
     private final WelcomeEncoder welcome = new WelcomeEncoder();
@@ -133,6 +138,19 @@ public final class PlayerPublisher
     public void queryRefused(final Player player, final RefusalCode code, final long queryId)
     {
         refused(player, code, 0, queryId);
+    }
+
+    /** Forwards the result of a query unread, with the player's own number of the query. */
+    public void queryResult(
+        final Player player, final long queryId, final DirectBuffer result, final int offset, final int length)
+    {
+        final int index = claim(player, length);
+        if (index > 0)
+        {
+            outbound.buffer().putBytes(index, result, offset, length);
+            outbound.buffer().putLong(index + ENCODED_LENGTH, queryId, ByteOrder.LITTLE_ENDIAN);
+            outbound.commit();
+        }
     }
 
     /** Sends the result of a search. Its columns are those that {@code QueryPublisher} requests. */

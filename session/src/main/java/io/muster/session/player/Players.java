@@ -31,6 +31,12 @@ public final class Players
         byUser = new Long2ObjectHashMap<>(2 * slotsPerLoop, 0.55f);
     }
 
+    /** Returns the number of slots, which is the maximum number of connections. */
+    public int slots()
+    {
+        return slots.length;
+    }
+
     /** Returns the pending requests of all players. */
     public PendingRequests requests()
     {

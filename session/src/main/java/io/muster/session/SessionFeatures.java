@@ -1,0 +1,142 @@
+package io.muster.session;
+
+import io.muster.codecs.RefusalCode;
+import io.muster.codecs.UserEnteredDecoder;
+import io.muster.codecs.UserSeatedDecoder;
+import io.muster.session.backend.Backend;
+import io.muster.session.backend.CommandPublisher;
+import io.muster.session.backend.GameNodePublisher;
+import io.muster.session.backend.PendingPlayerQueries;
+import io.muster.session.backend.QueryPublisher;
+import io.muster.session.drain.NodeDrain;
+import io.muster.session.drain.PlayerMover;
+import io.muster.session.feature.Feature;
+import io.muster.session.frame.RefusalPublisher;
+import io.muster.session.key.UserKeys;
+import io.muster.session.match.TicketHandler;
+import io.muster.session.player.Player;
+import io.muster.session.player.PlayerPublisher;
+import io.muster.session.player.Players;
+import io.muster.session.player.SessionNodeList;
+import io.muster.session.ring.OutboundRings;
+
+/**
+ * The parts of a session node, and the order in which they are notified. The constructor is the composition root; the
+ * dispatchers call the fields. Owned by the session agent's thread; the notifications allocate nothing.
+ */
+final class SessionFeatures
+{
+    final Players players;
+    final CommandPublisher commands;
+    final ConnectionCloser closer;
+    final PeerNodes nodes;
+    final AttachedUsers users;
+    final SeatHandler seats;
+    final LoginHandler logins;
+    final RequestForwarder requests;
+    final PlayerQueryHandler queries;
+    final EventAckCollector acks;
+    final NodeDrain drain;
+    final TicketHandler tickets;
+
+    private final Feature[] inOrder;
+
+    SessionFeatures(
+        final SessionSettings settings,
+        final CycleClock clock,
+        final OutboundRings outbound,
+        final Backend backend,
+        final SessionNodeList sessionNodes,
+        final UserKeys keys,
+        final SessionCounters counters)
+    {
+        final int nodeId = sessionNodes.ownNodeId();
+        final PlayerPublisher publisher = new PlayerPublisher(
+            outbound, new RefusalPublisher(counters.refusals), settings.gateway.heartbeatMs, counters.outputsDropped);
+        final PendingPlayerQueries pending = new PendingPlayerQueries(backend.queriesMax());
+        final GameNodePublisher play = new GameNodePublisher(backend, nodeId, settings.gateway.connectionsMax);
+
+        players = new Players(settings.gateway.eventLoops, settings.gateway.slotsPerLoop());
+        commands = new CommandPublisher(backend, settings.gateway.connectionsMax);
+        nodes = new PeerNodes(clock, backend, sessionNodes, publisher, counters);
+        seats = new SeatHandler(clock, players, publisher, play, counters, settings.attachRetryNs);
+        closer = new ConnectionCloser(players, publisher, commands, seats, this::onClosed);
+        users = new AttachedUsers(clock, players, publisher, keys, commands, closer, counters);
+        logins = new LoginHandler(settings, clock, players, publisher, keys, commands, closer);
+        requests = new RequestForwarder(players, publisher, commands);
+        queries = new PlayerQueryHandler(clock, players, publisher,
+            new QueryPublisher(backend, pending, nodeId), pending, settings.playerQueriesMax);
+        acks = new EventAckCollector(clock, publisher, commands);
+        drain = new NodeDrain(clock, players, new PlayerMover(publisher, sessionNodes,
+            (player) -> closer.close(player, RefusalCode.NODE_STOPPING)), commands, settings.drainSettleNs);
+        tickets = new TicketHandler(clock, players, publisher, keys, backend, nodeId, counters.tickets);
+
+        // A new feature goes last, so that it sees the user, its seat and its requests up to date.
+        inOrder = new Feature[]{ nodes, users, seats, logins, requests, acks, drain, tickets };
+    }
+
+    void onRegistered()
+    {
+        for (final Feature feature : inOrder)
+        {
+            feature.onRegistered();
+        }
+    }
+
+    void onLinkLost()
+    {
+        for (final Feature feature : inOrder)
+        {
+            feature.onLinkLost();
+        }
+    }
+
+    void onNodeGone(final int nodeId)
+    {
+        for (final Feature feature : inOrder)
+        {
+            feature.onNodeGone(nodeId);
+        }
+    }
+
+    void onUserEntered(final Player player, final UserEnteredDecoder event)
+    {
+        for (final Feature feature : inOrder)
+        {
+            feature.onUserEntered(player, event);
+        }
+    }
+
+    void onUserSeated(final Player player, final UserSeatedDecoder event)
+    {
+        for (final Feature feature : inOrder)
+        {
+            feature.onUserSeated(player, event);
+        }
+    }
+
+    void sweep(final long nowNs)
+    {
+        for (final Feature feature : inOrder)
+        {
+            feature.sweep(nowNs);
+        }
+    }
+
+    /** Stops when a feature closes the connection, so that no feature sees a player after its {@code onClosed}. */
+    void sweep(final Player player, final long nowNs)
+    {
+        for (int i = 0; i < inOrder.length && player.closeCode == RefusalCode.NONE; i++)
+        {
+            inOrder[i].sweep(player, nowNs);
+        }
+    }
+
+    private void onClosed(final Player player)
+    {
+        for (final Feature feature : inOrder)
+        {
+            feature.onClosed(player);
+        }
+    }
+}
