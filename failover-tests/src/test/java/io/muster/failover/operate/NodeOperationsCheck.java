@@ -142,12 +142,13 @@ final class NodeOperationsCheck
         operator.expectError(4, ErrorCode.BACKUP_NEEDED.code(), finalize);
         backUpWithTheNextRelease();
         operator.expectError(2, "M0323 ", "upgrade finalize " + NextRelease.VERSION);
-        assertEquals("The cluster has feature level 5. The upgrade to 0.2.0 is final.\n", operator.run(finalize));
+        assertEquals("The cluster has feature level " + NextRelease.LEVEL + ". The upgrade to " + NextRelease.VERSION +
+            " is final.\n", operator.run(finalize));
         assertEquals(restartsBefore, restarts());
 
         final String error =
             operator.expectError(3, ErrorCode.NODE_FAILED.code(), "restart master-0 --build default --yes");
-        assertTrue(error.contains("M0360 the cluster was raised to feature level 5"), error);
+        assertTrue(error.contains("M0360 the cluster was raised to feature level " + NextRelease.LEVEL), error);
         operator.run("restart master-0 --build next --yes");
     }
 

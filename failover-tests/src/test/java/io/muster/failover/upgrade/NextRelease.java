@@ -1,8 +1,10 @@
 package io.muster.failover.upgrade;
 
+import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.console.Muster;
 import io.muster.console.local.JvmCommandLine;
 import io.muster.console.local.ProcessKind;
+import io.muster.node.BuildVersion;
 import io.muster.node.machine.ClassCache;
 import org.agrona.IoUtil;
 
@@ -14,8 +16,12 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
+
+import static io.muster.codecs.frame.MusterFrames.FRAMES;
 
 /**
  * The next release of the master: the present sources with a later schema. It has a command, fields and an index that
@@ -23,46 +29,16 @@ import javax.tools.ToolProvider;
  */
 public final class NextRelease
 {
-    /** The version of the release. */
-    public static final String VERSION = "0.2.0";
+    /** The version of the release: the next minor version. */
+    public static final String VERSION = Pattern.compile("\\.(\\d+)\\..*").matcher(BuildVersion.NAME)
+        .replaceFirst((minor) -> "." + (Integer.parseInt(minor.group(1)) + 1) + ".0");
 
     /** Its feature level. */
-    static final int LEVEL = 5;
+    public static final int LEVEL = MessageHeaderEncoder.SCHEMA_VERSION + 1;
 
-    /** The template id of its new command, which a node may send. */
-    static final int SAMPLE_COMMAND = 200;
-
-    private static final String SCHEMA = "codecs/src/main/sbe/muster.xml";
-    private static final String ENGINE = "master/src/main/java/io/muster/master/engine/";
-    private static final String SAMPLE = "type=\"int64\" sinceVersion=\"5\"/>";
-
-    private static final List<SourceEdit> EDITS = List.of(
-        new SourceEdit(SCHEMA, "\n                   version=\"4\"", "\n                   version=\"5\""),
-        new SourceEdit(SCHEMA, "</sbe:messageSchema>", "<sbe:message name=\"SampleCommand\" id=\"200\" " +
-            "semanticType=\"node>master\" sinceVersion=\"5\" description=\"Changes nothing\">" +
-            "<field name=\"sample\" id=\"1\" type=\"int64\"/></sbe:message></sbe:messageSchema>"),
-        // A field of an event, and one of a message that is stored in a mailbox.
-        new SourceEdit(SCHEMA, "description=\"The node is declared down if it sends nothing for this time\"/>",
-            "$0<field name=\"sample\" id=\"2\" " + SAMPLE),
-        new SourceEdit(ENGINE + "event/NodeEvents.java", ".leaseMs(leaseMs)", "$0.sample(7)"),
-        new SourceEdit(SCHEMA, "<field name=\"seatsMax\" id=\"6\" type=\"uint8\"/>\n    </sbe:message>\n" +
-            "    <sbe:message name=\"SeatClosed\"", "<field name=\"seatsMax\" id=\"6\" type=\"uint8\"/>" +
-            "<field name=\"sample\" id=\"7\" " + SAMPLE + "</sbe:message><sbe:message name=\"SeatClosed\""),
-        new SourceEdit(ENGINE + "event/ReplyWriter.java", ".seatsMax((short)seatsMax)", "$0.sample(7)"),
-        // A field of a record, which the code fills only at the new feature level.
-        new SourceEdit(SCHEMA, "\n    </sbe:message>\n    <sbe:message name=\"AttributeRecord\"",
-            "<field name=\"sample\" id=\"99\" " + SAMPLE + "$0"),
-        new SourceEdit(ENGINE + "directory/UserFields.java", "    private UserFields()",
-            "    public static final Field SAMPLE = USERS.internal(\"sample\", " +
-            "UserRecordDecoder.sampleEncodingOffset(), Long.BYTES);\n" +
-            // An index over a field that exists already.
-            "    static { USERS.group(STATE, 5); }\n$0"),
-        new SourceEdit(ENGINE + "command/UserCommands.java",
-            "final int opened = users.open(clientId, name, clock.nowMs());", "$0\n" +
-            "if (settings.level().inForce() >= 5) { users.table().slab().put(opened, " +
-            "io.muster.master.engine.directory.UserFields.SAMPLE, 7); }"),
-        new SourceEdit("node/src/main/java/io/muster/node/BuildVersion.java", "\"0.1.0-SNAPSHOT\"",
-            '"' + VERSION + '"'));
+    /** The template id of its new command, which a node may send: an id that the schema does not use. */
+    static final int SAMPLE_COMMAND = IntStream.iterate(200, (id) -> id + 1)
+        .filter((id) -> FRAMES.flowOf(id) == null).findFirst().orElseThrow();
 
     private static Path classes;
 
@@ -70,17 +46,10 @@ public final class NextRelease
     {
     }
 
-    /** A change of a source file. @param replacement in which {@code $0} stands for the text, which occurs once. */
-    private record SourceEdit(String file, String text, String replacement)
+    /** Returns the directory of the project. */
+    static Path root()
     {
-        private String applyTo(final String source)
-        {
-            if (source.indexOf(text) < 0 || source.indexOf(text) != source.lastIndexOf(text))
-            {
-                throw new IllegalStateException(file + " does not contain this text once: " + text);
-            }
-            return source.replace(text, replacement.replace("$0", text));
-        }
+        return Path.of(System.getProperty("muster.root", "..")).toAbsolutePath().normalize();
     }
 
     /** Returns the classes of the release, which belong before those of the present one on a class path. */
@@ -90,12 +59,11 @@ public final class NextRelease
         {
             try
             {
-                final Path root = Path.of(System.getProperty("muster.root", "..")).toAbsolutePath().normalize();
                 final Path folder = folder();
                 if (Files.notExists(folder.resolve("complete")))
                 {
                     IoUtil.delete(folder.toFile(), true);
-                    build(root, folder);
+                    build(folder);
                     Files.createFile(folder.resolve("complete"));
                 }
                 classes = folder.resolve("classes");
@@ -144,37 +112,23 @@ public final class NextRelease
         return "exec '" + String.join("' '", command) + "'";
     }
 
-    /**
-     * Builds the release with a defect in one file of the engine.
-     *
-     * @param text occurs once in the file.
-     * @return a class path.
-     */
-    static String withDefect(final String file, final String text, final String replacement) throws IOException
+    /** Builds the release with a defect in one file of the master, and returns its class path. */
+    static String withDefect(final NextReleaseDefect defect) throws IOException
     {
         final Path release = classes();
-        final Path source = release.resolveSibling("sources").resolve(ENGINE + file);
+        final Path source = defect.edit.fileIn(release.resolveSibling("sources").resolve("master"));
         final Path folder = Files.createTempDirectory(release.getParent(), "defect-");
         final Path changed = folder.resolve("source").resolve(source.getFileName());
         Files.createDirectories(changed.getParent());
-        Files.writeString(changed, new SourceEdit(file, text, replacement).applyTo(Files.readString(source)));
+        defect.edit.apply(source, changed);
         return compile(List.of(changed.getParent()), folder.resolve("classes"), release + File.pathSeparator) +
             File.pathSeparator + release;
     }
 
-    private static void build(final Path root, final Path folder) throws IOException, InterruptedException
+    private static void build(final Path folder) throws IOException, InterruptedException
     {
         final Path sources = folder.resolve("sources");
-        for (final String module : List.of("codecs", "node", "master", "replay-tools"))
-        {
-            copy(root, Path.of(module, "src", "main"), sources);
-        }
-        copy(root, Path.of("codecs", "src", "generator"), sources);
-        for (final SourceEdit edit : EDITS)
-        {
-            final Path file = sources.resolve(edit.file());
-            Files.writeString(file, edit.applyTo(Files.readString(file)));
-        }
+        NextReleaseSources.write(root(), sources);
         final Path generated = Files.createDirectories(sources.resolve("generated"));
         final Path generator =
             compile(List.of(sources.resolve("codecs/src/generator")), folder.resolve("generator"), "");
@@ -182,21 +136,9 @@ public final class NextRelease
         run(generator, "uk.co.real_logic.sbe.SbeTool", generated, schemas + "/muster.xml", schemas + "/samples.xml");
         run(generator, "io.muster.codecs.generator.FrameGenerator", generated,
             generated.toString(), schemas + "/muster.xml", schemas + "/samples.xml");
+        NextReleaseSources.fillNewFields(generated);
         compile(List.of(generated, sources.resolve("codecs/src/main"), sources.resolve("node"),
             sources.resolve("master"), sources.resolve("replay-tools")), folder.resolve("classes"), "");
-    }
-
-    private static void copy(final Path root, final Path part, final Path target) throws IOException
-    {
-        try (Stream<Path> files = Files.walk(root.resolve(part)))
-        {
-            for (final Path file : files.filter(Files::isRegularFile).toList())
-            {
-                final Path copy = target.resolve(root.relativize(file).toString());
-                Files.createDirectories(copy.getParent());
-                Files.copy(file, copy);
-            }
-        }
     }
 
     /** Runs a generator with the same properties as {@code generate.xml}. */

@@ -10,6 +10,7 @@ import io.muster.master.engine.settings.EngineSettings;
 import io.muster.replay.build.BuildLoader;
 import io.muster.replay.build.ForeignEngine;
 import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
 
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -101,17 +102,18 @@ final class NextReleaseAgrees implements Invariant
         final List<byte[]> own = new ArrayList<>();
         checked.engine().writeSnapshot((buffer, offset, length) -> own.add(copy(buffer, offset, length)));
         final List<byte[]> others = new ArrayList<>();
-        final Engine restored = new Engine(settings);
-        next.writeSnapshot((buffer, offset, length) ->
-        {
-            others.add(copy(buffer, offset, length));
-            restored.restore(buffer, offset, length);
-        });
-        restored.finishRestore();
+        next.writeSnapshot((buffer, offset, length) -> others.add(copy(buffer, offset, length)));
         snapshots++;
-        if (!Arrays.deepEquals(own.toArray(), others.toArray()) || restored.digest() != checked.engine().digest())
+        if (!Arrays.deepEquals(own.toArray(), others.toArray()))
         {
             throw violation("after %s the snapshots of the releases differ: %s", entry, difference(own, others));
+        }
+        final Engine restored = new Engine(settings);
+        others.forEach((message) -> restored.restore(new UnsafeBuffer(message), 0, message.length));
+        restored.finishRestore();
+        if (restored.digest() != checked.engine().digest())
+        {
+            throw violation("after %s the snapshot of the next release restores another digest", entry);
         }
     }
 

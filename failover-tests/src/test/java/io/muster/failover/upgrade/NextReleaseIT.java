@@ -7,14 +7,16 @@ import io.muster.codecs.RaiseFeatureLevelEncoder;
 import io.muster.codecs.RegisterNodeEncoder;
 import io.muster.codecs.UserEnterEncoder;
 import io.muster.failover.simulation.Simulation;
+import io.muster.failover.simulation.runtime.InvariantViolation;
 import io.muster.master.engine.Engine;
 import io.muster.master.engine.settings.EngineSettings;
 import io.muster.replay.build.BuildLoader;
 import io.muster.replay.build.ForeignEngine;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 import java.io.IOException;
 
@@ -24,7 +26,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** The next release acts like this one until the feature level is raised. */
-class NextReleaseTest
+@Tag("upgrades")
+class NextReleaseIT
 {
     private static final int STEPS = 1_500;
     private static final int SEEDS = 4;
@@ -58,28 +61,20 @@ class NextReleaseTest
         }
     }
 
-    /**
-     * Each defect gives the release another result than this one, although the cluster has the old feature level: a
-     * violation, or a snapshot that this release cannot read.
-     */
     @ParameterizedTest
-    @CsvSource(delimiter = '|', value = {
-        "settings/FeatureLevel.java | return level < NEWEST ? | return level < 0 ?",
-        "command/UserCommands.java | settings.level().inForce() >= 5 | settings.level().inForce() >= 4",
-        "table/Table.java | .level() <= level; | .level() <= level + 1;",
-        "event/ReplyWriter.java | level.isOlder() ? level.convert | false ? level.convert",
-        "snapshot/SnapshotWriter.java | return trimmer == null ? | return trimmer != null ?" })
-    void shouldNotAgreeWithADefect(final String file, final String text, final String replacement) throws IOException
+    @EnumSource(NextReleaseDefect.class)
+    void shouldNotAgreeWithADefect(final NextReleaseDefect defect) throws IOException
     {
-        try (BuildLoader build = BuildLoader.of(NextRelease.withDefect(file, text, replacement)))
+        try (BuildLoader build = BuildLoader.of(NextRelease.withDefect(defect)))
         {
-            assertThrows(RuntimeException.class, () ->
+            final String message = assertThrows(InvariantViolation.class, () ->
             {
                 for (long seed = 1; seed <= SEEDS; seed++)
                 {
                     Simulation.of(seed, STEPS, new NextReleaseAgrees(build)).run();
                 }
-            });
+            }).getMessage();
+            assertTrue(message.contains(defect.symptom), message);
         }
     }
 
