@@ -13,10 +13,16 @@
     <description>The interfaces that authors of games implement, and the rehearsal for their unit tests.</description>
 
     <dependencies>
-        <!-- The only dependency, so that the jar of a game contains nothing of the nodes. -->
+        <!-- The only dependency that a game gets, so that the jar of a game contains nothing of the nodes. -->
         <dependency>
             <groupId>org.agrona</groupId>
             <artifactId>agrona</artifactId>
+        </dependency>
+        <!-- Optional: only the bridges for games of release 022749e name its types, as those games do. -->
+        <dependency>
+            <groupId>io.muster</groupId>
+            <artifactId>muster-codecs</artifactId>
+            <optional>true</optional>
         </dependency>
     </dependencies>
 </project>

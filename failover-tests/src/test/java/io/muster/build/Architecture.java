@@ -110,11 +110,12 @@ final class Architecture
             .flatMap((rule) -> violations(rule).stream()).toList();
     }
 
-    /** A game can be written and tested with Agrona as its only dependency. */
+    /** A game can be written and tested with Agrona as its only dependency; the bridges for 022749e need more. */
     List<String> gameServerDependencies()
     {
         return Stream.of(
             classes().that().resideInAnyPackage("io.muster.game", "io.muster.game.runner")
+                .and().haveNameNotMatching(".*\\.(Legacy(Game|Calls)|Description|Vocabulary|GameNode)")
                 .should().onlyDependOnClassesThat(resideInAnyPackage(
                     "io.muster.game", "io.muster.game.runner", "org.agrona..", "java..")
                     .or(describe("arrays", JavaClass::isArray))),

@@ -24,7 +24,7 @@ import org.agrona.MutableDirectBuffer;
  * <p>
  * {@link Rehearsal} runs a game in a unit test, without any server.
  */
-public interface Game
+public interface Game extends LegacyGame
 {
     /** Returned by {@link #snapshot} of a game that does not support snapshots. */
     int NO_SNAPSHOT = -1;
@@ -45,7 +45,7 @@ public interface Game
      */
     default boolean joinAttempt(final int seat, final Player player)
     {
-        return true;
+        return LegacyCalls.joinAttempt(this, seat, player);
     }
 
     /**
@@ -53,6 +53,7 @@ public interface Game
      */
     default void join(final int seat, final Player player)
     {
+        LegacyCalls.join(this, seat, player);
     }
 
     /**
@@ -61,6 +62,7 @@ public interface Game
      */
     default void leave(final int seat, final Player player, final LeaveReason reason)
     {
+        LegacyCalls.leave(this, seat, reason);
     }
 
     /**

@@ -7,6 +7,8 @@ package io.muster.game;
 public final class GameRandom
 {
     private long state;
+    @SuppressWarnings("deprecation")
+    private Dice dice;
 
     /** Creates a generator with a seed. */
     public GameRandom(final long seed)
@@ -48,5 +50,16 @@ public final class GameRandom
     public void restore(final long newState)
     {
         state = newState;
+    }
+
+    /** Returns the view for {@link LegacyStage#dice}. It is created once, so that a game's calls allocate nothing. */
+    @SuppressWarnings("deprecation")
+    Dice dice()
+    {
+        if (dice == null)
+        {
+            dice = new Dice(this);
+        }
+        return dice;
     }
 }

@@ -28,7 +28,7 @@ import java.util.stream.IntStream;
  * It calls the game by the same rules as a game node and enforces the same limits, but rethrows the game's exceptions.
  * Not thread-safe.
  */
-public final class Rehearsal
+public final class Rehearsal extends LegacyRehearsal
 {
     /** An event sent to one seat. Two outputs are equal if their ticks, seats and bytes are. */
     public record Output(long tick, int seat, DirectBuffer payload)
@@ -227,6 +227,7 @@ public final class Rehearsal
     }
 
     /** Returns the attributes and tags that the game has set. */
+    @Override
     public InstanceDescription description()
     {
         return runner.stage().description();
@@ -239,7 +240,7 @@ public final class Rehearsal
         final int length = runner.snapshot(buffer, 0);
         rethrow(runner.snapshotFailure());
         check(length >= 0, "the game does not support snapshots");
-        return Arrays.copyOf(buffer.byteArray(), length);
+        return withHostState(Arrays.copyOf(buffer.byteArray(), length));
     }
 
     /** Returns the ranks by seat that the game has reported; none before {@link Stage#result}. */
@@ -278,7 +279,14 @@ public final class Rehearsal
         description().restore(stage.description());
     }
 
-    private void applyEffects()
+    @Override
+    GameRunner runner()
+    {
+        return runner;
+    }
+
+    @Override
+    void applyEffects()
     {
         runner.applyEffects();
         rethrow(runner.failure());

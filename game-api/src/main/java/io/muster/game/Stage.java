@@ -11,7 +11,7 @@ import org.agrona.DirectBuffer;
  * a scoreboard, a clock. Only the newest value of each key is buffered, so only that reaches a player that was
  * disconnected. Events and states are not ordered with each other; both carry their tick.
  */
-public interface Stage
+public interface Stage extends LegacyStage
 {
     /** Maximum length of an event or a state, in bytes. */
     int OUTPUT_BYTES_MAX = 4096;
@@ -35,6 +35,7 @@ public interface Stage
     GameRandom random();
 
     /** Returns the attributes and tags by which players and operators find this instance. The game sets them. */
+    @Override
     InstanceDescription description();
 
     /**

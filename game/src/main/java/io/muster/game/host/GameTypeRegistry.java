@@ -13,7 +13,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.ServiceLoader;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -51,8 +50,7 @@ public final class GameTypeRegistry
      */
     public static GameTypeRegistry withJars(final String names, final String files)
     {
-        final List<GameType> found = new ArrayList<>();
-        ServiceLoader.load(GameType.class).forEach(found::add);
+        final List<GameType> found = new ArrayList<>(GameJar.typesOnClassPath());
         final List<GameJar> jars = Stream.of(files.split(",")).map(String::trim).filter((file) -> !file.isEmpty())
             .map((file) -> new GameJar(Path.of(file))).toList();
         jars.forEach((jar) -> found.addAll(jar.types()));

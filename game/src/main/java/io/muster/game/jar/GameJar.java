@@ -33,6 +33,16 @@ public final class GameJar
         GameJarLoader.load(file, copies::add).forEach((type) -> types.put(type.name(), new JarGameType(type)));
     }
 
+    /**
+     * Returns the game types on the class path of this process.
+     *
+     * @throws CodedException GAME_JAR_UNUSABLE if the jar of a type does not fit the API of this build.
+     */
+    public static List<GameType> typesOnClassPath()
+    {
+        return GameJarLoader.onClassPath(Thread.currentThread().getContextClassLoader());
+    }
+
     /** Returns the game types. These objects remain when the jar is rebuilt. */
     public List<GameType> types()
     {

@@ -7,6 +7,7 @@ import io.muster.node.error.ErrorCode;
 
 import java.io.File;
 import java.io.IOException;
+import java.net.URI;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
@@ -43,16 +44,32 @@ final class GameJarLoader
             new ZipFile(copy).close();
             return typesIn(jar, copy);
         }
+        catch (final CodedException ex)
+        {
+            throw ex;
+        }
         catch (final IOException | ServiceConfigurationError | LinkageError | RuntimeException ex)
         {
             throw ErrorCode.GAME_JAR_UNUSABLE.exception(jar + " cannot be used: " + ex, ex);
         }
     }
 
+    /** Loads the game types of a class path, after checking the jars that they come from. */
+    static List<GameType> onClassPath(final ClassLoader loader)
+    {
+        final List<ServiceLoader.Provider<GameType>> providers =
+            ServiceLoader.load(GameType.class, loader).stream().toList();
+        providers.stream().map((it) -> it.type().getProtectionDomain().getCodeSource().getLocation().toString())
+            .distinct().map((location) -> Path.of(URI.create(location))).filter(Files::isRegularFile)
+            .forEach((jar) -> LinkCheck.check(jar, jar.toFile(), loader));
+        return providers.stream().map(ServiceLoader.Provider::get).toList();
+    }
+
     private static List<GameType> typesIn(final Path jar, final File copy) throws IOException
     {
         final ClassLoader loader =
             new URLClassLoader(new URL[]{copy.toURI().toURL()}, GameType.class.getClassLoader());
+        LinkCheck.check(jar, copy, loader);
         final List<GameType> types = ServiceLoader.load(GameType.class, loader).stream()
             .filter((provider) -> provider.type().getClassLoader() == loader)
             .map(ServiceLoader.Provider::get)

@@ -20,7 +20,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
-import java.util.ServiceLoader;
 import java.util.concurrent.Callable;
 
 /** The command {@code replay instance}. */
@@ -88,8 +87,7 @@ public final class InstanceCommand implements Callable<Integer>
 
     private Collection<GameType> types()
     {
-        final List<GameType> types = new ArrayList<>();
-        ServiceLoader.load(GameType.class).forEach(types::add);
+        final List<GameType> types = new ArrayList<>(GameJar.typesOnClassPath());
         for (final Path jar : games)
         {
             if (!Files.isReadable(jar))

@@ -1,0 +1,138 @@
+package io.muster.game.jar;
+
+import io.muster.game.GameType;
+import io.muster.node.error.CodedException;
+import io.muster.node.error.ErrorCode;
+import org.agrona.DirectBuffer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import java.io.File;
+import java.io.IOException;
+import java.net.URISyntaxException;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.Supplier;
+import java.util.spi.ToolProvider;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+/**
+ * Games that were compiled against each release. Beside each jar are its source, and the text that its rehearsal
+ * returned with that release. None of these files is ever built or recorded again.
+ */
+class ReleasedJarsTest
+{
+    @TempDir
+    private Path folder;
+
+    @ParameterizedTest
+    @ValueSource(strings = {"022749e", "85d26fa"})
+    void shouldRehearseAGameAsItsReleaseDid(final String release) throws Exception
+    {
+        final List<GameType> types = GameJarLoader.load(file(release, "roll.jar"), File::deleteOnExit);
+
+        assertEquals(Files.readString(file(release, "rehearsal.txt")), ((Supplier<?>)types.get(0)).get());
+    }
+
+    @Test
+    void shouldCompileTheSourceOfAGameOf022749e() throws Exception
+    {
+        compile("022749e", "-Xlint:none", System.getProperty("java.class.path"));
+
+        assertRehearses("022749e", getClass().getClassLoader(), folder);
+    }
+
+    /** The bridges name a type of the codecs, which the project of such a game does not have. */
+    @Test
+    void shouldCompileAndRehearseAGameOf85d26faWithTheApiAndAgronaAlone() throws Exception
+    {
+        final Path api = locationOf(GameType.class);
+        final Path agrona = locationOf(DirectBuffer.class);
+        compile("85d26fa", "-Xlint:all", api + File.pathSeparator + agrona);
+
+        assertRehearses("85d26fa", ClassLoader.getPlatformClassLoader(), folder, api, agrona);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {
+        "uses the missing io.muster.codecs.AttributeKind io.muster.game.Attribute.kind()",
+        "uses the missing class io.muster.game.host.Repertoire",
+        "io.muster.game.instance.InstanceCounters.outputsPressed",
+        "does not implement long io.muster.game.Stage.tick()" })
+    void shouldRefuseAJarThatCannotBeBridgedAndNameTheReason(final String reason) throws Exception
+    {
+        final Path jar = file("022749e", "unbridged.jar");
+
+        final CodedException refusal = assertThrows(CodedException.class, () -> new GameJar(jar));
+
+        assertEquals(ErrorCode.GAME_JAR_UNUSABLE, refusal.error());
+        assertTrue(refusal.getMessage().contains(reason), refusal::getMessage);
+    }
+
+    @Test
+    void shouldCheckTheJarOfAGameOnTheClassPath() throws Exception
+    {
+        final Path jar = Files.copy(file("022749e", "roll.jar"), folder.resolve("roll.jar"));
+        final Path unbridged = Files.copy(jar, folder.resolve("unbridged.jar"));
+        try (FileSystem from = FileSystems.newFileSystem(file("022749e", "unbridged.jar"));
+            FileSystem to = FileSystems.newFileSystem(unbridged))
+        {
+            Files.copy(from.getPath("author/Unbridged.class"), to.getPath("author/Unbridged.class"));
+        }
+
+        try (URLClassLoader good = loader(getClass().getClassLoader(), jar);
+            URLClassLoader bad = loader(getClass().getClassLoader(), unbridged))
+        {
+            assertTrue(GameJarLoader.onClassPath(good).stream().anyMatch((type) -> type.name().equals("roll")));
+            final String message =
+                assertThrows(CodedException.class, () -> GameJarLoader.onClassPath(bad)).getMessage();
+            assertTrue(message.contains("Attribute.kind()"), message);
+        }
+    }
+
+    private void compile(final String release, final String lint, final String classPath) throws URISyntaxException
+    {
+        assertEquals(0, ToolProvider.findFirst("javac").orElseThrow().run(System.out, System.err, "-proc:none",
+            "-Werror", lint, "-d", folder.toString(), "-cp", classPath, file(release, "Roll.java").toString()));
+    }
+
+    private static void assertRehearses(final String release, final ClassLoader parent, final Path... classPath)
+        throws Exception
+    {
+        try (URLClassLoader loader = loader(parent, classPath))
+        {
+            final Supplier<?> type = (Supplier<?>)loader.loadClass("author.Roll$Type").getConstructor().newInstance();
+            assertEquals(Files.readString(file(release, "rehearsal.txt")), type.get());
+        }
+    }
+
+    private static URLClassLoader loader(final ClassLoader parent, final Path... classPath) throws IOException
+    {
+        final URL[] urls = new URL[classPath.length];
+        for (int i = 0; i < urls.length; i++)
+        {
+            urls[i] = classPath[i].toUri().toURL();
+        }
+        return new URLClassLoader(urls, parent);
+    }
+
+    private static Path locationOf(final Class<?> type) throws URISyntaxException
+    {
+        return Path.of(type.getProtectionDomain().getCodeSource().getLocation().toURI());
+    }
+
+    private static Path file(final String release, final String name) throws URISyntaxException
+    {
+        return Path.of(ReleasedJarsTest.class.getResource("/releases/" + release + "/" + name).toURI());
+    }
+}
