@@ -1,18 +1,22 @@
 package io.muster.failover;
 
 import io.muster.console.Muster;
+import io.muster.console.command.MusterCommand;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
+import picocli.CommandLine.Command;
 
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.ServiceLoader;
+import java.util.Set;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -43,8 +47,7 @@ class CommandsTest
         final List<String> names = new ArrayList<>();
         collect(Muster.commandLine(true), names);
 
-        assertTrue(names.containsAll(List.of("bench master", "bench replay", "drill", "log dump", "replay instance",
-            "simulate", "up")), names::toString);
+        assertTrue(names.containsAll(providedCommands()), names::toString);
         for (final String name : names)
         {
             assertEquals(0, run((name + " --help").split(" ")), name);
@@ -52,6 +55,15 @@ class CommandsTest
             assertTrue(out.toString().contains("--help"), out::toString);
             assertTrue(out.toString().lines().count() <= SCREEN_LINES, out::toString);
         }
+    }
+
+    /** Returns the commands that the modules list as services. */
+    private static List<String> providedCommands()
+    {
+        final List<String> names = ServiceLoader.load(MusterCommand.class).stream().map((provider) ->
+            (provider.get().parent() + " " + provider.type().getAnnotation(Command.class).name()).strip()).toList();
+        assertFalse(names.isEmpty());
+        return names;
     }
 
     private static void collect(final CommandLine command, final List<String> names)
@@ -68,7 +80,6 @@ class CommandsTest
 
     @ParameterizedTest
     @CsvSource({
-        "bench,                            'which benchmark? There are: capture, connections, directory, elections,'",
         "bench master --seconds 0,         '--seconds is from 1 to 3600, not 0'",
         "bench replay --commands 1_000,    '--commands is from 100000 to 1000000000, not 1000'",
         "bench elections --set node.id=1,  '--set is a master''s setting and its value'",
@@ -79,14 +90,27 @@ class CommandsTest
         "drill --all --players 2,          '--players is from 4 to 2000, not 2'",
         "drill --all --hard,               'Unknown option: ''--hard'''",
         "simulate --only 1,                '--only needs --seed, and no --minutes'",
-        "simulate --minutes 0,             '--minutes is from 0.01 to 10000, not 0'",
-        "log,                              'a subcommand is missing: dump or stat; see --help'"
+        "simulate --minutes 0,             '--minutes is from 0.01 to 10000, not 0'"
     })
     void shouldReportAnInvalidOptionWithItsCode(final String line, final String sentence)
     {
         assertEquals(2, run(line.split(" ")));
 
         assertTrue(err.toString().startsWith("muster: M0201 " + sentence), err::toString);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"bench, which benchmark?", "log, a subcommand is missing"})
+    void shouldNameAllSubcommandsWhenNoneIsGiven(final String command, final String sentence)
+    {
+        final Set<String> subcommands =
+            Muster.commandLine(true).getSubcommands().get(command).getSubcommands().keySet();
+
+        assertEquals(2, run(command));
+
+        assertTrue(err.toString().startsWith("muster: M0201 " + sentence), err::toString);
+        assertFalse(subcommands.isEmpty());
+        assertTrue(List.of(err.toString().split("[\\s,;]+")).containsAll(subcommands), err::toString);
     }
 
     @Test

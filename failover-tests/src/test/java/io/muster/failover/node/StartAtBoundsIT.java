@@ -14,6 +14,7 @@ import io.muster.node.error.ErrorCode;
 import io.muster.node.settings.SettingDescription;
 import io.muster.node.settings.Settings;
 import io.muster.session.SessionNode;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -40,11 +41,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /**
  * Starts real processes with their numeric settings at the bounds, until each pair of bounds that the settings accept
- * has occurred in one. A build makes the first two starts of each kind, and {@code -Dbounds.starts=100} all.
+ * has occurred in one. A build ends after two processes of each kind have become ready, and {@code -Dbounds.starts=100}
+ * covers all pairs. A process may refuse bounds that need too much memory, but that does not count as a start.
  */
-class StartAtBoundsTest
+@Tag("nodes")
+class StartAtBoundsIT
 {
     private static final int START_S = 60;
+    private static final int STARTS = Integer.getInteger("bounds.starts", 2);
     private static final Pattern RANGE = Pattern.compile(".*, (\\S+) to (\\S+)");
     /** Ports may be in use, and the others require free space. A refusal would hide all other settings. */
     private static final Pattern SKIPPED = Pattern.compile(".*(Port|diskMin|diskLow|driverMemoryMin)");
@@ -74,18 +78,24 @@ class StartAtBoundsTest
         assertTrue(open.size() > 1_000, open.size() + " pairs");
 
         final List<String> failures = new ArrayList<>();
-        for (int i = 0; i < Integer.getInteger("bounds.starts", 2) && !open.isEmpty(); i++)
+        int started = 0;
+        for (int i = 0; started < STARTS && !open.isEmpty(); i++)
         {
             final List<SettingBound> row = nextRow(bounds, open);
             open.removeAll(pairsOf(row));
             final MusterProcess run = startAndStop(row, Files.createDirectory(folder.resolve("start-" + i)));
             System.out.println(kind + ", " + open.size() + " pairs left: " + run.text().lines().findFirst().orElse(""));
-            if (run.exitStatus() != 0 && !run.err().startsWith("muster: " + ErrorCode.MEMORY_SHORT.code()))
+            if (run.exitStatus() == 0 && isReady(run))
+            {
+                started++;
+            }
+            else if (!run.err().startsWith("muster: " + ErrorCode.MEMORY_SHORT.code()))
             {
                 failures.add(valuesOf(row) + "\n" + run.text());
             }
         }
         assertEquals(List.of(), failures);
+        assertTrue(started > 0, "no process became ready");
     }
 
     private List<SettingBound> bounds()
@@ -172,9 +182,14 @@ class StartAtBoundsTest
             command.addAll(List.of("--stop-with-parent", "--set", "master.members=0=127.0.0.1:" + ports.port(0)));
             valuesOf(row).forEach((name, value) -> command.addAll(List.of("--set", name + "=" + value)));
             final MusterProcess run = MusterProcess.start(directory, command);
-            Await.until(START_S, run::text, () -> run.out().contains("ready ") || !run.process().isAlive());
+            Await.until(START_S, run::text, () -> isReady(run) || !run.process().isAlive());
             run.process().destroy();
             return run.awaitEnd(START_S);
         }
+    }
+
+    private static boolean isReady(final MusterProcess run)
+    {
+        return run.out().lines().anyMatch((line) -> line.startsWith("ready "));
     }
 }

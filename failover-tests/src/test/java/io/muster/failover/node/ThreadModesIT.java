@@ -12,6 +12,7 @@ import io.muster.node.Node;
 import io.muster.node.settings.Settings;
 import io.muster.node.thread.ThreadMode;
 import org.agrona.CloseHelper;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -23,6 +24,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -33,12 +35,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** A master without followers, a session node and a game node in this process, with few threads and with many. */
-class ThreadModesTest
+@Tag("nodes")
+class ThreadModesIT
 {
     private static final int PLAYERS = 4;
     private static final long PLAY_NS = TimeUnit.SECONDS.toNanos(2);
-    private static final long FINISH_NS = TimeUnit.SECONDS.toNanos(20);
-    private static final long CLOSE_MAX_NS = TimeUnit.SECONDS.toNanos(9);
+    /** A process that does not close within ten seconds is halted. */
+    private static final long CLOSE_MAX_S = 9;
     private static final Pattern TCP_PORT = Pattern.compile("tcpPort=(\\d+)");
 
     private final List<Throwable> failures = new CopyOnWriteArrayList<>();
@@ -69,7 +72,7 @@ class ThreadModesTest
             try
             {
                 start(MasterNode::new, with(common, "master.dir", dir.toString(), "master.witness", "false",
-                    "master.usersMax", "1000"));
+                    "master.usersMax", "1000", "master.lease", "600s"));
                 start(GameNode::new, with(common, "node.id", "2"));
                 final Matcher tcpPort = TCP_PORT.matcher(start(io.muster.session.SessionNode::new, with(common,
                     "node.id", "1", "session.keyFile", keys.toString(), "session.tcpPort", "0",
@@ -79,9 +82,7 @@ class ThreadModesTest
             }
             finally
             {
-                final long closeNs = System.nanoTime();
-                CloseHelper.closeAll(nodes);
-                assertTrue(System.nanoTime() - closeNs < CLOSE_MAX_NS, "the nodes did not close in time");
+                CompletableFuture.runAsync(() -> CloseHelper.closeAll(nodes)).get(CLOSE_MAX_S, TimeUnit.SECONDS);
             }
             assertTrue(result.passed(), result::toString);
             assertEquals(List.of(), failures);
@@ -110,17 +111,15 @@ class ThreadModesTest
             Await.until("the reply to an input", () -> players.progress(System.nanoTime()).inputP99Us() > 0,
                 () -> players.poll(System.nanoTime()));
             final long startNs = System.nanoTime();
-            while (!players.isDone() && System.nanoTime() - startNs < FINISH_NS)
+            Await.until("the end of play", players::isDone, () ->
             {
                 if (System.nanoTime() - startNs >= PLAY_NS)
                 {
                     players.stopPlaying();
                 }
-                if (players.poll(System.nanoTime()) == 0)
-                {
-                    players.await();
-                }
-            }
+                players.poll(System.nanoTime());
+            });
+
             final PlayerSimulationResult result = players.result();
             assertTrue(result.inputsSent() > 0, result::toString);
             return result;
