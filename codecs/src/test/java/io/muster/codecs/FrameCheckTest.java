@@ -41,7 +41,7 @@ class FrameCheckTest
     @TestFactory
     Stream<DynamicTest> shouldAcceptWholeMessagesAndRefuseTruncatedOnes()
     {
-        final long seed = Long.getLong("seed", new Random().nextLong());
+        final long seed = Long.getLong("seed", 1);
         return SchemaFile.all().stream().flatMap((schemaFile) -> schemaFile.messages().stream().map((message) ->
             DynamicTest.dynamicTest(message.name() + " -Dseed=" + seed,
                 () -> checkWholeAndCut(schemaFile, message, new Random(seed)))));

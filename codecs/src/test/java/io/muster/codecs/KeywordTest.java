@@ -21,7 +21,7 @@ class KeywordTest
     @ValueSource(longs = {1, 2, 3})
     void shouldConvertEachWordToItsOwnNumberAndBack(final long seed)
     {
-        final SplittableRandom random = new SplittableRandom(seed);
+        final SplittableRandom random = new SplittableRandom(Long.getLong("seed", seed));
         final Map<Long, String> words = new HashMap<>();
         for (int i = 0; i < 20_000; i++)
         {
@@ -40,7 +40,7 @@ class KeywordTest
     @ValueSource(longs = {1, 2, 3})
     void shouldRefuseNumbersThatAreNotAWord(final long seed)
     {
-        final SplittableRandom random = new SplittableRandom(seed);
+        final SplittableRandom random = new SplittableRandom(Long.getLong("seed", seed));
         int refused = 0;
         for (int i = 0; i < 20_000; i++)
         {

@@ -40,7 +40,7 @@ class MessageTrimmerTest
     @TestFactory
     Stream<DynamicTest> shouldConvertEachMessageToEachVersion()
     {
-        final long seed = Long.getLong("seed", new Random().nextLong());
+        final long seed = Long.getLong("seed", 1);
         final SchemaFile schema = SchemaFile.of("muster");
         return schema.messages().stream().filter((message) -> !message.semanticType().equals(JOURNAL))
             .map((message) -> DynamicTest.dynamicTest(

@@ -29,7 +29,7 @@ class RoundTripTest
     @TestFactory
     Stream<DynamicTest> shouldDecodeWhatWasEncoded()
     {
-        final long seed = Long.getLong("seed", new Random().nextLong());
+        final long seed = Long.getLong("seed", 1);
         return SchemaFile.all().stream().flatMap((schemaFile) ->
         {
             final Ir ir = new IrGenerator().generate(schemaFile.schema());

@@ -30,7 +30,7 @@ class MarkFilesTest
     @Test
     void shouldStartAtOnceAfterAKilledProcess() throws Exception
     {
-        final Process process = new ProcessBuilder("sleep", "60").start();
+        final Process process = new ProcessBuilder("cat").start();
         leaveMark(process.pid(), CLOCK.time());
         process.destroyForcibly().waitFor();
 
@@ -42,13 +42,14 @@ class MarkFilesTest
     @Test
     void shouldRefuseTheDirectoryOfARunningProcess() throws IOException
     {
-        final Process process = new ProcessBuilder("sleep", "60").start();
+        final Process process = new ProcessBuilder("cat").start();
         try
         {
-            leaveMark(process.pid(), CLOCK.time());
+            final long nowMs = CLOCK.time();
+            leaveMark(process.pid(), nowMs);
 
             final CodedException refusal = assertThrows(
-                CodedException.class, () -> marks.releaseCluster(dir));
+                CodedException.class, () -> new MarkFiles(() -> nowMs).releaseCluster(dir));
             assertEquals(ErrorCode.DIRECTORY_IN_USE, refusal.error());
         }
         finally
@@ -60,7 +61,7 @@ class MarkFilesTest
     @Test
     void shouldIgnoreAMarkWithAReusedPid() throws IOException
     {
-        final Process process = new ProcessBuilder("sleep", "60").start();
+        final Process process = new ProcessBuilder("cat").start();
         try
         {
             leaveMark(process.pid(), CLOCK.time() - 60_000);

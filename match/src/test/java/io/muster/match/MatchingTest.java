@@ -120,7 +120,7 @@ class MatchingTest
     {
         final RuleSet rules = teams(1, 1, NEAR, "").rules;
         final TicketPool pool = new TicketPool(rules);
-        final Random random = new Random(1);
+        final Random random = new Random(Long.getLong("seed", 1));
         for (int i = 0; i < count; i++)
         {
             final Member member = new Member();

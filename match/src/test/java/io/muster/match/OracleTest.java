@@ -23,6 +23,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 /** Compares the pool with a plain matcher that tries every assignment of up to eight tickets. They share no code. */
 class OracleTest
 {
+    private static final long SEED = Long.getLong("seed", 0);
+
     private record PlainPlayer(int n, int s, int list, int latency)
     {
     }
@@ -82,10 +84,10 @@ class OracleTest
     @Test
     void shouldGiveTheOldestTicketThatCanMatchItsFullestMatch()
     {
-        assertTrue(IntStream.range(0, 1_500).filter(OracleTest::compare).count() > 500);
+        assertTrue(LongStream.range(SEED, SEED + 1_500).filter(OracleTest::compare).count() > 500);
     }
 
-    private static boolean compare(final int seed)
+    private static boolean compare(final long seed)
     {
         final Random random = new Random(seed);
         final PlainRule one = rules().get(random.nextInt(10));
@@ -97,7 +99,7 @@ class OracleTest
             form == 1 ? (a, b) -> one.holds.test(a, b) != two.holds.test(a, b) :
             one.holds.and(form == 2 ? two.holds.negate() : two.holds);
         final List<List<PlainPlayer>> tickets =
-            Stream.generate(() -> Stream.generate(() -> new PlainPlayer(random.nextInt(10) - seed % 3,
+            Stream.generate(() -> Stream.generate(() -> new PlainPlayer(random.nextInt(10) - Math.floorMod(seed, 3),
             random.nextInt(2), random.nextInt(8), random.nextInt(10))).limit(1 + random.nextInt(5) / 4).toList())
             .limit(2 + random.nextInt(7)).toList();
         final OfflineRun run =
@@ -132,7 +134,7 @@ class OracleTest
             "{'name':'r','type':'batchDistance','batchAttribute':'n','maxDistance':3}",
             ",'algorithm':{'expansionAgeSelection':'" + selection + "'},'expansions':[{'target':" +
             "'rules[r].maxDistance','steps':[{'waitTimeSeconds':3,'value':6},{'waitTimeSeconds':7,'value':12}]}]");
-        for (int seed = 0; seed < 300; seed++)
+        for (long seed = SEED; seed < SEED + 300; seed++)
         {
             final Random random = new Random(seed);
             final List<AgedPlayer> all = Stream.generate(() -> new AgedPlayer(random.nextInt(10), random.nextInt(20)))

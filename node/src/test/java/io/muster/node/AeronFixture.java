@@ -7,15 +7,15 @@ import io.muster.node.peer.PeerAuthentication;
 import io.muster.node.settings.Settings;
 import org.agrona.CloseHelper;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
 
 /** The media driver and the Aeron client of a node under test, started as in a real process. */
 public final class AeronFixture implements AutoCloseable
 {
     public final NodeSettings settings;
-    public final List<Throwable> failures = new ArrayList<>();
+    public final List<Throwable> failures = new CopyOnWriteArrayList<>();
     public final Aeron aeron;
     private final MediaDriver driver;
 

@@ -3,7 +3,9 @@ package io.muster.node;
 import org.agrona.collections.MutableInteger;
 import org.junit.jupiter.api.Test;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 class AwaitTest
@@ -29,5 +31,25 @@ class AwaitTest
             return false;
         }));
         assertTrue(checks.get() <= 20, checks + " checks");
+    }
+
+    @Test
+    void shouldThrowATimeoutThatNamesTheCondition()
+    {
+        final WaitTimeoutException timeout =
+            assertThrows(WaitTimeoutException.class, () -> Await.atMost(1, () -> "a leader", () -> false));
+
+        assertEquals("not within 1 ms: a leader", timeout.getMessage());
+        assertThrows(WaitTimeoutException.class, () -> Await.until(0, () -> "a leader", () -> false));
+    }
+
+    @Test
+    void shouldNotAcceptAConditionThatBlocksBeyondAStrictLimit()
+    {
+        assertThrows(WaitTimeoutException.class, () -> Await.atMost(1, () -> "a reply", () ->
+        {
+            Await.delay(2);
+            return true;
+        }));
     }
 }

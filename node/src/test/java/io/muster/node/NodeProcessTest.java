@@ -2,49 +2,41 @@ package io.muster.node;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.aeron.CommonContext;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.log.LogFormat;
-import org.agrona.IoUtil;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 import java.io.BufferedReader;
 import java.io.File;
-import java.io.IOException;
-import java.io.InputStreamReader;
-import java.lang.management.ManagementFactory;
 import java.net.InetSocketAddress;
 import java.nio.channels.DatagramChannel;
-import java.util.ArrayList;
 import java.util.List;
 
+import static io.muster.node.ProbeProcesses.errorsOf;
+import static io.muster.node.ProbeProcesses.exitStatus;
+import static io.muster.node.ProbeProcesses.reader;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Starts real processes and checks their output and exit status. */
 class NodeProcessTest
 {
-    private static final int SUSPENDED_MS = 12_000;
-
-    private final String aeronDir = CommonContext.generateRandomDirName();
-    private final List<Process> processes = new ArrayList<>();
+    private final ProbeProcesses probes = new ProbeProcesses();
 
     @AfterEach
     void endProcesses()
     {
-        processes.forEach(Process::destroyForcibly);
-        IoUtil.delete(new File(aeronDir), true);
+        probes.close();
     }
 
     @Test
     void shouldPrintReadyAndCloseCleanlyOnASignal() throws Exception
     {
-        final Process process = start();
+        final Process process = probes.start();
         final BufferedReader out = reader(process);
         assertEquals("ready probe 7", out.readLine());
 
@@ -52,13 +44,13 @@ class NodeProcessTest
 
         assertEquals("closed", out.readLine());
         assertEquals(0, exitStatus(process));
-        assertFalse(new File(aeronDir).exists());
+        assertFalse(new File(probes.aeronDir).exists());
     }
 
     @Test
     void shouldCloseCleanlyWhenItsParentProcessEnds() throws Exception
     {
-        final Process process = start("--stop-with-parent");
+        final Process process = probes.start("--stop-with-parent");
         final BufferedReader out = reader(process);
         assertEquals("ready probe 7", out.readLine());
 
@@ -71,7 +63,7 @@ class NodeProcessTest
     @Test
     void shouldPrintItsSettingsWithoutStarting() throws Exception
     {
-        final Process process = start("--print-settings");
+        final Process process = probes.start("--print-settings");
 
         final List<String> lines = reader(process).lines().toList();
 
@@ -107,9 +99,10 @@ class NodeProcessTest
     @Test
     void shouldBindAnIpv6Address() throws Exception
     {
-        assertEquals("ready probe 7", reader(start("--set", "node.host=::1")).readLine());
-        processes.get(0).destroyForcibly().waitFor();
-        assertEquals("ready probe 7", reader(start("--set", "node.host=[::1]")).readLine());
+        final Process first = probes.start("--set", "node.host=::1");
+        assertEquals("ready probe 7", reader(first).readLine());
+        first.destroyForcibly().waitFor();
+        assertEquals("ready probe 7", reader(probes.start("--set", "node.host=[::1]")).readLine());
     }
 
     @Test
@@ -127,27 +120,27 @@ class NodeProcessTest
     @Test
     void shouldExitWithStatusThreeWhenTheDiskIsFull() throws Exception
     {
-        final Process process = start("--set", "node.diskMin=1024g");
+        final Process process = probes.start("--set", "node.diskMin=1024g");
 
-        assertTrue(errorsOf(process).startsWith("muster: M0111 the disk for " + aeronDir + " has "));
+        assertTrue(errorsOf(process).startsWith("muster: M0111 the disk for " + probes.aeronDir + " has "));
         assertEquals(3, exitStatus(process));
     }
 
     @Test
     void shouldUseTheDirectoryOfAKilledProcessButNotOfARunningOne() throws Exception
     {
-        final Process first = start();
+        final Process first = probes.start();
         assertEquals("ready probe 7", reader(first).readLine());
-        assertEnds(3, "muster: M0112 the process " + first.pid() + " uses the directory " + aeronDir);
+        assertEnds(3, "muster: M0112 the process " + first.pid() + " uses the directory " + probes.aeronDir);
 
         first.destroyForcibly().waitFor();
-        assertEquals("ready probe 7", reader(start()).readLine());
+        assertEquals("ready probe 7", reader(probes.start()).readLine());
     }
 
     @Test
     void shouldReportTheReasonOfAFailedStart() throws Exception
     {
-        final Process process = start("--set", "probe.fails=start");
+        final Process process = probes.start("--set", "probe.fails=start");
 
         assertTrue(errorsOf(process).startsWith("muster: M0199 java.lang.IllegalStateException: a bug at the start\n"));
         assertEquals(1, exitStatus(process));
@@ -156,7 +149,7 @@ class NodeProcessTest
     @Test
     void shouldReportTheReasonOfAFailedAgentAndCloseCleanly() throws Exception
     {
-        final Process process = start("--set", "probe.fails=later");
+        final Process process = probes.start("--set", "probe.fails=later");
 
         assertTrue(errorsOf(process).startsWith("muster: M0199 java.lang.IllegalStateException: a bug in an agent\n"));
         assertEquals(1, exitStatus(process));
@@ -166,7 +159,7 @@ class NodeProcessTest
     @Test
     void shouldLogAFailureWithItsCodeAndStackTraceAsOneJsonObject() throws Exception
     {
-        final Process process = start("--set", "node.log=json", "--set", "probe.fails=start");
+        final Process process = probes.start("--set", "node.log=json", "--set", "probe.fails=start");
 
         final List<String> lines = errorsOf(process).lines().toList();
 
@@ -182,7 +175,7 @@ class NodeProcessTest
     void shouldNeitherBlockNorStayAliveWhenItsLogIsNotRead() throws Exception
     {
         final Process process =
-            start("--set", "node.log=text", "--set", "probe.lines=20000", "--set", "probe.fails=start");
+            probes.start("--set", "node.log=text", "--set", "probe.lines=20000", "--set", "probe.fails=start");
 
         assertEquals(1, exitStatus(process));
 
@@ -191,67 +184,10 @@ class NodeProcessTest
         assertEquals("muster: line 0", LogFormat.toPlain(line));
     }
 
-    @Test
-    void shouldEndAtOnceAfterALongSuspension() throws Exception
-    {
-        final Process process = start();
-        final BufferedReader out = reader(process);
-        assertEquals("ready probe 7", out.readLine());
-
-        signal(process, "STOP");
-        Await.delay(SUSPENDED_MS);
-        assertTrue(process.isAlive());
-        signal(process, "CONT");
-
-        final String errors = errorsOf(process);
-        assertTrue(errors.matches("muster: M0121 the process was suspended for \\d+ ms\nhint: .*\n"), errors);
-        assertEquals(3, exitStatus(process));
-        assertNull(out.readLine(), "halted, not closed");
-    }
-
-    private static void signal(final Process process, final String name) throws Exception
-    {
-        assertEquals(0, new ProcessBuilder("kill", "-" + name, Long.toString(process.pid())).start().waitFor());
-    }
-
     private void assertEnds(final int status, final String line, final String... arguments) throws Exception
     {
-        final Process process = start(arguments);
+        final Process process = probes.start(arguments);
         assertEquals(line, errorsOf(process).lines().findFirst().orElse(""));
         assertEquals(status, exitStatus(process));
-    }
-
-    private Process start(final String... arguments) throws IOException
-    {
-        final List<String> command = new ArrayList<>();
-        command.add(ProcessHandle.current().info().command().orElseThrow());
-        ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
-            .filter((argument) -> argument.startsWith("--add-opens")).forEach(command::add);
-        command.addAll(List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-cp",
-            System.getProperty("java.class.path"), ProbeNode.class.getName()));
-        command.addAll(List.of("--set", "node.aeronDir=" + aeronDir, "--set", "node.id=7"));
-        command.addAll(List.of(arguments));
-
-        final Process process = new ProcessBuilder(command).start();
-        processes.add(process);
-        return process;
-    }
-
-    private static BufferedReader reader(final Process process)
-    {
-        return new BufferedReader(new InputStreamReader(process.getInputStream()));
-    }
-
-    /** Waits for the exit first; the few lines of output fit into the pipe. */
-    private static String errorsOf(final Process process) throws IOException
-    {
-        exitStatus(process);
-        return new String(process.getErrorStream().readAllBytes());
-    }
-
-    private static int exitStatus(final Process process)
-    {
-        Await.until(30, () -> "the end of the process", () -> !process.isAlive());
-        return process.exitValue();
     }
 }

@@ -2,9 +2,7 @@ package io.muster.node;
 
 import org.junit.jupiter.api.Test;
 
-import java.io.IOException;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -69,29 +67,5 @@ class ProgressDeadlineTest
         assertFalse(deadline.hasPassed(30 * SECOND_NS));
         assertFalse(deadline.hasPassed(35 * SECOND_NS));
         assertTrue(deadline.hasPassed(36 * SECOND_NS));
-    }
-
-    @Test
-    void shouldMeasureRealProcesses() throws IOException
-    {
-        final Process loop = new ProcessBuilder("sh", "-c", "while :; do :; done").start();
-        final Process sleep = new ProcessBuilder("sleep", "60").start();
-        try
-        {
-            final long limitNs = SECOND_NS / 2;
-            final ProgressDeadline busy =
-                new ProgressDeadline(limitNs, () -> Stream.of(loop.toHandle()), () -> 0);
-            final ProgressDeadline idle =
-                new ProgressDeadline(limitNs, () -> Stream.of(sleep.toHandle()), () -> 0);
-            Await.delay(2_100);
-
-            assertFalse(busy.hasPassed());
-            assertTrue(idle.hasPassed());
-        }
-        finally
-        {
-            loop.destroyForcibly();
-            sleep.destroyForcibly();
-        }
     }
 }

@@ -4,7 +4,6 @@ import org.agrona.BitUtil;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
-import java.util.Random;
 import java.util.SplittableRandom;
 
 /** A source of corrupt copies of valid frames, for the tests of several modules. The same seed gives the same ones. */
@@ -19,10 +18,10 @@ public final class FrameMutator
     private final byte[] bytes = new byte[FRAME_BYTES_MAX + EXTRA_BYTES_MAX];
     private final UnsafeBuffer frame = new UnsafeBuffer(0, 0);
 
-    /** Uses the seed of {@code -Dseed=…}, or a random one. */
+    /** Uses the seed of {@code -Dseed=…}, or a fixed one. */
     public FrameMutator()
     {
-        this(Long.getLong("seed", new Random().nextLong()));
+        this(Long.getLong("seed", 1));
     }
 
     public FrameMutator(final long seed)

@@ -7,10 +7,11 @@ import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.NodeKind;
 import io.muster.codecs.SeatOutputDecoder;
 import io.muster.game.journal.Journal;
-import io.muster.game.worker.TestMessages;
-import io.muster.game.worker.ScriptedGame;
 import io.muster.game.worker.MessageSummary;
+import io.muster.game.worker.ScriptedGame;
+import io.muster.game.worker.TestMessages;
 import io.muster.node.AeronLauncher;
+import io.muster.node.Await;
 import io.muster.node.NodeSettings;
 import io.muster.node.Preflight;
 import io.muster.node.peer.PeerAuthentication;
@@ -26,8 +27,6 @@ import org.junit.jupiter.api.Test;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
 
@@ -37,7 +36,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 class AeronPlayTest
 {
     private static final String HOST = "127.0.0.1";
-    private static final long DEADLINE_NS = TimeUnit.SECONDS.toNanos(30);
     private static final int SESSION_NODE = 1;
     private static final int GAME_NODE = 2;
     private static final int GAME = 7;
@@ -166,17 +164,7 @@ class AeronPlayTest
 
     private void await(final String what, final BooleanSupplier condition)
     {
-        final long startNs = System.nanoTime();
-        while (!condition.getAsBoolean())
-        {
-            if (System.nanoTime() - startNs > DEADLINE_NS)
-            {
-                throw new AssertionError(
-                    "not within 30 s: " + what + "; received " + receivedOutputSeq + " " + received);
-            }
-            work();
-            LockSupport.parkNanos(TimeUnit.MICROSECONDS.toNanos(100));
-        }
+        Await.until(what + "; received " + receivedOutputSeq + " " + received, condition, this::work);
     }
 
     private void work()

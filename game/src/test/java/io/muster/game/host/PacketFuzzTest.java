@@ -19,7 +19,8 @@ class PacketFuzzTest
     @Test
     void shouldSurviveAnyPacket()
     {
-        for (long seed = 1; seed <= 5; seed++)
+        final long first = Long.getLong("seed", 1);
+        for (long seed = first; seed < first + 5; seed++)
         {
             sendCorruptPackets(seed);
         }

@@ -1,10 +1,10 @@
 package io.muster.game.journal;
 
 import io.muster.codecs.NodeKind;
-import io.muster.game.GameParameters;
-import io.muster.game.Player;
-import io.muster.game.LeaveReason;
 import io.muster.game.AttributeSchema;
+import io.muster.game.GameParameters;
+import io.muster.game.LeaveReason;
+import io.muster.game.Player;
 import io.muster.game.runner.GameSetup;
 import io.muster.game.samples.Arena;
 import io.muster.node.capture.Capture;
@@ -41,7 +41,7 @@ class JournalTest
             Settings.of(null, Map.of("capture.dir", dir.toString(), "capture.diskMin", "0")));
         final Capture capture = Capture.of(settings, new Counters());
         final CaptureWriter writer = new CaptureWriter(
-            capture, settings, NodeKind.GAME, 1, System::currentTimeMillis, System.err);
+            capture, settings, NodeKind.GAME, 1, () -> 1_700_000_000_000L, System.err);
         final Journal journal = new Journal(capture.createRing(), 1);
 
         journal.calls.join(cursor, 0, new Player(1, "Ada"));

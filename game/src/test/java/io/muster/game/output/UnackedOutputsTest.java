@@ -27,7 +27,7 @@ class UnackedOutputsTest
     @Test
     void shouldBehaveLikeAQueue()
     {
-        final Random random = new Random(5);
+        final Random random = new Random(Long.getLong("seed", 5));
         final Deque<ExpectedOutput> model = new ArrayDeque<>();
         long lastSeq = 0;
         for (int step = 0; step < 100_000; step++)

@@ -40,7 +40,7 @@ class UnackedStatesTest
     @Test
     void shouldBufferTheNewestValueOfEachKey()
     {
-        final Random random = new Random(7);
+        final Random random = new Random(Long.getLong("seed", 7));
         final TreeMap<Long, ExpectedState> model = new TreeMap<>();
         long lastSeq = 0;
         for (int step = 0; step < 100_000; step++)
@@ -71,7 +71,7 @@ class UnackedStatesTest
     @Test
     void shouldDeliverTheNewestValuesToAPlayerThatLosesPackets()
     {
-        final Random random = new Random(11);
+        final Random random = new Random(Long.getLong("seed", 11));
         final LossyPlayer player = new LossyPlayer();
         final byte[][] newest = new byte[UnackedStates.KEYS_MAX][];
         for (int step = 0; step < 20_000; step++)

@@ -311,7 +311,8 @@ class PlayTest
     @Test
     void shouldDeliverOnceAndInOrderOverAnUnreliableNetwork()
     {
-        for (long seed = 1; seed <= 30; seed++)
+        final long first = Long.getLong("seed", 1);
+        for (long seed = first; seed < first + 30; seed++)
         {
             final Random random = new Random(seed);
             final LossyNetworkPlayer player = new LossyNetworkPlayer(GAME, ANN + seed, random);

@@ -29,7 +29,7 @@ final class TestCapture
         settings = new CaptureSettings(Settings.of(
             null, Map.of("capture.dir", dir.toString(), "capture.diskMin", "0", "capture.ring", "64m")));
         capture = Capture.of(settings, new Counters());
-        writer = new CaptureWriter(capture, settings, NodeKind.GAME, 1, System::currentTimeMillis, System.err);
+        writer = new CaptureWriter(capture, settings, NodeKind.GAME, 1, () -> 1_700_000_000_000L, System.err);
         writer.onStart();
     }
 

@@ -42,7 +42,8 @@ class HandoverTest
         }
     }
 
-    private final long beginNs = System.nanoTime();
+    /** Far ahead, because {@link NominationDelay} compares the expiry of a choice with the real clock. */
+    private final long beginNs = System.nanoTime() + TimeUnit.HOURS.toNanos(1);
     private final TestLog log = new TestLog();
     private final Witness witness = new Witness(new int[]{1, TARGET}, true);
     private final IneffectiveTrigger trigger = new IneffectiveTrigger();
@@ -121,7 +122,7 @@ class HandoverTest
     void shouldKeepTheChoiceDuringALongSnapshot()
     {
         delay.reset();
-        handover.poll(true, false, log.engine().leaderChange(), System.nanoTime());
+        handover.poll(true, false, log.engine().leaderChange(), beginNs);
 
         delay.relativeTo(() -> TimeUnit.MILLISECONDS.toNanos(150));
         assertEquals(10.0, delay.nextDouble());

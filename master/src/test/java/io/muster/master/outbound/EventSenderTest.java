@@ -14,6 +14,7 @@ import io.muster.codecs.StreamIds;
 import io.muster.master.cluster.EncodedCommands;
 import io.muster.master.engine.Engine;
 import io.muster.master.engine.settings.EngineSettings;
+import io.muster.node.Await;
 import io.muster.node.status.Counters;
 import org.agrona.ExpandableArrayBuffer;
 import org.junit.jupiter.api.AfterEach;
@@ -165,11 +166,6 @@ class EventSenderTest
 
     private static void await(final BooleanSupplier condition)
     {
-        final long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(20);
-        while (!condition.getAsBoolean())
-        {
-            assertTrue(System.nanoTime() - deadlineNs < 0, "waited in vain");
-            Thread.yield();
-        }
+        Await.until(60, () -> "the media driver", condition);
     }
 }

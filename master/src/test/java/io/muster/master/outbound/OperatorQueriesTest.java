@@ -1,11 +1,13 @@
 package io.muster.master.outbound;
 
+import io.muster.node.Await;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -13,7 +15,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 
 class OperatorQueriesTest
 {
-    private final OperatorQueries queries = new OperatorQueries(10_000);
+    private final OperatorQueries queries = new OperatorQueries(TimeUnit.MINUTES.toMillis(10));
 
     @Test
     void shouldReturnTheResult() throws Exception
@@ -25,7 +27,7 @@ class OperatorQueriesTest
         final DirectBuffer message = new UnsafeBuffer(new byte[]{8, 9, 10});
         query.complete(message, 2);
 
-        assertArrayEquals(new byte[]{8, 9}, result.get(10, TimeUnit.SECONDS));
+        assertArrayEquals(new byte[]{8, 9}, result.get());
         assertNull(queries.next(), "served once");
     }
 
@@ -35,7 +37,7 @@ class OperatorQueriesTest
         final CompletableFuture<byte[]> result = execute(queries, (byte)7);
         awaitQuery().rejectMalformed();
 
-        assertEquals(0, result.get(10, TimeUnit.SECONDS).length);
+        assertEquals(0, result.get().length);
     }
 
     @Test
@@ -48,7 +50,7 @@ class OperatorQueriesTest
         assertNull(queries.next());
 
         query.complete(new UnsafeBuffer(new byte[]{3}), 1);
-        assertArrayEquals(new byte[]{3}, first.get(10, TimeUnit.SECONDS));
+        assertArrayEquals(new byte[]{3}, first.get());
     }
 
     @Test
@@ -68,13 +70,8 @@ class OperatorQueriesTest
 
     private OperatorQueries.OperatorQuery awaitQuery()
     {
-        final long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(10);
-        OperatorQueries.OperatorQuery query = queries.next();
-        while (query == null && System.nanoTime() - deadlineNs < 0)
-        {
-            Thread.onSpinWait();
-            query = queries.next();
-        }
-        return query;
+        final AtomicReference<OperatorQueries.OperatorQuery> query = new AtomicReference<>();
+        Await.until("a query", () -> query.get() != null, () -> query.set(queries.next()));
+        return query.get();
     }
 }

@@ -50,7 +50,7 @@ class PendingQueryTest
     @Test
     void shouldNotThrowOnRandomBytes()
     {
-        final Random random = new Random(7);
+        final Random random = new Random(Long.getLong("seed", 7));
         for (int i = 0; i < 100_000; i++)
         {
             final byte[] frame = Arrays.copyOf(FIND_USER, random.nextInt(PendingQuery.QUERY_BYTES_MAX + 20));

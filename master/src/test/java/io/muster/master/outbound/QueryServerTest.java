@@ -11,6 +11,7 @@ import io.muster.master.cluster.EncodedCommands;
 import io.muster.master.engine.Engine;
 import io.muster.master.engine.findrecords.FindRecordsBuilder;
 import io.muster.master.engine.settings.EngineSettings;
+import io.muster.node.Await;
 import io.muster.node.status.Counters;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.MutableDirectBuffer;
@@ -23,7 +24,6 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.LongStream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 class QueryServerTest
 {
@@ -103,11 +103,6 @@ class QueryServerTest
 
     private static void await(final BooleanSupplier condition)
     {
-        final long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(20);
-        while (!condition.getAsBoolean())
-        {
-            assertTrue(System.nanoTime() - deadlineNs < 0, "waited in vain");
-            Thread.yield();
-        }
+        Await.until(60, () -> "the media driver", condition);
     }
 }

@@ -96,8 +96,8 @@ class UnlistedLogTest
         final ExclusivePublication log =
             client.addRecordedExclusivePublication(CHANNEL, RecordingLayout.LOG_STREAM);
         final CountersReader counters = client.context().aeron().countersReader();
-        Await.until(30, () -> "a recorded message", () -> log.offer(new UnsafeBuffer(message)) > 0);
-        Await.until(30, () -> "the recording", () ->
+        Await.until(60, () -> "a recorded message", () -> log.offer(new UnsafeBuffer(message)) > 0);
+        Await.until(60, () -> "the recording", () ->
         {
             final int counter = RecordingPos.findCounterIdBySession(counters, log.sessionId(), client.archiveId());
             return counter >= 0 && counters.getCounterValue(counter) == log.position();

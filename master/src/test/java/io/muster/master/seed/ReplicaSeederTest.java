@@ -10,21 +10,17 @@ import org.junit.jupiter.api.io.TempDir;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Tests with a replica whose peers do not respond. */
 class ReplicaSeederTest
 {
-    private static final Duration AT_ONCE = Duration.ofSeconds(10);
-
     private final List<String> warnings = new ArrayList<>();
     private ReplicaSeeder seeder;
 
@@ -50,7 +46,7 @@ class ReplicaSeederTest
 
         assertTrue(seeder.isEmpty());
         assertFalse(seeder.hadLog());
-        assertTimeoutPreemptively(AT_ONCE, seeder::seed);
+        seeder.seed(); // A replica that waited for a leader would never return.
         assertEquals(List.of(), warnings);
     }
 }

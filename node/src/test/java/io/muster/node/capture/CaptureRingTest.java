@@ -32,7 +32,7 @@ class CaptureRingTest extends CaptureFixture
         set.put("capture.roll", "1g");
         set.put("capture.max", "4g");
         open();
-        final Random random = new Random(7);
+        final Random random = new Random(Long.getLong("seed", 7));
         final List<Integer> lengths = new ArrayList<>();
         for (int i = 0; i < 100_000; i++)
         {
@@ -62,7 +62,7 @@ class CaptureRingTest extends CaptureFixture
         set.put("capture.max", "4g");
         open();
         final UnsafeBuffer large = new UnsafeBuffer(new byte[ring.messageBytesMax()]);
-        final Random random = new Random(9);
+        final Random random = new Random(Long.getLong("seed", 9));
         final List<Integer> lengths = new ArrayList<>();
         for (int burst = 0; burst < 100; burst++)
         {

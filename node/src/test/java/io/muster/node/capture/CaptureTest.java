@@ -52,6 +52,7 @@ class CaptureTest extends CaptureFixture
     @Test
     void shouldReadWrittenMessages()
     {
+        final long beganMs = System.currentTimeMillis();
         open();
         ring.logPosition(77);
         captureMessage(1, 10);
@@ -71,7 +72,8 @@ class CaptureTest extends CaptureFixture
             assertEquals(1, reader.buffer().getInt(reader.offset()));
             assertEquals(NodeKind.GAME, reader.kind());
             assertEquals(9, reader.nodeId());
-            assertTrue(Math.abs(reader.captured().timeNs() / 1_000_000 - System.currentTimeMillis()) < 60_000);
+            final long timeMs = reader.captured().timeNs() / 1_000_000;
+            assertTrue(timeMs > beganMs - 60_000 && timeMs < System.currentTimeMillis() + 60_000, "an epoch time");
             assertTrue(reader.next() && reader.length() == 0);
             assertTrue(reader.next() && reader.direction() == CaptureWay.PLAYER_WENT);
             assertEquals(6, reader.captured().userId());

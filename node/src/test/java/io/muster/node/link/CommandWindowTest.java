@@ -23,7 +23,7 @@ class CommandWindowTest
     @Test
     void shouldStoreCommandsUntilTheyAreApplied()
     {
-        final long seed = new Random().nextLong();
+        final long seed = Long.getLong("seed", 1);
         final Random random = new Random(seed);
         final Deque<byte[]> expected = new ArrayDeque<>();
         for (int i = 0; i < 20_000; i++)

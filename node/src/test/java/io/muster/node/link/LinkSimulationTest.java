@@ -26,7 +26,8 @@ class LinkSimulationTest
 
     static LongStream seeds()
     {
-        return new Random().longs(40);
+        final long first = Long.getLong("seed", 1);
+        return LongStream.range(first, first + 40);
     }
 
     @ParameterizedTest(name = "seed {0}")

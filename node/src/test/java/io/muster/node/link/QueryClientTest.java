@@ -23,6 +23,8 @@ import io.muster.node.capture.Capture;
 import io.muster.node.status.Counters;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
+import org.agrona.concurrent.NanoClock;
+import org.agrona.concurrent.SystemNanoClock;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -31,6 +33,7 @@ import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import java.util.stream.LongStream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -46,7 +49,7 @@ class QueryClientTest implements QueryListener
     private final String members = "0=127.0.0.1:" + TestPorts.freeBlock() + ",1=127.0.0.1:" + TestPorts.freeBlock() +
         ",2=127.0.0.1:" + TestPorts.freeBlock();
     private final LinkSettings settings = RecordingNode.settings(
-        "master.members", members, "queries.max", "8", "queries.retry", "20ms", "queries.timeout", "20s");
+        "master.members", members, "queries.max", "8", "queries.retry", "20ms", "queries.timeout", "60s");
     private final String resultEndpoint = "127.0.0.1:" + Preflight.resolveUdpPort("127.0.0.1", 0);
     private QueryClient queries =
         new QueryClient(settings, fixture.aeron, resultEndpoint, this, new Counters(), Capture.DISABLED.createRing());
@@ -57,6 +60,7 @@ class QueryClientTest implements QueryListener
     private final List<Long> completed = new ArrayList<>();
     private final List<RefusalCode> refused = new ArrayList<>();
     private final List<Long> timedOut = new ArrayList<>();
+    private NanoClock clock = SystemNanoClock.INSTANCE;
 
     @AfterEach
     void stop()
@@ -69,15 +73,22 @@ class QueryClientTest implements QueryListener
     void shouldDistributeQueriesAmongTheReplicas()
     {
         startReplicas(3);
-        for (long queryId = 1; queryId <= 9; queryId++)
+        for (long queryId = 100; replicas.stream().anyMatch((replica) -> replica.asked.isEmpty()); queryId++)
         {
-            assertTrue(sendQuery(queryId));
-            await("answered", () -> timedOut.isEmpty() && !completed.isEmpty());
-            completed.clear();
+            sendAndAwait(queryId); // The client skips a replica until its own end is connected.
         }
+        final long nowNs = clock.nanoTime();
+        clock = () -> nowNs; // Without time, no query is sent again.
 
-        // On a busy machine some queries are sent again, so a replica may receive more than its three.
-        replicas.forEach((replica) -> assertTrue(replica.asked >= 2, () -> "only " + replica.asked + " of 9"));
+        LongStream.rangeClosed(1, 9).forEach(this::sendAndAwait);
+
+        replicas.forEach((replica) -> assertEquals(3, replica.asked.stream().filter((id) -> id <= 9).count()));
+    }
+
+    private void sendAndAwait(final long queryId)
+    {
+        assertTrue(sendQuery(queryId));
+        await("answered", () -> completed.contains(queryId));
     }
 
     @Test
@@ -96,7 +107,8 @@ class QueryClientTest implements QueryListener
     void shouldStartWhileTheNameOfAReplicaHasNoAddress()
     {
         final QueryClient first = queries;
-        queries = new QueryClient(RecordingNode.settings("master.members", members + ",3=stopped.invalid:20000"),
+        queries = new QueryClient(
+            RecordingNode.settings("master.members", members + ",3=stopped.invalid:20000", "queries.timeout", "60s"),
             fixture.aeron, resultEndpoint, this, new Counters(), Capture.DISABLED.createRing());
         first.close();
         startReplicas(3);
@@ -139,7 +151,7 @@ class QueryClientTest implements QueryListener
         }
         assertFalse(sendQuery(9), "eight queries are pending");
 
-        queries.poll(System.nanoTime() + settings.queryTimeoutNs);
+        queries.poll(clock.nanoTime() + settings.queryTimeoutNs);
         await("timed out", () -> timedOut.size() == 8);
         assertTrue(sendQuery(9));
     }
@@ -151,7 +163,7 @@ class QueryClientTest implements QueryListener
 
         assertThrows(IllegalStateException.class, () -> sendQuery(1));
         assertThrows(IllegalArgumentException.class,
-            () -> queries.send(new UnsafeBuffer(new byte[TOO_LONG]), 0, TOO_LONG, 2, System.nanoTime()));
+            () -> queries.send(new UnsafeBuffer(new byte[TOO_LONG]), 0, TOO_LONG, 2, clock.nanoTime()));
     }
 
     @Test
@@ -206,7 +218,7 @@ class QueryClientTest implements QueryListener
     {
         final int length = MessageHeaderEncoder.ENCODED_LENGTH + findUser.wrapAndApplyHeader(query, 0, header)
             .queryId(queryId).position(0).userId(5).nodeId(RecordingNode.NODE_ID).encodedLength();
-        return queries.send(query, 0, length, queryId, System.nanoTime());
+        return queries.send(query, 0, length, queryId, clock.nanoTime());
     }
 
     private void startReplicas(final int count)
@@ -224,14 +236,14 @@ class QueryClientTest implements QueryListener
         Await.until(what, condition, () ->
         {
             replicas.forEach(FakeReplica::poll);
-            queries.poll(System.nanoTime());
+            queries.poll(clock.nanoTime());
         });
     }
 
     private static final class FakeReplica implements AutoCloseable
     {
         RefusalCode refuses = RefusalCode.NONE;
-        int asked;
+        final List<Long> asked = new ArrayList<>();
 
         private final Subscription subscription;
         private final ExclusivePublication publication;
@@ -253,9 +265,9 @@ class QueryClientTest implements QueryListener
         {
             subscription.poll((buffer, offset, length, header) ->
             {
-                asked++;
                 final long queryId = new FindUserDecoder()
                     .wrapAndApplyHeader(buffer, offset, new MessageHeaderDecoder()).queryId();
+                asked.add(queryId);
                 publication.offer(result, 0, MessageHeaderEncoder.ENCODED_LENGTH + encode(queryId));
             }, 10);
         }

@@ -73,8 +73,11 @@ class DriverDirectoryTest
     {
         try (AeronFixture running = new AeronFixture())
         {
-            final CodedException ex = assertThrows(
-                CodedException.class, () -> directory(running.settings.aeronDir).delete());
+            final long nowMs = System.currentTimeMillis();
+            final DriverDirectory patient =
+                new DriverDirectory(running.settings.aeronDir, () -> nowMs, TimeUnit.MINUTES.toNanos(1));
+
+            final CodedException ex = assertThrows(CodedException.class, patient::delete);
 
             assertEquals(ErrorCode.DIRECTORY_IN_USE, ex.error());
             assertTrue(Files.exists(running.settings.aeronDir));

@@ -5,6 +5,7 @@ import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -13,13 +14,14 @@ class ProcessIdsTest
     @Test
     void shouldRecogniseAReusedProcessId() throws IOException, InterruptedException
     {
-        final Process process = new ProcessBuilder("sleep", "60").start();
+        final long beforeMs = System.currentTimeMillis();
+        final Process process = new ProcessBuilder("cat").start();
         try
         {
             final long nowMs = System.currentTimeMillis();
 
             assertTrue(ProcessIds.wasRunning(process.pid(), nowMs));
-            assertFalse(ProcessIds.wasRunning(process.pid(), nowMs - 5_000), "it started later");
+            assertFalse(ProcessIds.wasRunning(process.pid(), beforeMs - 5_000), "it started later");
             assertFalse(ProcessIds.wasRunning(ProcessHandle.current().pid(), nowMs), "this process");
         }
         finally
@@ -31,16 +33,19 @@ class ProcessIdsTest
 
     /**
      * The shell becomes a program that does not wait for the child, as the first process of many containers. The child
-     * ends later than that: the shell itself would wait for it.
+     * is killed later than that: the shell itself would wait for it.
      */
     @Test
     void shouldRecogniseAProcessWhoseParentHasNotNoticedItsEnd() throws IOException
     {
-        final Process parent = new ProcessBuilder("sh", "-c", "sleep 1 & echo $!; exec sleep 60").start();
+        final Process parent = new ProcessBuilder("sh", "-c", "sleep 900 & echo $!; exec cat").start();
         try
         {
             final long child = Long.parseLong(parent.inputReader().readLine());
-            Await.until(10, () -> "the end of " + child, () ->
+            parent.outputWriter().append("echoed by cat\n").flush();
+            assertEquals("echoed by cat", parent.inputReader().readLine());
+            ProcessHandle.of(child).orElseThrow().destroyForcibly();
+            Await.until(60, () -> "the end of " + child, () ->
                 !ProcessIds.wasRunning(child, System.currentTimeMillis()));
             assertTrue(ProcessHandle.of(child).isPresent());
         }

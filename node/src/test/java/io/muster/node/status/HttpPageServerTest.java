@@ -10,6 +10,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
 import java.net.Socket;
+import java.net.SocketException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,7 +23,8 @@ class HttpPageServerTest
 {
     private static final String HOST = "127.0.0.1";
     private static final int LIMIT_MS = 500;
-    private static final int WAIT_MS = 20_000;
+    private static final int WAIT_MS = 60_000;
+    private static final int PATIENT_MS = 10 * WAIT_MS;
     private static final String GET = "GET /open HTTP/1.1\r\nHost: 127.0.0.1\r\n";
 
     private final AccessToken token = AccessToken.random();
@@ -33,7 +35,7 @@ class HttpPageServerTest
     @BeforeEach
     void start()
     {
-        server = serve(HOST, token, LIMIT_MS);
+        server = serve(HOST, token, PATIENT_MS);
     }
 
     private HttpPageServer serve(final String host, final AccessToken required, final long limitMs)
@@ -89,7 +91,7 @@ class HttpPageServerTest
     @ValueSource(strings = {"", "GET /open HT", GET, "POST /post HTTP/1.1\r\nContent-Length: 9\r\n\r\n1234"})
     void shouldReplyWhileManyRequestsAreUnfinished(final String beginning) throws IOException
     {
-        try (HttpPageServer patient = serve(HOST, null, WAIT_MS * 10))
+        try (HttpPageServer patient = serve(HOST, null, PATIENT_MS))
         {
             for (int i = 0; i < 3 * HttpPageServer.CONNECTIONS_MAX; i++)
             {
@@ -107,19 +109,49 @@ class HttpPageServerTest
     @Test
     void shouldCloseARequestThatIsNotFinishedInTime() throws IOException
     {
-        assertEquals("", reply(server, ""));
-        assertEquals("", reply(server, GET));
-        assertEquals("", reply(server, authorized("POST /post") + "Content-Length: 9\r\n\r\n1234"));
-        assertTrue(Await.within(WAIT_MS, () -> refusals.get() == 3)); // Counted after the connection is closed.
+        restartWithAShortLimit();
+
+        assertClosedWithoutAReply(send(server, ""));
+        assertClosedWithoutAReply(send(server, GET));
+        assertClosedWithoutAReply(send(server, authorized("POST /post") + "Content-Length: 9\r\n\r\n1234"));
+        awaitRefusals(3);
+    }
+
+    private void restartWithAShortLimit()
+    {
+        server.close();
+        server = serve(HOST, token, LIMIT_MS);
+    }
+
+    private static void assertClosedWithoutAReply(final Socket socket) throws IOException
+    {
+        try
+        {
+            assertEquals(-1, socket.getInputStream().read());
+        }
+        catch (final SocketException ignore)
+        {
+            // A connection is reset if the server closes it with unread bytes.
+        }
+    }
+
+    /** The server counts a refusal after it has closed the connection. */
+    private void awaitRefusals(final int count)
+    {
+        Await.until(60, () -> count + " refusals, not " + refusals, () -> refusals.get() == count);
     }
 
     /** Each byte is early, but the request is late. */
     @Test
     void shouldCloseARequestThatArrivesByteByByte() throws IOException
     {
+        restartWithAShortLimit();
         final Socket socket = send(server, GET);
-        assertTrue(Await.within(WAIT_MS, () -> refusals.get() == 1 || !sendByte(socket)));
-        assertEquals(1, refusals.get());
+
+        Await.until(60, () -> "a closed connection", () -> refusals.get() == 1 || !sendByte(socket));
+
+        assertClosedWithoutAReply(socket);
+        awaitRefusals(1);
     }
 
     private static boolean sendByte(final Socket socket)
@@ -138,9 +170,10 @@ class HttpPageServerTest
     @Test
     void shouldCloseAConnectionThatDoesNotReadItsReply() throws IOException
     {
+        restartWithAShortLimit();
         send(server, authorized("GET /large") + "\r\n");
 
-        assertTrue(Await.within(WAIT_MS, () -> refusals.get() == 1));
+        awaitRefusals(1);
     }
 
     @Test
@@ -165,8 +198,8 @@ class HttpPageServerTest
     @Test
     void shouldNeedATokenOutsideOfLoopback() throws IOException
     {
-        try (HttpPageServer loopback = serve(HOST, null, LIMIT_MS);
-            HttpPageServer everywhere = serve("0.0.0.0", null, LIMIT_MS))
+        try (HttpPageServer loopback = serve(HOST, null, PATIENT_MS);
+            HttpPageServer everywhere = serve("0.0.0.0", null, PATIENT_MS))
         {
             final String closed = "GET /closed HTTP/1.1\r\nHost: 127.0.0.1\r\n\r\n";
             assertTrue(reply(loopback, closed).endsWith("closed\n"));
@@ -182,7 +215,7 @@ class HttpPageServerTest
         assertStatus(200, authorized("POST /command") + "Content-Length: 0\r\n\r\n");
         final String request = "POST /command HTTP/1.1\r\nHost: 127.0.0.1\r\nContent-Length: 0\r\n\r\n";
         assertStatus(401, request);
-        try (HttpPageServer loopback = serve(HOST, null, LIMIT_MS))
+        try (HttpPageServer loopback = serve(HOST, null, PATIENT_MS))
         {
             assertTrue(reply(loopback, request).startsWith("HTTP/1.1 403 "));
         }

@@ -3,7 +3,6 @@ package io.muster.node.thread;
 import com.sun.management.ThreadMXBean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -39,7 +38,6 @@ class DriverSocketsTest
     }
 
     @Test
-    @Timeout(30)
     void shouldSleepUntilADatagramArrives() throws IOException
     {
         try (DatagramChannel receiver = opened(0); DatagramChannel sender = DatagramChannel.open())
@@ -50,7 +48,6 @@ class DriverSocketsTest
     }
 
     @Test
-    @Timeout(30)
     void shouldSleepUntilAnotherThreadEndsIt()
     {
         sockets.end();

@@ -88,7 +88,8 @@ class NodeThreadsTest
             {
                 replies = aeron.addExclusivePublication(replyChannel, STREAM);
             }
-            return requests.poll((buffer, offset, length, header) -> replies.offer(buffer, offset, length), 10);
+            return replies.isConnected() ?
+                requests.poll((buffer, offset, length, header) -> replies.offer(buffer, offset, length), 10) : 0;
         }
 
         @Override
@@ -120,7 +121,7 @@ class NodeThreadsTest
         final AutoCloseable agent = server.run(echo);
         final Publication publication =
             playerClient.addPublication(requests.tryResolveChannelEndpointPort(), STREAM);
-        Await.until(10, () -> "connected", () -> publication.isConnected() && replies.isConnected());
+        Await.until(60, () -> "connected", () -> publication.isConnected() && replies.isConnected());
 
         final AtomicInteger received = new AtomicInteger();
         opened(player.run(new Receiver(replies, received)));
@@ -129,7 +130,7 @@ class NodeThreadsTest
             final int number = i;
             Await.until("sent", () -> publication.offer(new UnsafeBuffer(new byte[8])) > 0, Thread::yield);
             player.wake();
-            Await.until(10, () -> "reply " + number, () -> received.get() == number);
+            Await.until(60, () -> "reply " + number, () -> received.get() == number);
         }
         CloseHelper.close(agent);
 
@@ -173,7 +174,7 @@ class NodeThreadsTest
             }
         });
 
-        Await.until(20, () -> reopened + " times, " + failures, () -> reopened.get() == 5 || !failures.isEmpty());
+        Await.until(60, () -> reopened + " times, " + failures, () -> reopened.get() == 5 || !failures.isEmpty());
         assertEquals(List.of(), failures);
     }
 
@@ -186,10 +187,10 @@ class NodeThreadsTest
         final AtomicInteger cycles = new AtomicInteger();
         final IllegalStateException bug = new IllegalStateException("a bug");
         opened(threads.run(new CountingAgent(cycles, bug)));
-        Await.until(10, () -> "failure", () -> failures.contains(bug));
+        Await.until(60, () -> "failure", () -> failures.contains(bug));
 
         final int before = cycles.get();
-        Await.until(10, () -> "more cycles", () -> cycles.get() > before);
+        Await.until(60, () -> "more cycles", () -> cycles.get() > before);
         assertEquals(List.of(bug), failures);
     }
 

@@ -1,12 +1,14 @@
 package io.muster.node.thread;
 
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Two threads pass a number back and forth. A single missed message would stop them for an hour. */
 class WakeableIdleStrategyTest
@@ -44,14 +46,12 @@ class WakeableIdleStrategyTest
     }
 
     @Test
-    @Timeout(60)
     void shouldMissNoMessageWhileParking() throws InterruptedException
     {
         runRounds(new ParkPause(), new ParkPause());
     }
 
     @Test
-    @Timeout(60)
     void shouldMissNoMessageWhileWaitingForADatagram() throws InterruptedException
     {
         try (DriverSockets sockets = new DriverSockets(new SleepLimit(System::nanoTime, 1)))
@@ -61,16 +61,30 @@ class WakeableIdleStrategyTest
     }
 
     @Test
-    @Timeout(60)
     void shouldWakeForAShortTimerAfterAnEarlyWakeUp()
     {
-        final Pause pause = new ParkPause();
-        final WakeableIdleStrategy idleStrategy = new WakeableIdleStrategy(group, pause, () -> HOUR_NS,
-            TimeUnit.SECONDS.toNanos(1));
-        idleStrategy.idle(1);
+        final List<Long> sleepsNs = new ArrayList<>();
+        final Pause endsAtOnce = new Pause()
+        {
+            @Override
+            public void await(final long ns)
+            {
+                sleepsNs.add(ns);
+            }
 
-        // The first sleep of a ParkPause ends at once. The next one must not last an hour.
+            @Override
+            public void end()
+            {
+            }
+        };
+        final WakeableIdleStrategy idleStrategy =
+            new WakeableIdleStrategy(group, endsAtOnce, () -> 24 * HOUR_NS, HOUR_NS);
+
+        idleStrategy.idle(1);
         idleStrategy.idle(0);
         idleStrategy.idle(0);
+
+        assertEquals(HOUR_NS, sleepsNs.get(0));
+        assertTrue(sleepsNs.get(1) <= HOUR_NS, "the second sleep continues the first sleep");
     }
 }

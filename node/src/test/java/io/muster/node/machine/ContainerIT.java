@@ -6,6 +6,7 @@ import org.agrona.IoUtil;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.io.BufferedReader;
@@ -24,7 +25,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
  * Starts processes as a container runtime does: with process id 1, with a small {@code /dev/shm} of their own, and with
  * a memory limit. Requires root.
  */
-class ContainerTest
+@Tag("nodes")
+class ContainerIT
 {
     private static final List<String> NAMESPACES = List.of(
         "unshare", "--mount", "--propagation", "private", "--pid", "--fork", "--kill-child", "--mount-proc");

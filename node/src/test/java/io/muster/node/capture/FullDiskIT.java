@@ -7,6 +7,7 @@ import io.muster.node.status.Counters;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -23,7 +24,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 /** Captures to a disk of 12 MiB, which only the superuser can create. Each page of a mapped file needs a disk block. */
-class FullDiskTest
+@Tag("disks")
+class FullDiskIT
 {
     private static final int MESSAGE_BYTES = 1_000;
 
@@ -43,7 +45,7 @@ class FullDiskTest
     {
         disk = Files.createDirectory(dir.resolve("disk"));
         assumeTrue(run("mount", "-t", "tmpfs", "-o", "size=12m", "tmpfs", disk.toString()) == 0,
-            "needs superuser rights to create a small disk");
+            "a full disk needs root with the right to mount a tmpfs");
         settings = new CaptureSettings(Settings.of(
             null, Map.of("capture.dir", disk.resolve("c").toString(), "capture.diskMin", "1m")));
         final Capture capture = Capture.of(settings, counters);

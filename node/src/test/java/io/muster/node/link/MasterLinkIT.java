@@ -15,6 +15,7 @@ import io.muster.node.status.Counters;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -32,7 +33,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** The link over real Aeron, with a cluster of one member and a scripted service. */
-class MasterLinkTest
+@Tag("nodes")
+class MasterLinkIT
 {
     @TempDir
     private Path directory;
@@ -61,6 +63,7 @@ class MasterLinkTest
             "node.mtu", "8k",
             "link.messageTimeout", "2s",
             "link.newLeaderTimeout", "2s",
+            "link.closeTimeout", "60s",
             "link.resend", "200ms");
         link = new MasterLink(settings, aeron, RecordingNode.registration(eventEndpoint), node, new Counters(),
             Capture.DISABLED.createRing());
