@@ -71,7 +71,7 @@ class BackupTest
     void shouldFindEachFlippedBit() throws IOException
     {
         assertNull(BackupDamage.find(backup));
-        final long seed = new Random().nextLong();
+        final long seed = Long.getLong("seed", 1);
         final Random random = new Random(seed);
         final List<Path> files;
         try (Stream<Path> paths = Files.walk(backup))

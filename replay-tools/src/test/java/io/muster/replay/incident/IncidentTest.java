@@ -22,7 +22,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
  */
 class IncidentTest
 {
-    private static final String FILE = "full-instance.muster";
+    private static final String FILE = "/releases/85d26fa/full-instance.muster";
     /** Position after the refusal. */
     private static final long POSITION = 15_200;
 
@@ -52,18 +52,13 @@ class IncidentTest
         assertEquals(POSITION, after.position());
     }
 
-    /**
-     * Replaying an old log must give the same state with every later build. If a change must break that, note it here.
-     * The digest was recorded again when OfferSeat got eventSeq, UserEntered the content of the key and NodeUp the URL,
-     * since it includes the outboxes; when the latest reply moved from the mailbox into the user's record; when that
-     * record got createsUntilMs; when users and nodes got the fields of drains; and when UserEntered got ratingKey.
-     */
     @Test
     void shouldReachTheRecordedState() throws IOException
     {
         final ReplayResult end = incident().replay();
 
-        assertEquals(end.recordedDigest(), end.digest());
+        assertEquals(end.recordedDigest(), end.digest(),
+            "Never record the incident again. Put the change of the master behind the next feature level.");
     }
 
     @Test

@@ -1,0 +1,42 @@
+package io.muster.replay.release;
+
+import org.junit.jupiter.api.Test;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.util.HexFormat;
+import java.util.stream.Stream;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+/** Fails when a file of a release changes or vanishes. */
+class FrozenFilesTest
+{
+    private static final Path RELEASES = Path.of("src", "test", "resources", "releases");
+    /** The SHA-256 of each file, in the order of the paths. A new release adds lines; no line ever changes. */
+    private static final String CHECKSUMS = """
+        9fad4a97d4d2a396787f42889fdd1c4988e2c3e92d4e591b383d606ec596e0b7 85d26fa/expected.zip
+        9678b95f2a5ad24a515161a6559a6d863bf76506d95928504caea66bad01a40f 85d26fa/full-instance.muster
+        bbf272bb41ac88a7e50b4181c067f1e9ced9457e0f1c5c4834413ef71e072cb8 85d26fa/stored.zip
+        """;
+
+    @Test
+    void shouldHaveEachFileAsItsReleaseWroteIt() throws Exception
+    {
+        final StringBuilder actual = new StringBuilder();
+        try (Stream<Path> files = Files.walk(RELEASES))
+        {
+            for (final Path file : files.filter(Files::isRegularFile).sorted().toList())
+            {
+                if (!file.endsWith("README.md"))
+                {
+                    final byte[] checksum = MessageDigest.getInstance("SHA-256").digest(Files.readAllBytes(file));
+                    actual.append(HexFormat.of().formatHex(checksum) + " " + RELEASES.relativize(file) + "\n");
+                }
+            }
+        }
+
+        assertEquals(CHECKSUMS, actual.toString(), Release.ADVICE);
+    }
+}

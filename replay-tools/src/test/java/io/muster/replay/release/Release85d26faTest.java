@@ -1,0 +1,90 @@
+package io.muster.replay.release;
+
+import io.muster.match.rating.Rating;
+import io.muster.match.rating.RatingFile;
+import io.muster.replay.incident.Incident;
+import io.muster.replay.log.LogDirectory;
+import io.muster.replay.state.ReplayedMaster;
+import org.junit.jupiter.api.Assertions;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+import static io.muster.replay.release.Release.ADVICE;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.DynamicTest.dynamicTest;
+
+/** Opens the files of release 85d26fa, and expects the digests and contents that its own build gave. */
+class Release85d26faTest
+{
+    private static Release release;
+    /** The position and the digest after each entry of the log. */
+    private static List<String> digests;
+
+    @BeforeAll
+    static void unpack(@TempDir final Path dir) throws IOException
+    {
+        release = new Release("85d26fa", dir);
+        digests = Files.readAllLines(release.path("expected/digests.txt"));
+    }
+
+    @Test
+    void shouldHaveTheSameDigestAfterEachEntryOfTheLog()
+    {
+        try (ReplayedMaster master =
+            new ReplayedMaster(LogDirectory.open(release.path("data/master-0")), UnaryOperator.identity()))
+        {
+            for (final String expected : digests)
+            {
+                assertTrue(master.step(), "the log ends early");
+                assertEquals(expected, master.position() + " " + Long.toHexString(master.engine().digest()), ADVICE);
+            }
+            assertFalse(master.step());
+        }
+    }
+
+    /** The commands read the log, the snapshot, the backup, and the captures with their journals. */
+    @TestFactory
+    Stream<DynamicTest> shouldPrintTheSameContents() throws IOException
+    {
+        return release.commands().stream().map((command) -> dynamicTest(
+            command, () -> Release.assertContains(command, release.expected(command), release.actual(command))));
+    }
+
+    @Test
+    void shouldReplayTheIncident()
+    {
+        final Incident.ReplayResult end = Incident.read(release.path("incident.muster")).replay();
+
+        assertEquals(end.recordedDigest(), end.digest(), ADVICE);
+        assertTrue(digests.contains(end.position() + " " + Long.toHexString(end.digest())), ADVICE);
+    }
+
+    @Test
+    void shouldLoadTheRatings() throws IOException
+    {
+        final Map<Long, Rating> ratings = new TreeMap<>();
+        final List<String> lines = new ArrayList<>();
+        try (RatingFile file = new RatingFile(release.path("data/ratings/match-1.txt"), Assertions::fail))
+        {
+            lines.add(Long.toString(file.load(ratings)));
+        }
+        ratings.forEach((key, it) -> lines.add(key + " " + it.mean() + " " + it.deviation() + " " + it.volatility()));
+
+        assertEquals(Files.readAllLines(release.path("expected/ratings.txt")), lines, ADVICE);
+    }
+}
