@@ -61,20 +61,21 @@ class NextReleaseIT
         }
     }
 
+    /** The comparison of the releases must find the defect: a crash, or another invariant, proves nothing. */
     @ParameterizedTest
     @EnumSource(NextReleaseDefect.class)
     void shouldNotAgreeWithADefect(final NextReleaseDefect defect) throws IOException
     {
         try (BuildLoader build = BuildLoader.of(NextRelease.withDefect(defect)))
         {
-            final String message = assertThrows(InvariantViolation.class, () ->
+            final InvariantViolation violation = assertThrows(InvariantViolation.class, () ->
             {
                 for (long seed = 1; seed <= SEEDS; seed++)
                 {
                     Simulation.of(seed, STEPS, new NextReleaseAgrees(build)).run();
                 }
-            }).getMessage();
-            assertTrue(message.contains(defect.symptom), message);
+            });
+            assertEquals(NextReleaseAgrees.class.getSimpleName(), violation.invariant(), violation::getMessage);
         }
     }
 
