@@ -1,15 +1,43 @@
 package io.muster.master.engine;
 
+import io.muster.codecs.BeginOperationDecoder;
+import io.muster.codecs.CancelOperationDecoder;
+import io.muster.codecs.ChangeSettingsDecoder;
+import io.muster.codecs.CommandBatchDecoder;
+import io.muster.codecs.MessageHeaderDecoder;
+import io.muster.codecs.OperationKind;
+import io.muster.codecs.RaiseFeatureLevelDecoder;
 import io.muster.codecs.RefusalCode;
+import io.muster.codecs.RevokeKeysDecoder;
+import io.muster.codecs.UpdateOperationDecoder;
+import io.muster.codecs.frame.Flow;
+import io.muster.codecs.frame.FrameSchema;
 import io.muster.master.engine.command.ApplyResult;
-import io.muster.master.engine.command.StateMachine;
+import io.muster.master.engine.command.Deadlines;
+import io.muster.master.engine.command.DescriptionCommands;
+import io.muster.master.engine.command.GameCommands;
+import io.muster.master.engine.command.NodeCommands;
+import io.muster.master.engine.command.UserCommands;
 import io.muster.master.engine.directory.Directories;
+import io.muster.master.engine.event.EventObserver;
+import io.muster.master.engine.event.Events;
+import io.muster.master.engine.event.LegacyReplyConverter;
+import io.muster.master.engine.feature.Features;
 import io.muster.master.engine.log.LogClock;
-import io.muster.master.engine.log.RefusalCounts;
+import io.muster.master.engine.match.Matchmaking;
 import io.muster.master.engine.operation.LeaderChange;
+import io.muster.master.engine.operation.MovedUsers;
+import io.muster.master.engine.operation.NodeDrains;
 import io.muster.master.engine.operation.OperationCommands;
 import io.muster.master.engine.operation.OperationDirectory;
 import io.muster.master.engine.operation.OperationReply;
+import io.muster.master.engine.role.GameRole;
+import io.muster.master.engine.role.MatchRole;
+import io.muster.master.engine.role.NodeRoles;
+import io.muster.master.engine.role.SessionRole;
+import io.muster.master.engine.seat.Placement;
+import io.muster.master.engine.seat.SeatAssigner;
+import io.muster.master.engine.seat.SeatRequests;
 import io.muster.master.engine.settings.ClusterSettings;
 import io.muster.master.engine.settings.EngineSettings;
 import io.muster.master.engine.settings.FeatureLevel;
@@ -26,9 +54,13 @@ import org.agrona.MutableDirectBuffer;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
+import static io.muster.codecs.frame.MusterFrames.FRAMES;
+
 /**
  * The master's state machine: a pure function of its log. It uses no clock, no I/O and no randomness. One thread owns
  * it.
+ * <p>
+ * The private constructor is the composition root: it creates every part, and ends with the features in their order.
  */
 public final class Engine
 {
@@ -40,17 +72,25 @@ public final class Engine
 
     private static final long IDS_SKIPPED = 1_000_000;
     private static final int FIRST_VERSION_WITH_MAILBOXES = 2;
+    private static final Flow OF_OPERATORS = Flow.of("master>master");
+    private static final int NO_TEMPLATE = -1;
 
+    private final MessageHeaderDecoder header = new MessageHeaderDecoder();
+    private final ChangeSettingsDecoder changeSettings = new ChangeSettingsDecoder();
+    private final RevokeKeysDecoder revokeKeys = new RevokeKeysDecoder();
+    private final RaiseFeatureLevelDecoder raiseFeatureLevel = new RaiseFeatureLevelDecoder();
+    private final Features features = new Features();
     private final LogClock clock;
-    private final RefusalCounts refusals = new RefusalCounts();
     private final Directories directories;
+    private final Events events;
+    private final LinkReceiver links;
+    private final NodeCommands nodeCommands;
     private final SettingsCommands settingsCommands;
     private final KeyCommands keyCommands;
     private final LevelCommands levelCommands;
     private final OperationCommands operationCommands;
     private final OperationDirectory operations;
     private final LeaderChange leaderChange;
-    private final StateMachine stateMachine;
     private final QueryHandler answers;
     private final NodeView nodes;
     private SnapshotReader snapshot;
@@ -66,15 +106,48 @@ public final class Engine
         clock = new LogClock(settings.silenceMaxMs());
         directories = new Directories(settings, supportedLevel);
         operations = new OperationDirectory(directories.tables());
-        stateMachine = new StateMachine(directories, operations, clock, refusals);
-        settingsCommands = new SettingsCommands(directories, stateMachine, clock);
-        keyCommands = new KeyCommands(stateMachine);
+        events = new Events(directories);
+
+        final Placement placement = new Placement(directories, operations);
+        final SeatAssigner seats = new SeatAssigner(directories, events, features);
+        final UserCommands users = new UserCommands(directories, events, seats, features, clock);
+        final GameCommands games = new GameCommands(directories.users(), directories.instances(), seats);
+        final NodeRoles roles = new NodeRoles(
+            new SessionRole(directories.users(), users::detach),
+            new GameRole(directories.instances(), seats::closeLost),
+            new MatchRole());
+        final NodeDrains drains = new NodeDrains(directories, operations, events.nodes(), clock, seats::stop);
+        nodeCommands = new NodeCommands(directories, roles, events, drains, features, clock);
+        operationCommands = new OperationCommands(operations, drains, clock,
+            (kind, target) -> kind == OperationKind.KICK ? users.kick(target) : games.close(target));
+
+        final Matchmaking matchmaking = new Matchmaking(directories, events, placement, seats, clock);
+
+        final RequestDispatcher requests = new RequestDispatcher(
+            directories, events, new SeatRequests(directories, events, placement, seats, clock));
+        final CommandDispatcher commands = new CommandDispatcher(
+            nodeCommands, users, requests, games, new DescriptionCommands(directories, nodeCommands), matchmaking);
+        links = new LinkReceiver(
+            directories, new Incarnations(clock, directories.settings()), roles, commands, nodeCommands, events);
+        settingsCommands = new SettingsCommands(directories, () ->
+        {
+            events.mailboxes().limit(settings().inForce().mailboxRecordsMax());
+            matchmaking.applyLimits();
+        }, clock);
+        keyCommands = new KeyCommands(users);
         levelCommands = new LevelCommands(directories);
-        operationCommands = new OperationCommands(operations, stateMachine.drains(), clock, stateMachine::remove);
         leaderChange = new LeaderChange(operations);
         answers = new QueryHandler(directories, clock);
         nodes = new NodeView(directories.nodes(), clock);
         directories.tables().restoreLevel(FeatureLevel.FIRST);
+
+        // This order is the order of events, so it is part of the digest. Append a new feature, and never reorder.
+        features.set(
+            events.mailboxes(),
+            new Deadlines(directories, nodeCommands, users, seats, events.games(), clock),
+            new MovedUsers(directories, operations, clock),
+            matchmaking,
+            operationCommands);
     }
 
     /**
@@ -119,7 +192,7 @@ public final class Engine
             applyConverted(timestampMs, position, buffer, offset, length);
         if (outcome.isRefused())
         {
-            refusals.count(outcome.code());
+            events.refusals().count(outcome.code());
         }
         return outcome;
     }
@@ -127,60 +200,112 @@ public final class Engine
     private ApplyResult applyConverted(
         final long timestampMs, final long position, final DirectBuffer buffer, final int offset, final int length)
     {
-        return settingsCommands.isFor(buffer, offset, length) ?
-            changeSettings(timestampMs, position, buffer, offset, length) :
-            keyCommands.isFor(buffer, offset, length) ? revokeKeys(timestampMs, position, buffer, offset) :
-            levelCommands.isFor(buffer, offset, length) ? raiseLevel(timestampMs, position, buffer, offset) :
-            operationCommands.isFor(buffer, offset, length) ? applyOperation(timestampMs, position) :
-            stateMachine.apply(timestampMs, position, buffer, offset, length);
+        return switch (templateIdOf(buffer, offset, length))
+        {
+            case CommandBatchDecoder.TEMPLATE_ID -> applyBatch(timestampMs, position, buffer, offset, length);
+            case ChangeSettingsDecoder.TEMPLATE_ID ->
+                on(timestampMs, position, changeSettings.wrapAndApplyHeader(buffer, offset, header));
+            case RevokeKeysDecoder.TEMPLATE_ID ->
+                on(timestampMs, position, revokeKeys.wrapAndApplyHeader(buffer, offset, header));
+            case RaiseFeatureLevelDecoder.TEMPLATE_ID ->
+                on(timestampMs, position, raiseFeatureLevel.wrapAndApplyHeader(buffer, offset, header));
+            case BeginOperationDecoder.TEMPLATE_ID, UpdateOperationDecoder.TEMPLATE_ID,
+                CancelOperationDecoder.TEMPLATE_ID -> applyOperation(timestampMs, position, buffer, offset);
+            default -> ApplyResult.MALFORMED;
+        };
     }
 
-    private ApplyResult changeSettings(
+    /** Returns NO_TEMPLATE for a malformed entry. A batch is checked later, together with its commands. */
+    private static int templateIdOf(final DirectBuffer buffer, final int offset, final int length)
+    {
+        if (length < MessageHeaderDecoder.ENCODED_LENGTH)
+        {
+            return NO_TEMPLATE;
+        }
+        final int templateId = FrameSchema.templateId(buffer, offset);
+        return templateId == CommandBatchDecoder.TEMPLATE_ID ||
+            FRAMES.check(OF_OPERATORS, buffer, offset, length) == RefusalCode.NONE ? templateId : NO_TEMPLATE;
+    }
+
+    private ApplyResult applyBatch(
         final long timestampMs, final long position, final DirectBuffer buffer, final int offset, final int length)
     {
-        final RefusalCode refusal = settingsCommands.refusalOf(buffer, offset, length);
-        if (refusal != RefusalCode.NONE)
+        final ApplyResult refusal = links.refusalOf(buffer, offset, length);
+        if (refusal.isRefused())
         {
-            return refusal == RefusalCode.SETTINGS_STALE ? ApplyResult.SETTINGS_STALE : ApplyResult.MALFORMED;
+            return refusal;
         }
-        stateMachine.beginEntry(timestampMs, position);
-        settingsCommands.apply();
-        return ApplyResult.APPLIED;
+        beginEntry(timestampMs, position);
+        return links.apply(clock.nowMs());
     }
 
-    private ApplyResult revokeKeys(
+    private ApplyResult on(final long timestampMs, final long position, final ChangeSettingsDecoder command)
+    {
+        final ApplyResult outcome = settingsCommands.refusalOf(command);
+        if (!outcome.isRefused())
+        {
+            beginEntry(timestampMs, position);
+            final int levelBefore = settings().level().inForce();
+            settingsCommands.apply();
+            notifyIfRaised(levelBefore);
+        }
+        return outcome;
+    }
+
+    private ApplyResult on(final long timestampMs, final long position, final RevokeKeysDecoder command)
+    {
+        final ApplyResult outcome = keyCommands.refusalOf(command);
+        if (!outcome.isRefused())
+        {
+            beginEntry(timestampMs, position);
+            keyCommands.apply(command);
+            nodeCommands.declareOverflowedDown();
+        }
+        return outcome;
+    }
+
+    private ApplyResult on(final long timestampMs, final long position, final RaiseFeatureLevelDecoder command)
+    {
+        final ApplyResult outcome = levelCommands.refusalOf(command);
+        if (!outcome.isRefused())
+        {
+            beginEntry(timestampMs, position);
+            final int levelBefore = settings().level().inForce();
+            levelCommands.apply(command);
+            settingsCommands.enforce();
+            notifyIfRaised(levelBefore);
+        }
+        return outcome;
+    }
+
+    /** The first settings of a new log raise the level too. */
+    private void notifyIfRaised(final int levelBefore)
+    {
+        if (settings().level().inForce() > levelBefore)
+        {
+            features.onLevelRaised();
+            nodeCommands.declareOverflowedDown();
+        }
+    }
+
+    private ApplyResult applyOperation(
         final long timestampMs, final long position, final DirectBuffer buffer, final int offset)
     {
-        if (keyCommands.refusalOf(buffer, offset) != RefusalCode.NONE)
+        if (!operationCommands.isValid(buffer, offset))
         {
-            return ApplyResult.USER_UNKNOWN;
+            return ApplyResult.MALFORMED;
         }
-        stateMachine.beginEntry(timestampMs, position);
-        keyCommands.apply();
-        return ApplyResult.APPLIED;
-    }
-
-    private ApplyResult raiseLevel(
-        final long timestampMs, final long position, final DirectBuffer buffer, final int offset)
-    {
-        final RefusalCode refusal = levelCommands.refusalOf(buffer, offset);
-        if (refusal != RefusalCode.NONE)
-        {
-            return refusal == RefusalCode.SETTINGS_STALE ? ApplyResult.SETTINGS_STALE : ApplyResult.BUILD_TOO_OLD;
-        }
-        stateMachine.beginEntry(timestampMs, position);
-        levelCommands.apply();
-        settingsCommands.enforce();
-        stateMachine.applyLevel();
-        return ApplyResult.APPLIED;
-    }
-
-    private ApplyResult applyOperation(final long timestampMs, final long position)
-    {
-        stateMachine.beginEntry(timestampMs, position);
+        beginEntry(timestampMs, position);
         operationCommands.apply(position);
-        stateMachine.finishEntry();
+        nodeCommands.declareOverflowedDown();
         return ApplyResult.APPLIED;
+    }
+
+    /** Advances the clock and the position to an entry of the log that is not refused. */
+    private void beginEntry(final long timestampMs, final long position)
+    {
+        clock.advance(timestampMs);
+        events.outboxes().at(position);
     }
 
     /**
@@ -194,7 +319,7 @@ public final class Engine
         {
             return false;
         }
-        stateMachine.beginEntry(timestampMs, position);
+        beginEntry(timestampMs, position);
         operationCommands.onLeader(memberId);
         return true;
     }
@@ -205,7 +330,7 @@ public final class Engine
      */
     public void beginHistory(final long timestampMs, final long position, final long historyId)
     {
-        stateMachine.beginEntry(timestampMs, position);
+        beginEntry(timestampMs, position);
         directories.settings().beginHistory(historyId);
         for (final Table table : List.of(directories.users().table(), directories.instances().table()))
         {
@@ -222,6 +347,12 @@ public final class Engine
     public OperationDirectory operations()
     {
         return operations;
+    }
+
+    /** Passes all output to an observer, for simulations. */
+    public void observe(final EventObserver observer)
+    {
+        events.outboxes().observe(observer);
     }
 
     /** Returns the tables, to be read only. */
@@ -252,9 +383,9 @@ public final class Engine
     /** Advances the clock and applies everything that is due: leases, grace times and start timeouts. */
     public void tick(final long timestampMs, final long position)
     {
-        stateMachine.tick(timestampMs, position);
-        operationCommands.enforceDeadlines();
-        stateMachine.finishEntry();
+        beginEntry(timestampMs, position);
+        features.tick();
+        nodeCommands.declareOverflowedDown();
     }
 
     /** Returns the digest of the whole state: tables, pending events and the clock. */
@@ -352,7 +483,11 @@ public final class Engine
         {
             throw new SnapshotException("the restored state has another digest than the snapshot");
         }
-        stateMachine.finishRestore(snapshot.version() < FIRST_VERSION_WITH_MAILBOXES);
+        if (snapshot.version() < FIRST_VERSION_WITH_MAILBOXES)
+        {
+            new LegacyReplyConverter(directories, events.mailboxes()).convert();
+        }
+        events.mailboxes().countReplies();
         snapshot = null;
     }
 
@@ -377,7 +512,7 @@ public final class Engine
     /** Returns the number of records, of 64 bytes each, in the mailboxes of all users. */
     public int mailboxRecords()
     {
-        return stateMachine.mailboxRecords();
+        return events.mailboxes().records();
     }
 
     /** Returns the number of instances, starting or running. */
@@ -389,12 +524,12 @@ public final class Engine
     /** Returns the number of commands applied since this replica started. Not replicated. */
     public long commandsApplied()
     {
-        return stateMachine.commandsApplied();
+        return links.commandsApplied();
     }
 
     /** Returns the number of refusals with a code since this replica started. Not replicated. */
     public long refusals(final RefusalCode code)
     {
-        return refusals.of(code);
+        return events.refusals().of(code);
     }
 }

@@ -1,8 +1,11 @@
 /**
  * The master's state machine without the cluster. {@link io.muster.master.engine.Engine} is its only entry point.
  * <pre>
- *   log ──> Engine ──> command: one switch, handlers by noun ──> directory: nodes, users, instances
- *              │                     └──> outbox: events for each node ──> (sent by the replica)
+ *   log ──> Engine ──> CommandDispatcher ──> RequestDispatcher      one switch each: entries, commands, requests
+ *              │         ├──> command, seat: the core ──> directory: nodes, users, instances
+ *              │         │         └──> feature: notifications, in a fixed order
+ *              │         ├──> match, operation: one package for each feature, with its tables
+ *              │         └──> event: mailboxes of users, outboxes of nodes ──> (sent by the replica)
  *              ├──> snapshot: the whole state, in slot order
  *              └──> queries: read-only
  * </pre>

@@ -7,7 +7,8 @@ import io.muster.master.engine.directory.GameOffer;
 import io.muster.master.engine.directory.Node;
 import io.muster.master.engine.directory.NodeDirectory;
 import io.muster.master.engine.event.GameEvents;
-import io.muster.master.engine.event.OutboxWriter;
+import io.muster.master.engine.feature.Feature;
+import io.muster.master.engine.log.LogClock;
 import io.muster.master.engine.seat.SeatAssigner;
 import io.muster.master.engine.settings.ClusterSettings;
 import io.muster.master.engine.settings.EngineSettings;
@@ -15,33 +16,31 @@ import io.muster.master.engine.settings.EngineSettings;
 import java.util.function.IntConsumer;
 
 /** Applies everything that is due at a tick, in a fixed order: leases, grace times and start timeouts. */
-final class Deadlines
+public final class Deadlines implements Feature
 {
     private final Directories directories;
     private final NodeCommands nodeCommands;
-    private final OutboxWriter outboxes;
+    private final LogClock clock;
     private final ClusterSettings settings;
     private final IntConsumer removeUser;
     private final IntConsumer abandon;
-    private long nowMs;
 
-    Deadlines(
+    public Deadlines(
         final Directories directories,
         final NodeCommands nodeCommands,
         final UserCommands userCommands,
         final SeatAssigner seats,
         final GameEvents gameEvents,
-        final OutboxWriter outboxes,
-        final ClusterSettings settings)
+        final LogClock clock)
     {
         this.directories = directories;
         this.nodeCommands = nodeCommands;
-        this.outboxes = outboxes;
-        this.settings = settings;
+        this.clock = clock;
+        settings = directories.settings();
         removeUser = userCommands::remove;
         abandon = (instance) ->
         {
-            if (nowMs - directories.instances().createdMs(instance) >= startTimeoutMsOf(instance))
+            if (clock.nowMs() - directories.instances().createdMs(instance) >= startTimeoutMsOf(instance))
             {
                 gameEvents.stopInstance(instance);
                 seats.close(instance, SeatReason.INSTANCE_ENDED, RefusalCode.INSTANCE_NOT_STARTED);
@@ -49,14 +48,15 @@ final class Deadlines
         };
     }
 
-    void enforce(final long newNowMs)
+    @Override
+    public void tick()
     {
-        nowMs = newNowMs;
+        final long nowMs = clock.nowMs();
         final EngineSettings times = settings.inForce();
         expireLeases(nowMs - times.leaseMs());
         directories.users().visitDetachedSince(nowMs - times.graceMs(), removeUser);
         directories.instances().visitStartingSince(nowMs, abandon);
-        nodeCommands.declareOverflowedDown(outboxes);
+        nodeCommands.declareOverflowedDown();
     }
 
     /** Returns the start timeout of the game type on its node, or the general one. */

@@ -22,7 +22,7 @@ import static io.muster.codecs.RefusalCode.REGISTRATION_MALFORMED;
  * just as an invalid registration is refused. The cause is another version of the game under the same name, or a
  * defect.
  */
-final class DescriptionCommands
+public final class DescriptionCommands
 {
     private static final int NAMES_MAX = AttributeDirectory.ATTRIBUTES_MAX + AttributeDirectory.TAGS_MAX;
 
@@ -37,7 +37,7 @@ final class DescriptionCommands
     private int attributeCount;
     private int nameCount;
 
-    DescriptionCommands(final Directories directories, final NodeCommands nodeCommands)
+    public DescriptionCommands(final Directories directories, final NodeCommands nodeCommands)
     {
         attributes = directories.attributes();
         gameTypes = directories.gameTypes();
@@ -46,7 +46,7 @@ final class DescriptionCommands
         this.nodeCommands = nodeCommands;
     }
 
-    void on(final Node from, final DeclareGameTypeDecoder command)
+    public void on(final Node from, final DeclareGameTypeDecoder command)
     {
         final int typeIndex = command.offset() + DeclareGameTypeDecoder.gameTypeEncodingOffset();
         final long head = GameTypes.head(command.buffer(), typeIndex);
@@ -175,7 +175,7 @@ final class DescriptionCommands
     }
 
     /** Ignores instances of other nodes and instances that have ended. */
-    void on(final Node from, final DescribeInstanceDecoder command)
+    public void on(final Node from, final DescribeInstanceDecoder command)
     {
         final int instance = instances.byId(command.instanceId());
         if (instance == InstanceDirectory.NONE || instances.nodeId(instance) != from.nodeId())

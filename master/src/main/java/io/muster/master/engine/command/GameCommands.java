@@ -18,20 +18,20 @@ import io.muster.master.engine.seat.SeatAssigner;
  * Handles the commands of game nodes about their instances and seats. Commands about an instance or a seat that no
  * longer exists are ignored: they were sent before the node received the event that reported its end.
  */
-final class GameCommands
+public final class GameCommands
 {
     private final UserDirectory users;
     private final InstanceDirectory instances;
     private final SeatAssigner seats;
 
-    GameCommands(final UserDirectory users, final InstanceDirectory instances, final SeatAssigner seats)
+    public GameCommands(final UserDirectory users, final InstanceDirectory instances, final SeatAssigner seats)
     {
         this.users = users;
         this.instances = instances;
         this.seats = seats;
     }
 
-    void on(final Node from, final InstanceStartedDecoder command)
+    public void on(final Node from, final InstanceStartedDecoder command)
     {
         final int instance = instanceOf(from, command.instanceId());
         if (instance != InstanceDirectory.NONE && !instances.isRunning(instance))
@@ -40,7 +40,7 @@ final class GameCommands
         }
     }
 
-    void on(final Node from, final InstanceNotStartedDecoder command)
+    public void on(final Node from, final InstanceNotStartedDecoder command)
     {
         final int instance = instanceOf(from, command.instanceId());
         if (instance != InstanceDirectory.NONE && !instances.isRunning(instance))
@@ -50,7 +50,7 @@ final class GameCommands
         }
     }
 
-    void on(final Node from, final InstanceEndedDecoder command)
+    public void on(final Node from, final InstanceEndedDecoder command)
     {
         final int instance = instanceOf(from, command.instanceId());
         if (instance != InstanceDirectory.NONE)
@@ -60,7 +60,7 @@ final class GameCommands
     }
 
     /** Closes an instance at an operator's request. */
-    RefusalCode close(final long instanceId)
+    public RefusalCode close(final long instanceId)
     {
         final int instance = instances.byId(instanceId);
         if (instance == InstanceDirectory.NONE)
@@ -71,7 +71,7 @@ final class GameCommands
         return RefusalCode.NONE;
     }
 
-    void on(final Node from, final SeatAcceptedDecoder command)
+    public void on(final Node from, final SeatAcceptedDecoder command)
     {
         final int user = userOf(from, command.instanceId(), command.userId());
         if (user != UserDirectory.NONE && !users.isAccepted(user))
@@ -80,7 +80,7 @@ final class GameCommands
         }
     }
 
-    void on(final Node from, final SeatDeclinedDecoder command)
+    public void on(final Node from, final SeatDeclinedDecoder command)
     {
         final int user = userOf(from, command.instanceId(), command.userId());
         if (user != UserDirectory.NONE && !users.isAccepted(user))
@@ -90,7 +90,7 @@ final class GameCommands
     }
 
     /** Ignores seats that are offered but not accepted: the user left the released seat and has requested a new one. */
-    void on(final Node from, final SeatReleasedDecoder command)
+    public void on(final Node from, final SeatReleasedDecoder command)
     {
         final int user = userOf(from, command.instanceId(), command.userId());
         if (user != UserDirectory.NONE && users.isAccepted(user))

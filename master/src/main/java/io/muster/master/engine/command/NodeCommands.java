@@ -14,8 +14,10 @@ import io.muster.master.engine.directory.NodeDirectory;
 import io.muster.master.engine.directory.Registration;
 import io.muster.master.engine.directory.RolePart;
 import io.muster.master.engine.directory.RolePart.SessionPart;
+import io.muster.master.engine.event.Events;
 import io.muster.master.engine.event.NodeEvents;
 import io.muster.master.engine.event.OutboxWriter;
+import io.muster.master.engine.feature.Features;
 import io.muster.master.engine.log.LogClock;
 import io.muster.master.engine.operation.NodeDrains;
 import io.muster.master.engine.role.NodeRoles;
@@ -26,23 +28,26 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Registers nodes and declares them down, together with the users or instances that they carry. */
-final class NodeCommands
+public final class NodeCommands
 {
     private final NodeDirectory nodes;
     private final NodeRoles roles;
     private final GameTypeDirectory gameTypes;
     private final NodeEvents nodeEvents;
+    private final OutboxWriter outboxes;
+    private final Features features;
     private final LogClock clock;
     private final ClusterSettings settings;
     private final UnsafeBuffer build = new UnsafeBuffer(new byte[RegisterNodeDecoder.buildLength()]);
     private final NodeDrains drains;
     private int featureLevel;
 
-    NodeCommands(
+    public NodeCommands(
         final Directories directories,
         final NodeRoles roles,
-        final NodeEvents nodeEvents,
+        final Events events,
         final NodeDrains drains,
+        final Features features,
         final LogClock clock)
     {
         this.drains = drains;
@@ -50,12 +55,14 @@ final class NodeCommands
         nodes = directories.nodes();
         gameTypes = directories.gameTypes();
         this.roles = roles;
-        this.nodeEvents = nodeEvents;
+        nodeEvents = events.nodes();
+        outboxes = events.outboxes();
+        this.features = features;
         this.clock = clock;
     }
 
     /** Reads a registration. @return null if a field is out of range. No other command creates objects. */
-    Registration registrationOf(final RegisterNodeDecoder command)
+    public Registration registrationOf(final RegisterNodeDecoder command)
     {
         readBuild(command);
         final NodeKind kind = command.kind();
@@ -81,7 +88,7 @@ final class NodeCommands
     }
 
     /** True if the build of the registration that was read last supports the feature level of the cluster. */
-    boolean isBuildSupported()
+    public boolean isBuildSupported()
     {
         return settings.level().isSupportedBy(featureLevel);
     }
@@ -108,7 +115,7 @@ final class NodeCommands
     }
 
     /** Registers a node, after the cleanup of its earlier incarnation. */
-    Node register(final Node known, final int nodeId, final long incarnation, final Registration registration)
+    public Node register(final Node known, final int nodeId, final long incarnation, final Registration registration)
     {
         gameTypes.open(registration.role().games());
         final Node node = known == null ? nodes.open(nodeId, incarnation, registration, clock.nowMs()) : known;
@@ -126,7 +133,7 @@ final class NodeCommands
     }
 
     /** Confirms a registration, and exchanges NodeUp between the node and those that need each other. */
-    void announce(final Node node)
+    public void announce(final Node node)
     {
         nodeEvents.nodeRegistered(node, settings.inForce().leaseMs());
         for (Node other = nodes.first(); other != null; other = nodes.next(other))
@@ -141,17 +148,17 @@ final class NodeCommands
             }
         }
         drains.onRegistered(node);
-        roles.of(node.kind()).onRegistered(node);
+        features.onNodeRegistered(node);
     }
 
     /** Changes how many instances a game node accepts. */
-    void on(final Node from, final ChangeCapacityDecoder command)
+    public void on(final Node from, final ChangeCapacityDecoder command)
     {
         from.changeCapacity(Math.max(0, command.capacity()));
     }
 
     /** Handles the report of a draining node. One from before the drain has no meaning. */
-    void on(final Node from, final ReportDrainDecoder command)
+    public void on(final Node from, final ReportDrainDecoder command)
     {
         if (from.isDraining())
         {
@@ -160,7 +167,7 @@ final class NodeCommands
     }
 
     /** Declares a node down and sends it the reason. The node then registers again. */
-    void declareDown(final Node node, final RefusalCode code)
+    public void declareDown(final Node node, final RefusalCode code)
     {
         goDown(node);
         nodeEvents.nodeDown(node, code);
@@ -171,6 +178,7 @@ final class NodeCommands
         nodes.takeDown(node);
         node.setLastContact(clock.nowMs());
         roles.of(node.kind()).onNodeLost(node);
+        features.onNodeLost(node);
 
         for (Node other = nodes.first(); other != null; other = nodes.next(other))
         {
@@ -182,7 +190,7 @@ final class NodeCommands
     }
 
     /** Declares down all nodes whose outboxes are full. The resulting events may fill further outboxes. */
-    void declareOverflowedDown(final OutboxWriter outboxes)
+    public void declareOverflowedDown()
     {
         while (outboxes.takeOverflow())
         {

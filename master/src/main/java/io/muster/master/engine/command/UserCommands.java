@@ -11,17 +11,18 @@ import io.muster.master.engine.directory.Node;
 import io.muster.master.engine.directory.PlayerName;
 import io.muster.master.engine.directory.UserDirectory;
 import io.muster.master.engine.directory.UserFields;
+import io.muster.master.engine.event.Events;
 import io.muster.master.engine.event.MailboxEvents;
 import io.muster.master.engine.event.UserEvents;
+import io.muster.master.engine.feature.Features;
 import io.muster.master.engine.log.LogClock;
-import io.muster.master.engine.operation.MovedUsers;
 import io.muster.master.engine.seat.SeatAssigner;
 import io.muster.master.engine.settings.ClusterSettings;
 import io.muster.master.engine.slab.Slab;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** Handles users who log in, disconnect, reconnect and log out. */
-final class UserCommands
+public final class UserCommands
 {
     /** Session nodes refuse a login with this number. */
     private static final long REVOKED_CLIENT_ID = 0;
@@ -32,27 +33,26 @@ final class UserCommands
     private final UserEvents userEvents;
     private final MailboxEvents mailboxes;
     private final LogClock clock;
-    private final MovedUsers movedUsers;
+    private final Features features;
     private final UnsafeBuffer name = new UnsafeBuffer(0, 0);
 
-    UserCommands(
+    public UserCommands(
         final Directories directories,
+        final Events events,
         final SeatAssigner seats,
-        final UserEvents userEvents,
-        final MailboxEvents mailboxes,
-        final MovedUsers movedUsers,
+        final Features features,
         final LogClock clock)
     {
-        this.movedUsers = movedUsers;
-        this.mailboxes = mailboxes;
+        this.features = features;
+        mailboxes = events.mailboxes();
         users = directories.users();
         settings = directories.settings();
         this.seats = seats;
-        this.userEvents = userEvents;
+        userEvents = events.users();
         this.clock = clock;
     }
 
-    void on(final Node from, final UserEnterDecoder command)
+    public void on(final Node from, final UserEnterDecoder command)
     {
         if (command.userId() == 0)
         {
@@ -138,13 +138,13 @@ final class UserCommands
         {
             userEvents.userMoved(user);
         }
-        movedUsers.onAttach(user, from);
+        features.onUserAttached(user, from);
         users.attach(user, from, connectionId);
         userEvents.userEntered(user, true);
         userEvents.resendSince(user, receivedEventSeq);
     }
 
-    void on(final Node from, final UserDetachDecoder command)
+    public void on(final Node from, final UserDetachDecoder command)
     {
         final int user = users.byId(command.userId());
         if (user != UserDirectory.NONE && users.isAttachedBy(user, from, command.connectionId()))
@@ -153,7 +153,7 @@ final class UserCommands
         }
     }
 
-    void on(final Node from, final UserLeaveDecoder command)
+    public void on(final Node from, final UserLeaveDecoder command)
     {
         final int user = users.byId(command.userId());
         if (user != UserDirectory.NONE && mayLeave(user, from, command))
@@ -171,7 +171,7 @@ final class UserCommands
     }
 
     /** Handles the acknowledgement of messages in the user's mailbox. */
-    void on(final Node from, final UserAckDecoder command)
+    public void on(final Node from, final UserAckDecoder command)
     {
         final int user = users.byId(command.userId());
         if (user != UserDirectory.NONE && users.nodeId(user) == from.nodeId())
@@ -181,13 +181,13 @@ final class UserCommands
     }
 
     /** True if there is a user with this id. */
-    boolean exists(final long userId)
+    public boolean exists(final long userId)
     {
         return users.byId(userId) != UserDirectory.NONE;
     }
 
     /** Makes the keys of a user invalid, and closes its connection, which may belong to a thief of the key. */
-    void revokeKeys(final long userId, final boolean isClientIdRevoked)
+    public void revokeKeys(final long userId, final boolean isClientIdRevoked)
     {
         final int user = users.byId(userId);
         raiseKeyGeneration(user);
@@ -203,7 +203,7 @@ final class UserCommands
     }
 
     /** Logs a user out. Its client does not log in again by itself. */
-    RefusalCode kick(final long userId)
+    public RefusalCode kick(final long userId)
     {
         final int user = users.byId(userId);
         if (user == UserDirectory.NONE)
@@ -219,7 +219,7 @@ final class UserCommands
     }
 
     /** Makes the keys of all users invalid. */
-    void revokeAllKeys()
+    public void revokeAllKeys()
     {
         final Slab slab = users.table().slab();
         for (int user = slab.next(0); user != Slab.NONE; user = slab.next(user + 1))
@@ -235,9 +235,9 @@ final class UserCommands
     }
 
     /** Detaches a user whose connection is lost. */
-    void detach(final int user)
+    public void detach(final int user)
     {
-        movedUsers.onDetach(user);
+        features.onUserDetached(user);
         users.detach(user, clock.nowMs());
     }
 
@@ -249,7 +249,7 @@ final class UserCommands
             seats.giveUp(user, SeatReason.USER_GONE);
         }
         mailboxes.removeAll(user);
-        movedUsers.onRemove(user);
+        features.onUserRemoved(user);
         users.remove(user);
     }
 }

@@ -9,6 +9,7 @@ import io.muster.master.engine.directory.Node;
 import io.muster.master.engine.directory.NodeDirectory;
 import io.muster.master.engine.directory.ReplyFields;
 import io.muster.master.engine.directory.UserDirectory;
+import io.muster.master.engine.feature.Feature;
 import io.muster.master.engine.mailbox.LatestReply;
 import io.muster.master.engine.mailbox.MailboxMessage;
 import io.muster.master.engine.mailbox.Mailboxes;
@@ -21,7 +22,7 @@ import io.muster.master.engine.slab.Slab;
  * When a mailbox is full, first the messages of topics are dropped, then all others. The user then receives Resync and
  * reads its state again. Resync takes no room in the mailbox, because its number is a field of the user's record.
  */
-public final class MailboxEvents
+public final class MailboxEvents implements Feature
 {
     private static final int HEADER_BYTES = MessageHeaderEncoder.ENCODED_LENGTH;
 
@@ -39,7 +40,7 @@ public final class MailboxEvents
     /** Records that the replies in the users' records would take in mailboxes: they count towards the same limits. */
     private int replyRecords;
 
-    public MailboxEvents(final Mailboxes mailboxes, final Directories directories, final OutboxWriter outboxes)
+    MailboxEvents(final Mailboxes mailboxes, final Directories directories, final OutboxWriter outboxes)
     {
         this.mailboxes = mailboxes;
         users = directories.users();
@@ -56,7 +57,20 @@ public final class MailboxEvents
         return mailboxes.records() + replyRecords;
     }
 
-    /** Counts the replies of a restored state, or after a new feature level has changed their lengths. */
+    /** Changes the limit of records for all users together. */
+    public void limit(final int recordsMax)
+    {
+        mailboxes.limit(recordsMax);
+    }
+
+    /** Counts the replies again, because they may have other lengths in the new level. */
+    @Override
+    public void onLevelRaised()
+    {
+        countReplies();
+    }
+
+    /** Counts the replies in the users' records, as after a restore. */
     public void countReplies()
     {
         replyRecords = 0;
@@ -74,7 +88,7 @@ public final class MailboxEvents
     }
 
     /** Delivers a message with the latest event number of the user. */
-    public void deliver(final int user, final MailboxMessage message)
+    void deliver(final int user, final MailboxMessage message)
     {
         if (admit(user, message))
         {
@@ -97,6 +111,7 @@ public final class MailboxEvents
     /** Sends a message and makes room for it. Drops others if necessary, and itself if there is no room in total. */
     private boolean admit(final int user, final MailboxMessage message)
     {
+        outboxes.observer().onUserMessage(users.id(user), message);
         if (message.topic() != MailboxMessage.ORDERED && replies.hasMailbox(user))
         {
             mailboxes.removeTopic(users.id(user), message.topic());
@@ -170,7 +185,7 @@ public final class MailboxEvents
     }
 
     /** Sends a message without storing it. */
-    public void sendOnce(final Node session, final long userId, final MailboxMessage message)
+    void sendOnce(final Node session, final long userId, final MailboxMessage message)
     {
         userMessage.wrapAndApplyHeader(outboxes.scratch(), 0, outboxes.header())
             .userId(userId)

@@ -25,6 +25,7 @@ public final class OutboxWriter
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
     private final FeatureLevel level;
     private final List<Node> receivers = new ArrayList<>(EngineSettings.NODES_MAX);
+    private EventObserver observer = EventObserver.NONE;
     private long position;
     private boolean isInBatch;
     private boolean isAnyOverrun;
@@ -33,6 +34,17 @@ public final class OutboxWriter
     public OutboxWriter(final FeatureLevel level)
     {
         this.level = level;
+    }
+
+    /** Sets the observer of all output. */
+    public void observe(final EventObserver newObserver)
+    {
+        observer = newObserver;
+    }
+
+    public EventObserver observer()
+    {
+        return observer;
     }
 
     /** Sets the log position of the events that follow. */
@@ -59,7 +71,7 @@ public final class OutboxWriter
         if (node != null && node.isUp() && !node.isOverflowed())
         {
             isAnyOverrun |= !node.send(position, message(), 0, convert(length));
-            record(node);
+            record(node, length);
         }
     }
 
@@ -81,7 +93,7 @@ public final class OutboxWriter
         if (node != null && node.isUp() && !node.isOverflowed())
         {
             isAnyOverrun |= !node.sendRequired(position, message(), 0, convert(length));
-            record(node);
+            record(node, length);
         }
     }
 
@@ -90,7 +102,7 @@ public final class OutboxWriter
     {
         node.discardEvents();
         node.send(position, message(), 0, convert(length));
-        record(node);
+        record(node, length);
     }
 
     /** Begins a batch of commands. The record of a node then changes once at its end, instead of with each event. */
@@ -110,8 +122,9 @@ public final class OutboxWriter
         isInBatch = false;
     }
 
-    private void record(final Node node)
+    private void record(final Node node, final int length)
     {
+        observer.onEvent(node.nodeId(), scratch, length);
         if (!isInBatch)
         {
             node.recordEvents();

@@ -3,8 +3,8 @@ package io.muster.master.engine.event;
 import io.muster.codecs.GameTypes;
 import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.codecs.RefusalCode;
-import io.muster.codecs.ReplyKind;
 import io.muster.codecs.RefusedEncoder;
+import io.muster.codecs.ReplyKind;
 import io.muster.codecs.SeatClosedEncoder;
 import io.muster.codecs.SeatGrantedEncoder;
 import io.muster.codecs.SeatReason;
@@ -23,9 +23,6 @@ import java.util.stream.Stream;
  */
 final class ReplyWriter
 {
-    /** The topic of seats that were lost without a request. Only the latest such message is stored. */
-    static final int SEAT_LOST = 1;
-
     private static final int HEADER_BYTES = MessageHeaderEncoder.ENCODED_LENGTH;
     private static final byte[][] SENTENCES = Stream.of(RefusalCode.values())
         .map((code) -> RefusalSentences.of(code).getBytes(StandardCharsets.UTF_8)).toArray(byte[][]::new);
@@ -66,7 +63,8 @@ final class ReplyWriter
             .eventSeq(message.eventSeq())
             .instanceId(instanceId)
             .reason(reason);
-        finish(message, message.requestSeq() == 0 ? SEAT_LOST : MailboxMessage.ORDERED, seatClosed.encodedLength());
+        finish(message, message.requestSeq() == 0 ? MailboxMessage.SEAT_LOST : MailboxMessage.ORDERED,
+            seatClosed.encodedLength());
     }
 
     /** Encodes a refusal. */
@@ -94,7 +92,8 @@ final class ReplyWriter
         };
     }
 
-    private void finish(final MailboxMessage message, final int topic, final int encodedLength)
+    /** Completes a message, and converts it to the feature level. */
+    void finish(final MailboxMessage message, final int topic, final int encodedLength)
     {
         final int length = HEADER_BYTES + encodedLength;
         message.set(message.eventSeq(), message.requestSeq(), topic,

@@ -160,13 +160,6 @@ public final class UserEvents
         refusals.count(code);
     }
 
-    /** Refuses the user's latest request. */
-    public void requestRefused(final int user, final RefusalCode code)
-    {
-        playerMessages.refused(user, users.requestSeq(user), code);
-        refusals.count(code);
-    }
-
     /** Refuses a request that is not the user's next one. The refusal is sent once and not stored. */
     public void userRequestRefused(
         final Node session, final long userId, final long requestSeq, final RefusalCode code)

@@ -11,6 +11,9 @@ public final class MailboxMessage
     /** The topic of messages that are all delivered, in order. */
     public static final int ORDERED = 0;
 
+    /** The topic of seats that were lost without a request. A new topic takes the next number, here. */
+    public static final int SEAT_LOST = 1;
+
     private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[BYTES_MAX]);
     private long eventSeq;
     private long requestSeq;

@@ -5,12 +5,13 @@ import io.muster.master.engine.directory.Node;
 import io.muster.master.engine.directory.NodeDirectory;
 import io.muster.master.engine.directory.UserDirectory;
 import io.muster.master.engine.directory.UserFields;
+import io.muster.master.engine.feature.Feature;
 import io.muster.master.engine.log.LogClock;
 import io.muster.master.engine.slab.Field;
 import io.muster.master.engine.slab.Slab;
 
 /** Counts the users that a drain moves to other session nodes, and measures for how long each was not connected. */
-public final class MovedUsers
+public final class MovedUsers implements Feature
 {
     private final NodeDirectory nodes;
     private final UserDirectory users;
@@ -25,8 +26,8 @@ public final class MovedUsers
         this.clock = clock;
     }
 
-    /** Handles a user that is about to be detached. */
-    public void onDetach(final int user)
+    @Override
+    public void onUserDetached(final int user)
     {
         final Node node = nodes.byId(users.nodeId(user));
         if (node.isDraining() && operations.find(node.drainId()) != Slab.NONE)
@@ -36,8 +37,8 @@ public final class MovedUsers
         }
     }
 
-    /** Handles a user that is about to be attached to a session node. It may be attached to another one still. */
-    public void onAttach(final int user, final Node to)
+    @Override
+    public void onUserAttached(final int user, final Node to)
     {
         final long movedBy = movedBy(user);
         if (movedBy != 0 && movedBy == to.drainId())
@@ -63,8 +64,8 @@ public final class MovedUsers
         }
     }
 
-    /** Handles a user that is about to be removed: it has logged out, or its grace time has passed. */
-    public void onRemove(final int user)
+    @Override
+    public void onUserRemoved(final int user)
     {
         final long movedBy = movedBy(user);
         if (movedBy != 0)

@@ -9,16 +9,14 @@ import io.muster.codecs.OperationState;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.TargetKind;
 import io.muster.codecs.UpdateOperationDecoder;
-import io.muster.codecs.frame.Flow;
 import io.muster.codecs.frame.FrameSchema;
+import io.muster.master.engine.feature.Feature;
 import io.muster.master.engine.log.LogClock;
 import io.muster.master.engine.slab.Slab;
 import org.agrona.DirectBuffer;
 
-import static io.muster.codecs.frame.MusterFrames.FRAMES;
-
 /** Checks the messages about operations, and applies them. */
-public final class OperationCommands
+public final class OperationCommands implements Feature
 {
     /** Longest timeout of an operation, in milliseconds: a week. */
     public static final int TIMEOUT_MS_MAX = 604_800_000;
@@ -26,8 +24,6 @@ public final class OperationCommands
     public static final int LEASE_MS_MAX = 600_000;
     /** Shortest lease of an executor, in milliseconds. */
     public static final int LEASE_MS_MIN = 1_000;
-
-    private static final Flow RECEIVED = Flow.of("master>master");
 
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final BeginOperationDecoder begin = new BeginOperationDecoder();
@@ -59,21 +55,10 @@ public final class OperationCommands
         updates = new OperationUpdates(operations, drains, clock);
     }
 
-    /** True if the message is a valid one about an operation. {@link #apply} requires one. */
-    public boolean isFor(final DirectBuffer buffer, final int offset, final int length)
+    /** True if the fields of a whole message about an operation are in range. {@link #apply} requires that. */
+    public boolean isValid(final DirectBuffer buffer, final int offset)
     {
-        if (length < MessageHeaderDecoder.ENCODED_LENGTH)
-        {
-            return false;
-        }
         templateId = FrameSchema.templateId(buffer, offset);
-        return (templateId == BeginOperationDecoder.TEMPLATE_ID || templateId == UpdateOperationDecoder.TEMPLATE_ID ||
-            templateId == CancelOperationDecoder.TEMPLATE_ID) &&
-            FRAMES.check(RECEIVED, buffer, offset, length) == RefusalCode.NONE && isValid(buffer, offset);
-    }
-
-    private boolean isValid(final DirectBuffer buffer, final int offset)
-    {
         return switch (templateId)
         {
             case BeginOperationDecoder.TEMPLATE_ID -> isValid(begin.wrapAndApplyHeader(buffer, offset, header));
@@ -125,7 +110,7 @@ public final class OperationCommands
     }
 
     /**
-     * Applies the message that {@link #isFor} has checked last.
+     * Applies the message that {@link #isValid} has checked last.
      *
      * @param position of its log entry.
      */
@@ -182,7 +167,8 @@ public final class OperationCommands
     }
 
     /** Ends the operations whose deadline has passed, and pauses those whose executor is silent. */
-    public void enforceDeadlines()
+    @Override
+    public void tick()
     {
         updates.enforceDeadlines();
     }

@@ -17,11 +17,8 @@ public interface NodeRole
     /** True if nodes of this role are notified when a node of a kind comes up or goes down. */
     boolean isNotifiedOf(NodeKind kind);
 
-    /** Cleans up the users or instances of a lost node. */
-    void onNodeLost(Node lost);
-
-    /** Sends a node what it needs besides the other nodes. */
-    default void onRegistered(final Node node)
+    /** Cleans up the users or instances of a lost node, if nodes of this role carry any. */
+    default void onNodeLost(final Node lost)
     {
     }
 }

@@ -6,7 +6,6 @@ import io.muster.master.engine.directory.Node;
 import io.muster.master.engine.directory.Registration;
 import io.muster.master.engine.directory.RolePart;
 import io.muster.master.engine.directory.UserDirectory;
-import io.muster.master.engine.queue.QueueDirectory;
 
 import java.util.function.IntConsumer;
 
@@ -17,14 +16,12 @@ public final class SessionRole implements NodeRole
 
     private final UserDirectory users;
     private final IntConsumer detach;
-    private final QueueDirectory queues;
 
     /** @param detach receives each user of a lost node. */
-    public SessionRole(final UserDirectory users, final IntConsumer detach, final QueueDirectory queues)
+    public SessionRole(final UserDirectory users, final IntConsumer detach)
     {
         this.users = users;
         this.detach = detach;
-        this.queues = queues;
     }
 
     @Override
@@ -57,11 +54,5 @@ public final class SessionRole implements NodeRole
     public void onNodeLost(final Node lost)
     {
         users.visitAttachedTo(lost, detach);
-    }
-
-    @Override
-    public void onRegistered(final Node node)
-    {
-        queues.announceTo(node);
     }
 }

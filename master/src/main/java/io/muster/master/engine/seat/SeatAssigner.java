@@ -1,15 +1,15 @@
 package io.muster.master.engine.seat;
 
-import io.muster.codecs.PlaceMatchDecoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.SeatReason;
+import io.muster.master.engine.directory.Directories;
 import io.muster.master.engine.directory.InstanceDirectory;
 import io.muster.master.engine.directory.UserDirectory;
+import io.muster.master.engine.event.Events;
 import io.muster.master.engine.event.GameEvents;
 import io.muster.master.engine.event.UserEvents;
-import io.muster.master.engine.queue.Matchmaking;
+import io.muster.master.engine.feature.Features;
 import org.agrona.DirectBuffer;
-import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * Assigns and frees seats. Users and instances change together here, so that they always agree on who has which seat.
@@ -21,40 +21,29 @@ public final class SeatAssigner
     private final InstanceDirectory instances;
     private final UserEvents userEvents;
     private final GameEvents gameEvents;
-    private final Matchmaking matchmaking;
-    private final UnsafeBuffer noJoinData = new UnsafeBuffer(new byte[0]);
+    private final Features features;
 
-    public SeatAssigner(
-        final UserDirectory users,
-        final InstanceDirectory instances,
-        final UserEvents userEvents,
-        final GameEvents gameEvents,
-        final Matchmaking matchmaking)
+    public SeatAssigner(final Directories directories, final Events events, final Features features)
     {
-        this.users = users;
-        this.instances = instances;
-        this.userEvents = userEvents;
-        this.gameEvents = gameEvents;
-        this.matchmaking = matchmaking;
+        users = directories.users();
+        instances = directories.instances();
+        userEvents = events.users();
+        gameEvents = events.games();
+        this.features = features;
     }
 
     /**
      * Reserves a seat for a user and offers it to the game.
      *
      * @param joinData of the player for the game, the whole buffer.
+     * @param team     for the game, or 0.
+     * @param partyId  for the game, or 0.
      */
-    public void offer(final int user, final int instance, final DirectBuffer joinData)
+    public void offer(
+        final int user, final int instance, final DirectBuffer joinData, final short team, final long partyId)
     {
         users.seat(user, instances.id(instance), instances.takeSeat(instance));
-        gameEvents.offerSeat(user, instance, joinData, (short)0, 0);
-    }
-
-    void offerToMatched(final int user, final int instance, final PlaceMatchDecoder.PlayersDecoder player)
-    {
-        final int seat = instances.takeSeat(instance);
-        users.seat(user, instances.id(instance), seat);
-        gameEvents.offerSeat(user, instance, noJoinData, player.team(), player.partyId());
-        matchmaking.matches.addPlayer(user, player);
+        gameEvents.offerSeat(user, instance, joinData, team, partyId);
     }
 
     /** Handles the game's acceptance. The user is notified once the instance is running. */
@@ -63,7 +52,7 @@ public final class SeatAssigner
         users.accept(user, instances.isRunning(instance));
         if (users.isSeated(user))
         {
-            matchmaking.tickets.onSeated(user);
+            features.onSeated(user);
             userEvents.userSeated(user);
         }
     }
@@ -94,25 +83,8 @@ public final class SeatAssigner
     /** Frees a seat that the game has withdrawn, and notifies the user. */
     public void revoke(final int user, final int instance, final SeatReason reason, final RefusalCode code)
     {
-        if (matchmaking.tickets.isBeingPlaced(user))
-        {
-            onMatchedDeclined(user, instances.id(instance), code);
-        }
-        notifyLost(user, reason, code);
+        notifyLost(user, instance, reason, code);
         free(user, instance);
-    }
-
-    /** A running game may just be too far on. A player that a new game declines would spoil every further match. */
-    private void onMatchedDeclined(final int user, final long instanceId, final RefusalCode code)
-    {
-        if (matchmaking.matches.wasOpen(instanceId))
-        {
-            matchmaking.matches.endBackfill(instanceId);
-        }
-        else
-        {
-            matchmaking.tickets.end(user, 0, code);
-        }
     }
 
     private void free(final int user, final int instance)
@@ -128,10 +100,7 @@ public final class SeatAssigner
     private void leave(final int user, final int instance)
     {
         final int seat = users.seat(user);
-        if (instances.matchId(instance) != 0)
-        {
-            matchmaking.matches.onLeave(user);
-        }
+        features.onUnseated(user, instance);
         users.unseat(user);
         instances.freeSeat(instance, seat);
     }
@@ -156,7 +125,7 @@ public final class SeatAssigner
         while (user != UserDirectory.NONE)
         {
             final int next = users.nextIn(user);
-            notifyLost(user, reason, code);
+            notifyLost(user, instance, reason, code);
             leave(user, instance);
             user = next;
         }
@@ -165,26 +134,22 @@ public final class SeatAssigner
 
     private void remove(final int instance)
     {
-        if (instances.matchId(instance) != 0)
-        {
-            matchmaking.matches.close(instances.id(instance));
-        }
+        features.onInstanceClosed(instance);
         instances.close(instance);
     }
 
-    private void notifyLost(final int user, final SeatReason reason, final RefusalCode code)
+    /** A seat that a feature has offered has no request that could be refused. That feature notifies the user. */
+    private void notifyLost(final int user, final int instance, final SeatReason reason, final RefusalCode code)
     {
         if (users.isSeated(user))
         {
             userEvents.userLostSeat(user, users.instanceId(user), reason);
+            return;
         }
-        else if (matchmaking.tickets.isBeingPlaced(user))
-        {
-            matchmaking.tickets.onReturned(user);
-        }
-        else
+        if (users.replies().seatRequestSeq(user) != 0)
         {
             userEvents.seatRefused(user, code);
         }
+        features.onSeatRefused(user, instance, reason, code);
     }
 }

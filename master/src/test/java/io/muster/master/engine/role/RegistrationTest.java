@@ -27,9 +27,9 @@ class RegistrationTest
 
     private final Directories directories = new Directories(EngineSettings.DEFAULT);
     private final NodeRoles roles = new NodeRoles(
-        new SessionRole(directories.users(), (user) -> {}, null),
+        new SessionRole(directories.users(), (user) -> {}),
         new GameRole(directories.instances(), (instance) -> {}),
-        new MatchRole(null));
+        new MatchRole());
 
     @Test
     void shouldAcceptValidRegistrations()

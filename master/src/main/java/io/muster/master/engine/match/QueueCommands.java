@@ -1,4 +1,4 @@
-package io.muster.master.engine.queue;
+package io.muster.master.engine.match;
 
 import io.muster.codecs.ChangeQueueDecoder;
 import io.muster.codecs.ChangeRangesDecoder;
@@ -17,19 +17,19 @@ import io.muster.master.engine.slab.Slab;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** Changes queues and their ranges: at the request of match nodes, and when a match node is lost or drained. */
-public final class QueueCommands
+final class QueueCommands
 {
     private final UnsafeBuffer definition = new UnsafeBuffer(0, 0);
     private final QueueDirectory queues;
     private final NodeDirectory nodes;
 
-    public QueueCommands(final QueueDirectory queues, final NodeDirectory nodes)
+    QueueCommands(final QueueDirectory queues, final NodeDirectory nodes)
     {
         this.queues = queues;
         this.nodes = nodes;
     }
 
-    public RefusalCode on(final PutQueueDecoder command)
+    RefusalCode on(final PutQueueDecoder command)
     {
         final int known = queues.byName(command.queue());
         if (!Keyword.isKeyword(command.queue()) || command.timeoutMs() < 1)
@@ -57,7 +57,7 @@ public final class QueueCommands
         return RefusalCode.NONE;
     }
 
-    public RefusalCode on(final ChangeQueueDecoder command)
+    RefusalCode on(final ChangeQueueDecoder command)
     {
         if (command.stateRaw() < QueueState.OPEN.value() || command.stateRaw() > QueueState.DELETED.value())
         {
@@ -73,7 +73,7 @@ public final class QueueCommands
         return RefusalCode.NONE;
     }
 
-    public RefusalCode on(final Node from, final ChangeRangesDecoder command)
+    RefusalCode on(final Node from, final ChangeRangesDecoder command)
     {
         final int queue = queues.byName(command.queue());
         if (queue == Slab.NONE)
@@ -129,13 +129,13 @@ public final class QueueCommands
         return RefusalCode.NONE;
     }
 
-    public void on(final Node from, final ReadQueueDecoder command)
+    void on(final Node from, final ReadQueueDecoder command)
     {
         queues.sendDefinition(from, command.queue());
     }
 
     /** Gives the ranges of a lost node to others, in the same entry of the log. */
-    public void onNodeLost(final Node lost)
+    void onNodeLost(final Node lost)
     {
         for (int queue = queues.next(0); queue != Slab.NONE; queue = queues.next(queue + 1))
         {
@@ -149,7 +149,7 @@ public final class QueueCommands
     }
 
     /** Continues moves, and finds owners for the ranges of draining nodes and of none. */
-    public void tick()
+    void tick()
     {
         queues.publishTimeIfDue();
         for (int queue = queues.next(0); queue != Slab.NONE; queue = queues.next(queue + 1))

@@ -1,4 +1,4 @@
-package io.muster.master.engine.queue;
+package io.muster.master.engine.match;
 
 import io.muster.codecs.BooleanType;
 import io.muster.codecs.LogTimeEncoder;
@@ -17,8 +17,8 @@ import io.muster.master.engine.directory.Node;
 import io.muster.master.engine.directory.NodeDirectory;
 import io.muster.master.engine.event.OutboxWriter;
 import io.muster.master.engine.log.LogClock;
+import io.muster.master.engine.match.StoredBytes.BytesPurpose;
 import io.muster.master.engine.outbox.Outbox;
-import io.muster.master.engine.queue.StoredBytes.BytesPurpose;
 import io.muster.master.engine.settings.FeatureLevel;
 import io.muster.master.engine.slab.Field;
 import io.muster.master.engine.slab.Slab;
@@ -31,7 +31,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * The queues, each with its definition and its range table. Every change is published to all session nodes and match
  * nodes. A deleted queue stays until its slot is needed, so that a restarted match node does not create it again.
  */
-public final class QueueDirectory
+final class QueueDirectory
 {
     private static final TableDefinition QUEUES = new TableDefinition("queues", QueueRecordDecoder.TEMPLATE_ID,
         QueueRecordDecoder.BLOCK_LENGTH);
@@ -58,7 +58,7 @@ public final class QueueDirectory
     private final OutboxWriter outboxes;
     private final LogClock clock;
 
-    public QueueDirectory(final Directories directories, final StoredBytes bytes, final OutboxWriter outboxes,
+    QueueDirectory(final Directories directories, final StoredBytes bytes, final OutboxWriter outboxes,
         final LogClock clock)
     {
         this.bytes = bytes;
@@ -70,7 +70,7 @@ public final class QueueDirectory
         level = directories.settings().level();
     }
 
-    public boolean isEmpty()
+    boolean isEmpty()
     {
         return slab.count() == 0;
     }
@@ -92,7 +92,7 @@ public final class QueueDirectory
     }
 
     /** Returns the state of a queue; DELETED if there is none. */
-    public QueueState stateOf(final long name)
+    QueueState stateOf(final long name)
     {
         final int queue = byName(name);
         return queue == Slab.NONE ? QueueState.DELETED : load(queue).state;
@@ -182,7 +182,7 @@ public final class QueueDirectory
     }
 
     /** Sends the time and all queues to a node that has registered. */
-    public void announceTo(final Node node)
+    void announceTo(final Node node)
     {
         if (!isEmpty())
         {

@@ -1,12 +1,15 @@
-package io.muster.master.engine.command;
+package io.muster.master.engine;
 
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.NodeKind;
 import io.muster.codecs.RegisterNodeDecoder;
+import io.muster.master.engine.command.ApplyResult;
+import io.muster.master.engine.command.NodeCommands;
 import io.muster.master.engine.directory.Directories;
 import io.muster.master.engine.directory.Node;
 import io.muster.master.engine.directory.NodeDirectory;
 import io.muster.master.engine.directory.Registration;
+import io.muster.master.engine.event.Events;
 import io.muster.master.engine.event.NodeEvents;
 import io.muster.master.engine.event.OutboxWriter;
 import io.muster.master.engine.role.NodeRoles;
@@ -39,8 +42,7 @@ final class LinkReceiver
         final NodeRoles roles,
         final CommandDispatcher commands,
         final NodeCommands nodeCommands,
-        final NodeEvents nodeEvents,
-        final OutboxWriter outboxes)
+        final Events events)
     {
         nodes = directories.nodes();
         unusedGameTypes = new UnusedGameTypes(directories);
@@ -48,8 +50,8 @@ final class LinkReceiver
         this.roles = roles;
         this.commands = commands;
         this.nodeCommands = nodeCommands;
-        this.nodeEvents = nodeEvents;
-        this.outboxes = outboxes;
+        nodeEvents = events.nodes();
+        outboxes = events.outboxes();
     }
 
     /**
@@ -155,7 +157,7 @@ final class LinkReceiver
         {
             node.setGapReported();
             nodeEvents.commandsWanted(node);
-            nodeCommands.declareOverflowedDown(outboxes);
+            nodeCommands.declareOverflowedDown();
         }
         return ApplyResult.GAP;
     }
@@ -178,14 +180,14 @@ final class LinkReceiver
             {
                 commandsApplied++;
                 commands.apply(node, batch.buffer(), batch.offset());
-                nodeCommands.declareOverflowedDown(outboxes);
+                nodeCommands.declareOverflowedDown();
             }
         }
 
         if (node.isUp() && node.outbox().lastSeq() == lastEventSeq)
         {
             nodeEvents.commandsApplied(node);
-            nodeCommands.declareOverflowedDown(outboxes);
+            nodeCommands.declareOverflowedDown();
         }
     }
 }

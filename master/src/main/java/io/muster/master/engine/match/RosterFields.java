@@ -1,4 +1,4 @@
-package io.muster.master.engine.queue;
+package io.muster.master.engine.match;
 
 import io.muster.codecs.RosterRecordDecoder;
 import io.muster.master.engine.index.IndexDefinition;

@@ -1,4 +1,4 @@
-package io.muster.master.engine.queue;
+package io.muster.master.engine.match;
 
 import io.muster.codecs.BytesRecordDecoder;
 import io.muster.master.engine.index.GroupIndex;
@@ -14,7 +14,7 @@ import org.agrona.ExpandableArrayBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** Byte strings of any length, as chains of records. */
-public final class StoredBytes
+final class StoredBytes
 {
     private static final TableDefinition BYTES = new TableDefinition("bytes", BytesRecordDecoder.TEMPLATE_ID,
         BytesRecordDecoder.BLOCK_LENGTH);
@@ -36,7 +36,7 @@ public final class StoredBytes
      * The use of a string, with the share of the table beyond which it is not stored. So queues always have room. New
      * ones are appended.
      */
-    public enum BytesPurpose
+    enum BytesPurpose
     {
         DEFINITION(100),
         ROUTE(100),
@@ -52,7 +52,7 @@ public final class StoredBytes
         }
     }
 
-    public StoredBytes(final Tables tables)
+    StoredBytes(final Tables tables)
     {
         table = tables.add(BYTES, EngineSettings.BYTES_RECORDS_MAX);
         byOwner = (GroupIndex)table.index(IndexDefinition.Kind.GROUP, OWNER);
@@ -63,7 +63,7 @@ public final class StoredBytes
      *
      * @return false if there is no room; then nothing has changed.
      */
-    public boolean append(final BytesPurpose purpose, final long id, final DirectBuffer bytes, final int length)
+    boolean append(final BytesPurpose purpose, final long id, final DirectBuffer bytes, final int length)
     {
         final Slab slab = table.slab();
         if (slab.count() + length / PART.bytes() >= slab.recordsMax() * purpose.percent / 100)
@@ -84,7 +84,7 @@ public final class StoredBytes
     }
 
     /** Returns the string of an owner, which is valid until the next call. It is empty if there is none. */
-    public DirectBuffer read(final BytesPurpose purpose, final long id)
+    DirectBuffer read(final BytesPurpose purpose, final long id)
     {
         final Slab slab = table.slab();
         int length = 0;
@@ -97,7 +97,7 @@ public final class StoredBytes
         return view;
     }
 
-    public void remove(final BytesPurpose purpose, final long id)
+    void remove(final BytesPurpose purpose, final long id)
     {
         final long owner = ownerOf(purpose, id);
         for (int slot = byOwner.first(owner); slot != Slab.NONE; slot = byOwner.first(owner))

@@ -1,4 +1,4 @@
-package io.muster.master.engine.seat;
+package io.muster.master.engine.match;
 
 import io.muster.codecs.GameTypes;
 import io.muster.codecs.PlaceMatchDecoder;
@@ -10,31 +10,35 @@ import io.muster.master.engine.directory.InstanceDirectory;
 import io.muster.master.engine.directory.Node;
 import io.muster.master.engine.event.GameEvents;
 import io.muster.master.engine.log.LogClock;
-import io.muster.master.engine.queue.Matchmaking;
+import io.muster.master.engine.seat.Placement;
+import io.muster.master.engine.seat.SeatAssigner;
 import io.muster.master.engine.slab.Hash64;
 import org.agrona.collections.LongArrayList;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** Applies PlaceMatch: all players of a match get their seats, or nothing changes. */
-public final class MatchPlacer
+final class MatchPlacer
 {
     private final LongArrayList refused = new LongArrayList();
     private final int[] roster = new int[GameOffer.SEATS_MAX];
     private final UnsafeBuffer region = new UnsafeBuffer(0, 0);
     private final UnsafeBuffer parameters = new UnsafeBuffer(0, 0);
+    private final UnsafeBuffer noJoinData = new UnsafeBuffer(new byte[0]);
     private final Directories directories;
-    private final Matchmaking matchmaking;
+    private final TicketEpochs tickets;
+    private final MatchDirectory matches;
     private final Placement placement;
     private final SeatAssigner seats;
     private final GameEvents gameEvents;
     private final LogClock clock;
     private int players;
 
-    public MatchPlacer(final Directories directories, final Matchmaking matchmaking, final Placement placement,
-        final SeatAssigner seats, final GameEvents gameEvents, final LogClock clock)
+    MatchPlacer(final Directories directories, final TicketEpochs tickets, final MatchDirectory matches,
+        final Placement placement, final SeatAssigner seats, final GameEvents gameEvents, final LogClock clock)
     {
         this.directories = directories;
-        this.matchmaking = matchmaking;
+        this.tickets = tickets;
+        this.matches = matches;
         this.placement = placement;
         this.seats = seats;
         this.gameEvents = gameEvents;
@@ -47,12 +51,13 @@ public final class MatchPlacer
         return refused;
     }
 
-    RefusalCode on(final PlaceMatchDecoder command)
+    /** @param state of the queue of the match. */
+    RefusalCode on(final PlaceMatchDecoder command, final QueueState state)
     {
         RefusalCode refusal = refusalOf(command.players());
         command.wrapRegion(region);
         command.wrapParameters(parameters);
-        refusal = refusal != RefusalCode.NONE ? refusal : refusalOf(command);
+        refusal = refusal != RefusalCode.NONE ? refusal : refusalOf(command, state);
         if (refusal != RefusalCode.NONE)
         {
             return refusal;
@@ -62,9 +67,9 @@ public final class MatchPlacer
         final PlaceMatchDecoder.PlayersDecoder player = command.sbeRewind().players();
         for (int i = 0; i < players; i++)
         {
-            matchmaking.tickets.onPlaced(roster[i], command, directories.instances().id(instance), player.next().team(),
-                region);
-            seats.offerToMatched(roster[i], instance, player);
+            tickets.onPlaced(roster[i], command, directories.instances().id(instance), player.next().team(), region);
+            seats.offer(roster[i], instance, noJoinData, player.team(), player.partyId());
+            matches.addPlayer(roster[i], player);
         }
         return RefusalCode.NONE;
     }
@@ -75,7 +80,7 @@ public final class MatchPlacer
         for (players = 0; player.hasNext(); players++)
         {
             final int user = directories.users().byId(player.next().userId());
-            RefusalCode refusal = matchmaking.tickets.refusalOf(user, player.eventSeq());
+            RefusalCode refusal = tickets.refusalOf(user, player.eventSeq());
             for (int other = 0; other < players && refusal == RefusalCode.NONE; other++)
             {
                 refusal = roster[other] == user ? RefusalCode.ALREADY_SEATED : refusal;
@@ -91,9 +96,8 @@ public final class MatchPlacer
         return first;
     }
 
-    private RefusalCode refusalOf(final PlaceMatchDecoder command)
+    private RefusalCode refusalOf(final PlaceMatchDecoder command, final QueueState state)
     {
-        final QueueState state = matchmaking.queues.stateOf(command.queue());
         if (players == 0 || command.matchId() <= 0 || command.seatsMax() < players)
         {
             return RefusalCode.FRAME_MALFORMED;
@@ -102,7 +106,7 @@ public final class MatchPlacer
         {
             return state == QueueState.PAUSED ? RefusalCode.QUEUE_PAUSED : RefusalCode.QUEUE_UNKNOWN;
         }
-        if (!matchmaking.matches.hasRoomFor(players))
+        if (!matches.hasRoomFor(players))
         {
             return RefusalCode.INSTANCES_FULL;
         }
@@ -113,7 +117,7 @@ public final class MatchPlacer
 
     private RefusalCode refusalOfBackfill(final PlaceMatchDecoder command)
     {
-        if (!matchmaking.matches.mayFill(command.instanceId(), command.generation()))
+        if (!matches.mayFill(command.instanceId(), command.generation()))
         {
             return RefusalCode.BACKFILL_STALE;
         }
@@ -134,7 +138,7 @@ public final class MatchPlacer
         final InstanceDirectory instances = directories.instances();
         final int instance = instances.open(placement.node(), placement.type(), placement.seats(), clock.nowMs());
         instances.reserveForMatch(instance, command.matchId());
-        matchmaking.matches.open(instances.id(instance), command, region);
+        matches.open(instances.id(instance), command, region);
         gameEvents.startInstance(instance, Hash64.of(instances.id(instance), clock.timestampMs()), parameters);
         return instance;
     }

@@ -1,4 +1,4 @@
-package io.muster.master.engine.command;
+package io.muster.master.engine;
 
 import io.muster.codecs.CommandBatchDecoder;
 import io.muster.codecs.MessageHeaderDecoder;

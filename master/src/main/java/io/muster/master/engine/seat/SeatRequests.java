@@ -1,4 +1,4 @@
-package io.muster.master.engine.command;
+package io.muster.master.engine.seat;
 
 import io.muster.codecs.AttributeKind;
 import io.muster.codecs.CreateDecoder;
@@ -6,45 +6,26 @@ import io.muster.codecs.GameTypes;
 import io.muster.codecs.JoinDecoder;
 import io.muster.codecs.Keyword;
 import io.muster.codecs.LeaveDecoder;
-import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.SeatReason;
-import io.muster.codecs.UserRequestDecoder;
-import io.muster.codecs.frame.Flow;
 import io.muster.master.engine.directory.Directories;
 import io.muster.master.engine.directory.InstanceDirectory;
 import io.muster.master.engine.directory.Node;
 import io.muster.master.engine.directory.NodeDirectory;
 import io.muster.master.engine.directory.UserDirectory;
+import io.muster.master.engine.event.Events;
 import io.muster.master.engine.event.GameEvents;
-import io.muster.master.engine.event.MailboxEvents;
+import io.muster.master.engine.event.PlayerMessages;
 import io.muster.master.engine.event.UserEvents;
 import io.muster.master.engine.log.LogClock;
-import io.muster.master.engine.seat.Placement;
-import io.muster.master.engine.seat.SeatAssigner;
 import org.agrona.concurrent.UnsafeBuffer;
 
-import static io.muster.codecs.frame.MusterFrames.FRAMES;
-
 /**
- * Handles requests of players. Session nodes forward them without decoding them, so they are checked here. A malformed
- * request is refused like any other one and does not affect the session node's link.
- * <p>
- * Each request is applied once and gets one reply, in the order of requestSeq. The reply to a Create or Join waits for
- * the game. Meanwhile further requests for seats are refused, and all others get their replies at once.
+ * Handles the requests of players for seats. The reply to a Create or Join waits for the game. Meanwhile further
+ * requests for seats are refused, and all other requests get their replies at once.
  */
-final class RequestCommands
+public final class SeatRequests
 {
-    private static final Flow REQUESTS = Flow.of("player>master");
-    private static final int FIRST_VERSION_WITH_ACKS = 2;
-    /** Maximum number of requests without a reply. Players of schema version 1 send one at a time. */
-    private static final int UNANSWERED_MAX = 8;
-
-    private final MessageHeaderDecoder header = new MessageHeaderDecoder();
-    private final CreateDecoder create = new CreateDecoder();
-    private final JoinDecoder join = new JoinDecoder();
-    private final LeaveDecoder leave = new LeaveDecoder();
-    private final UnsafeBuffer message = new UnsafeBuffer(0, 0);
     private final UnsafeBuffer joinData = new UnsafeBuffer(0, 0);
     private final UserDirectory users;
     private final InstanceDirectory instances;
@@ -52,18 +33,16 @@ final class RequestCommands
     private final Placement placement;
     private final CreateRate rate;
     private final SeatAssigner seats;
+    private final PlayerMessages players;
     private final UserEvents userEvents;
     private final GameEvents gameEvents;
-    private final MailboxEvents mailboxes;
     private final LogClock clock;
 
-    RequestCommands(
+    public SeatRequests(
         final Directories directories,
+        final Events events,
         final Placement placement,
         final SeatAssigner seats,
-        final UserEvents userEvents,
-        final GameEvents gameEvents,
-        final MailboxEvents mailboxes,
         final LogClock clock)
     {
         users = directories.users();
@@ -72,74 +51,13 @@ final class RequestCommands
         this.placement = placement;
         rate = new CreateRate(directories);
         this.seats = seats;
-        this.userEvents = userEvents;
-        this.gameEvents = gameEvents;
-        this.mailboxes = mailboxes;
+        players = events.players();
+        userEvents = events.users();
+        gameEvents = events.games();
         this.clock = clock;
     }
 
-    /** Handles a request that a session node has forwarded. */
-    void on(final Node from, final UserRequestDecoder command)
-    {
-        final long userId = command.userId();
-        final long requestSeq = command.requestSeq();
-        final int user = users.byId(userId);
-        if (user == UserDirectory.NONE)
-        {
-            userEvents.userRequestRefused(from, userId, requestSeq, RefusalCode.USER_UNKNOWN);
-        }
-        else if (users.nodeId(user) != from.nodeId())
-        {
-            userEvents.userRequestRefused(from, userId, requestSeq, RefusalCode.USER_MOVED);
-        }
-        else
-        {
-            mailboxes.onAck(user, command.ackedEventSeq());
-            if (requestSeq > users.requestSeq(user))
-            {
-                command.wrapMessage(message);
-                begin(user, requestSeq);
-            }
-            else
-            {
-                resendReply(from, user, requestSeq);
-            }
-        }
-    }
-
-    /** Sends the reply to an earlier request again. If the request still waits for its game, the reply will follow. */
-    private void resendReply(final Node from, final int user, final long requestSeq)
-    {
-        final boolean isWaiting = requestSeq > 0 && requestSeq == users.replies().seatRequestSeq(user);
-        if (!isWaiting && (requestSeq < 1 || !mailboxes.resendReply(user, requestSeq)))
-        {
-            userEvents.userRequestRefused(from, users.id(user), requestSeq, RefusalCode.REQUEST_STALE);
-        }
-    }
-
-    private void begin(final int user, final long requestSeq)
-    {
-        final RefusalCode refusal = FRAMES.check(REQUESTS, message, 0, message.capacity());
-        if (refusal != RefusalCode.NONE)
-        {
-            users.applyRequest(user, requestSeq);
-            userEvents.requestRefused(user, refusal);
-            return;
-        }
-
-        header.wrap(message, 0);
-        mailboxes.acknowledgeByRequest(user, header.version() < FIRST_VERSION_WITH_ACKS ? 1 : UNANSWERED_MAX);
-        users.applyRequest(user, requestSeq);
-        switch (header.templateId())
-        {
-            case CreateDecoder.TEMPLATE_ID -> on(user, create.wrapAndApplyHeader(message, 0, header));
-            case JoinDecoder.TEMPLATE_ID -> on(user, join.wrapAndApplyHeader(message, 0, header));
-            case LeaveDecoder.TEMPLATE_ID -> on(user, leave.wrapAndApplyHeader(message, 0, header));
-            default -> userEvents.requestRefused(user, RefusalCode.TEMPLATE_UNKNOWN);
-        }
-    }
-
-    private void on(final int user, final CreateDecoder request)
+    public void on(final int user, final CreateDecoder request)
     {
         final int typeIndex = request.offset() + CreateDecoder.gameTypeEncodingOffset();
         RefusalCode refusal = refusalOfSeat(user);
@@ -147,10 +65,11 @@ final class RequestCommands
         refusal = refusal != RefusalCode.NONE || rate.mayCreate(user, clock.nowMs()) ? refusal :
             RefusalCode.RATE_LIMITED;
         refusal = refusal != RefusalCode.NONE ? refusal : placement.find(
-            GameTypes.head(message, typeIndex), GameTypes.tail(message, typeIndex), request.seatsMax());
+            GameTypes.head(request.buffer(), typeIndex), GameTypes.tail(request.buffer(), typeIndex),
+            request.seatsMax());
         if (refusal != RefusalCode.NONE)
         {
-            userEvents.requestRefused(user, refusal);
+            players.refuse(user, refusal);
             return;
         }
 
@@ -193,13 +112,13 @@ final class RequestCommands
         return remixed ^ remixed >>> 32;
     }
 
-    private void on(final int user, final JoinDecoder request)
+    public void on(final int user, final JoinDecoder request)
     {
         final int instance = instances.byId(request.instanceId());
         final RefusalCode refusal = refusalOfJoin(user, instance, request.instanceId());
         if (refusal != RefusalCode.NONE)
         {
-            userEvents.requestRefused(user, refusal);
+            players.refuse(user, refusal);
             return;
         }
         request.wrapJoinData(joinData);
@@ -242,19 +161,19 @@ final class RequestCommands
     private void offer(final int user, final int instance)
     {
         users.replies().setSeatRequest(user, users.requestSeq(user));
-        seats.offer(user, instance, joinData);
+        seats.offer(user, instance, joinData, (short)0, 0);
     }
 
-    private void on(final int user, final LeaveDecoder request)
+    public void on(final int user, final LeaveDecoder request)
     {
         final long instanceId = request.instanceId();
         if (users.isPending(user))
         {
-            userEvents.requestRefused(user, RefusalCode.REQUEST_PENDING);
+            players.refuse(user, RefusalCode.REQUEST_PENDING);
         }
         else if (instanceId == 0 || users.instanceId(user) != instanceId)
         {
-            userEvents.requestRefused(user, RefusalCode.NOT_SEATED);
+            players.refuse(user, RefusalCode.NOT_SEATED);
         }
         else
         {

@@ -1,4 +1,4 @@
-package io.muster.master.engine.queue;
+package io.muster.master.engine.match;
 
 import io.muster.codecs.BackfillSeatEncoder;
 import io.muster.codecs.BooleanType;
@@ -15,8 +15,8 @@ import io.muster.master.engine.event.OutboxWriter;
 import io.muster.master.engine.index.GroupIndex;
 import io.muster.master.engine.index.IndexDefinition;
 import io.muster.master.engine.log.LogClock;
+import io.muster.master.engine.match.StoredBytes.BytesPurpose;
 import io.muster.master.engine.outbox.Outbox;
-import io.muster.master.engine.queue.StoredBytes.BytesPurpose;
 import io.muster.master.engine.settings.EngineSettings;
 import io.muster.master.engine.slab.Field;
 import io.muster.master.engine.slab.Slab;
@@ -29,7 +29,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * The instances that were created for matches, with their rosters. For backfill it sends the players of an instance
  * with free seats to all match nodes. Its generation lets only one of them fill it.
  */
-public final class MatchDirectory
+final class MatchDirectory
 {
     private static final TableDefinition MATCHES = new TableDefinition("matches", MatchRecordDecoder.TEMPLATE_ID,
         MatchRecordDecoder.BLOCK_LENGTH);
@@ -59,7 +59,7 @@ public final class MatchDirectory
     private final GroupIndex byChanged;
     private final GroupIndex byInstance;
 
-    public MatchDirectory(final Directories directories, final StoredBytes bytes, final OutboxWriter outboxes,
+    MatchDirectory(final Directories directories, final StoredBytes bytes, final OutboxWriter outboxes,
         final LogClock clock)
     {
         this.directories = directories;
@@ -75,26 +75,26 @@ public final class MatchDirectory
         byInstance = (GroupIndex)rosterTable.index(IndexDefinition.Kind.GROUP, RosterFields.INSTANCE);
     }
 
-    public void applyLimits()
+    void applyLimits()
     {
         matches.limit(directories.settings().inForce().instancesMax());
         rosters.limit(directories.settings().inForce().usersMax());
     }
 
-    public boolean hasRoomFor(final int players)
+    boolean hasRoomFor(final int players)
     {
         return rosters.count() + players <= rosters.recordsMax();
     }
 
     /** True if an instance wants players, and has not changed since a generation. */
-    public boolean mayFill(final long instanceId, final long generation)
+    boolean mayFill(final long instanceId, final long generation)
     {
         final int match = table.find(instanceId);
         return match != Slab.NONE && matches.get(match, IS_BACKFILLED) != 0 &&
             matches.get(match, GENERATION) == generation;
     }
 
-    public void open(final long instanceId, final PlaceMatchDecoder command, final DirectBuffer region)
+    void open(final long instanceId, final PlaceMatchDecoder command, final DirectBuffer region)
     {
         final int match = table.allocate();
         final boolean isBackfilled = command.isBackfilled() == BooleanType.TRUE &&
@@ -106,7 +106,7 @@ public final class MatchDirectory
     }
 
     /** Adds a user that has been offered its seat, in place of a player that has left this seat. */
-    public void addPlayer(final int user, final PlaceMatchDecoder.PlayersDecoder player)
+    void addPlayer(final int user, final PlaceMatchDecoder.PlayersDecoder player)
     {
         final UserDirectory users = directories.users();
         final long instanceId = users.instanceId(user);
@@ -151,7 +151,7 @@ public final class MatchDirectory
     }
 
     /** A user of a matched instance is about to lose its seat. Only those that had it are rated. */
-    public void onLeave(final int user)
+    void onLeave(final int user)
     {
         final UserDirectory users = directories.users();
         final int row = playerAt(users.instanceId(user), users.seat(user));
@@ -167,7 +167,7 @@ public final class MatchDirectory
     }
 
     /** Ends the backfill of an instance, since its game takes no more players. */
-    public void endBackfill(final long instanceId)
+    void endBackfill(final long instanceId)
     {
         final int match = table.find(instanceId);
         matches.put(match, IS_BACKFILLED, 0);
@@ -179,7 +179,7 @@ public final class MatchDirectory
     }
 
     /** True if an instance has ever asked for further players. */
-    public boolean wasOpen(final long instanceId)
+    boolean wasOpen(final long instanceId)
     {
         return matches.get(table.find(instanceId), SINCE_MS) != 0;
     }
@@ -190,7 +190,7 @@ public final class MatchDirectory
         table.put(match, IS_CHANGED, matches.get(match, IS_BACKFILLED) | matches.get(match, IS_OPEN));
     }
 
-    public void close(final long instanceId)
+    void close(final long instanceId)
     {
         final int match = table.find(instanceId);
         publishClosed(match);
@@ -203,7 +203,7 @@ public final class MatchDirectory
     }
 
     /** Records the first result of a matched instance. */
-    public void on(final Node from, final ReportResultDecoder command, final ResultLog results)
+    void on(final Node from, final ReportResultDecoder command, final ResultLog results)
     {
         final long instanceId = command.instanceId();
         final int match = table.find(instanceId);
@@ -218,7 +218,7 @@ public final class MatchDirectory
     }
 
     /** Sends the open instances of a queue again, since a match node has loaded it. */
-    public void republish(final long queue)
+    void republish(final long queue)
     {
         for (int match = matches.next(0); match != Slab.NONE; match = matches.next(match + 1))
         {
@@ -230,7 +230,7 @@ public final class MatchDirectory
     }
 
     /** Publishes changed instances while the outboxes of the match nodes have room. */
-    public void tick()
+    void tick()
     {
         for (int match = byChanged.first(1); match != Slab.NONE && areMatchNodesResponsive();
             match = byChanged.first(1))

@@ -1,4 +1,4 @@
-package io.muster.master.engine.queue;
+package io.muster.master.engine.match;
 
 import io.muster.codecs.NodeKind;
 import io.muster.codecs.ReadResultsDecoder;
@@ -21,7 +21,7 @@ import io.muster.master.engine.table.TableDefinition;
  * The latest ranks of players, numbered without gaps. Every match node applies them in this order, so all have the same
  * ratings, and one that was down catches up.
  */
-public final class ResultLog
+final class ResultLog
 {
     private static final TableDefinition RESULTS = new TableDefinition("results", ResultRecordDecoder.TEMPLATE_ID,
         ResultRecordDecoder.BLOCK_LENGTH);
@@ -43,7 +43,7 @@ public final class ResultLog
     private final NodeDirectory nodes;
     private final OutboxWriter outboxes;
 
-    public ResultLog(final Directories directories, final OutboxWriter outboxes)
+    ResultLog(final Directories directories, final OutboxWriter outboxes)
     {
         this.outboxes = outboxes;
         table = directories.tables().add(RESULTS, EngineSettings.RESULT_RECORDS_MAX);
@@ -92,7 +92,7 @@ public final class ResultLog
         return slot;
     }
 
-    public void on(final Node from, final ReadResultsDecoder command)
+    void on(final Node from, final ReadResultsDecoder command)
     {
         outboxes.send(from, encode(Math.max(oldestSeq(), Math.min(command.afterSeq(), table.nextId() - 1) + 1)));
     }

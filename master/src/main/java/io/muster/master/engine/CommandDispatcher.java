@@ -1,16 +1,25 @@
-package io.muster.master.engine.command;
+package io.muster.master.engine;
 
 import io.muster.codecs.ChangeCapacityDecoder;
+import io.muster.codecs.ChangeQueueDecoder;
+import io.muster.codecs.ChangeRangesDecoder;
+import io.muster.codecs.CommandPartDecoder;
 import io.muster.codecs.DeclareGameTypeDecoder;
 import io.muster.codecs.DeregisterNodeDecoder;
 import io.muster.codecs.DescribeInstanceDecoder;
+import io.muster.codecs.EndTicketDecoder;
 import io.muster.codecs.InstanceEndedDecoder;
 import io.muster.codecs.InstanceNotStartedDecoder;
 import io.muster.codecs.InstanceStartedDecoder;
 import io.muster.codecs.MessageHeaderDecoder;
+import io.muster.codecs.PlaceMatchDecoder;
+import io.muster.codecs.PutQueueDecoder;
+import io.muster.codecs.ReadQueueDecoder;
+import io.muster.codecs.ReadResultsDecoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.RegisterNodeDecoder;
 import io.muster.codecs.ReportDrainDecoder;
+import io.muster.codecs.ReportResultDecoder;
 import io.muster.codecs.SeatAcceptedDecoder;
 import io.muster.codecs.SeatDeclinedDecoder;
 import io.muster.codecs.SeatReleasedDecoder;
@@ -20,11 +29,15 @@ import io.muster.codecs.UserEnterDecoder;
 import io.muster.codecs.UserLeaveDecoder;
 import io.muster.codecs.UserRequestDecoder;
 import io.muster.codecs.frame.FrameSchema;
+import io.muster.master.engine.command.DescriptionCommands;
+import io.muster.master.engine.command.GameCommands;
+import io.muster.master.engine.command.NodeCommands;
+import io.muster.master.engine.command.UserCommands;
 import io.muster.master.engine.directory.Node;
-import io.muster.master.engine.seat.MatchDispatcher;
+import io.muster.master.engine.match.Matchmaking;
 import org.agrona.DirectBuffer;
 
-/** Dispatches each command to its handler. */
+/** Dispatches each command of a node to its handler. */
 final class CommandDispatcher
 {
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
@@ -44,27 +57,36 @@ final class CommandDispatcher
     private final ChangeCapacityDecoder changeCapacity = new ChangeCapacityDecoder();
     private final ReportDrainDecoder reportDrain = new ReportDrainDecoder();
 
+    private final PlaceMatchDecoder placeMatch = new PlaceMatchDecoder();
+    private final CommandPartDecoder commandPart = new CommandPartDecoder();
+    private final PutQueueDecoder putQueue = new PutQueueDecoder();
+    private final ChangeQueueDecoder changeQueue = new ChangeQueueDecoder();
+    private final ChangeRangesDecoder changeRanges = new ChangeRangesDecoder();
+    private final ReadQueueDecoder readQueue = new ReadQueueDecoder();
+    private final ReadResultsDecoder readResults = new ReadResultsDecoder();
+    private final EndTicketDecoder endTicket = new EndTicketDecoder();
+    private final ReportResultDecoder reportResult = new ReportResultDecoder();
     private final NodeCommands nodes;
     private final UserCommands users;
-    private final RequestCommands requests;
+    private final RequestDispatcher requests;
     private final GameCommands games;
     private final DescriptionCommands descriptions;
-    private final MatchDispatcher matches;
+    private final Matchmaking matchmaking;
 
     CommandDispatcher(
         final NodeCommands nodes,
         final UserCommands users,
-        final RequestCommands requests,
+        final RequestDispatcher requests,
         final GameCommands games,
         final DescriptionCommands descriptions,
-        final MatchDispatcher matches)
+        final Matchmaking matchmaking)
     {
         this.nodes = nodes;
         this.users = users;
         this.requests = requests;
         this.games = games;
         this.descriptions = descriptions;
-        this.matches = matches;
+        this.matchmaking = matchmaking;
     }
 
     /** Applies a command that {@link CommandBatchReader} has checked, from a node that is up and may send it. */
@@ -91,17 +113,6 @@ final class CommandDispatcher
                 games.on(from, seatReleased.wrapAndApplyHeader(buffer, offset, header));
             case InstanceEndedDecoder.TEMPLATE_ID ->
                 games.on(from, instanceEnded.wrapAndApplyHeader(buffer, offset, header));
-            default -> applyOfNode(from, buffer, offset);
-        }
-    }
-
-    /**
-     * Dispatches commands about a node and its instances. The schema may have commands that this build does not apply.
-     */
-    private void applyOfNode(final Node from, final DirectBuffer buffer, final int offset)
-    {
-        switch (FrameSchema.templateId(buffer, offset))
-        {
             case DeclareGameTypeDecoder.TEMPLATE_ID ->
                 descriptions.on(from, declareGameType.wrapAndApplyHeader(buffer, offset, header));
             case DescribeInstanceDecoder.TEMPLATE_ID ->
@@ -112,7 +123,28 @@ final class CommandDispatcher
                 nodes.on(from, reportDrain.wrapAndApplyHeader(buffer, offset, header));
             case RegisterNodeDecoder.TEMPLATE_ID -> nodes.announce(from);
             case DeregisterNodeDecoder.TEMPLATE_ID -> nodes.declareDown(from, RefusalCode.NODE_STOPPED);
-            default -> matches.apply(from, buffer, offset);
+            case PlaceMatchDecoder.TEMPLATE_ID ->
+                matchmaking.on(from, placeMatch.wrapAndApplyHeader(buffer, offset, header));
+            case CommandPartDecoder.TEMPLATE_ID ->
+                matchmaking.on(from, commandPart.wrapAndApplyHeader(buffer, offset, header));
+            case PutQueueDecoder.TEMPLATE_ID ->
+                matchmaking.on(from, putQueue.wrapAndApplyHeader(buffer, offset, header));
+            case ChangeQueueDecoder.TEMPLATE_ID ->
+                matchmaking.on(from, changeQueue.wrapAndApplyHeader(buffer, offset, header));
+            case ChangeRangesDecoder.TEMPLATE_ID ->
+                matchmaking.on(from, changeRanges.wrapAndApplyHeader(buffer, offset, header));
+            case ReadQueueDecoder.TEMPLATE_ID ->
+                matchmaking.on(from, readQueue.wrapAndApplyHeader(buffer, offset, header));
+            case ReadResultsDecoder.TEMPLATE_ID ->
+                matchmaking.on(from, readResults.wrapAndApplyHeader(buffer, offset, header));
+            case EndTicketDecoder.TEMPLATE_ID ->
+                matchmaking.on(from, endTicket.wrapAndApplyHeader(buffer, offset, header));
+            case ReportResultDecoder.TEMPLATE_ID ->
+                matchmaking.on(from, reportResult.wrapAndApplyHeader(buffer, offset, header));
+            default ->
+            {
+                // The schema may have commands that this build does not apply. An exception would crash every replica.
+            }
         }
     }
 }

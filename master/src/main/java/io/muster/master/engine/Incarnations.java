@@ -1,4 +1,4 @@
-package io.muster.master.engine.command;
+package io.muster.master.engine;
 
 import io.muster.master.engine.directory.Node;
 import io.muster.master.engine.directory.Registration;

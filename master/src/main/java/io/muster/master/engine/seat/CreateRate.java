@@ -1,4 +1,4 @@
-package io.muster.master.engine.command;
+package io.muster.master.engine.seat;
 
 import io.muster.master.engine.directory.Directories;
 import io.muster.master.engine.directory.ReplyFields;

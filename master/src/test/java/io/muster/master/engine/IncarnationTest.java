@@ -1,8 +1,6 @@
-package io.muster.master.engine.command;
+package io.muster.master.engine;
 
-import io.muster.master.engine.BatchBuilder;
-import io.muster.master.engine.TestLog;
-import io.muster.master.engine.TestNode;
+import io.muster.master.engine.command.ApplyResult;
 import org.junit.jupiter.api.Test;
 
 import java.util.List;

@@ -1,0 +1,115 @@
+package io.muster.master.engine;
+
+import io.muster.codecs.CreateDecoder;
+import io.muster.codecs.JoinDecoder;
+import io.muster.codecs.LeaveDecoder;
+import io.muster.codecs.MessageHeaderDecoder;
+import io.muster.codecs.RefusalCode;
+import io.muster.codecs.UserRequestDecoder;
+import io.muster.codecs.frame.Flow;
+import io.muster.master.engine.directory.Directories;
+import io.muster.master.engine.directory.Node;
+import io.muster.master.engine.directory.UserDirectory;
+import io.muster.master.engine.event.Events;
+import io.muster.master.engine.event.MailboxEvents;
+import io.muster.master.engine.event.PlayerMessages;
+import io.muster.master.engine.event.UserEvents;
+import io.muster.master.engine.seat.SeatRequests;
+import org.agrona.concurrent.UnsafeBuffer;
+
+import static io.muster.codecs.frame.MusterFrames.FRAMES;
+
+/**
+ * Dispatches each request of a player to its handler. Session nodes forward requests without decoding them, so they are
+ * checked here. A malformed request is refused like any other one and does not affect the session node's link.
+ * <p>
+ * Each request is applied once and gets one reply, in the order of requestSeq.
+ */
+final class RequestDispatcher
+{
+    private static final Flow REQUESTS = Flow.of("player>master");
+    private static final int FIRST_VERSION_WITH_ACKS = 2;
+    /** Maximum number of requests without a reply. Players of schema version 1 send one at a time. */
+    private static final int UNANSWERED_MAX = 8;
+
+    private final MessageHeaderDecoder header = new MessageHeaderDecoder();
+    private final CreateDecoder create = new CreateDecoder();
+    private final JoinDecoder join = new JoinDecoder();
+    private final LeaveDecoder leave = new LeaveDecoder();
+    private final UnsafeBuffer message = new UnsafeBuffer(0, 0);
+    private final UserDirectory users;
+    private final UserEvents userEvents;
+    private final MailboxEvents mailboxes;
+    private final PlayerMessages players;
+    private final SeatRequests seats;
+
+    RequestDispatcher(final Directories directories, final Events events, final SeatRequests seats)
+    {
+        users = directories.users();
+        userEvents = events.users();
+        mailboxes = events.mailboxes();
+        players = events.players();
+        this.seats = seats;
+    }
+
+    /** Handles a request that a session node has forwarded. */
+    void on(final Node from, final UserRequestDecoder command)
+    {
+        final long userId = command.userId();
+        final long requestSeq = command.requestSeq();
+        final int user = users.byId(userId);
+        if (user == UserDirectory.NONE)
+        {
+            userEvents.userRequestRefused(from, userId, requestSeq, RefusalCode.USER_UNKNOWN);
+        }
+        else if (users.nodeId(user) != from.nodeId())
+        {
+            userEvents.userRequestRefused(from, userId, requestSeq, RefusalCode.USER_MOVED);
+        }
+        else
+        {
+            mailboxes.onAck(user, command.ackedEventSeq());
+            if (requestSeq > users.requestSeq(user))
+            {
+                command.wrapMessage(message);
+                begin(user, requestSeq);
+            }
+            else
+            {
+                resendReply(from, user, requestSeq);
+            }
+        }
+    }
+
+    /** Sends the reply to an earlier request again. If the request still waits for its game, the reply will follow. */
+    private void resendReply(final Node from, final int user, final long requestSeq)
+    {
+        final boolean isWaiting = requestSeq > 0 && requestSeq == users.replies().seatRequestSeq(user);
+        if (!isWaiting && (requestSeq < 1 || !mailboxes.resendReply(user, requestSeq)))
+        {
+            userEvents.userRequestRefused(from, users.id(user), requestSeq, RefusalCode.REQUEST_STALE);
+        }
+    }
+
+    private void begin(final int user, final long requestSeq)
+    {
+        final RefusalCode refusal = FRAMES.check(REQUESTS, message, 0, message.capacity());
+        if (refusal != RefusalCode.NONE)
+        {
+            users.applyRequest(user, requestSeq);
+            players.refuse(user, refusal);
+            return;
+        }
+
+        header.wrap(message, 0);
+        mailboxes.acknowledgeByRequest(user, header.version() < FIRST_VERSION_WITH_ACKS ? 1 : UNANSWERED_MAX);
+        users.applyRequest(user, requestSeq);
+        switch (header.templateId())
+        {
+            case CreateDecoder.TEMPLATE_ID -> seats.on(user, create.wrapAndApplyHeader(message, 0, header));
+            case JoinDecoder.TEMPLATE_ID -> seats.on(user, join.wrapAndApplyHeader(message, 0, header));
+            case LeaveDecoder.TEMPLATE_ID -> seats.on(user, leave.wrapAndApplyHeader(message, 0, header));
+            default -> players.refuse(user, RefusalCode.TEMPLATE_UNKNOWN);
+        }
+    }
+}

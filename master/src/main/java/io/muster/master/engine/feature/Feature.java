@@ -1,0 +1,70 @@
+package io.muster.master.engine.feature;
+
+import io.muster.codecs.RefusalCode;
+import io.muster.codecs.SeatReason;
+import io.muster.master.engine.directory.Node;
+
+/**
+ * A part of the engine that is notified of changes to nodes, users and instances, which it does not own.
+ * <p>
+ * A notification is part of a command that is being applied. So a feature cannot refuse the change, must not fail, and
+ * must not remove the node, user or instance itself. Users and instances are given by their slots. A decision, such as
+ * the reply to a request, is an explicit call and no notification.
+ */
+public interface Feature
+{
+    /** Applies what is due at a tick of the log. The clock has advanced already. */
+    default void tick()
+    {
+    }
+
+    /** The feature level has risen. The tables and indexes of the new level exist already. */
+    default void onLevelRaised()
+    {
+    }
+
+    /** A node has registered, and was sent the other nodes and their drains. */
+    default void onNodeRegistered(final Node node)
+    {
+    }
+
+    /** A node is down. Its users are detached and its instances are closed already. */
+    default void onNodeLost(final Node node)
+    {
+    }
+
+    /** A known user is about to be attached to a session node. The user may still be attached to another node. */
+    default void onUserAttached(final int user, final Node session)
+    {
+    }
+
+    /** A user is about to be detached. The user keeps its seat for the grace time. */
+    default void onUserDetached(final int user)
+    {
+    }
+
+    /** A user is about to be removed. The user has no seat and no mailbox any more, so send it nothing. */
+    default void onUserRemoved(final int user)
+    {
+    }
+
+    /** A user has got its seat. The next message to the user must be the SeatGranted that follows. */
+    default void onSeated(final int user)
+    {
+    }
+
+    /** A user does not get the seat that it waits for: the game has declined the user, or the instance ends. */
+    default void onSeatRefused(final int user, final int instance, final SeatReason reason, final RefusalCode code)
+    {
+    }
+
+    /** A user is about to lose a seat, which it has or still waits for. */
+    default void onUnseated(final int user, final int instance)
+    {
+    }
+
+    /** An instance is about to be removed. Its seats are free already. */
+    default void onInstanceClosed(final int instance)
+    {
+    }
+}

@@ -1,0 +1,124 @@
+package io.muster.master.engine.feature;
+
+import io.muster.codecs.RefusalCode;
+import io.muster.codecs.SeatReason;
+import io.muster.master.engine.directory.Node;
+
+/** Passes each notification to all features of an engine, in their fixed order. */
+public final class Features implements Feature
+{
+    private Feature[] features;
+
+    /**
+     * Sets the features, once. The handlers that notify exist before the features, which use those handlers.
+     *
+     * @param inOrder the order determines the order of events, and is therefore part of the digest.
+     */
+    public void set(final Feature... inOrder)
+    {
+        if (features != null)
+        {
+            throw new IllegalStateException("the features are set already");
+        }
+        features = inOrder.clone();
+    }
+
+    @Override
+    public void tick()
+    {
+        for (final Feature feature : features)
+        {
+            feature.tick();
+        }
+    }
+
+    @Override
+    public void onLevelRaised()
+    {
+        for (final Feature feature : features)
+        {
+            feature.onLevelRaised();
+        }
+    }
+
+    @Override
+    public void onNodeRegistered(final Node node)
+    {
+        for (final Feature feature : features)
+        {
+            feature.onNodeRegistered(node);
+        }
+    }
+
+    @Override
+    public void onNodeLost(final Node node)
+    {
+        for (final Feature feature : features)
+        {
+            feature.onNodeLost(node);
+        }
+    }
+
+    @Override
+    public void onUserAttached(final int user, final Node session)
+    {
+        for (final Feature feature : features)
+        {
+            feature.onUserAttached(user, session);
+        }
+    }
+
+    @Override
+    public void onUserDetached(final int user)
+    {
+        for (final Feature feature : features)
+        {
+            feature.onUserDetached(user);
+        }
+    }
+
+    @Override
+    public void onUserRemoved(final int user)
+    {
+        for (final Feature feature : features)
+        {
+            feature.onUserRemoved(user);
+        }
+    }
+
+    @Override
+    public void onSeated(final int user)
+    {
+        for (final Feature feature : features)
+        {
+            feature.onSeated(user);
+        }
+    }
+
+    @Override
+    public void onSeatRefused(final int user, final int instance, final SeatReason reason, final RefusalCode code)
+    {
+        for (final Feature feature : features)
+        {
+            feature.onSeatRefused(user, instance, reason, code);
+        }
+    }
+
+    @Override
+    public void onUnseated(final int user, final int instance)
+    {
+        for (final Feature feature : features)
+        {
+            feature.onUnseated(user, instance);
+        }
+    }
+
+    @Override
+    public void onInstanceClosed(final int instance)
+    {
+        for (final Feature feature : features)
+        {
+            feature.onInstanceClosed(instance);
+        }
+    }
+}

@@ -1,0 +1,279 @@
+package io.muster.master.engine.match;
+
+import io.muster.codecs.BooleanType;
+import io.muster.codecs.ChangeQueueDecoder;
+import io.muster.codecs.ChangeRangesDecoder;
+import io.muster.codecs.CommandPartDecoder;
+import io.muster.codecs.EndTicketDecoder;
+import io.muster.codecs.MatchCommandAppliedEncoder;
+import io.muster.codecs.MessageHeaderDecoder;
+import io.muster.codecs.PlaceMatchDecoder;
+import io.muster.codecs.PutQueueDecoder;
+import io.muster.codecs.ReadQueueDecoder;
+import io.muster.codecs.ReadResultsDecoder;
+import io.muster.codecs.RefusalCode;
+import io.muster.codecs.ReportResultDecoder;
+import io.muster.codecs.SeatReason;
+import io.muster.codecs.frame.Flow;
+import io.muster.codecs.frame.FrameSchema;
+import io.muster.master.engine.directory.Directories;
+import io.muster.master.engine.directory.InstanceDirectory;
+import io.muster.master.engine.directory.Node;
+import io.muster.master.engine.event.Events;
+import io.muster.master.engine.event.OutboxWriter;
+import io.muster.master.engine.feature.Feature;
+import io.muster.master.engine.log.LogClock;
+import io.muster.master.engine.log.RefusalCounts;
+import io.muster.master.engine.match.StoredBytes.BytesPurpose;
+import io.muster.master.engine.seat.Placement;
+import io.muster.master.engine.seat.SeatAssigner;
+import org.agrona.DirectBuffer;
+import org.agrona.ExpandableArrayBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+
+import java.nio.ByteOrder;
+
+import static io.muster.codecs.frame.MusterFrames.FRAMES;
+
+/**
+ * The master's part of matchmaking. It applies the commands about queues, tickets, matches and results, and follows
+ * the seats of matched players through the notifications of a {@link Feature}.
+ */
+public final class Matchmaking implements Feature
+{
+    private static final Flow COMMANDS = Flow.of("match>master");
+
+    private final MessageHeaderDecoder header = new MessageHeaderDecoder();
+    private final PlaceMatchDecoder placeMatch = new PlaceMatchDecoder();
+    private final PutQueueDecoder putQueue = new PutQueueDecoder();
+    private final MatchCommandAppliedEncoder applied = new MatchCommandAppliedEncoder();
+    private final ExpandableArrayBuffer joined = new ExpandableArrayBuffer();
+    private final UnsafeBuffer part = new UnsafeBuffer(0, 0);
+    private final InstanceDirectory instances;
+    private final OutboxWriter outboxes;
+    private final RefusalCounts refusals;
+    private final StoredBytes bytes;
+    private final QueueDirectory queues;
+    private final QueueCommands queueCommands;
+    private final TicketEpochs tickets;
+    private final MatchDirectory matches;
+    private final ResultLog results;
+    private final MatchPlacer placer;
+
+    /** @param directories receives the tables of matchmaking. */
+    public Matchmaking(
+        final Directories directories,
+        final Events events,
+        final Placement placement,
+        final SeatAssigner seats,
+        final LogClock clock)
+    {
+        instances = directories.instances();
+        outboxes = events.outboxes();
+        refusals = events.refusals();
+        bytes = new StoredBytes(directories.tables());
+        queues = new QueueDirectory(directories, bytes, outboxes, clock);
+        queueCommands = new QueueCommands(queues, directories.nodes());
+        tickets = new TicketEpochs(directories, queues, events);
+        matches = new MatchDirectory(directories, bytes, outboxes, clock);
+        results = new ResultLog(directories, outboxes);
+        placer = new MatchPlacer(directories, tickets, matches, placement, seats, events.games(), clock);
+    }
+
+    public void applyLimits()
+    {
+        matches.applyLimits();
+    }
+
+    @Override
+    public void tick()
+    {
+        queueCommands.tick();
+        matches.tick();
+    }
+
+    @Override
+    public void onNodeRegistered(final Node node)
+    {
+        if (routesTickets(node))
+        {
+            queues.announceTo(node);
+        }
+    }
+
+    private static boolean routesTickets(final Node node)
+    {
+        return switch (node.kind())
+        {
+            case SESSION, MATCH -> true;
+            case GAME, SBE_UNKNOWN, NULL_VAL -> false;
+        };
+    }
+
+    @Override
+    public void onNodeLost(final Node node)
+    {
+        if (QueueCommands.runsQueues(node))
+        {
+            bytes.remove(BytesPurpose.COMMAND, node.nodeId());
+            queueCommands.onNodeLost(node);
+        }
+    }
+
+    @Override
+    public void onSeated(final int user)
+    {
+        tickets.onSeated(user);
+    }
+
+    @Override
+    public void onSeatRefused(final int user, final int instance, final SeatReason reason, final RefusalCode code)
+    {
+        if (isMatched(instance))
+        {
+            if (reason == SeatReason.REMOVED_BY_GAME)
+            {
+                onDeclined(user, instances.id(instance), code);
+            }
+            tickets.onReturned(user);
+        }
+    }
+
+    /** A running game may just be too far on. A player that a new game declines would spoil every further match. */
+    private void onDeclined(final int user, final long instanceId, final RefusalCode code)
+    {
+        if (matches.wasOpen(instanceId))
+        {
+            matches.endBackfill(instanceId);
+        }
+        else
+        {
+            tickets.end(user, 0, code);
+        }
+    }
+
+    @Override
+    public void onUnseated(final int user, final int instance)
+    {
+        if (isMatched(instance))
+        {
+            matches.onLeave(user);
+        }
+    }
+
+    @Override
+    public void onInstanceClosed(final int instance)
+    {
+        if (isMatched(instance))
+        {
+            matches.close(instances.id(instance));
+        }
+    }
+
+    private boolean isMatched(final int instance)
+    {
+        return instances.matchId(instance) != 0;
+    }
+
+    public void on(final Node from, final PlaceMatchDecoder command)
+    {
+        reply(from, command.matchId(), placer.on(command, queues.stateOf(command.queue())));
+    }
+
+    public void on(final Node from, final PutQueueDecoder command)
+    {
+        reply(from, command.commandId(), queueCommands.on(command));
+    }
+
+    public void on(final Node from, final ChangeQueueDecoder command)
+    {
+        reply(from, command.commandId(), queueCommands.on(command));
+    }
+
+    public void on(final Node from, final ChangeRangesDecoder command)
+    {
+        reply(from, command.commandId(), queueCommands.on(from, command));
+    }
+
+    public void on(final Node from, final ReadQueueDecoder command)
+    {
+        queueCommands.on(from, command);
+        matches.republish(command.queue());
+    }
+
+    public void on(final Node from, final ReadResultsDecoder command)
+    {
+        results.on(from, command);
+    }
+
+    public void on(final Node from, final EndTicketDecoder command)
+    {
+        tickets.on(from, command);
+    }
+
+    public void on(final Node from, final ReportResultDecoder command)
+    {
+        matches.on(from, command, results);
+    }
+
+    /** If a part finds no room, the earlier ones are dropped too, and the command is refused. */
+    public void on(final Node from, final CommandPartDecoder command)
+    {
+        command.wrapPart(part);
+        if (!bytes.append(BytesPurpose.COMMAND, from.nodeId(), part, part.capacity()))
+        {
+            bytes.remove(BytesPurpose.COMMAND, from.nodeId());
+        }
+        if (command.isLast() == BooleanType.TRUE)
+        {
+            final DirectBuffer stored = bytes.read(BytesPurpose.COMMAND, from.nodeId());
+            joined.putBytes(0, stored, 0, stored.capacity());
+            bytes.remove(BytesPurpose.COMMAND, from.nodeId());
+            if (isWhole(command.commandId(), stored.capacity()))
+            {
+                applyJoined(from);
+            }
+            else
+            {
+                reply(from, command.commandId(), RefusalCode.FRAME_MALFORMED);
+            }
+        }
+    }
+
+    private boolean isWhole(final long commandId, final int length)
+    {
+        return FRAMES.check(COMMANDS, joined, 0, length) == RefusalCode.NONE &&
+            (FrameSchema.templateId(joined, 0) == PlaceMatchDecoder.TEMPLATE_ID || FrameSchema.templateId(joined,
+            0) == PutQueueDecoder.TEMPLATE_ID) && joined.getLong(MessageHeaderDecoder.ENCODED_LENGTH,
+            ByteOrder.LITTLE_ENDIAN) == commandId;
+    }
+
+    private void applyJoined(final Node from)
+    {
+        if (FrameSchema.templateId(joined, 0) == PlaceMatchDecoder.TEMPLATE_ID)
+        {
+            on(from, placeMatch.wrapAndApplyHeader(joined, 0, header));
+        }
+        else
+        {
+            on(from, putQueue.wrapAndApplyHeader(joined, 0, header));
+        }
+    }
+
+    private void reply(final Node to, final long commandId, final RefusalCode code)
+    {
+        final int count = Math.min(placer.refused().size(), MatchCommandAppliedEncoder.RefusedEncoder.countMaxValue());
+        final MatchCommandAppliedEncoder.RefusedEncoder users = applied.wrapAndApplyHeader(outboxes.scratch(), 0,
+            outboxes.header()).commandId(commandId).code(code).refusedCount(count);
+        for (int i = 0; i < count; i++)
+        {
+            users.next().userId(placer.refused().getLong(i));
+        }
+        placer.refused().clear();
+        outboxes.send(to, applied.limit());
+        if (code != RefusalCode.NONE)
+        {
+            refusals.count(code);
+        }
+    }
+}
