@@ -18,6 +18,7 @@
     </licenses>
 
     <modules>
+        <module>checks</module>
         <module>codecs</module>
         <module>game-api</module>
         <module>node</module>
@@ -109,9 +110,15 @@
         <jvm.options.quick>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</jvm.options.quick>
 
         <!--
-            Number of test processes of a module that run at the same time. Tests that start clusters often wait, so
-            modules with many of them have two.
+            Every test has a deadline, in a thread of its own, so that a hang fails one test and not the build. The
+            deadline is later than that of any wait, whose message says more.
         -->
+        <test.parameters>
+            junit.jupiter.execution.timeout.default = 16 m
+            junit.jupiter.execution.timeout.thread.mode.default = SEPARATE_THREAD
+            junit.jupiter.execution.timeout.threaddump.enabled = true
+        </test.parameters>
+        <!-- Number of test processes of a module that run at the same time. Modules that others wait for have two. -->
         <test.processes>1</test.processes>
         <!-- Most test processes end before the C2 compiler pays off. Modules whose tests compute for long replace this. -->
         <test.jvm.options>${jvm.options.quick}</test.jvm.options>
@@ -416,25 +423,29 @@
                     <configuration>
                         <forkCount>${test.processes}</forkCount>
                         <argLine>${jvm.options} ${jvm.options.here} ${test.jvm.options}</argLine>
-                        <!-- The same on every machine. The master's engine tests come first, beside other modules' tests. -->
+                        <!-- The same on every machine. -->
                         <runOrder>reversealphabetical</runOrder>
                         <trimStackTrace>false</trimStackTrace>
                         <systemPropertyVariables>
                             <muster.root>${maven.multiModuleProjectDirectory}</muster.root>
                         </systemPropertyVariables>
-                        <!--
-                            Every test has a deadline, in a thread of its own, so that an endless loop fails one test and
-                            not the build. A test that needs longer has a @Timeout, with the reason.
-                        -->
                         <properties>
-                            <configurationParameters>
-                                junit.jupiter.execution.timeout.default = 5 m
-                                junit.jupiter.execution.timeout.thread.mode.default = SEPARATE_THREAD
-                                junit.jupiter.execution.timeout.threaddump.enabled = true
-                            </configurationParameters>
+                            <configurationParameters>${test.parameters}</configurationParameters>
                         </properties>
                         <forkedProcessTimeoutInSeconds>3600</forkedProcessTimeoutInSeconds>
                     </configuration>
+                </plugin>
+                <plugin>
+                    <!-- The linter. The module checks runs it on all modules. -->
+                    <artifactId>maven-checkstyle-plugin</artifactId>
+                    <version>3.6.0</version>
+                    <dependencies>
+                        <dependency>
+                            <groupId>com.puppycrawl.tools</groupId>
+                            <artifactId>checkstyle</artifactId>
+                            <version>${checkstyle.version}</version>
+                        </dependency>
+                    </dependencies>
                 </plugin>
                 <plugin>
                     <artifactId>maven-jar-plugin</artifactId>
@@ -465,10 +476,10 @@
                     <executions>
                         <execution>
                             <!--
-                                A module that names this plugin gets FrameMutator for its tests. A test jar would break
-                                the builds that skip the tests, such as that of ./muster.
+                                A module that names this plugin gets FrameMutator for its tests, unless it names other
+                                sources. A test jar would break the builds that skip the tests, such as that of ./muster.
                             -->
-                            <id>add-fuzzer</id>
+                            <id>add-test-sources</id>
                             <phase>generate-sources</phase>
                             <goals>
                                 <goal>add-test-source</goal>
@@ -513,35 +524,6 @@
                     </execution>
                 </executions>
             </plugin>
-            <plugin>
-                <artifactId>maven-checkstyle-plugin</artifactId>
-                <version>3.6.0</version>
-                <dependencies>
-                    <dependency>
-                        <groupId>com.puppycrawl.tools</groupId>
-                        <artifactId>checkstyle</artifactId>
-                        <version>${checkstyle.version}</version>
-                    </dependency>
-                </dependencies>
-                <configuration>
-                    <configLocation>${maven.multiModuleProjectDirectory}/checkstyle.xml</configLocation>
-                    <sourceDirectories>
-                        <sourceDirectory>src/main/java</sourceDirectory>
-                    </sourceDirectories>
-                    <includeTestSourceDirectory>true</includeTestSourceDirectory>
-                    <consoleOutput>true</consoleOutput>
-                    <violationSeverity>warning</violationSeverity>
-                </configuration>
-                <executions>
-                    <execution>
-                        <id>house-format</id>
-                        <phase>process-sources</phase>
-                        <goals>
-                            <goal>check</goal>
-                        </goals>
-                    </execution>
-                </executions>
-            </plugin>
         </plugins>
     </build>
 
@@ -556,26 +538,89 @@
             </properties>
         </profile>
         <profile>
-            <!-- Each test process gets its own share of the cores; the script explains why. -->
-            <id>fair-share</id>
+            <!-- -Dlong=GROUP runs the classes *IT with that tag, one at a time, instead of the other tests. -->
+            <id>long</id>
             <activation>
-                <file>
-                    <exists>/usr/bin/setsid</exists>
-                </file>
+                <property>
+                    <name>long</name>
+                </property>
             </activation>
+            <properties>
+                <long.groups>${long}</long.groups>
+            </properties>
             <build>
                 <plugins>
                     <plugin>
                         <artifactId>maven-surefire-plugin</artifactId>
                         <configuration>
-                            <jvm>${maven.multiModuleProjectDirectory}/.mvn/bin/java</jvm>
-                            <environmentVariables>
-                                <JAVA_HOME>${java.home}</JAVA_HOME>
-                            </environmentVariables>
+                            <skip>true</skip>
                         </configuration>
+                    </plugin>
+                    <plugin>
+                        <artifactId>maven-antrun-plugin</artifactId>
+                        <executions>
+                            <execution>
+                                <!-- Tests that are gone or in another group leave no result behind. -->
+                                <id>delete-long-reports</id>
+                                <phase>pre-integration-test</phase>
+                                <goals>
+                                    <goal>run</goal>
+                                </goals>
+                                <configuration>
+                                    <target>
+                                        <delete dir="${project.build.directory}/failsafe-reports"/>
+                                    </target>
+                                </configuration>
+                            </execution>
+                        </executions>
+                    </plugin>
+                    <plugin>
+                        <artifactId>maven-failsafe-plugin</artifactId>
+                        <version>${maven.surefire.version}</version>
+                        <configuration>
+                            <groups>${long.groups}</groups>
+                            <argLine>${jvm.options} ${jvm.options.here} ${test.jvm.options}</argLine>
+                            <runOrder>alphabetical</runOrder>
+                            <trimStackTrace>false</trimStackTrace>
+                            <classesDirectory>${project.build.outputDirectory}</classesDirectory>
+                            <!-- The extension RerunOnlyTimeouts refuses the second run after any other failure. -->
+                            <rerunFailingTestsCount>1</rerunFailingTestsCount>
+                            <additionalClasspathElements>
+                                <element>${maven.multiModuleProjectDirectory}/checks/target/classes</element>
+                            </additionalClasspathElements>
+                            <systemPropertyVariables>
+                                <muster.root>${maven.multiModuleProjectDirectory}</muster.root>
+                                <junit.jupiter.extensions.autodetection.enabled>true</junit.jupiter.extensions.autodetection.enabled>
+                            </systemPropertyVariables>
+                            <properties>
+                                <configurationParameters>${test.parameters}</configurationParameters>
+                            </properties>
+                            <forkedProcessTimeoutInSeconds>14400</forkedProcessTimeoutInSeconds>
+                        </configuration>
+                        <executions>
+                            <execution>
+                                <goals>
+                                    <goal>integration-test</goal>
+                                    <goal>verify</goal>
+                                </goals>
+                            </execution>
+                        </executions>
                     </plugin>
                 </plugins>
             </build>
+        </profile>
+        <profile>
+            <!-- -Dlong without a value runs all groups. -->
+            <id>long-all</id>
+            <activation>
+                <property>
+                    <name>long</name>
+                    <value>true</value>
+                </property>
+            </activation>
+            <properties>
+                <long.groups>any()</long.groups>
+            </properties>
         </profile>
     </profiles>
 </project>

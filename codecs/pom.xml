@@ -25,6 +25,13 @@
             <artifactId>sbe-tool</artifactId>
             <scope>provided</scope>
         </dependency>
+        <dependency>
+            <!-- So that the checks run before anything else is compiled, also with -pl and -am. -->
+            <groupId>io.muster</groupId>
+            <artifactId>muster-checks</artifactId>
+            <version>${project.version}</version>
+            <scope>test</scope>
+        </dependency>
     </dependencies>
 
     <build>

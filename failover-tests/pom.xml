@@ -13,7 +13,8 @@
 
     <properties>
         <test.processes>2</test.processes>
-        <class.cache/>
+        <!-- The simulation computes for long. -->
+        <test.jvm.options>-XX:+UseSerialGC</test.jvm.options>
     </properties>
 
     <dependencies>
@@ -100,34 +101,38 @@
 
     <build>
         <plugins>
-            <!-- Tests with the tag "alone" request elections, which another master may win on an overloaded machine. -->
+            <plugin>
+                <groupId>org.codehaus.mojo</groupId>
+                <artifactId>build-helper-maven-plugin</artifactId>
+                <executions>
+                    <execution>
+                        <id>add-test-sources</id>
+                        <configuration>
+                            <sources>
+                                <source>../checks/src/shared/java</source>
+                            </sources>
+                        </configuration>
+                    </execution>
+                </executions>
+            </plugin>
+            <!-- The tests of the shared cluster run last, and in one process, so that one cluster is started. -->
             <plugin>
                 <artifactId>maven-surefire-plugin</artifactId>
-                <configuration>
-                    <systemPropertyVariables>
-                        <muster.classCache>${class.cache}</muster.classCache>
-                    </systemPropertyVariables>
-                </configuration>
                 <executions>
                     <execution>
                         <id>default-test</id>
                         <configuration>
-                            <excludedGroups>alone</excludedGroups>
+                            <excludedGroups>shared-cluster</excludedGroups>
                         </configuration>
                     </execution>
                     <execution>
-                        <id>alone</id>
+                        <id>shared-cluster</id>
                         <goals>
                             <goal>test</goal>
                         </goals>
                         <configuration>
-                            <groups>alone</groups>
+                            <groups>shared-cluster</groups>
                             <forkCount>1</forkCount>
-                            <!-- For NewSeedsTest. All others still run one after another. -->
-                            <systemPropertyVariables>
-                                <junit.jupiter.execution.parallel.enabled>true</junit.jupiter.execution.parallel.enabled>
-                                <junit.jupiter.execution.parallel.config.dynamic.factor>2</junit.jupiter.execution.parallel.config.dynamic.factor>
-                            </systemPropertyVariables>
                         </configuration>
                     </execution>
                 </executions>
@@ -137,11 +142,11 @@
 
     <profiles>
         <profile>
-            <!-- The tests start hundreds of JVMs. For a single test the cache would take longer than it saves. -->
+            <!-- The long tests start hundreds of JVMs, which load their classes from a cache. -->
             <id>class-cache</id>
             <activation>
                 <property>
-                    <name>!test</name>
+                    <name>long</name>
                 </property>
             </activation>
             <properties>
@@ -149,6 +154,14 @@
             </properties>
             <build>
                 <plugins>
+                    <plugin>
+                        <artifactId>maven-failsafe-plugin</artifactId>
+                        <configuration>
+                            <systemPropertyVariables>
+                                <muster.classCache>${class.cache}</muster.classCache>
+                            </systemPropertyVariables>
+                        </configuration>
+                    </plugin>
                     <plugin>
                         <artifactId>maven-antrun-plugin</artifactId>
                         <executions>

@@ -29,31 +29,4 @@
             <artifactId>aeron-cluster</artifactId>
         </dependency>
     </dependencies>
-
-    <build>
-        <plugins>
-            <!-- Tests with the tag "alone" limit the time of an election, which a second cluster would delay. -->
-            <plugin>
-                <artifactId>maven-surefire-plugin</artifactId>
-                <executions>
-                    <execution>
-                        <id>default-test</id>
-                        <configuration>
-                            <excludedGroups>alone</excludedGroups>
-                        </configuration>
-                    </execution>
-                    <execution>
-                        <id>alone</id>
-                        <goals>
-                            <goal>test</goal>
-                        </goals>
-                        <configuration>
-                            <groups>alone</groups>
-                            <forkCount>1</forkCount>
-                        </configuration>
-                    </execution>
-                </executions>
-            </plugin>
-        </plugins>
-    </build>
 </project>

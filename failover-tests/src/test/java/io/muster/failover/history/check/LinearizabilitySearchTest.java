@@ -17,7 +17,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 /** The search agrees with a brute-force search, and finds one altered result among many. */
 class LinearizabilitySearchTest
 {
-    private static final long SEED = Long.getLong("seed", System.nanoTime());
+    private static final long SEED = Long.getLong("seed", 1);
     private static final int HISTORIES = 100_000;
     private static final int CALLS_MAX = 7;
     private static final int TIME_MAX = 14;

@@ -1,0 +1,139 @@
+package io.muster.checks;
+
+import org.w3c.dom.Element;
+import org.w3c.dom.NodeList;
+import org.xml.sax.SAXException;
+
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import javax.xml.parsers.DocumentBuilderFactory;
+import javax.xml.parsers.ParserConfigurationException;
+
+/** The summary of the reports of Surefire or Failsafe in all modules, which {@code .ci/run} prints. */
+public final class TestSummary
+{
+    private static final int SLOWEST_MAX = 20;
+
+    private final Map<String, Double> secondsByClass = new TreeMap<>();
+    private final List<String> passed = new ArrayList<>();
+    private final List<String> repeated = new ArrayList<>();
+    private final List<String> failed = new ArrayList<>();
+    private final List<String> skipped = new ArrayList<>();
+
+    /**
+     * Prints the summary of the repository in the working directory. Ends with status 1 if the tests did not pass.
+     *
+     * @param arguments the name of the report folders; and, to refuse other skips, a file of tests that may be skipped.
+     */
+    public static void main(final String[] arguments) throws IOException
+    {
+        final TestSummary summary = new TestSummary(Path.of("."), arguments[0]);
+        final Predicate<String> maySkip = arguments.length > 1 ? listedIn(Path.of(arguments[1])) : (test) -> true;
+        System.exit(summary.print(System.out, maySkip) ? 0 : 1);
+    }
+
+    /** Each line of the file is a comment, or {@code Class.method}. */
+    static Predicate<String> listedIn(final Path file) throws IOException
+    {
+        final List<String> lines = Files.readAllLines(file);
+        return (test) -> lines.contains(test.replaceFirst("(?s)[(\\[:].*", ""));
+    }
+
+    TestSummary(final Path root, final String reportFolder) throws IOException
+    {
+        try (Stream<Path> files = Files.find(root, 4, (file, attributes) ->
+            file.getFileName().toString().matches("TEST-.*\\.xml") && file.getParent().endsWith(reportFolder)))
+        {
+            for (final Path file : files.sorted().toList())
+            {
+                add(parse(file));
+            }
+        }
+    }
+
+    private static Element parse(final Path report) throws IOException
+    {
+        try
+        {
+            return DocumentBuilderFactory.newInstance().newDocumentBuilder().parse(report.toFile())
+                .getDocumentElement();
+        }
+        catch (final ParserConfigurationException | SAXException ex)
+        {
+            throw new IOException(report + " is not a test report", ex);
+        }
+    }
+
+    private void add(final Element suite)
+    {
+        final String className = suite.getAttribute("name").replaceFirst("\\$.*", "");
+        secondsByClass.merge(className, Double.valueOf(suite.getAttribute("time")), Math::max);
+        for (final Element test : children(suite, "testcase"))
+        {
+            final String name = test.getAttribute("classname").replaceFirst(".*\\.", "") + '.' +
+                test.getAttribute("name");
+            if (has(test, "failure") || has(test, "error"))
+            {
+                failed.add(name);
+            }
+            else if (has(test, "skipped"))
+            {
+                final Element skip = children(test, "skipped").get(0);
+                skipped.add(name + ": " + (skip.getAttribute("message") + skip.getTextContent()).strip().lines()
+                    .findFirst().orElse("no reason"));
+            }
+            else
+            {
+                (has(test, "flakyFailure") || has(test, "flakyError") ? repeated : passed).add(name);
+            }
+        }
+    }
+
+    private static boolean has(final Element test, final String tag)
+    {
+        return !children(test, tag).isEmpty();
+    }
+
+    private static List<Element> children(final Element parent, final String tag)
+    {
+        final NodeList nodes = parent.getElementsByTagName(tag);
+        return IntStream.range(0, nodes.getLength()).mapToObj((i) -> (Element)nodes.item(i)).toList();
+    }
+
+    /** Prints the slowest classes and every test that did not pass at once. Returns true if the run is good. */
+    boolean print(final PrintStream out, final Predicate<String> maySkip)
+    {
+        print(out, "The slowest classes", secondsByClass.entrySet().stream()
+            .sorted(Map.Entry.comparingByValue(Comparator.reverseOrder())).limit(SLOWEST_MAX)
+            .map((entry) -> String.format(Locale.ROOT, "%6.1f s  %s", entry.getValue(), entry.getKey())).toList());
+        final Map<Boolean, List<String>> skips = skipped.stream().collect(Collectors.partitioningBy(maySkip));
+        print(out, "Passed in a second run, after a time-out", repeated);
+        print(out, "Skipped", skips.get(true));
+        print(out, "Skipped, and not on the list of allowed skips", skips.get(false));
+        print(out, "Failed", failed);
+        final int passes = passed.size() + repeated.size();
+        out.println(passes + " passed, " + failed.size() + " failed, " + skipped.size() + " skipped");
+        return passes > 0 && failed.isEmpty() && skips.get(false).isEmpty();
+    }
+
+    private static void print(final PrintStream out, final String heading, final List<String> lines)
+    {
+        if (!lines.isEmpty())
+        {
+            out.println(heading + ':');
+            lines.forEach((line) -> out.println("  " + line));
+        }
+    }
+}

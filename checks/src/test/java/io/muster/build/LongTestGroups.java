@@ -1,0 +1,36 @@
+package io.muster.build;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/** Checks that each long test is in one group of the table in docs/testing.md. Otherwise no command would run it. */
+final class LongTestGroups
+{
+    private static final Pattern GROUP = Pattern.compile("(?m)^\\| `-Dlong=(\\w+)` ");
+    private static final Pattern TAG = Pattern.compile("@Tag\\(\"([^\"]*)\"\\)");
+
+    private final SourceTree tree;
+
+    LongTestGroups(final SourceTree tree)
+    {
+        this.tree = tree;
+    }
+
+    List<String> violations()
+    {
+        final List<String> groups = matches(GROUP, tree.root().resolve("docs/testing.md"));
+        return tree.testSources().stream().filter((file) -> file.toString().endsWith("IT.java"))
+            .filter((file) ->
+            {
+                final List<String> tags = matches(TAG, file);
+                return tags.size() != 1 || !groups.containsAll(tags);
+            })
+            .map((file) -> tree.name(file) + ": a long test needs one @Tag of " + groups).toList();
+    }
+
+    private static List<String> matches(final Pattern pattern, final Path file)
+    {
+        return pattern.matcher(SourceTree.text(file)).results().map((match) -> match.group(1)).toList();
+    }
+}

@@ -1,0 +1,71 @@
+package io.muster.checks;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+class TestSummaryTest
+{
+    @TempDir
+    private Path root;
+    private final ByteArrayOutputStream out = new ByteArrayOutputStream();
+
+    @Test
+    void shouldPrintTheTwentySlowestClasses() throws IOException
+    {
+        for (int i = 1; i <= 21; i++)
+        {
+            report("C" + i, i, "");
+        }
+
+        assertTrue(print());
+        final List<String> lines = out.toString().lines().map(String::strip).toList();
+        assertEquals("21.0 s  a.C21", lines.get(1));
+        assertEquals(List.of("2.0 s  a.C2", "21 passed, 0 failed, 0 skipped"), lines.subList(20, lines.size()));
+    }
+
+    @Test
+    void shouldAllowOnlyListedSkips() throws IOException
+    {
+        report("GoodIT", 1, "");
+        report("DiskIT", 1, "<skipped message='needs root'/>");
+
+        assertTrue(print("# A reason.", "DiskIT.shouldWork"));
+        assertFalse(print("OtherIT.shouldWork"));
+        assertTrue(out.toString().contains("allowed skips:\n  DiskIT.shouldWork(int)[1]: needs root"), out::toString);
+    }
+
+    @Test
+    void shouldFailWithoutTestsOrWithAFailedTestButNotAfterASecondRun() throws IOException
+    {
+        assertFalse(print());
+        report("SlowIT", 1, "<flakyError/>");
+        assertTrue(print());
+        assertTrue(out.toString().contains("after a time-out:\n  SlowIT.shouldWork"), out::toString);
+        report("LossIT", 1, "<failure/>");
+        assertFalse(print());
+    }
+
+    private boolean print(final String... allowedSkips) throws IOException
+    {
+        final Path list = Files.write(root.resolve("skips.txt"), List.of(allowedSkips));
+        return new TestSummary(root, "reports").print(new PrintStream(out, true), TestSummary.listedIn(list));
+    }
+
+    private void report(final String name, final int seconds, final String result) throws IOException
+    {
+        Files.writeString(Files.createDirectories(root.resolve("m/target/reports")).resolve("TEST-" + name + ".xml"),
+            "<testsuite name='a." + name + "' time='" + seconds + "'><testcase classname='a." + name +
+            "' name='shouldWork(int)[1]'>" + result + "</testcase></testsuite>");
+    }
+}

@@ -1,0 +1,85 @@
+package io.muster.deploy;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+@Tag("packages")
+class SystemdIT
+{
+    private static final String INSTALLED = "/opt/muster/current/";
+    private static final String SHARED = ".d/10-shared.conf";
+    /** Tenths, on the scale of systemd from 0 (fully restricted) to 10. */
+    private static final int EXPOSURE_MAX = 20;
+
+    @TempDir
+    private Path folder;
+
+    @ParameterizedTest
+    @ValueSource(strings = { "master@", "session@", "game@", "match@", "admin" })
+    void shouldHaveAValidAndRestrictedUnit(final String name) throws IOException
+    {
+        Execution.assumeInstalled("systemd-analyze");
+        final Path current = Files.createSymbolicLink(folder.resolve("current"), Archive.ROOT);
+        final String file = "muster-" + name + ".service";
+        Files.createDirectory(folder.resolve(file + SHARED).getParent());
+        Files.writeString(folder.resolve(file + SHARED), Archive.text("systemd/" + file + SHARED));
+        final String unit = Files.writeString(
+            folder.resolve(file), Archive.text("systemd/" + file).replace(INSTALLED, current + "/")).toString();
+
+        final Execution verify = Execution.of("systemd-analyze", "verify", unit);
+        Files.delete(current);
+
+        verify.requireSuccess();
+        // An unknown key is only a warning. Other warnings are about the units of this machine.
+        assertFalse(verify.err().contains("muster-"), verify.err());
+        Execution.of("systemd-analyze", "security", "--offline=true", "--threshold=" + EXPOSURE_MAX, unit)
+            .requireSuccess();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = { "master@", "session@", "game@", "match@", "admin" })
+    void shouldHaveCommandsThatTheProgramsAccept(final String name) throws IOException
+    {
+        Execution.assumeInstalled("openssl");
+        final String file = "systemd/muster-" + name + ".service";
+        final String unit = (Archive.text(file) + Archive.text(file + SHARED)).replace("%i", "1");
+        final Map<String, String> environment = words(unit, "Environment").stream()
+            .map((word) -> word.replace("/etc/muster", Archive.path("conf")).split("=", 2))
+            .collect(Collectors.toMap((pair) -> pair[0], (pair) -> pair[1]));
+        final List<String> start = words(unit, "ExecStart");
+
+        final PackagedProcess process = PackagedProcess.of(environment, start.subList(1, start.size()));
+
+        assertEquals(List.of(INSTALLED + "muster-service", name.replace("@", "")), start.subList(0, 2));
+        if (!process.isAdmin())
+        {
+            process.checkStopHook(words(unit, "ExecStop"), "-" + INSTALLED + "muster",
+                Long.parseLong(words(unit, "TimeoutStopSec").get(0)));
+            process.checkKnownTo(PackagedProcess.of(Map.of(), List.of("admin")), "1");
+        }
+        Execution.of(Archive.path("muster-secrets"), folder.toString()).requireSuccess();
+        final Path state = Path.of("/var/lib", words(unit, "StateDirectory").get(0));
+        process.mountedPaths().stream().filter((path) -> !path.startsWith(state))
+            .forEach((path) -> assertTrue(Files.exists(folder.resolve(path.getFileName())), "no secret " + path));
+    }
+
+    private static List<String> words(final String unit, final String key)
+    {
+        return unit.lines().filter((line) -> line.startsWith(key + "="))
+            .flatMap((line) -> Stream.of(line.substring(key.length() + 1).split(" "))).toList();
+    }
+}

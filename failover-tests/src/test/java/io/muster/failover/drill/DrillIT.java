@@ -1,0 +1,108 @@
+package io.muster.failover.drill;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.muster.console.Muster;
+import io.muster.console.local.JvmCommandLine;
+import io.muster.failover.MusterProcess;
+import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+/**
+ * Runs the drill in a process of its own, with one injection per fault. The timeout of a test leaves room for a slow
+ * drill that still makes progress.
+ */
+@Timeout(value = 10, unit = TimeUnit.MINUTES)
+@Tag("drills")
+class DrillIT
+{
+    private static final int END_S = 300;
+
+    @TempDir
+    private Path folder;
+
+    @Test
+    void shouldLoseNothingWhenTheLeaderIsKilled() throws Exception
+    {
+        final Path report = folder.resolve("drill.html");
+
+        assertNothingIsLost(drill("leader-kill", "--report", report.toString()));
+
+        final String page = Files.readString(report);
+        assertTrue(page.contains("Passed: 12 players") && page.contains("leader-kill, injection 1</p>"));
+    }
+
+    @Test
+    void shouldLoseNothingWhenTheLeaderIsSuspended() throws Exception
+    {
+        assertNothingIsLost(drill("leader-pause"));
+    }
+
+    @Test
+    void shouldLoseNothingWhenTheLeaderCannotSendToTheFollowers() throws Exception
+    {
+        assertNothingIsLost(drill("leader-unheard"));
+    }
+
+    @Test
+    void shouldLoseNothingWhenThePowerOfAllMastersIsCut() throws Exception
+    {
+        assertNothingIsLost(drill("power-cut-all"));
+    }
+
+    @Test
+    void shouldLoseNothingWhenABitOfTheLogIsFlipped() throws Exception
+    {
+        assertNothingIsLost(drill("log-flip"));
+    }
+
+    @Test
+    void shouldLoseNothingWhenALogOfAnOldTermCountsTowardsAMajority() throws Exception
+    {
+        assertNothingIsLost(drill("stale-term"));
+    }
+
+    /** Proves that the test before can fail. The players wait a hundred seconds for lost replies. */
+    @Test
+    void shouldLoseEntriesCommittedByOneMasterWithoutWitnesses() throws Exception
+    {
+        final JsonNode row = drill("stale-term", "--set", "master.witness=false");
+
+        assertTrue(row.path("injected").asInt() == 1 && row.path("lost").asInt() > 0, row::toPrettyString);
+    }
+
+    private static void assertNothingIsLost(final JsonNode row)
+    {
+        assertEquals("ok", row.path("verdict").asText(), row::toPrettyString);
+        assertEquals(0, row.path("lost").asInt(), row::toPrettyString);
+        assertEquals(0, row.path("duplicated").asInt(), row::toPrettyString);
+        assertTrue(row.path("injected").asInt() == 1 && row.path("acknowledged").asInt() > 0, row::toPrettyString);
+    }
+
+    /** Runs the drill with one injection. Its output is in the message of a failed assertion. */
+    private JsonNode drill(final String fault, final String... more) throws Exception
+    {
+        final Path json = folder.resolve(fault + ".json");
+        final List<String> command = Muster.inOwnJvm(JvmCommandLine.QUICK_START);
+        command.addAll(List.of("drill", "--fault", fault,
+            "--minutes", "0", "--players", "12", "--json", json.toString()));
+        command.addAll(List.of(more));
+        final MusterProcess drill = MusterProcess.start(folder, command).awaitEnd(END_S);
+        assertTrue(Files.exists(json), drill::text);
+        final JsonNode row = new ObjectMapper().readTree(json.toFile());
+        final String verdict = row.path("verdict").asText();
+        Assumptions.assumeFalse(verdict.startsWith("impossible"), () -> fault + " is " + verdict);
+        return row;
+    }
+}
