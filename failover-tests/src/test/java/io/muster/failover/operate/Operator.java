@@ -6,20 +6,32 @@ import io.muster.console.Muster;
 import io.muster.console.PlayerSimulationThread;
 import io.muster.console.local.BackgroundCluster;
 import io.muster.console.local.LocalCluster;
+import io.muster.console.local.LocalNode;
+import io.muster.console.local.PortBlock;
+import io.muster.console.local.ProcessKind;
+import io.muster.console.operate.Operation;
+import io.muster.console.operate.OperationClient;
+import io.muster.console.remote.AdminClient;
 import io.muster.console.remote.LocalAdminApi;
 import io.muster.failover.MusterProcess;
 import io.muster.node.Await;
+import io.muster.node.WaitTimeoutException;
+import io.muster.node.error.CodedException;
+import io.muster.node.error.ErrorCode;
 
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Pattern;
 
+import static io.muster.failover.operate.Operator.COMMAND_S;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /**
@@ -31,9 +43,62 @@ record Operator(Path folder)
 {
     static final int COMMAND_S = 240;
 
+    /** Options of the commands that stop nodes, so that they do not wait for games to end. */
+    static final String QUICKLY = " --settle 0s --grace 3s --yes";
+
+    /** With these settings, a pause of a busy machine starts no election and declares no node or player lost. */
+    private static final List<String> PATIENT = List.of(
+        "master.leaderTimeout=3s", "master.canvassTimeout=6s", "master.diskStall=30s", "master.lease=30s",
+        "master.sessionTimeout=30s", "master.startTimeout=30s", "link.newLeaderTimeout=10s", "queries.timeout=10s",
+        "session.heartbeat=10s");
+    /** Errors of a command whose own wait has run out, or whose candidate stood too late to win an election. */
+    private static final Pattern LATE = Pattern.compile(String.join("|", ErrorCode.NODE_START_TIMEOUT.code(),
+        ErrorCode.LEADER_MISSING.code(), ErrorCode.RESULT_UNKNOWN.code(), "did not become the leader"));
+    /** The names of simulated players follow from their seed, so each group of them needs another seed. */
+    private static final AtomicLong SEEDS = new AtomicLong(Long.getLong("seed", 1));
+    private static final int PROMOTIONS_MAX = 5;
     private static final int PLAYERS = 20;
     /** Commands that get a process of their own. */
     private static final Pattern AS_PROCESS = Pattern.compile("(up|down|bots|roll|leave|backup|match rerun)\\b.*");
+
+    /** Starts the cluster with {@link #PATIENT} timeouts. Returns the output. */
+    String up(final PortBlock ports)
+    {
+        return run("up --first-port " + ports.port(0) + " --set " + String.join(" --set ", PATIENT));
+    }
+
+    /** Stops whatever runs of the cluster. */
+    void downIfUp()
+    {
+        start("down").awaitEnd(COMMAND_S);
+    }
+
+    /** Waits until a master leads, and every node runs and accepts work. */
+    void awaitReady()
+    {
+        final LocalCluster cluster = cluster();
+        cluster.nodes().forEach((node) ->
+            Await.until(COMMAND_S, () -> node + " is ready", () -> cluster.probe(node, "/readyz")));
+        cluster.awaitLeader();
+    }
+
+    /** Returns a client of the admin API, as soon as the API replies. */
+    AdminClient awaitApi()
+    {
+        final AdminClient api = new AdminClient(LocalAdminApi.url(data()), LocalAdminApi.tokenFile(data()), null);
+        Await.until(COMMAND_S, () -> "a reply of the admin API", () ->
+        {
+            try
+            {
+                return api.get("/v1/cluster").path("leader").isTextual();
+            }
+            catch (final CodedException ex)
+            {
+                return false;
+            }
+        });
+        return api;
+    }
 
     Path data()
     {
@@ -43,6 +108,56 @@ record Operator(Path folder)
     LocalCluster cluster()
     {
         return BackgroundCluster.find(data());
+    }
+
+    /** Returns a master that does not lead. */
+    LocalNode follower()
+    {
+        final LocalNode leader = cluster().awaitLeader();
+        return cluster().nodes(ProcessKind.MASTER).stream()
+            .filter((master) -> !master.name().equals(leader.name())).findFirst().orElseThrow();
+    }
+
+    /** Returns the ids of the running processes by the names of their nodes. */
+    Map<String, Long> processes()
+    {
+        final Map<String, Long> processes = new TreeMap<>();
+        cluster().nodes().stream().filter(LocalNode::isAlive)
+            .forEach((node) -> processes.put(node.name(), node.process().orElseThrow().pid()));
+        return processes;
+    }
+
+    /** Returns how often the host agent has restarted a process that had stopped by itself. */
+    int restarts(final String name)
+    {
+        return BackgroundCluster.file(data()).node(name).restarts();
+    }
+
+    Operation lastRoll()
+    {
+        return new OperationClient(cluster()).find("kind=roll", 1).get(0);
+    }
+
+    /**
+     * Runs a command that promotes a follower, and returns its output. Another master may win the election by right.
+     * The command must then say so, and is repeated.
+     */
+    String promote(final LocalNode target, final String command)
+    {
+        for (int attempt = 0; attempt < PROMOTIONS_MAX; attempt++)
+        {
+            run("promote " + target + " --dry-run --wait 2m");
+            final CommandOutput output = execute(command);
+            if (output.exitStatus() == 0)
+            {
+                return output.out();
+            }
+            if (!output.hasError(ErrorCode.ENDED_OTHERWISE))
+            {
+                return require(0, command, output).out();
+            }
+        }
+        throw new WaitTimeoutException(target + " lost every election: " + command);
     }
 
     /** Runs a command that must succeed, and returns its output. @param command words, separated by spaces. */
@@ -79,14 +194,41 @@ record Operator(Path folder)
 
     private record CommandOutput(int exitStatus, String out, String err)
     {
+        boolean hasError(final ErrorCode error)
+        {
+            return err.startsWith("muster: " + error.code());
+        }
     }
 
     private CommandOutput expect(final int exitStatus, final String command)
     {
-        final CommandOutput output = AS_PROCESS.matcher(command).matches() ? runProcess(command) :
-            assertTimeoutPreemptively(Duration.ofSeconds(COMMAND_S), () -> runHere(command), command);
+        return require(exitStatus, command, execute(command));
+    }
+
+    private static CommandOutput require(final int exitStatus, final String command, final CommandOutput output)
+    {
+        if (output.exitStatus() != exitStatus && LATE.matcher(output.err()).find())
+        {
+            throw new WaitTimeoutException(command + ": " + output);
+        }
         assertEquals(exitStatus, output.exitStatus(), () -> command + ": " + output);
         return output;
+    }
+
+    private CommandOutput execute(final String command)
+    {
+        if (AS_PROCESS.matcher(command).matches())
+        {
+            return runProcess(command);
+        }
+        final CompletableFuture<CommandOutput> output = CompletableFuture.supplyAsync(() -> runHere(command), (task) ->
+        {
+            final Thread thread = new Thread(task, command);
+            thread.setDaemon(true);
+            thread.start();
+        });
+        Await.until(COMMAND_S, () -> "the end of " + command, output::isDone);
+        return output.join();
     }
 
     private CommandOutput runProcess(final String command)
@@ -118,7 +260,7 @@ record Operator(Path folder)
         settings.sessionNodes = cluster().playerEndpoints().stream().map(SessionNode::of).toList();
         settings.players = count;
         settings.queues = queues;
-        settings.seed = System.nanoTime();
+        settings.seed = SEEDS.getAndIncrement();
         settings.finishMaxNs = TimeUnit.SECONDS.toNanos(2);
         try (PlayerSimulationThread players = new PlayerSimulationThread(settings))
         {
@@ -126,7 +268,7 @@ record Operator(Path folder)
             steps.run();
             players.stopPlaying();
             Await.until(COMMAND_S, () -> "the players' end: " + players.live(), players::isDone);
-            assertTrue(players.result().passed(), () -> players.result().verdict());
+            assertTrue(players.result().passed(), () -> "seed " + settings.seed + ": " + players.result().verdict());
         }
     }
 }

@@ -9,7 +9,9 @@ import io.muster.console.load.run.LoadRun;
 import io.muster.console.load.run.Measurements;
 import io.muster.console.load.run.ServerMetric;
 import io.muster.console.local.JvmCommandLine;
+import io.muster.console.local.ProcessKind;
 import io.muster.node.Await;
+import io.muster.node.WaitTimeoutException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -19,6 +21,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -26,15 +29,20 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** The demo in the README. */
-class DemoTest
+@Tag("operators")
+class DemoIT
 {
     private static final int ENDS_S = 240;
+    private static final int NODES = Stream.of(ProcessKind.values()).mapToInt(ProcessKind::count).sum();
+    /** Covers an election that has to be repeated. */
+    private static final long CONTROL_GAP_MS_MAX = 3_000;
+    /** The followers miss a killed leader only after this time, so an arena that waited for the election has more. */
+    private static final long PLAY_GAP_MS_MAX = 500;
 
     @TempDir
     private Path folder;
 
     @Test
-    @Tag("alone")
     void shouldHardlyDisturbPlayersWhenTheLeaderIsKilledAndAnotherIsPromoted() throws Exception
     {
         final MusterProcess demo = MusterProcess.run(folder, ENDS_S,
@@ -42,12 +50,17 @@ class DemoTest
             "--json", "demo.json",
             "--report", "demo.html");
 
-        assertEquals(0, demo.exitStatus(), demo::text);
         final String out = demo.out();
+        if (Pattern.compile("(?m)^Verdict: master-\\d was promoted and does not lead").matcher(out).find())
+        {
+            throw new WaitTimeoutException("the promoted master stood too late to win the election: " + out);
+        }
+        assertEquals(0, demo.exitStatus(), demo::text);
         assertTrue(Pattern.compile("<- leader (\\d) killed").matcher(out).find(), out);
         assertTrue(Pattern.compile("leader is \\d now").matcher(out).find(), out);
         assertTrue(Pattern.compile("master \\d is back as follower").matcher(out).find(), out);
-        assertTrue(Pattern.compile("after master-\\d was promoted: [\\d,]+ ms").matcher(out).find(), out);
+        final Matcher promotion = Pattern.compile("after master-\\d was promoted: ([\\d,]+) ms").matcher(out);
+        assertTrue(promotion.find(), out);
         assertTrue(out.endsWith("Verdict: ok\n"), out);
 
         final JsonNode json = new ObjectMapper().readTree(folder.resolve("demo.json").toFile());
@@ -63,13 +76,27 @@ class DemoTest
             assertEquals(0, json.path(name).asLong(-1), json::toPrettyString);
         }
         expectEveryChartAndMark(ReportPage.read(folder.resolve("demo.html")).get(0));
+
+        expectGap("a reply after the kill", json.required("controlGapMs").asLong(), CONTROL_GAP_MS_MAX);
+        expectGap("a reply after the promotion", Long.parseLong(promotion.group(1).replace(",", "")),
+            CONTROL_GAP_MS_MAX);
+        expectGap("an output of a running arena", json.required("playGapMs").asLong(), PLAY_GAP_MS_MAX);
+    }
+
+    /** A longer gap is a time-out of the players, which a busy machine can cause. */
+    private static void expectGap(final String awaited, final long gapMs, final long gapMsMax)
+    {
+        if (gapMs > gapMsMax)
+        {
+            throw new WaitTimeoutException("players waited " + gapMs + " ms for " + awaited + "; limit: " + gapMsMax);
+        }
     }
 
     private static void expectEveryChartAndMark(final LoadRun run)
     {
         final Measurements total = run.timeline().total();
         assertEquals(Set.of(ServerMetric.values()), total.peaks().keySet());
-        assertEquals(9, total.peaks().get(ServerMetric.HEAP_BYTES).size());
+        assertEquals(NODES, total.peaks().get(ServerMetric.HEAP_BYTES).size());
         // This needs no speed: each of the 60 players logs in, checks its state and logs out. 42 send many inputs.
         assertTrue(Stream.of(ResponseKind.values()).allMatch((kind) -> total.histogramUs(kind).getTotalCount() >= 60));
         final String marks = run.marks().toString();
@@ -92,7 +119,7 @@ class DemoTest
     {
         final MusterProcess demo = startDemo();
         final List<ProcessHandle> nodes = demo.process().descendants().toList();
-        assertEquals(9, nodes.size(), demo::text);
+        assertEquals(NODES, nodes.size(), demo::text);
 
         demo.process().destroyForcibly();
 

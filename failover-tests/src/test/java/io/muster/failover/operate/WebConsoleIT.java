@@ -45,9 +45,9 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** The web console in Chromium, on a cluster of {@code up}. With {@code -Dscreenshots} it renews those in docs/img. */
-@Tag("alone")
+@Tag("browser")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-class WebConsoleTest
+class WebConsoleIT
 {
     private static final String HOSTILE = "\"><img src=x onerror=alert(1)>";
     /** More than one page of results. */
@@ -68,9 +68,9 @@ class WebConsoleTest
         browser = new Chromium();
         ports = PortBlock.claim();
         operator = new Operator(folder);
-        assertTrue(operator.run("up --first-port " + ports.port(0)).contains(LocalAdminApi.url(operator.data())));
+        assertTrue(operator.up(ports).contains(LocalAdminApi.url(operator.data())));
         token = Files.readString(LocalAdminApi.tokenFile(operator.data())).strip();
-        api = new AdminApiCheck(operator).api;
+        api = operator.awaitApi();
     }
 
     @AfterAll
@@ -78,7 +78,7 @@ class WebConsoleTest
     {
         if (operator != null)
         {
-            CloseHelper.closeAll(browser, () -> operator.run("down"), ports);
+            CloseHelper.closeAll(browser, operator::downIfUp, ports);
         }
     }
 
@@ -238,8 +238,8 @@ class WebConsoleTest
         {
             shouldSearch();
             shouldChangeTheLeader();
-            tab.open("nodes/game-1").expect(".detail", "Tick lateness").expect(".detail", "node.id = 21")
-                .inspect("nodes");
+            tab.open("nodes/game-1").expect(".detail", "Tick lateness")
+                .expect(".detail", "node.id = " + ProcessKind.GAME.idOf(1)).inspect("nodes");
             tab.open("matches").click("td >> text=Explain").expect(".lines", "match \\d+ in").inspect("matches");
             tab.open("operations").expect("table", "replace game-1").inspect("operations");
             tab.open("audit").expect("table", "cancelled by local").inspect("audit");
@@ -277,16 +277,17 @@ class WebConsoleTest
         tab.enter("text", "promote " + next).confirm().expect(".lead", next + " leads");
         assertEquals(next, cluster.awaitLeader());
 
+        // The host agent restarts the killed master, which may then win the election by right.
         cluster.kill(next);
-        tab.expect(".lead", "^(?!" + next + ")master-\\d leads.*3 of")
-            .expect("[aria-label=Elections]", next + " went down").inspect("masters");
+        tab.expect("[aria-label=Elections]", next + " went down")
+            .expect(".lead", "^master-\\d leads.*" + ProcessKind.MASTER.count() + " of").inspect("masters");
         // Only an election during which players send commands has a gap.
-        assertFalse(metrics().contains("seconds NaN"), WebConsoleTest::metrics);
+        assertFalse(metrics().contains("seconds NaN"), WebConsoleIT::metrics);
     }
 
     private LocalNode awaitFollower()
     {
-        return cluster.node(ProcessKind.MASTER, (cluster.awaitLeader().spec().number() + 1) % 3);
+        return cluster.node(ProcessKind.MASTER, operator.follower().spec().number());
     }
 
     private static String metrics()

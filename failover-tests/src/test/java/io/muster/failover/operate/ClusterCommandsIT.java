@@ -1,4 +1,4 @@
-package io.muster.failover;
+package io.muster.failover.operate;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -6,36 +6,28 @@ import io.muster.client.Client;
 import io.muster.client.ClientSettings;
 import io.muster.client.PlayerState;
 import io.muster.client.SessionNode;
-import io.muster.client.simulation.load.ResponseKind;
 import io.muster.client.state.Identity;
-import io.muster.console.load.page.ReportPage;
-import io.muster.console.load.run.LoadRun;
-import io.muster.console.load.run.LoadSource;
 import io.muster.console.local.BackgroundCluster;
 import io.muster.console.local.LocalCluster;
 import io.muster.console.local.LocalNode;
-import io.muster.console.local.PortBlock;
 import io.muster.console.local.ProcessKind;
 import io.muster.console.operate.leader.LeaderChangeRequest;
+import io.muster.failover.MusterProcess;
 import io.muster.failover.node.TestPlayer;
 import io.muster.node.Await;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -47,73 +39,34 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/**
- * {@code up}, {@code status}, {@code find}, {@code bots} and {@code down}, in one test, since each start takes seconds.
- */
-@Tag("alone")
-class BackgroundClusterTest
+/** The commands that read a cluster of {@code up} and change its leader, most of them in a process of their own. */
+@Tag("operators")
+class ClusterCommandsIT
 {
-    private static final Map<ProcessKind, List<String>> MODULES = Map.of(
-        ProcessKind.MASTER, List.of("codecs", "master", "node"),
-        ProcessKind.SESSION, List.of("codecs", "node", "session"),
-        ProcessKind.MATCH, List.of("codecs", "match", "node"),
-        ProcessKind.GAME, List.of("codecs", "game", "game-api", "node"));
     private static final Pattern MODULE =
         Pattern.compile("/([a-z-]+)/target/classes(?=:|$)|/muster-([a-z-]+)-[^/:]*\\.jar(?=:|$)");
     private static final Pattern TOOLS = Pattern.compile("picocli|jline|sbe-tool|junit|archunit|h2|jedis|cqengine");
-    private static final int UP_S = 180;
     private static final int ENDS_S = 60;
     private static final int SUSPENDED_MS = 12_000;
 
-    @TempDir
+    @RegisterExtension
+    private static final OperatedCluster CLUSTER = new OperatedCluster();
+
+    private Operator operator;
     private Path folder;
-    private PortBlock ports;
-    private String firstPort;
 
     @BeforeEach
-    void claimPorts()
+    void findCluster()
     {
-        ports = PortBlock.claim();
-        firstPort = String.valueOf(ports.port(0));
-    }
-
-    @AfterEach
-    void stop()
-    {
-        MusterProcess.run(folder, ENDS_S, "down");
-        ports.close();
-    }
-
-    @Test
-    @Timeout(value = 10, unit = TimeUnit.MINUTES) // Starts dozens of commands, one after another.
-    void shouldStartServePlayersAndStop() throws Exception
-    {
-        final MusterProcess up = MusterProcess.run(folder, UP_S, "up", "--first-port", firstPort);
-        assertEquals(0, up.exitStatus(), up::text);
-        assertTrue(up.out().contains("Ready after "), up::text);
-
-        shouldGiveEachNodeOnlyTheModulesThatItNeeds();
-        shouldRefuseToStartASecondCluster();
-        shouldPrintTheStatus();
-        shouldFindRecords();
-        shouldServePlayers();
-        shouldReplayTheirCaptureAsLoad();
-        shouldRevokeKeys();
-        shouldChangeTheLeader();
-        shouldTakeASnapshot();
-        shouldRestartAKilledNode();
-        shouldRestartASuspendedNode();
-        shouldReportThatAPromotedMasterDoesNotLead();
-
-        final MusterProcess down = MusterProcess.run(folder, ENDS_S, "down");
-        assertEquals("9 nodes stopped.\n", down.out(), down::text);
-        assertEquals(3, MusterProcess.run(folder, ENDS_S, "down").exitStatus());
+        operator = CLUSTER.operator();
+        folder = operator.folder();
     }
 
     /** The class path of a node has no tools, tests or benchmarks, and no other kind of node. */
-    private void shouldGiveEachNodeOnlyTheModulesThatItNeeds() throws IOException
+    @Test
+    void shouldGiveEachNodeOnlyTheModulesThatItNeeds() throws IOException
     {
-        for (final LocalNode node : BackgroundCluster.find(folder.resolve("data")).nodes())
+        for (final LocalNode node : cluster().nodes())
         {
             // ProcessHandle.Info has no arguments if they are longer than 4 KiB.
             final Path commandLine = Path.of("/proc", String.valueOf(node.process().orElseThrow().pid()), "cmdline");
@@ -123,13 +76,23 @@ class BackgroundClusterTest
                 .map((match) -> match.group(1) == null ? match.group(2) : match.group(1))
                 .collect(Collectors.toCollection(TreeSet::new));
 
-            assertEquals(new TreeSet<>(MODULES.get(node.spec().kind())), modules, classPath);
+            assertEquals(modulesOf(node.spec().kind()), modules, classPath);
             assertFalse(TOOLS.matcher(classPath).find(), classPath);
         }
     }
 
-    private void shouldRefuseToStartASecondCluster()
+    /** A node has the modules that all nodes share, its own module, and the API of its own module if there is one. */
+    private static Set<String> modulesOf(final ProcessKind kind)
     {
+        return Stream.of("codecs", "node", kind.word(), kind.word() + "-api")
+            .filter((module) -> Files.exists(Path.of(System.getProperty("muster.root"), module, "pom.xml")))
+            .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    @Test
+    void shouldRefuseToStartASecondCluster()
+    {
+        final String firstPort = String.valueOf(BackgroundCluster.file(operator.data()).firstPort());
         final MusterProcess second = MusterProcess.run(folder, ENDS_S, "up", "--first-port", firstPort);
         assertEquals(3, second.exitStatus(), second::text);
         assertTrue(second.err().startsWith("muster: M0203 a cluster is up in data already"), second::text);
@@ -140,32 +103,38 @@ class BackgroundClusterTest
         assertTrue(elsewhere.err().startsWith("muster: M0110 port "), elsewhere::text);
     }
 
-    private void shouldPrintTheStatus() throws Exception
+    @Test
+    void shouldPrintTheStatus() throws Exception
     {
         final MusterProcess table = MusterProcess.run(folder, ENDS_S, "status");
         assertEquals(0, table.exitStatus(), table::text);
         assertTrue(table.out().matches("(?s).*master-\\d leads\\.\n"), table::text);
         assertEquals(1, table.out().lines().filter((line) -> line.contains(" leader ")).count(), table::text);
-        assertEquals(2, table.out().lines().filter((line) -> line.contains(" follower ")).count(), table::text);
+        assertEquals(masterCount() - 1, table.out().lines().filter((line) -> line.contains(" follower ")).count(),
+            table::text);
 
         final JsonNode json = new ObjectMapper().readTree(MusterProcess.run(folder, ENDS_S, "status", "--json").out());
         assertTrue(json.path("leader").asText().startsWith("master-"), json::toPrettyString);
-        assertEquals(9, json.path("nodes").size());
+        assertEquals(cluster().nodes().size(), json.path("nodes").size());
         for (final JsonNode node : json.path("nodes"))
         {
             assertTrue(node.path("alive").asBoolean() && node.has("status"), json::toPrettyString);
         }
     }
 
-    private void shouldFindRecords() throws Exception
+    @Test
+    void shouldFindRecords() throws Exception
     {
         final MusterProcess nodes = MusterProcess.run(folder, ENDS_S, "find", "nodes", "--where", "kind=game up=yes",
             "--order", "load");
         assertEquals(0, nodes.exitStatus(), nodes::text);
-        assertTrue(nodes.out().matches("(?s)id +kind +up +load.*\n2[12] +game .*\n2 found, by master-\\d at .*"),
+        final List<LocalNode> games = cluster().nodes(ProcessKind.GAME);
+        assertTrue(nodes.out().matches("(?s)id +kind +up +load.*\n" + games.size() + " found, by master-\\d at .*"),
             nodes::text);
+        games.forEach((game) ->
+            assertTrue(nodes.out().matches("(?s).*\n" + game.spec().nodeId() + " +game .*"), nodes::text));
 
-        for (int replica = 0; replica < 3; replica++)
+        for (int replica = 0; replica < masterCount(); replica++)
         {
             final JsonNode json = new ObjectMapper().readTree(MusterProcess.run(
                 folder, ENDS_S, "find", "nodes", "--master", String.valueOf(replica), "--limit", "3", "--json").out());
@@ -187,36 +156,18 @@ class BackgroundClusterTest
             "muster: M0221 TABLE_UNKNOWN: there is no such table; did you mean users? There are "), noTable::text);
     }
 
-    private void shouldServePlayers() throws Exception
-    {
-        final MusterProcess bots = MusterProcess.run(folder, ENDS_S,
-            "bots", "--players", "20", "--seconds", "5", "--game", "connect-four", "--json", "bots.json");
-        assertEquals(0, bots.exitStatus(), bots::text);
-        final JsonNode json = new ObjectMapper().readTree(folder.resolve("bots.json").toFile());
-        assertTrue(json.path("gamesFinished").asLong() > 0, json::toPrettyString);
-    }
-
-    private void shouldReplayTheirCaptureAsLoad()
-    {
-        final MusterProcess bots = MusterProcess.run(folder, ENDS_S,
-            "bots", "--from-capture", "data/session-1,data/session-2", "--speed", "4", "--report", "replay.html");
-        assertEquals(0, bots.exitStatus(), bots::text);
-        final LoadRun run = ReportPage.read(folder.resolve("replay.html")).get(0);
-        assertEquals(20, run.total(LoadSource::players));
-        assertTrue(run.timeline().total().histogramUs(ResponseKind.INPUT).getTotalCount() > 0, bots::text);
-    }
-
-    private void shouldChangeTheLeader() throws Exception
+    @Test
+    void shouldChangeTheLeader() throws Exception
     {
         final String leader = cluster().awaitLeader().name();
-        final String other = leader.equals("master-0") ? "master-1" : "master-0";
+        final LocalNode target = operator.follower();
+        final String other = target.name();
 
-        final MusterProcess promote = changeLeader("promote", other, "--wait", "30s", "--json", "--reason", "test");
-        assertEquals(0, promote.exitStatus(), promote::text);
-        final JsonNode result = new ObjectMapper().readTree(promote.out());
-        assertEquals(other, result.path("to").asText(), promote::text);
-        assertTrue(result.path("termAfter").asLong() > result.path("termBefore").asLong(), promote::text);
-        assertTrue(result.path("gapMs").asLong() > 0 && result.path("commandsLost").asInt(-1) == 0, promote::text);
+        final JsonNode result = new ObjectMapper().readTree(
+            operator.promote(target, "promote " + other + " --wait 30s --json --reason test --yes"));
+        assertEquals(other, result.path("to").asText(), result::toString);
+        assertTrue(result.path("termAfter").asLong() > result.path("termBefore").asLong(), result::toString);
+        assertTrue(result.path("gapMs").asLong() > 0 && result.path("commandsLost").asInt(-1) == 0, result::toString);
 
         expectRefusal("M0302 " + other + " leads already", 4, "promote", other);
         expectRefusal("M0309 ", 4, "promote", leader, "--expect-term", "0");
@@ -227,12 +178,13 @@ class BackgroundClusterTest
     }
 
     /** A promotion never succeeds, and never seems to, when its target does not take part. */
-    private void shouldReportThatAPromotedMasterDoesNotLead() throws Exception
+    @Test
+    void shouldReportThatAPromotedMasterDoesNotLead() throws Exception
     {
         final LocalCluster cluster = cluster();
-        final LocalNode leader = cluster.awaitLeader();
-        final LocalNode target = cluster.nodes(ProcessKind.MASTER).stream()
-            .filter((master) -> !master.equals(leader)).reduce((first, last) -> last).orElseThrow();
+        final LocalNode target = operator.follower();
+        operator.run("promote " + target + " --dry-run --wait 2m");
+        final int restarts = operator.restarts(target.name());
         signal(target, "STOP");
         expectRefusal("M0303 " + target + " does not reply", 4, "promote", target.name());
 
@@ -240,11 +192,11 @@ class BackgroundClusterTest
         request.begin();
         final CodedException result = assertThrows(CodedException.class, request::awaitLeader);
         assertEquals(ErrorCode.ENDED_OTHERWISE, result.error());
-        assertNotEquals(target, cluster.awaitLeader());
+        assertNotEquals(target.name(), cluster.awaitLeader().name());
 
         // Not earlier: its host restarts it within the time of the request, and then it may really lead.
         cluster.kill(target);
-        assertTrue(restartsOf(target).startsWith("\nRestarts of " + target + ": 1,"));
+        awaitRestart(target, restarts + 1);
     }
 
     private MusterProcess changeLeader(final String... arguments)
@@ -260,18 +212,20 @@ class BackgroundClusterTest
         assertTrue(refused.err().startsWith("muster: " + sentence), refused::text);
     }
 
-    private void shouldTakeASnapshot()
+    @Test
+    void shouldTakeASnapshot()
     {
         final MusterProcess snapshot = MusterProcess.run(folder, ENDS_S, "snapshot");
         assertEquals(0, snapshot.exitStatus(), snapshot::text);
-        assertEquals(3, snapshot.out().lines().filter((line) -> line.matches("master-\\d .* ms")).count(),
+        assertEquals(masterCount(), snapshot.out().lines().filter((line) -> line.matches("master-\\d .* ms")).count(),
             snapshot::text);
         final MusterProcess operations = MusterProcess.run(folder, ENDS_S, "find", "operations");
         assertTrue(operations.out().contains(" snapshot "), operations::text);
     }
 
     /** The client logs in again by itself and keeps its seat, but nobody can use its earlier key. */
-    private void shouldRevokeKeys()
+    @Test
+    void shouldRevokeKeys()
     {
         final ClientSettings settings = new ClientSettings();
         settings.sessionNodes = cluster().playerEndpoints().stream().map(SessionNode::of).toList();
@@ -324,23 +278,29 @@ class BackgroundClusterTest
         });
     }
 
-    private void shouldRestartAKilledNode()
+    @Test
+    void shouldRestartAKilledNode()
     {
         final LocalNode killed = cluster().node(ProcessKind.GAME, 2);
+        final int restarts = operator.restarts(killed.name());
         assertTrue(killed.process().orElseThrow().destroyForcibly());
 
-        assertTrue(restartsOf(killed).startsWith("\nRestarts of game-2: 1, the last at "));
+        final String line = awaitRestart(killed, restarts + 1);
+        assertTrue(line.startsWith("Restarts of game-2: " + (restarts + 1) + ", the last at "), line);
     }
 
     /** The clients of Aeron in a process do not survive this. */
-    private void shouldRestartASuspendedNode() throws Exception
+    @Test
+    void shouldRestartASuspendedNode() throws Exception
     {
         final LocalNode suspended = cluster().node(ProcessKind.SESSION, 1);
+        final int restarts = operator.restarts(suspended.name());
         signal(suspended, "STOP");
         Await.delay(SUSPENDED_MS);
         signal(suspended, "CONT");
 
-        assertTrue(restartsOf(suspended).contains(" after M0121 the process was suspended for 1"));
+        final String line = awaitRestart(suspended, restarts + 1);
+        assertTrue(line.matches(".* after M0121 the process was suspended for \\d{5,} ms.*"), line);
     }
 
     private static void signal(final LocalNode node, final String name) throws Exception
@@ -351,23 +311,27 @@ class BackgroundClusterTest
 
     private LocalCluster cluster()
     {
-        return BackgroundCluster.find(folder.resolve("data"));
+        return operator.cluster();
     }
 
-    /** Waits until a node was restarted and is healthy. Returns what {@code status} shows from its restarts on. */
-    private String restartsOf(final LocalNode node)
+    private int masterCount()
     {
-        final Path data = folder.resolve("data");
-        Await.until(ENDS_S, () -> "a new process of " + node + "; " + BackgroundCluster.file(data),
-            () -> BackgroundCluster.file(data).node(node.name()).restarts() == 1);
+        return cluster().nodes(ProcessKind.MASTER).size();
+    }
+
+    /** Waits until a node was restarted and is healthy. Returns the line of {@code status} about its restarts. */
+    private String awaitRestart(final LocalNode node, final int restarts)
+    {
+        Await.until(ENDS_S, () -> "a new process of " + node + "; " + BackgroundCluster.file(operator.data()),
+            () -> operator.restarts(node.name()) == restarts);
         final LocalCluster cluster = cluster();
         final LocalNode restarted = cluster.node(node.spec().kind(), node.spec().number());
         cluster.awaitHealthy(restarted);
 
         final MusterProcess table = MusterProcess.run(folder, ENDS_S, "status");
         assertTrue(table.out().contains("\nNodes that stop are restarted.\n"), table::text);
-        final int begin = table.out().indexOf("\nRestarts of " + node + ": 1,");
+        final int begin = table.out().indexOf("\nRestarts of " + node + ": " + restarts + ",");
         assertTrue(begin > 0, table::text);
-        return table.out().substring(begin);
+        return table.out().substring(begin + 1).lines().findFirst().orElseThrow();
     }
 }

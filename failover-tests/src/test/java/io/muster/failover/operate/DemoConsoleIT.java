@@ -5,6 +5,7 @@ import io.muster.console.load.page.ReportPage;
 import io.muster.console.load.run.LoadRun;
 import io.muster.failover.MusterProcess;
 import io.muster.node.Await;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -19,7 +20,8 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** The first steps of a newcomer in a browser: {@code demo --console}, and the report of a load test on its cluster. */
-class DemoConsoleTest
+@Tag("browser")
+class DemoConsoleIT
 {
     @TempDir
     private Path folder;

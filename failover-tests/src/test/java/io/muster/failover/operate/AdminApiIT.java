@@ -9,6 +9,8 @@ import io.muster.client.PlayerState;
 import io.muster.client.SessionNode;
 import io.muster.codecs.SeatReason;
 import io.muster.console.local.BackgroundCluster;
+import io.muster.console.local.LocalNode;
+import io.muster.console.local.ProcessKind;
 import io.muster.console.operate.Operation;
 import io.muster.console.operate.OperationClient;
 import io.muster.console.remote.AdminClient;
@@ -18,6 +20,10 @@ import io.muster.failover.node.TestPlayer;
 import io.muster.node.Await;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 import java.io.IOException;
 import java.net.URI;
@@ -36,6 +42,7 @@ import java.util.TreeSet;
 import java.util.UUID;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -43,38 +50,28 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** The admin API of the cluster of {@link OperatorsTest}, and the commands that use it. */
-final class AdminApiCheck
+/** The admin API of a cluster of {@code up}, and the commands that use it. */
+@Tag("operators")
+class AdminApiIT
 {
     private static final int SECONDS_MAX = 60;
 
-    private final Operator operator;
-    private final Path data;
-    final AdminClient api;
+    @RegisterExtension
+    private static final OperatedCluster CLUSTER = new OperatedCluster();
 
-    AdminApiCheck(final Operator operator)
+    private Operator operator;
+    private Path data;
+    private AdminClient api;
+
+    @BeforeEach
+    void awaitApi()
     {
-        this.operator = operator;
+        operator = CLUSTER.operator();
         data = operator.data();
-        api = new AdminClient(LocalAdminApi.url(data), LocalAdminApi.tokenFile(data), null);
-        awaitReply();
+        api = operator.awaitApi();
     }
 
-    private void awaitReply()
-    {
-        Await.until(SECONDS_MAX, () -> "a reply of the admin API", () ->
-        {
-            try
-            {
-                return api.get("/v1/cluster").path("leader").isTextual();
-            }
-            catch (final CodedException ex)
-            {
-                return false;
-            }
-        });
-    }
-
+    @Test
     void shouldReadAndOperateWhilePlayersPlay()
     {
         final ClientSettings settings = new ClientSettings();
@@ -90,8 +87,8 @@ final class AdminApiCheck
             bob.player().join(instanceId);
             await(client, bob::isSeated, bob);
 
-            shouldReadAllPages(ann, bob);
-            shouldCancelTheDrainOf(client, instanceId);
+            readAllPages(ann, bob);
+            cancelTheDrainOf(client, instanceId);
 
             run(client, "close-instance " + instanceId + " --yes");
             await(client, () -> ann.closed() == SeatReason.INSTANCE_ENDED && !bob.isSeated(), ann, bob);
@@ -125,14 +122,21 @@ final class AdminApiCheck
         return api.get("/v1/instances?where=id=" + id).path("items").path(0);
     }
 
-    private void shouldReadAllPages(final TestPlayer... players)
+    private void readAllPages(final TestPlayer... players)
     {
-        assertEquals(Set.of(11L, 12L, 21L, 22L, 31L, 32L), idsOnPages("nodes", 3));
+        assertEquals(nodeIds(), idsOnPages("nodes", 3));
         final Set<Long> users = idsOnPages("users", 1);
         for (final TestPlayer player : players)
         {
             assertTrue(users.contains(player.player().userId()), users::toString);
         }
+    }
+
+    private Set<Long> nodeIds()
+    {
+        return operator.cluster().nodes().stream().map(LocalNode::spec)
+            .filter((spec) -> spec.kind() != ProcessKind.MASTER).map((spec) -> (long)spec.nodeId())
+            .collect(Collectors.toSet());
     }
 
     private Set<Long> idsOnPages(final String table, final int limit)
@@ -152,7 +156,7 @@ final class AdminApiCheck
         }
     }
 
-    private void shouldCancelTheDrainOf(final Client client, final long instanceId)
+    private void cancelTheDrainOf(final Client client, final long instanceId)
     {
         final String gameNode = instance(instanceId).path("node").asText();
         final JsonNode drain = begin("drain", gameNode, request().put("atDeadline", "cancel"));
@@ -177,6 +181,7 @@ final class AdminApiCheck
         return api.get("/v1/nodes?where=id=" + node).path("items").path(0).path("draining").asBoolean();
     }
 
+    @Test
     void shouldChangeSettingsAndTakeASnapshot()
     {
         final String before = setting("master.grace").path("value").asText();
@@ -208,6 +213,7 @@ final class AdminApiCheck
         return found.get(0);
     }
 
+    @Test
     void shouldContinueAnEventStream() throws IOException, InterruptedException
     {
         final String last;
@@ -248,6 +254,7 @@ final class AdminApiCheck
         return line.substring(prefix.length());
     }
 
+    @Test
     void shouldRefuseATokenThatTheCommandLineRevoked() throws IOException
     {
         final String token = operator.runRemote("token create ci --role viewer");
@@ -255,7 +262,7 @@ final class AdminApiCheck
             PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
         Files.writeString(file, token);
         final AdminClient viewer = new AdminClient(api.toString(), file, null);
-        assertEquals(6, viewer.get("/v1/nodes").path("items").size());
+        assertEquals(nodeIds().size(), viewer.get("/v1/nodes").path("items").size());
 
         final String id = token.split("_")[1];
         assertEquals("Token " + id + " is revoked.\n", operator.run("token revoke " + id));
@@ -263,19 +270,23 @@ final class AdminApiCheck
             assertThrows(CodedException.class, () -> viewer.get("/v1/nodes")).error());
     }
 
+    @Test
     void shouldServeTheCommandLine()
     {
         final String leader = operator.cluster().awaitLeader().name();
-        final String other = leader.equals("master-0") ? "master-1" : "master-0";
+        final LocalNode other = operator.follower();
         operator.expectError(2, ErrorCode.OPTION_INVALID.code(), operator.remote("demote --dry-run --yes"));
         expectOutput(leader + " leads", "status");
-        operator.run("promote " + other + " --dry-run --wait 30s");
-        expectOutput(other + " leads.", "promote " + other + " --yes");
+        final String promoted = operator.promote(other, operator.remote("promote " + other + " --yes"));
+        assertTrue(promoted.contains(other + " leads."), promoted);
 
-        expectOutput("node-12 can be stopped", "drain 12 --spread 0s --yes");
-        expectOutput("node-12 takes players", "drain node-12 --cancel");
+        final int id = operator.cluster().node(ProcessKind.SESSION, 2).spec().nodeId();
+        expectOutput("node-" + id + " can be stopped", "drain " + id + " --spread 0s --yes");
+        expectOutput("node-" + id + " takes players", "drain node-" + id + " --cancel");
+        final String grace = setting("master.grace").path("value").asText();
         expectOutput("master.grace is now 16s.", "settings set master.grace 16s");
         expectOutput(" 16s ", "settings list");
+        operator.runRemote("settings set master.grace " + grace);
         expectOutput("have a snapshot: position ", "snapshot");
         expectOutput(" promote ", "operations");
         expectOutput("op-2 ", "operation op-2 --watch");
@@ -287,6 +298,7 @@ final class AdminApiCheck
         assertTrue(out.contains(part), out);
     }
 
+    @Test
     void shouldControlProcessesAndRunADrill()
     {
         assertEquals("game-2 has stopped", resultOf(begin("stop", "game-2", request().put("graceMs", 1_000))));
@@ -301,9 +313,10 @@ final class AdminApiCheck
         assertEquals(begun.path("id"), api.post("/v1/operations", roll, key).path("id"));
 
         final String leader = operator.cluster().awaitLeader().name();
+        final int restarts = operator.restarts(leader);
         final String verdict = resultOf(begin("drill", leader, request()));
         assertTrue(verdict.matches("ok: [1-9]\\d* acknowledged, 0 lost, .*"), verdict);
-        assertEquals(1, BackgroundCluster.file(data).node(leader).restarts());
+        assertEquals(restarts + 1, operator.restarts(leader));
     }
 
     private String resultOf(final JsonNode begun)
@@ -312,12 +325,14 @@ final class AdminApiCheck
             .awaitEnd(new Operation((ObjectNode)begun), (running) -> {}).requireDone().text("phase");
     }
 
+    @Test
     void shouldRestartItsProcess()
     {
+        final int restarts = operator.restarts("admin");
         assertTrue(BackgroundCluster.file(data).node("admin").process().orElseThrow().destroyForcibly());
         Await.until(SECONDS_MAX, () -> "a new process of the admin API",
-            () -> BackgroundCluster.file(data).node("admin").restarts() == 1);
-        awaitReply();
+            () -> operator.restarts("admin") == restarts + 1);
+        operator.awaitApi();
     }
 
     private JsonNode begin(final String kind, final String target, final ObjectNode options)

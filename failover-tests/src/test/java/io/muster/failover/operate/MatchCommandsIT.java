@@ -3,10 +3,15 @@ package io.muster.failover.operate;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.muster.failover.MusterProcess;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -14,18 +19,31 @@ import java.util.regex.Pattern;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** The commands of matchmaking, on the running cluster of {@link OperatorsTest}. */
-record MatchCommandsCheck(Operator operator)
+/** The commands of matchmaking, on a cluster of {@code up}. */
+@Tag("operators")
+class MatchCommandsIT
 {
     private static final Path EXAMPLES = Path.of(System.getProperty("muster.root"), "docs", "examples");
     private static final String GAME = "connect-four";
 
-    void shouldChangeQueues() throws IOException
+    @RegisterExtension
+    private static final OperatedCluster CLUSTER = new OperatedCluster();
+
+    private Operator operator;
+
+    @BeforeEach
+    void copyExamples() throws IOException
     {
+        operator = CLUSTER.operator();
         for (final String name : List.of("duel.json", "tickets.json"))
         {
-            Files.copy(EXAMPLES.resolve(name), operator.folder().resolve(name));
+            Files.copy(EXAMPLES.resolve(name), operator.folder().resolve(name), StandardCopyOption.REPLACE_EXISTING);
         }
+    }
+
+    @Test
+    void shouldChangeQueues() throws IOException
+    {
         expect("Match at 10 s: player_1 [ada] v player_2 [bob]", "match try duel.json tickets.json");
         operator.expectError(2, "M0201", "queue put duel duel.json");
         final String duel = Files.readString(EXAMPLES.resolve("duel.json"));
@@ -41,6 +59,7 @@ record MatchCommandsCheck(Operator operator)
         operator.expectError(2, "M0404", "queue resume duel");
     }
 
+    @Test
     void shouldMoveRangesUnderLoadAndExplainAMatch() throws IOException
     {
         final MusterProcess bots = operator.start("bots --match --game connect-four --players 20 --seconds 15");

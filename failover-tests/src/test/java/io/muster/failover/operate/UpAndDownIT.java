@@ -1,0 +1,98 @@
+package io.muster.failover.operate;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.muster.client.simulation.load.ResponseKind;
+import io.muster.console.load.page.ReportPage;
+import io.muster.console.load.run.LoadRun;
+import io.muster.console.load.run.LoadSource;
+import io.muster.console.local.PortBlock;
+import io.muster.console.local.ProcessKind;
+import io.muster.failover.MusterProcess;
+import io.muster.node.error.ErrorCode;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.nio.file.Path;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+/** The life of a cluster of {@code up}, from its start to its end. */
+@Tag("operators")
+class UpAndDownIT
+{
+    private static final int ENDS_S = 60;
+
+    private final PortBlock ports = PortBlock.claim();
+
+    @TempDir(cleanup = CleanupMode.ON_SUCCESS)
+    private Path folder;
+    private Operator operator;
+
+    @BeforeEach
+    void createOperator()
+    {
+        operator = new Operator(folder);
+    }
+
+    @AfterEach
+    void stop()
+    {
+        try (ports)
+        {
+            operator.downIfUp();
+        }
+    }
+
+    @Test
+    void shouldStartServePlayersAndStop() throws Exception
+    {
+        final String up = operator.up(ports);
+        assertTrue(up.contains("Ready after "), up);
+        final int nodes = operator.cluster().nodes().size();
+        assertEquals(Stream.of(ProcessKind.values()).mapToInt(ProcessKind::count).sum(), nodes);
+
+        servePlayers();
+        replayTheirCaptureAsLoad();
+
+        assertEquals(nodes + " nodes stopped.\n", operator.run("down"));
+        operator.expectError(3, ErrorCode.NOT_UP.code(), "down");
+    }
+
+    private void servePlayers() throws Exception
+    {
+        final MusterProcess bots = MusterProcess.run(folder, ENDS_S,
+            "bots", "--players", "20", "--seconds", "5", "--game", "connect-four", "--json", "bots.json");
+        assertEquals(0, bots.exitStatus(), bots::text);
+        final JsonNode json = new ObjectMapper().readTree(folder.resolve("bots.json").toFile());
+        assertTrue(json.path("gamesFinished").asLong() > 0, json::toPrettyString);
+    }
+
+    private void replayTheirCaptureAsLoad()
+    {
+        final String captures = operator.cluster().nodes(ProcessKind.SESSION).stream()
+            .map((node) -> "data/" + node).collect(Collectors.joining(","));
+        final MusterProcess bots = MusterProcess.run(folder, ENDS_S,
+            "bots", "--from-capture", captures, "--speed", "4", "--report", "replay.html");
+        assertEquals(0, bots.exitStatus(), bots::text);
+        final LoadRun run = ReportPage.read(folder.resolve("replay.html")).get(0);
+        assertEquals(20, run.total(LoadSource::players));
+        assertTrue(run.timeline().total().histogramUs(ResponseKind.INPUT).getTotalCount() > 0, bots::text);
+    }
+
+    @Test
+    void shouldStartNothingWithABadSetting()
+    {
+        operator.expectError(2, "M0104 game nodes would not start: ",
+            "up --first-port " + ports.port(0) + " --set game.workers=-1");
+
+        operator.expectError(3, ErrorCode.NOT_UP.code(), "status");
+    }
+}
