@@ -6,6 +6,7 @@ import io.muster.node.error.CodedException;
 import io.muster.node.log.LogFormat;
 import io.muster.node.log.NodeLog;
 import io.muster.node.settings.Settings;
+import org.agrona.concurrent.SystemNanoClock;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -99,7 +100,7 @@ public final class AdminCommand implements MusterCommand
     private void serve(final AdminSettings admin, final PrintStream auditOut)
     {
         final CountDownLatch stop = new CountDownLatch(1);
-        try (AdminServer server = AdminServer.start(admin, auditOut))
+        try (AdminServer server = AdminServer.start(admin, auditOut, SystemNanoClock.INSTANCE))
         {
             Runtime.getRuntime().addShutdownHook(new Thread(stop::countDown, "stop-admin"));
             System.out.println("ready admin " + (admin.isEncrypted() ? "https" : "http") + "://" + admin.host() + ":" +

@@ -20,6 +20,7 @@ import io.vertx.openapi.mediatype.ContentAnalyserFactory;
 import io.vertx.openapi.mediatype.MediaTypePredicate;
 import io.vertx.openapi.mediatype.MediaTypeRegistry;
 import io.vertx.openapi.mediatype.impl.DefaultMediaTypeRegistration;
+import org.agrona.concurrent.NanoClock;
 
 import java.io.PrintStream;
 import java.nio.file.Path;
@@ -51,9 +52,10 @@ final class AdminServer implements AutoCloseable
      * Starts the server, and waits until it accepts requests.
      *
      * @param auditOut receives the lines of the audit.
+     * @param clock    of the limits on changes and on failed logins.
      * @throws CodedException PORT_IN_USE, or the reason why the address or the certificate cannot be used.
      */
-    static AdminServer start(final AdminSettings settings, final PrintStream auditOut)
+    static AdminServer start(final AdminSettings settings, final PrintStream auditOut, final NanoClock clock)
     {
         final Vertx vertx = Vertx.vertx(new VertxOptions().setEventLoopPoolSize(1).setWorkerPoolSize(WORKERS));
         final LocalCluster cluster = LocalCluster.ofMasters(settings.masters(), Path.of(settings.statusTokenFile()));
@@ -64,10 +66,10 @@ final class AdminServer implements AutoCloseable
                 .setContractPath(CONTRACT).mediaTypeRegistry(mediaTypes()).build());
             final TokenFile tokens = new TokenFile(Path.of(settings.tokensFile()));
             final RequestCredentials credentials =
-                new RequestCredentials(new Authenticator(settings.tokenFile(), tokens));
+                new RequestCredentials(new Authenticator(settings.tokenFile(), tokens, clock));
             final AuditLog audit = new AuditLog(auditOut);
             final Router router = new ApiRouter(vertx, audit, credentials,
-                new ApiHandlers(cluster, tokens, settings, monitor), new EventStreams(vertx, cluster, monitor))
+                new ApiHandlers(cluster, tokens, settings, monitor, clock), new EventStreams(vertx, cluster, monitor))
                 .router(contract);
             final ConsoleFiles files = new ConsoleFiles();
             final MetricsPage metrics = new MetricsPage(vertx, settings.statusTokenFile(), monitor, audit);

@@ -18,6 +18,7 @@ import io.muster.node.error.ErrorCode;
 import io.muster.replay.backup.BackupText;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import org.agrona.concurrent.NanoClock;
 import org.yaml.snakeyaml.Yaml;
 
 import java.io.IOException;
@@ -40,16 +41,18 @@ final class ApiHandlers
     private final ClusterMonitor monitor;
     private final Recordings recordings;
     private final ChangeLimit changes;
+    private final NanoClock clock;
     private final ClusterReport report;
     private final RecordReads records;
     private final OperationCalls operations;
     private final TokenCalls tokens;
 
     ApiHandlers(final LocalCluster cluster, final TokenFile tokenFile, final AdminSettings settings,
-        final ClusterMonitor monitor)
+        final ClusterMonitor monitor, final NanoClock clock)
     {
         this.settings = settings;
         this.monitor = monitor;
+        this.clock = clock;
         recordings = new Recordings(settings.dataDir());
         changes = new ChangeLimit(settings.changesPerMinute());
         final OperationClient client = new OperationClient(cluster);
@@ -78,7 +81,7 @@ final class ApiHandlers
         final Function<ApiRequest, ApiReply> handler = handlerOf(model);
         return (request) ->
         {
-            changes.onChange(request.caller(), System.nanoTime());
+            changes.onChange(request.caller(), clock.nanoTime());
             return handler.apply(request);
         };
     }

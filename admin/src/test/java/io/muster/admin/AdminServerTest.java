@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.muster.admin.access.Role;
 import io.muster.admin.access.StreamLimit;
 import io.muster.admin.access.TokenFile;
+import io.muster.console.local.PortBlock;
 import io.muster.console.remote.AdminClient;
 import io.muster.node.Await;
 import io.muster.node.error.CodedException;
@@ -12,8 +13,10 @@ import io.muster.node.error.ErrorCode;
 import io.muster.node.settings.Settings;
 import io.muster.node.status.AccessToken;
 import org.agrona.CloseHelper;
+import org.agrona.concurrent.CachedNanoClock;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -38,6 +41,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.TimeUnit;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -48,6 +52,10 @@ class AdminServerTest
 {
     private static final HttpClient CLIENT = HttpClient.newHttpClient();
     private static final ByteArrayOutputStream AUDIT = new ByteArrayOutputStream();
+    private static final CachedNanoClock CLOCK = new CachedNanoClock();
+    /** No master listens on them. */
+    private static final PortBlock PORTS = PortBlock.claim();
+    private static final String MEMBERS = "0=127.0.0.1:" + PORTS.port(0);
 
     private static final String CONSOLE = "X-Muster-Console";
     private static final int FREE_ATTEMPTS = 5;
@@ -72,13 +80,20 @@ class AdminServerTest
         server = AdminServer.start(AdminSettings.of(Settings.of(null, Map.of(
             "admin.port", "0", "admin.changesPerMinute", String.valueOf(CHANGES_MAX),
             "admin.tokenFile", tokenFile.toString(), "admin.tokensFile", tokensFile.toString(),
-            "master.members", "0=127.0.0.1:1024"))), new PrintStream(AUDIT));
+            "master.members", MEMBERS))), new PrintStream(AUDIT), CLOCK);
     }
 
     @AfterAll
     static void stop()
     {
         server.close();
+        PORTS.close();
+    }
+
+    @BeforeEach
+    void outlastTheLimitsOfOtherTests()
+    {
+        CLOCK.advance(TimeUnit.HOURS.toNanos(1));
     }
 
     @Test
@@ -151,12 +166,11 @@ class AdminServerTest
     void shouldLimitTheChangesOfEachToken() throws Exception
     {
         final String busy = newToken(Role.OPERATOR);
-        HttpResponse<String> last = post("{\"kind\": \"snapshot\"}", busy);
-        for (int i = 1; i < CHANGES_MAX || last.statusCode() == 503 && i < 2 * CHANGES_MAX; i++)
+        for (int i = 0; i < CHANGES_MAX; i++)
         {
-            assertProblem(503, "M0222", last);
-            last = post("{\"kind\": \"snapshot\"}", busy);
+            assertProblem(503, "M0222", post("{\"kind\": \"snapshot\"}", busy));
         }
+        final HttpResponse<String> last = post("{\"kind\": \"snapshot\"}", busy);
         assertProblem(429, "M0376", last);
         assertTrue(last.headers().firstValueAsLong("Retry-After").orElse(0) > 0, last::toString);
         assertProblem(503, "M0222", post("{\"kind\": \"snapshot\"}", newToken(Role.OPERATOR)));
@@ -168,9 +182,9 @@ class AdminServerTest
         final PemCertificate certificate = PemCertificate.create(folder);
         try (AdminServer encrypted = AdminServer.start(AdminSettings.of(Settings.of(null, Map.of(
             "admin.port", "0", "admin.tokenFile", tokenFile.toString(),
-            "admin.tokensFile", folder.resolve("other").toString(), "master.members", "0=127.0.0.1:1024",
+            "admin.tokensFile", folder.resolve("other").toString(), "master.members", MEMBERS,
             "admin.tlsCertFile", certificate.cert().toString(),
-            "admin.tlsKeyFile", certificate.key().toString()))), System.out))
+            "admin.tlsKeyFile", certificate.key().toString()))), System.out, CLOCK))
         {
             final String url = "https://127.0.0.1:" + encrypted.port();
             assertTrue(new AdminClient(url, tokenFile, certificate.cert()).get("/v1/cluster").has("leader"));

@@ -2,6 +2,8 @@ package io.muster.console;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.muster.console.command.JsonFileOption;
+import io.muster.console.local.PortBlock;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,6 +25,8 @@ class MusterTest
     private final StringWriter out = new StringWriter();
     private final StringWriter err = new StringWriter();
 
+    @AutoClose
+    private final PortBlock ports = PortBlock.claim();
     @TempDir
     private Path folder;
 
@@ -61,7 +65,8 @@ class MusterTest
     void shouldFindTheMastersInASettingsFile(final String command) throws IOException
     {
         final Path file = folder.resolve("a master.conf");
-        Files.writeString(file, "master.members = \"0=127.0.0.1:1024,1=127.0.0.1:1034,2=127.0.0.1:1044\"\n");
+        Files.writeString(file, "master.members = \"0=127.0.0.1:" + ports.port(0) + ",1=127.0.0.1:" + ports.port(10) +
+            ",2=127.0.0.1:" + ports.port(20) + "\"\n");
 
         assertEquals(3, run((command + " --config " + file).split(" ", command.split(" ").length + 2)));
         assertTrue(err.toString().startsWith("muster: M0222 no master repl"), err.toString());

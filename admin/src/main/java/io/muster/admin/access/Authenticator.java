@@ -4,6 +4,7 @@ import io.muster.admin.access.TokenFile.StoredToken;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.status.AccessToken;
+import org.agrona.concurrent.NanoClock;
 
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -21,12 +22,14 @@ public final class Authenticator
     private final FailedLogins failures = new FailedLogins();
     private final Path tokenFileOrNull;
     private final TokenFile tokens;
+    private final NanoClock clock;
 
     /** @param tokenFile empty if there is none. It is read for each request, so a change is effective at once. */
-    public Authenticator(final String tokenFile, final TokenFile tokens)
+    public Authenticator(final String tokenFile, final TokenFile tokens, final NanoClock clock)
     {
         tokenFileOrNull = tokenFile.isEmpty() ? null : Path.of(tokenFile);
         this.tokens = tokens;
+        this.clock = clock;
     }
 
     /**
@@ -44,7 +47,7 @@ public final class Authenticator
         {
             return new Caller(0, "local", Role.ADMIN, address);
         }
-        final long nowMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
+        final long nowMs = TimeUnit.NANOSECONDS.toMillis(clock.nanoTime());
         final String client = address + '/' + TokenFile.idOf(token);
         final long pauseMs = failures.pauseMs(client, nowMs);
         if (pauseMs > 0)

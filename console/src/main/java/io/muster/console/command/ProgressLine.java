@@ -1,5 +1,8 @@
 package io.muster.console.command;
 
+import org.agrona.concurrent.NanoClock;
+import org.agrona.concurrent.SystemNanoClock;
+
 import java.io.PrintWriter;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
@@ -20,7 +23,8 @@ public final class ProgressLine
     private final PrintWriter out;
     private final String subject;
     private final boolean isTerminal;
-    private final long startNs = System.nanoTime();
+    private final NanoClock clock;
+    private final long startNs;
     private long shownNs;
     private String shown = "";
 
@@ -33,19 +37,21 @@ public final class ProgressLine
     /** Prints to the output of the process. @param subject a prefix of each line. */
     public ProgressLine(final String subject)
     {
-        this(new PrintWriter(System.out, true), subject, Boolean.getBoolean(TERMINAL));
+        this(new PrintWriter(System.out, true), subject, Boolean.getBoolean(TERMINAL), SystemNanoClock.INSTANCE);
     }
 
     public ProgressLine(final PrintWriter out)
     {
-        this(out, "", Boolean.getBoolean(TERMINAL));
+        this(out, "", Boolean.getBoolean(TERMINAL), SystemNanoClock.INSTANCE);
     }
 
-    ProgressLine(final PrintWriter out, final String subject, final boolean isTerminal)
+    ProgressLine(final PrintWriter out, final String subject, final boolean isTerminal, final NanoClock clock)
     {
         this.out = out;
         this.subject = subject.isEmpty() ? "" : subject + ": ";
         this.isTerminal = isTerminal;
+        this.clock = clock;
+        startNs = clock.nanoTime();
         shownNs = startNs - NEW_LINE_NS;
     }
 
@@ -54,7 +60,7 @@ public final class ProgressLine
     {
         if (isTerminal)
         {
-            show(step, System.nanoTime());
+            show(step, clock.nanoTime());
         }
         else
         {
@@ -65,16 +71,16 @@ public final class ProgressLine
     /** Shows how many items of a step are done, unless a line was printed recently. */
     public void update(final String step, final long done, final long all)
     {
-        if (isDue(System.nanoTime()))
+        if (isDue(clock.nanoTime()))
         {
-            show(String.format(Locale.ROOT, "%s, %,d of %,d", step, done, all), System.nanoTime());
+            show(String.format(Locale.ROOT, "%s, %,d of %,d", step, done, all), clock.nanoTime());
         }
     }
 
     /** Shows a text, unless a line was printed recently. The text is only computed when it is shown. */
     public void update(final Supplier<String> text)
     {
-        final long nowNs = System.nanoTime();
+        final long nowNs = clock.nanoTime();
         if (isDue(nowNs))
         {
             show(text.get(), nowNs);
@@ -113,7 +119,7 @@ public final class ProgressLine
     public void printLine(final String text)
     {
         clear();
-        shownNs = System.nanoTime();
+        shownNs = clock.nanoTime();
         out.println(timed(text, shownNs));
         out.flush();
     }

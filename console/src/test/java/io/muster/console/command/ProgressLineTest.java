@@ -1,22 +1,26 @@
 package io.muster.console.command;
 
+import org.agrona.concurrent.CachedNanoClock;
 import org.junit.jupiter.api.Test;
 
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 class ProgressLineTest
 {
-    private static final int STEPS = 100_000;
+    private static final int STEPS = 120;
 
     private final StringWriter out = new StringWriter();
+    private final CachedNanoClock clock = new CachedNanoClock();
 
     private ProgressLine line(final boolean isTerminal)
     {
-        return new ProgressLine(new PrintWriter(out), "h2", isTerminal);
+        return new ProgressLine(new PrintWriter(out), "h2", isTerminal, clock);
     }
 
     @Test
@@ -28,10 +32,11 @@ class ProgressLineTest
         {
             line.begin("querying");
             line.update("inserting", i, STEPS);
+            clock.advance(TimeUnit.MILLISECONDS.toNanos(100));
         }
 
-        assertTrue(out.toString().startsWith("   0 s  h2: querying"), out.toString());
-        assertTrue(out.toString().lines().count() < 5, () -> out.toString().lines().count() + " lines");
+        assertEquals(List.of("   0 s  h2: querying", "   5 s  h2: querying", "  10 s  h2: querying"),
+            out.toString().lines().toList());
     }
 
     @Test

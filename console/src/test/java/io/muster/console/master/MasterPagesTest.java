@@ -1,11 +1,13 @@
 package io.muster.console.master;
 
+import io.muster.console.local.PortBlock;
 import io.muster.node.MasterMembers;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.status.AccessToken;
-import io.muster.node.status.HttpPageServer;
 import io.muster.node.status.HttpPageServer.PageReply;
+import io.muster.node.status.HttpPageServer;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -23,6 +25,8 @@ class MasterPagesTest
     /** The port of the status page is the first port of a master and this. */
     private static final int STATUS = 7;
 
+    @AutoClose
+    private final PortBlock ports = PortBlock.claim();
     @TempDir
     private Path folder;
 
@@ -43,7 +47,7 @@ class MasterPagesTest
             });
             final Path settings = folder.resolve("master.conf");
             Files.writeString(settings, "master.members = \"0=127.0.0.1:" + (page.port() - STATUS) +
-                ",1=127.0.0.1:1024\"\nnode.statusTokenFile = \"" + tokenFile + "\"\n");
+                ",1=127.0.0.1:" + ports.port(0) + "\"\nnode.statusTokenFile = \"" + tokenFile + "\"\n");
 
             final MasterPages masters = MasterPages.of(settings);
             final List<MasterPage> pages = masters.readAll();

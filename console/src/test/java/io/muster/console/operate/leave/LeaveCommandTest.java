@@ -1,6 +1,8 @@
 package io.muster.console.operate.leave;
 
 import io.muster.console.Muster;
+import io.muster.console.local.PortBlock;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -16,15 +18,16 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 /** No master replies. The supervisor must be able to stop the process in any case. */
 class LeaveCommandTest
 {
-    private static final String MASTERS = "master.members = \"0=127.0.0.1:1024,1=127.0.0.1:1034,2=127.0.0.1:1044\"\n";
-
+    @AutoClose
+    private final PortBlock ports = PortBlock.claim();
     private final StringWriter err = new StringWriter();
     @TempDir
     private Path folder;
 
     private int leave(final String settings) throws IOException
     {
-        final Path file = Files.writeString(folder.resolve("node.conf"), MASTERS + settings);
+        final Path file = Files.writeString(folder.resolve("node.conf"), "master.members = \"0=127.0.0.1:" +
+            ports.port(0) + ",1=127.0.0.1:" + ports.port(10) + ",2=127.0.0.1:" + ports.port(20) + "\"\n" + settings);
         return Muster.run(new PrintWriter(new StringWriter()), new PrintWriter(err, true),
             "leave", "--self", "--config", file.toString(), "--grace", "1s");
     }

@@ -2,6 +2,7 @@ package io.muster.console.local;
 
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -13,7 +14,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-class ClusterStartTest
+@Tag("nodes")
+class ClusterStartIT
 {
     @TempDir
     private Path folder;
