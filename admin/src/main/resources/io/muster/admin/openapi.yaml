@@ -35,7 +35,7 @@ paths:
   /v1/nodes:
     get:
       operationId: listNodes
-      summary: Session, game and match nodes.
+      summary: The nodes that have registered with the master.
       x-role: viewer
       x-table: nodes
       parameters: &query
@@ -159,7 +159,7 @@ paths:
                   type: integer
                   minimum: 1000
                   maximum: 3600000
-                  description: Drain a session or game node for at most this time first, by default 30 seconds.
+                  description: Drain a node other than a master for at most this time first, by default 30 seconds.
                 build:
                   type: string
                   pattern: "^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$"

@@ -12,7 +12,7 @@ import picocli.CommandLine.Spec;
     name = "down",
     header = "Stop the cluster that `up` started.",
     description = {
-        "Session and game nodes stop first, then the masters. Only processes that `muster up` started are stopped." +
+        "The masters stop after all other nodes. Only processes that `muster up` started are stopped." +
             " The data remain, and the next `up` continues with them."
     },
     footer = {

@@ -7,7 +7,6 @@ import io.muster.console.local.ForegroundProcess;
 import io.muster.console.local.JvmCommandLine;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
@@ -15,6 +14,7 @@ import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.RunLast;
 import picocli.CommandLine.Spec;
 import picocli.CommandLine.UnmatchedArgumentException;
+import picocli.CommandLine;
 
 import java.io.PrintWriter;
 import java.util.ArrayList;
@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 /** The {@code muster} command; {@code ./muster --help} lists its subcommands. */
 @Command(
     name = "muster",
-    header = "The backend of instance-based online games: a replicated master, session nodes and game nodes.",
+    header = "The backend of instance-based online games: a replicated master, and the nodes around it.",
     exitCodeList = {
         "0:done; a verdict is ok",
         "1:a verdict is not ok, or Muster has a defect",

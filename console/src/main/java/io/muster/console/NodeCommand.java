@@ -6,14 +6,17 @@ import io.muster.console.local.ForegroundProcess;
 import io.muster.console.local.JvmCommandLine;
 import io.muster.console.local.ProcessKind;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.TypeConversionException;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
-import java.util.Locale;
+import java.util.stream.Stream;
 
 /** Runs one node in the foreground, as in production. */
 @Command(
@@ -32,13 +35,29 @@ import java.util.Locale;
 public final class NodeCommand implements MusterCommand
 {
     /** The kinds of nodes, as written on the command line. */
-    enum KindArgument
+    static final class KindWords implements Iterable<String>, ITypeConverter<ProcessKind>
     {
-        master, session, game, match
+        @Override
+        public Iterator<String> iterator()
+        {
+            return Stream.of(ProcessKind.values()).map(ProcessKind::word).iterator();
+        }
+
+        @Override
+        public ProcessKind convert(final String word)
+        {
+            return ProcessKind.ofWord(word).orElseThrow(() -> new TypeConversionException(
+                "expected one of [" + String.join(", ", this) + "] but was '" + word + "'"));
+        }
     }
 
-    @Parameters(index = "0", paramLabel = "KIND", description = "${COMPLETION-CANDIDATES}")
-    private KindArgument kind;
+    @Parameters(
+        index = "0",
+        paramLabel = "KIND",
+        completionCandidates = KindWords.class,
+        converter = KindWords.class,
+        description = "${COMPLETION-CANDIDATES}")
+    private ProcessKind kind;
 
     @Option(names = "--config", paramLabel = "FILE", description = "settings of the node, in HOCON")
     private Path config;
@@ -75,8 +94,7 @@ public final class NodeCommand implements MusterCommand
         {
             arguments.add("--print-settings");
         }
-        final List<String> command = JvmCommandLine.node(ProcessKind.valueOf(kind.name().toUpperCase(Locale.ROOT)),
-            jvmFlags);
+        final List<String> command = JvmCommandLine.node(kind, jvmFlags);
         command.addAll(arguments);
         return ForegroundProcess.run(command);
     }

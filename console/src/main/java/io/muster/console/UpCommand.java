@@ -4,6 +4,7 @@ import io.muster.console.command.GameJarsOption;
 import io.muster.console.command.MusterCommand;
 import io.muster.console.command.OptionRange;
 import io.muster.console.local.BackgroundCluster;
+import io.muster.console.local.ClusterPlan;
 import io.muster.console.local.LocalCluster;
 import io.muster.console.local.LocalNode;
 import io.muster.console.local.ProcessKind;
@@ -27,7 +28,7 @@ import java.util.concurrent.TimeUnit;
     name = "up",
     header = "Start a cluster in the background.",
     description = {
-        "Three masters, and two session, game and match nodes each run on this machine until `muster down`. " +
+        "These nodes run on this machine until `muster down`: ${bundle:kinds.counts}." +
             " The command fails if a port is in use, memory is short, or a cluster already runs. " +
             "A node that stops is restarted."
     },
@@ -80,7 +81,7 @@ public final class UpCommand implements MusterCommand
     {
         final long startNs = System.nanoTime();
         final PrintWriter out = spec.commandLine().getOut();
-        out.println("Starting three masters, and two session, game and match nodes each ...");
+        out.println("Starting " + ClusterPlan.describeAllKinds() + " ...");
         out.flush();
         final LocalCluster cluster =
             BackgroundCluster.start(dataOption.data, logs, firstPort, games.setting(), settings);

@@ -3,11 +3,16 @@ package io.muster.failover;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Instant;
 import java.util.List;
+import java.util.regex.Pattern;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -30,8 +35,7 @@ class LaunchScriptTest
     {
         assumeTrue(Files.exists(ROOT.resolve(LIBRARIES)), "the class path of ./muster is made by `package`");
         copy = Files.createDirectory(folder.resolve("a path with spaces"));
-        for (final String module : List.of("codecs", "game-api", "node", "master", "session", "game", "match", "client",
-            "benchmarks", "console", "admin", "replay-tools", "failover-tests"))
+        for (final String module : modules())
         {
             Files.createDirectory(copy.resolve(module));
         }
@@ -41,6 +45,20 @@ class LaunchScriptTest
         Files.copy(ROOT.resolve("pom.xml"), copy.resolve("pom.xml"));
         Files.copy(ROOT.resolve("muster"), copy.resolve("muster"));
         Files.createFile(copy.resolve("console/target/muster.stamp"));
+    }
+
+    /** Returns the modules of the root pom that have code for the command. */
+    static List<String> modules() throws IOException
+    {
+        return Pattern.compile("<module>(.+)</module>").matcher(Files.readString(ROOT.resolve("pom.xml"))).results()
+            .map((module) -> module.group(1))
+            .filter((module) -> Files.exists(ROOT.resolve(module).resolve("src/main"))).toList();
+    }
+
+    private void breakTheBuild() throws IOException
+    {
+        Files.writeString(copy.resolve("mvnw"), "#!/bin/sh\necho no build here >&2\nexit 1\n");
+        assertTrue(copy.resolve("mvnw").toFile().setExecutable(true));
     }
 
     private MusterProcess run(final String... words)
@@ -75,11 +93,24 @@ class LaunchScriptTest
         assertEquals("muster: M0211 JAVA_HOME is /nowhere, and no bin/java is there\n", run.err());
     }
 
-    @Test
-    void shouldBuildWhenASourceIsNewerAndReportAFailedBuild() throws IOException
+    @ParameterizedTest
+    @MethodSource("modules")
+    void shouldBuildWhenASourceIsNewer(final String module) throws IOException
     {
-        Files.writeString(copy.resolve("mvnw"), "#!/bin/sh\necho no build here >&2\nexit 1\n");
-        assertTrue(copy.resolve("mvnw").toFile().setExecutable(true));
+        breakTheBuild();
+        final Instant built = Files.getLastModifiedTime(copy.resolve("console/target/muster.stamp")).toInstant();
+        Files.setLastModifiedTime(
+            Files.createFile(copy.resolve(module).resolve("Changed.java")), FileTime.from(built.plusSeconds(1)));
+
+        final MusterProcess run = run(copy.resolve("muster").toString(), "--version");
+
+        assertTrue(run.err().contains("no build here\n"), () -> "is_built of ./muster ignores the module " + module);
+    }
+
+    @Test
+    void shouldBuildForTheFirstTimeAndReportAFailedBuild() throws IOException
+    {
+        breakTheBuild();
         final Path stamp = copy.resolve("console/target/muster.stamp");
         Files.delete(stamp);
 

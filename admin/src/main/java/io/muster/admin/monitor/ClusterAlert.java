@@ -1,5 +1,7 @@
 package io.muster.admin.monitor;
 
+import io.muster.console.local.ProcessKind;
+
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -30,9 +32,10 @@ record ClusterAlert(String target, boolean isCritical, String text, String advic
             alerts.add(new ClusterAlert("", true, "No master leads", "Running games continue, but players cannot log" +
                 " in, create or join. A majority of the masters must be up: start those that are down."));
         }
-        for (final String kind : List.of("session", "game"))
+        for (final ProcessKind processKind : ProcessKind.registered())
         {
-            if (cluster.leader().isPresent() &&
+            final String kind = processKind.word();
+            if (processKind.isRequired() && cluster.leader().isPresent() &&
                 cluster.processes().stream().noneMatch((node) -> node.kind().equals(kind) && node.state().equals("up")))
             {
                 alerts.add(new ClusterAlert("", true, "No " + kind + " node is in service",

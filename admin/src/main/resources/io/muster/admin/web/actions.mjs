@@ -3,12 +3,12 @@
 
 import { call, changed, hasRole, read, world } from './lib/api.mjs';
 import {
-    UNITS, activeOperations, events, isActive, isDown, isInService, lagOf, masters, nodes, processOf,
-    targetOf
+    activeOperations, events, isActive, isDown, isInService, lagOf, masters, nodes, processOf, targetOf
 } from './lib/cluster.mjs';
 import { ask, inform } from './lib/dialog.mjs';
 import { bytes, capitalized, plural, span } from './lib/format.mjs';
 import { html } from './lib/html.mjs';
+import { kindOf } from './lib/kinds.mjs';
 import { button, cli, select } from './lib/parts.mjs';
 import { withQuery } from './lib/route.mjs';
 import { toast } from './lib/toast.mjs';
@@ -96,17 +96,12 @@ function leaderNotice()
 /** Describes the effect on players when a process is emptied. */
 function noticeOf(process)
 {
-    const { name, kind, state, load } = process;
+    const { name, state } = process;
     if (isLast(process))
     {
         return `No other node in service can do the work of ${name}, so players will notice an outage.`;
     }
-    return state === 'leader' ? leaderNotice() : {
-        master: 'Players notice nothing, but no other master may fail meanwhile.',
-        session: `${plural(load, 'player')} will reconnect to other nodes, and keep their seats.`,
-        game: `The node runs ${plural(load, 'instance')}, which will accept no more players.`,
-        match: 'Its tickets move to other match nodes, and keep their waiting times.'
-    }[kind];
+    return state === 'leader' ? leaderNotice() : kindOf(process).emptied(process);
 }
 
 const changeLeader = kind => name => askBefore(() => ({
@@ -136,7 +131,7 @@ const drain = name => askBefore(({ spreadS = '30', deadlineS = '3600', atDeadlin
             !force && [!isLast(node), 'Another node can do its work'],
             node.kind === 'session' && room > 0 && [room >= node.load, 'The others have room', plural(room, 'player')]
         ].filter(Boolean),
-        steps: [`${name} takes no new ${UNITS[node.kind]}s.`, 'The drain is done when the last one has left.'],
+        steps: [`${name} takes no new ${kindOf(node).unit}s.`, 'The drain is done when the last one has left.'],
         keeps: ['The process keeps running.', 'You can cancel the drain, or close this page.'],
         typed: force && name,
         command: `./muster drain ${name} --spread ${spreadS}s --deadline ${deadlineS}s --at-deadline ${atDeadline}` +

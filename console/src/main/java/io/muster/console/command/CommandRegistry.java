@@ -1,11 +1,11 @@
 package io.muster.console.command;
 
 import io.muster.node.BuildVersion;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.HelpCommand;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.UsageMessageSpec;
+import picocli.CommandLine;
 
 import java.util.Comparator;
 import java.util.List;
@@ -41,6 +41,7 @@ public final class CommandRegistry
         found.stream().filter((command) -> !command.parent().isEmpty())
             .forEach((command) -> main.getSubcommands().get(command.parent()).addSubcommand(command));
         main.addSubcommand(new HelpCommand());
+        main.setResourceBundle(new KindHelp());
         complete(main);
         OptionRangeValidator.acceptSeparators(main);
         return main.setUsageHelpWidth(WIDTH);

@@ -70,11 +70,11 @@ final class Demo
     /** Runs the demo. Returns true if the verdict is ok. */
     boolean run(final JsonFileOption json)
     {
-        final ClusterPlan plan = ClusterPlan.temporary().matching().games(games);
+        final ClusterPlan plan = ClusterPlan.temporary().withAllKinds().games(games);
         try (LocalCluster local = new LocalCluster(plan, true); recorder)
         {
             BackgroundCluster.requireMemory(plan);
-            print("Starting three masters, and two session, game and match nodes each, as nine processes ...");
+            print("Starting " + ClusterPlan.describeAllKinds() + ", as " + plan.nodes().size() + " processes ...");
             cluster = local;
             final long clusterStartNs = System.nanoTime();
             cluster.start();

@@ -17,7 +17,7 @@ import picocli.CommandLine.Spec;
     name = "demo",
     header = "See a whole cluster, 200 players, the failover of a killed leader and a promotion.",
     description = {
-        "Starts three masters, and two session, game and match nodes each, as processes on this machine." +
+        "Starts ${bundle:kinds.counts}, as processes on this machine." +
             " Simulated players play Connect Four and a 20 Hz arena. The leading master is killed and restarted five" +
             " seconds later. Then another master is promoted, as an operator does before" +
             " maintenance. At the end the command prints what the players observed, and removes all files."

@@ -1,23 +1,23 @@
 package io.muster.console.find;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.muster.console.local.NodeSpec;
 import io.muster.console.local.ProcessKind;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.settings.SpellingSuggestion;
 
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** Finds the ids of users and instances that an operator names. */
 public final class TargetFinder
 {
     private static final int SUGGESTIONS_FROM = 1_000;
 
-    private static final Pattern NODE = Pattern.compile("(?:(session|game|match)-)?(\\d{1,6})");
+    private static final Pattern NODE = Pattern.compile("(?:(" +
+        ProcessKind.registered().stream().map(ProcessKind::word).collect(Collectors.joining("|")) + ")-)?(\\d{1,6})");
 
     private final Records records;
 
@@ -52,7 +52,7 @@ public final class TargetFinder
     }
 
     /**
-     * Returns the id of a session node or a game node.
+     * Returns the id of a node other than a master.
      *
      * @param idOrName such as {@code 11}, or {@code session-1} in a cluster that {@code up} has started.
      * @throws io.muster.node.error.CodedException TARGET_UNKNOWN.
@@ -61,10 +61,10 @@ public final class TargetFinder
     {
         final Matcher name = NODE.matcher(idOrName);
         final Optional<ObjectNode> node = !name.matches() ? Optional.empty() : records.byId("nodes",
-            name.group(1) == null ? Long.parseLong(name.group(2)) : NodeSpec.idOf(
-                ProcessKind.valueOf(name.group(1).toUpperCase(Locale.ROOT)), Integer.parseInt(name.group(2))));
+            name.group(1) == null ? Long.parseLong(name.group(2)) :
+                ProcessKind.ofWord(name.group(1)).orElseThrow().idOf(Integer.parseInt(name.group(2))));
         return node.map(TargetFinder::idOf).orElseThrow(() ->
-            ErrorCode.TARGET_UNKNOWN.exception("there is no session or game node " + idOrName));
+            ErrorCode.TARGET_UNKNOWN.exception("there is no registered node " + idOrName));
     }
 
     private static long idOf(final ObjectNode row)

@@ -1,7 +1,7 @@
 package io.muster.console.local;
 
-import io.muster.console.host.ClusterFile;
 import io.muster.console.host.ClusterFile.ProcessEntry;
+import io.muster.console.host.ClusterFile;
 import io.muster.console.host.HostAgent;
 import io.muster.console.host.HostSettings;
 import io.muster.console.host.ProcessFiles;
@@ -47,7 +47,7 @@ public final class BackgroundCluster
     {
         refuseSecond(data);
         final ClusterPlan plan =
-            new ClusterPlan(data, logs, PortBlock.at(firstPort)).matching().capturing().games(games);
+            new ClusterPlan(data, logs, PortBlock.at(firstPort)).withAllKinds().capturing().games(games);
         IntStream.concat(plan.nodes().stream().flatMapToInt(NodeSpec::ports), IntStream.of(plan.hostPort()))
             .filter((port) -> !PortBlock.isFree(port)).findFirst()
             .ifPresent((port) ->
@@ -213,11 +213,10 @@ public final class BackgroundCluster
         });
     }
 
-    /** A cluster that an earlier build started has no match nodes. */
+    /** A cluster that an earlier build started may lack some kinds of nodes. */
     private static ClusterPlan planOf(final Path data, final ClusterFile file)
     {
-        final ClusterPlan plan = new ClusterPlan(data, Path.of(file.logs()), PortBlock.at(file.firstPort()));
-        return file.nodes().stream().anyMatch((node) -> node.name().startsWith(ProcessKind.MATCH.word())) ?
-            plan.matching() : plan;
+        return new ClusterPlan(data, Path.of(file.logs()), PortBlock.at(file.firstPort())).withAllKinds()
+            .only(file.nodes().stream().map(ProcessEntry::name).toList());
     }
 }

@@ -7,11 +7,14 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The nodes of a local cluster with their ports, files and settings. */
 public final class ClusterPlan
@@ -47,12 +50,6 @@ public final class ClusterPlan
         List<String> prefix(String name);
     }
 
-    private static final int MASTERS = 3;
-    private static final int SESSIONS = 2;
-    private static final int GAMES = 2;
-    private static final int MATCHES = 2;
-    private static final int PORTS_PER_NODE = 10;
-    private static final int HOST_PORT = 95;
     private static final Path MEMORY_DISK = Path.of("/dev/shm");
     private static final long MEMORY_DISK_MIN = 1L << 30;
 
@@ -66,7 +63,7 @@ public final class ClusterPlan
     private boolean isCapturing;
 
     /**
-     * Plans three masters, two session nodes and two game nodes.
+     * Plans the nodes of the kinds that are {@link ProcessKind#isRequired required} for play.
      *
      * @param data directory of the nodes' persistent data and configuration files.
      * @param logs directory of the nodes' output.
@@ -84,21 +81,13 @@ public final class ClusterPlan
         this.data = data.toAbsolutePath().normalize();
         this.logs = logs.toAbsolutePath().normalize();
         this.ports = ports;
-        for (int i = 0; i < MASTERS; i++)
-        {
-            add(ProcessKind.MASTER, i);
-        }
-        for (int i = 1; i <= SESSIONS; i++)
-        {
-            add(ProcessKind.SESSION, i);
-        }
-        for (int i = 1; i <= GAMES; i++)
-        {
-            add(ProcessKind.GAME, i);
-        }
         for (final ProcessKind kind : ProcessKind.values())
         {
             settings.put(kind, new LinkedHashMap<>());
+            if (kind.isRequired())
+            {
+                add(kind);
+            }
         }
     }
 
@@ -127,19 +116,34 @@ public final class ClusterPlan
         }
     }
 
-    private void add(final ProcessKind kind, final int number)
+    /** Returns a text such as {@code 3 masters, 2 session nodes} about a plan {@link #withAllKinds}. */
+    public static String describeAllKinds()
     {
-        final int firstPort = ports.port(nodes.size() * PORTS_PER_NODE);
+        return Stream.of(ProcessKind.values()).map((kind) -> kind.count() + " " + kind.plural())
+            .collect(Collectors.joining(", "));
+    }
+
+    private void add(final ProcessKind kind)
+    {
+        if (nodes(kind).isEmpty())
+        {
+            kind.numbers().forEach((number) -> nodes.add(spec(kind, number)));
+        }
+    }
+
+    private NodeSpec spec(final ProcessKind kind, final int number)
+    {
+        final int firstPort = ports.firstPortOf(kind.portSlotOf(number));
         final String name = kind.word() + "-" + number;
-        nodes.add(new NodeSpec(
+        return new NodeSpec(
             kind,
             number,
-            NodeSpec.idOf(kind, number),
+            kind.idOf(number),
             placement.host(kind, number),
             firstPort,
             data.resolve("conf").resolve(name + ".conf"),
             logs.resolve(name + ".log"),
-            bufferFolder(MEMORY_DISK).resolve("muster-" + firstPort + "-" + name)));
+            bufferFolder(MEMORY_DISK).resolve("muster-" + firstPort + "-" + name));
     }
 
     /**
@@ -175,20 +179,31 @@ public final class ClusterPlan
         return jars.isEmpty() ? this : with(ProcessKind.GAME, "game.jars", NodeConfigWriter.quoted(jars));
     }
 
-    /** Enables capture on session and game nodes, each in a directory of its name beside those of the masters. */
+    /** Enables capture on all nodes but the masters, each in a directory of its name. */
     public ClusterPlan capturing()
     {
         isCapturing = true;
         return this;
     }
 
-    /** Adds two match nodes, with a queue for Connect Four and one for the arena. */
+    /** Adds the match nodes, with a queue for Connect Four and one for the arena. */
     public ClusterPlan matching()
     {
-        for (int i = 1; i <= MATCHES; i++)
-        {
-            add(ProcessKind.MATCH, i);
-        }
+        add(ProcessKind.MATCH);
+        return this;
+    }
+
+    /** Adds the nodes of all further kinds, as {@code up} starts them. */
+    public ClusterPlan withAllKinds()
+    {
+        Stream.of(ProcessKind.values()).forEach(this::add);
+        return this;
+    }
+
+    /** Removes all nodes but those with one of the names. */
+    ClusterPlan only(final Collection<String> names)
+    {
+        nodes.removeIf((spec) -> !names.contains(spec.name()));
         return this;
     }
 
@@ -278,7 +293,7 @@ public final class ClusterPlan
 
     int hostPort()
     {
-        return ports.port(HOST_PORT);
+        return ports.hostAgentPort();
     }
 
     Map<String, String> settings(final ProcessKind kind)

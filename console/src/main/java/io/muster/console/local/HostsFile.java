@@ -13,8 +13,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -28,7 +28,7 @@ public record HostsFile(String statusTokenFile, String hostTokenFile, List<Liste
     private static final ObjectMapper MAPPER = JsonMapper.builder().enable(JsonReadFeature.ALLOW_JAVA_COMMENTS)
         .enable(DeserializationFeature.FAIL_ON_MISSING_CREATOR_PROPERTIES)
         .enable(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES).build();
-    private static final Pattern NAME = Pattern.compile("(master|session|game|match)-(0|[1-9]\\d{0,5})");
+    private static final Pattern NAME = Pattern.compile("([a-z]+)-(0|[1-9]\\d{0,5})");
     private static final Pattern HOST = Pattern.compile("[A-Za-z0-9][A-Za-z0-9.-]*|[0-9A-Fa-f]*:[0-9A-Fa-f:]+");
     private static final int PORT_MAX = 65_535;
 
@@ -50,15 +50,17 @@ public record HostsFile(String statusTokenFile, String hostTokenFile, List<Liste
 
         private boolean isValid(final boolean hasAgent)
         {
-            return NAME.matcher(name).matches() && HOST.matcher(host).matches() &&
+            final Matcher parts = NAME.matcher(name);
+            return parts.matches() && ProcessKind.ofWord(parts.group(1)).isPresent() && HOST.matcher(host).matches() &&
                 (name.startsWith("master") ? name.equals("master-" + id) : id > 0) &&
                 statusPort > 0 && agentPort >= (hasAgent ? 1 : 0) && Math.max(statusPort, agentPort) <= PORT_MAX;
         }
 
         private NodeSpec spec()
         {
-            final String[] parts = name.toUpperCase(Locale.ROOT).split("-");
-            return NodeSpec.elsewhere(ProcessKind.valueOf(parts[0]), Integer.parseInt(parts[1]), id, host, statusPort);
+            final String[] parts = name.split("-");
+            return NodeSpec.elsewhere(
+                ProcessKind.ofWord(parts[0]).orElseThrow(), Integer.parseInt(parts[1]), id, host, statusPort);
         }
     }
 

@@ -9,7 +9,6 @@ import io.muster.node.error.ErrorCode;
 import io.muster.node.machine.Endpoint;
 
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -322,12 +321,11 @@ public final class LocalCluster implements AutoCloseable
         }
     }
 
-    /** Stops session and game nodes first, masters last, so that the nodes can deregister. */
+    /** Stops the masters last, so that the other nodes can deregister. */
     public void stopAll()
     {
-        final List<LocalNode> outer = new ArrayList<>(nodes(ProcessKind.SESSION));
-        outer.addAll(nodes(ProcessKind.GAME));
-        outer.addAll(nodes(ProcessKind.MATCH));
+        final List<LocalNode> outer =
+            nodes.stream().filter((node) -> node.spec().kind() != ProcessKind.MASTER).toList();
         outer.forEach(LocalNode::requestStop);
         outer.forEach(LocalNode::awaitStopped);
         nodes(ProcessKind.MASTER).forEach(LocalNode::requestStop);

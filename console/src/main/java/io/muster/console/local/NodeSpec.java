@@ -4,13 +4,13 @@ import java.nio.file.Path;
 import java.util.stream.IntStream;
 
 /**
- * The identity of a node in a local cluster: its number within its kind, its address, its ten ports and its files.
+ * The identity of a node in a local cluster: its number within its kind, its address, its ports and its files.
  *
  * @param number    from 0 for masters, where it is the member id; from 1 for others.
  * @param nodeId    the member id for masters.
  * @param host      the address on which the node listens.
- * @param firstPort of ten. For masters see {@code master.members}; others use them for events, play, status, TCP and
- *                  WebSocket.
+ * @param firstPort a master has eight, see {@code master.members}. Other nodes have five: for events, play, status, TCP
+ *                  and WebSocket.
  */
 public record NodeSpec(
     ProcessKind kind, int number, int nodeId, String host, int firstPort, Path config, Path log, Path aeron)
@@ -21,11 +21,8 @@ public record NodeSpec(
     private static final int STATUS = 2;
     private static final int TCP = 3;
     private static final int WEB_SOCKET = 4;
-    private static final int SESSION_IDS = 10;
-    private static final int GAME_IDS = 20;
-    private static final int MATCH_IDS = 30;
 
-    /** Returns a node whose files are on another machine. Of a session or game node only the status port is known. */
+    /** Returns a node whose files are on another machine. Unless it is a master, only the status port is known. */
     static NodeSpec elsewhere(
         final ProcessKind kind, final int number, final int nodeId, final String host, final int statusPort)
     {
@@ -41,18 +38,6 @@ public record NodeSpec(
     public String name()
     {
         return kind.word() + "-" + number;
-    }
-
-    /** Returns the id that {@code up} gives a node: from 11 for session nodes, from 21 for game nodes. */
-    public static int idOf(final ProcessKind kind, final int number)
-    {
-        return switch (kind)
-        {
-            case MASTER -> number;
-            case SESSION -> SESSION_IDS + number;
-            case GAME -> GAME_IDS + number;
-            case MATCH -> MATCH_IDS + number;
-        };
     }
 
     /** Returns every port that the node binds. */

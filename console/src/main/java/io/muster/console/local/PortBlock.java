@@ -14,18 +14,31 @@ import java.nio.channels.FileLock;
 import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.List;
 
 /**
- * A range of 100 ports, ten for each node. A claimed block is locked for other processes on this machine until it is
- * closed. This prevents two test runs from choosing the same ports before they bind them.
+ * The range of ports of a cluster on one machine. A claimed block is locked for other processes on this machine until
+ * it is closed. This prevents two test runs from choosing the same ports before they bind them.
+ * <pre>
+ *   offset            used by
+ *   0, 10 ... 80      slots 0 to 8; the masters in the first three have eight ports, and every other node five
+ *   35, 45 ... 85     slots 9 to 14
+ *   90, 95            the admin API, the host agent
+ *   100, 105 ... 120  slots 15 to 19
+ * </pre>
+ * So a cluster of up to 15 nodes binds only the first 100 ports.
  */
 public final class PortBlock implements AutoCloseable
 {
     /** Number of ports in a block. */
-    public static final int SIZE = 100;
+    public static final int SIZE = 125;
 
+    private static final List<Integer> SLOT_OFFSETS = List.of(
+        0, 10, 20, 30, 40, 50, 60, 70, 80, 35, 45, 55, 65, 75, 85, 100, 105, 110, 115, 120);
+    private static final int ADMIN_OFFSET = 90;
+    private static final int HOST_AGENT_OFFSET = 95;
     private static final int FIRST = 21_000;
-    private static final int BLOCKS = 110;
+    private static final int BLOCKS = 88;
     private static final Path LOCKS = Path.of(
         System.getProperty("java.io.tmpdir"), "muster-ports-" + System.getProperty("user.name") + ".lock");
 
@@ -68,7 +81,7 @@ public final class PortBlock implements AutoCloseable
             "no " + SIZE + " free ports in a row were found from " + FIRST + " to " + (FIRST + BLOCKS * SIZE - 1));
     }
 
-    /** Locks the byte of the file that represents the block. Returns null if the block is locked or in use. */
+    /** Locks one byte of the file for each port. Returns null if the block is locked or in use. */
     private static synchronized PortBlock claim(final int first)
     {
         try
@@ -77,7 +90,7 @@ public final class PortBlock implements AutoCloseable
             {
                 lockFile = FileChannel.open(LOCKS, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
             }
-            final FileLock lock = lockFile.tryLock(first, 1, false);
+            final FileLock lock = lockFile.tryLock(first, SIZE, false);
             if (lock != null && firstTaken(first) != 0)
             {
                 lock.release();
@@ -125,6 +138,28 @@ public final class PortBlock implements AutoCloseable
         {
             return false;
         }
+    }
+
+    /** Returns the number of nodes for which a block has ports. */
+    static int slotCount()
+    {
+        return SLOT_OFFSETS.size();
+    }
+
+    /** Returns the first port of the node in a slot. */
+    int firstPortOf(final int slot)
+    {
+        return port(SLOT_OFFSETS.get(slot));
+    }
+
+    public int adminPort()
+    {
+        return port(ADMIN_OFFSET);
+    }
+
+    int hostAgentPort()
+    {
+        return port(HOST_AGENT_OFFSET);
     }
 
     /** Returns the port at an offset from the first. */

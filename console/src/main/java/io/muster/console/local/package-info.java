@@ -1,5 +1,5 @@
 /**
- * A whole cluster on this machine: three masters, session nodes and game nodes, each in its own process on loopback.
+ * A whole cluster on this machine: masters and the other kinds of nodes, each in its own process on loopback.
  * <pre>
  *   demo, up, failover-tests ──> LocalCluster ──> LocalNode ──> a JVM with a node's main class
  *                                     │                            │ log file: the `ready` line

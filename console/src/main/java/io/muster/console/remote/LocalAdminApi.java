@@ -5,6 +5,7 @@ import io.muster.console.command.MusterCommand;
 import io.muster.console.local.BackgroundCluster;
 import io.muster.console.local.HostsFile;
 import io.muster.console.local.LocalNode;
+import io.muster.console.local.PortBlock;
 import io.muster.console.local.ProcessKind;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.machine.Endpoint;
@@ -24,8 +25,6 @@ import java.util.stream.Stream;
 /** The admin API of the cluster that {@code up} starts. It listens on loopback, and ends with the cluster. */
 public final class LocalAdminApi
 {
-    /** The nodes use the lower ports of the block. */
-    private static final int PORT_OFFSET = 90;
     private static final String COMMAND = "admin";
 
     private LocalAdminApi()
@@ -40,7 +39,7 @@ public final class LocalAdminApi
 
     private static int port(final Path data)
     {
-        return BackgroundCluster.file(data).firstPort() + PORT_OFFSET;
+        return PortBlock.at(BackgroundCluster.file(data).firstPort()).adminPort();
     }
 
     /** Returns the file with the token of the user who started the cluster. */

@@ -6,10 +6,10 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
-/** Lists the session and game nodes. */
+/** Lists the nodes that have registered with the master. */
 @Command(
     name = "nodes",
-    header = "List the session and game nodes.",
+    header = "List the nodes that have registered with the master.",
     footer = {
         "  ./muster nodes",
         "  ./muster nodes --where 'kind=game up=yes' --order load"

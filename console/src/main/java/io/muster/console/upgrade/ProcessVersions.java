@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The versions of all masters and of all session and game nodes that are up, read at one moment.
+ * The versions of all masters and of all other nodes that are up, read at one moment.
  *
  * @param levelInForce the feature level of the cluster, as the masters report it.
  */

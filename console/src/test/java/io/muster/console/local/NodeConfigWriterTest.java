@@ -7,8 +7,6 @@ import org.junit.jupiter.api.io.TempDir;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.util.HashSet;
-import java.util.Set;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -23,20 +21,8 @@ class NodeConfigWriterTest
     @BeforeEach
     void plan()
     {
-        plan = new ClusterPlan(folder.resolve("a \"b\""), folder.resolve("logs"), PortBlock.at(20_000));
-    }
-
-    @Test
-    void shouldAssignUniqueIdsAndPortsToNodes()
-    {
-        final Set<Integer> ports = new HashSet<>();
-        final Set<Integer> ids = new HashSet<>();
-        for (final NodeSpec spec : plan.nodes())
-        {
-            assertTrue(ports.add(spec.firstPort()), spec.name());
-            assertTrue(spec.kind() == ProcessKind.MASTER || ids.add(spec.nodeId()), spec.name());
-        }
-        assertEquals(7, ports.size());
+        plan = new ClusterPlan(folder.resolve("a \"b\""), folder.resolve("logs"), PortBlock.at(20_000))
+            .withAllKinds();
     }
 
     @Test

@@ -11,6 +11,9 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -36,7 +39,8 @@ class PortBlockTest
         {
             PortBlock.claim().close();
 
-            final String lock = ".* " + ProcessHandle.current().pid() + " \\S+ " + kept.port(0) + " " + kept.port(0);
+            final String lock = ".* " + ProcessHandle.current().pid() + " \\S+ " + kept.port(0) + " " +
+                kept.port(PortBlock.SIZE - 1);
             assertTrue(Files.readAllLines(Path.of("/proc/locks")).stream().anyMatch((line) -> line.matches(lock)));
         }
     }
@@ -62,6 +66,22 @@ class PortBlockTest
 
             assertEquals(block.port(7), PortBlock.firstTaken(block.port(0)));
         }
+    }
+
+    @Test
+    void shouldHavePortsOfTheirOwnForTwentyNodesAndTheTools()
+    {
+        final PortBlock block = PortBlock.at(20_000);
+        final List<Integer> ports = new ArrayList<>(List.of(block.adminPort(), block.hostAgentPort()));
+        for (int slot = 0; slot < PortBlock.slotCount(); slot++)
+        {
+            final ProcessKind kind = slot < ProcessKind.MASTER.count() ? ProcessKind.MASTER : ProcessKind.SESSION;
+            new NodeSpec(kind, 0, 0, "", block.firstPortOf(slot), null, null, null).ports().forEach(ports::add);
+        }
+
+        assertTrue(PortBlock.slotCount() >= 20);
+        assertEquals(ports.size(), Set.copyOf(ports).size(), ports::toString);
+        assertTrue(ports.stream().allMatch((port) -> port <= block.port(PortBlock.SIZE - 1)), ports::toString);
     }
 
     @Test

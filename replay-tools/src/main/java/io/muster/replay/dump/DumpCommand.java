@@ -37,7 +37,7 @@ import java.util.stream.Stream;
             " changes nothing there. Each line has the position after the message, the leader's time (UTC), the" +
             " leadership term, the node, and the message as the schema names it. The end of one replica's log may" +
             " never have been committed: with --with and the other replicas, that part is marked.",
-        "For the capture of a session or game node, a line has the log position known at that time, the time of" +
+        "For the capture of another kind of node, a line has the log position known at that time, the time of" +
             " the machine, the direction, the connection or instance, the user and the message."
     },
     footer = {

@@ -27,7 +27,7 @@ public final class LogDirectory
         {
             if (isCapture(dir))
             {
-                throw ErrorCode.NO_LOG.exception(dir + " is the capture of a session or game node, not the log of a" +
+                throw ErrorCode.NO_LOG.exception(dir + " is the capture of a node, not the log of a" +
                     " master; './muster log dump " + dir + "' prints it");
             }
             throw ErrorCode.NO_LOG.exception(ex.getMessage(), ex);

@@ -187,7 +187,7 @@ class CaptureDumpTest
             new String[]{"replay", dir.toString()}, new String[]{"replay", "serve", dir.toString()}))
         {
             assertEquals(3, tool.runAll(arguments), tool::text);
-            assertTrue(tool.err().contains("M0231 " + dir + " is the capture of a session or game node, not" +
+            assertTrue(tool.err().contains("M0231 " + dir + " is the capture of a node, not" +
                 " the log of a master; './muster log dump " + dir + "' prints it"), tool::text);
         }
         assertEquals(2, tool.runAll("log", "stat", dir.toString(), "--json", dir.resolve("x").toString()));

@@ -11,10 +11,7 @@ export const activeOperations = () => world.cluster.operations.filter(isActive);
 export const nodeName = id => world.cluster.processes.find(node => node.id === id)?.name ?? `node-${id}`;
 export const lagOf = (master, key = 'applied_position') => Math.max(0, world.cluster.position - master.status[key]);
 
-/** The things that the load of a node counts. */
-export const UNITS = { session: 'player', game: 'instance', match: 'ticket' };
-
-/** Returns the session, game and match nodes. Those that need attention come first. */
+/** Returns all processes but the masters. Those that need attention come first. */
 export const nodes = () => world.cluster.processes.filter(process => process.kind !== 'master')
     .sort((a, b) => isDown(b) - isDown(a) || isInService(a) - isInService(b));
 

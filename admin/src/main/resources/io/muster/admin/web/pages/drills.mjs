@@ -4,19 +4,15 @@ import { read, world } from '../lib/api.mjs';
 import { activeOperations, targetOf } from '../lib/cluster.mjs';
 import { when } from '../lib/format.mjs';
 import { html } from '../lib/html.mjs';
+import { kindOf } from '../lib/kinds.mjs';
 import { button, cli, head, loaded, panel, quiet, state, table } from '../lib/parts.mjs';
 import { outcome, progressCard } from './operations.mjs';
 
 export const title = 'Drills';
 export const key = 'd';
 
-const EXPECTED = {
-    leader: 'Another master takes over. Requests wait briefly, and games continue.',
-    master: 'Players notice nothing.',
-    session: 'Its players resume on another node, and keep their seats.',
-    game: 'Its games end, and their players are notified.',
-    match: 'Its tickets move to another node.'
-};
+const expected = process => process.state === 'leader' ?
+    'Another master takes over. Requests wait briefly, and games continue.' : kindOf(process).killed;
 
 export function view()
 {
@@ -29,7 +25,7 @@ export function view()
         ${panel('Faults', html`${table('Faults', [
             ['Process', process => html`<b>${process.name}</b>`],
             ['State', process => state(process.state)],
-            ['Expected', process => quiet(EXPECTED[process.state] ?? EXPECTED[process.kind]), 'text p2'],
+            ['Expected', process => quiet(expected(process)), 'text p2'],
             ['Action', process => button('Kill…', 'drill', process.name, 'small', 'admin'), 'num']
         ], world.cluster.processes)}<p class="note">Faults of networks and disks need a cluster of their own:</p>
         ${cli('./muster drill --help')}`)}`;

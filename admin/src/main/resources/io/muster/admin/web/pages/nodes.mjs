@@ -1,9 +1,10 @@
-// Lists session, game and match nodes with their load, drains, health and settings.
+// Lists the nodes other than masters with their load, drains, health and settings.
 
 import { read } from '../lib/api.mjs';
-import { UNITS, activeOperations, isDown, isInService, nodes } from '../lib/cluster.mjs';
+import { activeOperations, isDown, isInService, nodes } from '../lib/cluster.mjs';
 import { bytes, capitalized, number, plural, span } from '../lib/format.mjs';
 import { html } from '../lib/html.mjs';
+import { kindOf } from '../lib/kinds.mjs';
 import {
     box, button, detail, emptyState, facts, forOperators, head, link, loaded, meter, panel, quiet, state, table,
     withDetail
@@ -19,8 +20,8 @@ export const noNodes = () => emptyState('No node has registered', 'A node appear
 
 export function loadMeter(node)
 {
-    const load = node.kind === 'match' ? node.status.tickets : node.load;
-    return meter(load / node.capacity, plural(load, UNITS[node.kind]));
+    const load = kindOf(node).loadOf(node);
+    return meter(load / node.capacity, plural(load, kindOf(node).unit));
 }
 
 export function view({ open })
@@ -61,11 +62,11 @@ function describe(node)
     {
         return html`<p>There is no such node.</p>`;
     }
-    const records = { session: 'users', game: 'instances' }[node.kind];
+    const { records, unit } = kindOf(node);
     return html`<p class="row-actions left">
         ${['restart', 'replace', 'stop'].map(action => button(capitalized(action) + '…', action, node.name))}</p>
         ${facts([['State', state(node.state)], ['Id', node.id], ['Build', node.build],
-            records && ['Load', link(href(records, { where: 'node=' + node.id }), plural(node.load, UNITS[node.kind]))],
+            records && ['Load', link(href(records, { where: 'node=' + node.id }), plural(node.load, unit))],
             node.status.game_types && ['Games', node.status.game_types.replaceAll(',', ', ')]])}
         <h3>Threads</h3><div>${loaded(read('/v1/processes/' + node.name), health)}</div>
         <h3>Settings</h3><div>${settingsOf(node.name, nodeSettings)}</div>`;

@@ -2,9 +2,10 @@
 
 import { isLive, world } from '../lib/api.mjs';
 import { sparkline } from '../lib/chart.mjs';
-import { UNITS, activeOperations, events, isDown, isInService, nodes, processOf } from '../lib/cluster.mjs';
+import { activeOperations, events, isDown, isInService, nodes, processOf } from '../lib/cluster.mjs';
 import { number, plural, rate, span } from '../lib/format.mjs';
 import { html } from '../lib/html.mjs';
+import { KINDS } from '../lib/kinds.mjs';
 import { shape } from '../lib/icons.mjs';
 import { lanes } from '../lib/lanes.mjs';
 import { box, button, facts, link, panel, state } from '../lib/parts.mjs';
@@ -88,7 +89,7 @@ function attention()
             </ul>`;
     }
     const room = kind => plural(nodes().filter(node => node.kind === kind && isInService(node))
-        .reduce((sum, node) => sum + node.capacity - node.load, 0), UNITS[kind]);
+        .reduce((sum, node) => sum + node.capacity - node.load, 0), KINDS[kind].unit);
     return html`<div class="calm">${shape('ok')}<p><b>Nothing.</b> Alerts and running operations appear here.</p></div>
         ${facts([['Room on session nodes', room('session')], ['Room on game nodes', room('game')],
             ['Builds', [...new Set(processes.map(process => process.build))].join(', ')]], 'coming')}`;

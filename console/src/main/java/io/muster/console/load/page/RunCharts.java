@@ -5,6 +5,7 @@ import io.muster.client.simulation.load.ResponseKind;
 import io.muster.console.load.run.LoadTimeline;
 import io.muster.console.load.run.Measurements;
 import io.muster.console.load.run.ServerMetric;
+import io.muster.console.local.ProcessKind;
 import org.HdrHistogram.Histogram;
 
 import java.util.Comparator;
@@ -20,7 +21,8 @@ final class RunCharts
     /** The table of errors also has the rarer codes. */
     private static final int CODES_MAX = 5;
     private static final double MS_PER_PERCENT = 10;
-    private static final List<String> KINDS = List.of("master", "session", "game", "match");
+    /** The classes c0 to c4 of report.css. */
+    private static final int COLOURS = 5;
 
     private final TimeAxis axis;
     private final Measurements total;
@@ -125,7 +127,7 @@ final class RunCharts
             .flatMap((step) -> step.values().peaks().getOrDefault(metric, Map.of()).values().stream())
             .min(Double::compare).orElse(0.0);
         final double divisor = unit == ChartUnit.PERCENT ? MS_PER_PERCENT : 1;
-        final int[] dashes = new int[KINDS.size() + 1];
+        final int[] dashes = new int[COLOURS];
         total.peaks().getOrDefault(metric, Map.of()).keySet().stream()
             .sorted(Comparator.comparingInt(RunCharts::colour))
             .forEach((node) -> chart.line(node, colour(node), dashes[colour(node)]++,
@@ -135,6 +137,6 @@ final class RunCharts
 
     private static int colour(final String node)
     {
-        return (int)KINDS.stream().takeWhile((kind) -> !node.startsWith(kind)).count();
+        return ProcessKind.ofWord(node.split("-")[0]).map((kind) -> kind.ordinal() % COLOURS).orElse(COLOURS - 1);
     }
 }

@@ -25,8 +25,8 @@ import java.util.concurrent.TimeUnit;
     name = "leave",
     header = "Prepare a node for the stop of its process, as a hook of systemd or Kubernetes.",
     description = {
-        "A session node moves its players to the others. A game node waits until its instances end. A master that" +
-            " leads makes another one the leader, and waits until the others can do without it.",
+        "${bundle:kinds.drains} A master that leads makes another one the leader, and waits until the others can do" +
+            " without it.",
         "",
         "The command does not stop the process. It ends after the time of --grace in any case, so that the supervisor" +
             " can continue."
@@ -69,7 +69,7 @@ public final class LeaveCommand implements MusterCommand
         }
         final Settings settings = Settings.of(config, Map.of());
         final String memberId = settings.text("master.memberId", "", "the member id of a master");
-        final int nodeId = settings.count("node.id", 0, 0, Integer.MAX_VALUE, "the id of a session or game node");
+        final int nodeId = settings.count("node.id", 0, 0, Integer.MAX_VALUE, "the id of a node other than a master");
         if (memberId.isEmpty() && nodeId == 0)
         {
             throw new CodedException(

@@ -10,7 +10,7 @@ import java.time.Duration;
 final class GraceOption
 {
     @Option(names = "--grace", paramLabel = "TIME", defaultValue = "30s", converter = DurationConverter.class,
-        description = "session and game nodes are drained first, for at most this time; then the rest of their" +
+        description = "all nodes but masters are drained first, for at most this time; then the rest of their" +
             " players is disconnected, and their instances end (default: ${DEFAULT-VALUE})")
     private long graceNs;
 

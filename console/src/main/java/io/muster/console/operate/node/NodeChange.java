@@ -1,9 +1,9 @@
 package io.muster.console.operate.node;
 
 import io.muster.codecs.OperationKind;
-import io.muster.console.local.LocalCluster;
 import io.muster.console.local.LocalNode;
 import io.muster.console.local.NodeStatus;
+import io.muster.console.local.ProcessKind;
 import io.muster.console.operate.DrainOptions;
 import io.muster.console.operate.Operation;
 import io.muster.console.operate.OperationClient;
@@ -13,7 +13,9 @@ import io.muster.node.error.ErrorCode;
 
 import java.io.PrintWriter;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 
 /** Starts, stops or restarts one node at an operator's request. */
 public final class NodeChange
@@ -21,6 +23,7 @@ public final class NodeChange
 
     /** The data are copied at the speed of the network. */
     private static final Duration COPY_TIMEOUT = Duration.ofHours(1);
+    private static final Pattern STATUS_VALUE = Pattern.compile("\\{(\\w+)}");
 
     private final HostedNodes control;
     private final NodeOptions options;
@@ -65,7 +68,7 @@ public final class NodeChange
     /**
      * Stops the node, and starts it again if the kind is RESTART.
      *
-     * @param drain of a session or game node; null to stop it at once, even if no other one is ready.
+     * @param drain of a node other than a master; null to stop it at once, even if no other one is ready.
      */
     void stop(final OperationKind kind, final DrainOptions drain, final String build)
     {
@@ -104,16 +107,14 @@ public final class NodeChange
 
     private String consequence()
     {
-        final LocalCluster cluster = control.cluster();
-        final long users = cluster.status(node).map((status) -> status.number(NodeStatus.USERS)).orElse(0L);
-        final long instances = cluster.status(node).map((status) -> status.number(NodeStatus.INSTANCES)).orElse(0L);
-        return switch (node.spec().kind())
+        final ProcessKind kind = node.spec().kind();
+        if (kind == ProcessKind.MASTER)
         {
-            case MASTER -> "Until it is back, the loss of another master stops logins and joins.";
-            case SESSION -> "Its " + users + " players connect to other session nodes and keep their seats.";
-            case MATCH -> "Its tickets move to other match nodes and keep their age.";
-            case GAME -> "Its " + instances + " instances end, at the latest after the time of --grace.";
-        };
+            return "Until it is back, the loss of another master stops logins and joins.";
+        }
+        final Optional<NodeStatus> status = control.cluster().status(node);
+        return STATUS_VALUE.matcher(kind.drainTexts().stopEffect())
+            .replaceAll((name) -> status.map((values) -> values.number(name.group(1))).orElse(0L).toString());
     }
 
     private void run(final NodeOperation change)

@@ -5,8 +5,8 @@ import io.muster.console.local.LocalNode;
 import io.muster.console.local.ProcessKind;
 import io.muster.console.operate.DrainOptions;
 import io.muster.console.operate.Operation;
-import io.muster.console.operate.OperationClient;
 import io.muster.console.operate.OperationClient.OperationSteps;
+import io.muster.console.operate.OperationClient;
 import io.muster.console.operate.OperationProgress;
 import io.muster.console.operate.OperationRequest;
 import io.muster.console.operate.OperationTarget;
@@ -54,7 +54,7 @@ public record NodeOperation(OperationRequest request, OperationSteps steps)
     /**
      * Returns the stop of a node, which is started again if the kind is RESTART.
      *
-     * @param drain of a session or game node; null to stop it at once, even if no other one is ready.
+     * @param drain of a node other than a master; null to stop it at once, even if no other one is ready.
      */
     public static NodeOperation stop(final OperationKind kind, final HostedNodes control, final LocalNode node,
         final DrainOptions drain, final String build)
@@ -87,7 +87,7 @@ public record NodeOperation(OperationRequest request, OperationSteps steps)
         });
     }
 
-    /** Returns the stop of a session, game or match node, after the start of another one that takes over its work. */
+    /** Returns the stop of a node other than a master, after the start of another one that takes over its work. */
     public static NodeOperation replace(final HostedNodes control, final LocalNode node, final LocalNode successor,
         final DrainOptions drain)
     {

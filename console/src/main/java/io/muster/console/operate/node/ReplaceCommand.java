@@ -25,7 +25,7 @@ import java.nio.file.Path;
     header = "Replace a lost master, or a node by another one.",
     description = {
         "A master starts with an empty directory and copies the data of the others. Its earlier directory is renamed," +
-            " not deleted. A session or game node stops after the other one is ready."
+            " not deleted. A node of another kind stops after its successor is ready."
     },
     exitCodeList = {
         "0:the new process is ready",

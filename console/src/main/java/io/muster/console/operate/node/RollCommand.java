@@ -29,8 +29,8 @@ import java.util.stream.Collectors;
     name = "roll",
     header = "Restart nodes one after the other, for example with a new build.",
     description = {
-        "Masters first and the leader last, then game nodes, then session nodes. Before each step all masters must be" +
-            " ready. The roll stops at the first node that fails; the others run as before."
+        "The order is: ${bundle:kinds.rollOrder}. The leader is the last of the masters. Before each step all masters" +
+            " must be ready. The roll stops at the first node that fails; the others run as before."
     },
     exitCodeList = {
         "0:all nodes were restarted and are ready",

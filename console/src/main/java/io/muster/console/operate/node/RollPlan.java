@@ -21,17 +21,13 @@ import java.util.Map;
  * @param build   for the restarted nodes, or null for the same as before.
  * @param previous build of these nodes, for a roll back; null without a new build.
  * @param settle  how long each node must be ready before the next step.
- * @param grace   the longest drain of each session or game node.
+ * @param grace   the longest drain of each node.
  * @param sinceMs nodes that have started later are restarted already.
  */
 record RollPlan(String nodes, String build, String previous, Duration settle, Duration grace, long sinceMs)
 {
     /** The operating system reports the start of a process with this error. */
     private static final long START_ERROR_MS = 1_000;
-
-    /** The order of the kinds of nodes. Masters accept the messages of earlier builds, but not the other way round. */
-    private static final List<ProcessKind> ORDER =
-        List.of(ProcessKind.MASTER, ProcessKind.GAME, ProcessKind.MATCH, ProcessKind.SESSION);
 
     /**
      * Returns the plan of a roll that begins now. Only its own nodes must have the same build, so that a cluster can be
@@ -106,7 +102,8 @@ record RollPlan(String nodes, String build, String previous, Duration settle, Du
     private static int rank(final LocalCluster cluster, final LocalNode node)
     {
         final boolean isLeader = cluster.status(node).filter(NodeStatus::isLeader).isPresent();
-        return 3 * ORDER.indexOf(node.spec().kind()) + (isLeader ? 2 : cluster.probe(node, "/readyz") ? 1 : 0);
+        return 3 * ProcessKind.inRollOrder().indexOf(node.spec().kind()) +
+            (isLeader ? 2 : cluster.probe(node, "/readyz") ? 1 : 0);
     }
 
     /** True if the node was restarted with the requested build since the beginning of the roll. */

@@ -12,7 +12,7 @@ import picocli.CommandLine.Parameters;
     name = "stop",
     header = "Stop a node until `start`.",
     description = {
-        "A session or game node is drained first, and a leader makes another master the leader. A master is not" +
+        "A leader first makes another master the leader, and other kinds of nodes are drained. A master is not" +
             " stopped if the others are no healthy quorum."
     },
     exitCodeList = {

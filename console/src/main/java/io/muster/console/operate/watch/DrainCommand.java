@@ -42,9 +42,8 @@ import java.util.concurrent.TimeUnit;
     abbreviateSynopsis = true,
     header = "Take all players or instances off a node, so that it can stop.",
     description = {
-        "A session node moves its players to the others, evenly over the time of --spread. They keep their seats, and" +
-            " are disconnected for a moment only. A game node takes no new instances or players, and waits until its" +
-            " instances end; their games are notified. A match node hands over its ranges.",
+        "${bundle:kinds.drains} Players move evenly over the time of --spread. They keep their seats, and are" +
+            " disconnected for a moment only. The games of a draining node are notified.",
         "",
         "The drain continues when this command is ended. Afterwards the node takes nobody until it restarts, or until" +
             " the drain is cancelled."
@@ -160,7 +159,7 @@ public final class DrainCommand implements MusterCommand
         {
             Confirmation.requireName(name, confirmed, "no other node may be left for new players or instances");
         }
-        else if (!options.confirm(question(node)))
+        else if (!options.confirm(node.question()))
         {
             out().println("Nothing was changed.");
             return;
@@ -197,14 +196,6 @@ public final class DrainCommand implements MusterCommand
             .put("spreadMs", drain.spread().toMillis()).put("joins", allowsJoins).put("keep", isKept);
         // Only an admin may send this option.
         return api.operations().begin(isForced ? request.put("force", true) : request);
-    }
-
-    private String question(final DrainedNode node)
-    {
-        return node.isSession() ?
-            "Move all players of " + node + " to other session nodes? They keep their seats." :
-            node.kind() == ProcessKind.MATCH ? "Move the tickets of " + node + " to other match nodes?" :
-            "Let the instances of " + node + " end? It takes no new ones.";
     }
 
     private Operation lastOf(final Operations client, final DrainedNode node)

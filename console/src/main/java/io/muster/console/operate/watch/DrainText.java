@@ -23,8 +23,8 @@ final class DrainText
     /** Returns for example {@code op-12  session-1  412 of 1204 players moved}. */
     static String progress(final Operation drain, final DrainedNode node)
     {
-        return "op-" + drain.id() + "  " + node + "  " + OperationText.parts(drain) + (node.isSession() ?
-            " players moved, " + drain.number("away") + " reconnecting" : " " + node.parts());
+        return "op-" + drain.id() + "  " + node + "  " + OperationText.parts(drain) + " " + node.parts() +
+            (node.isSession() ? ", " + drain.number("away") + " reconnecting" : "");
     }
 
     /** Returns the result, and the next command. */

@@ -51,9 +51,14 @@ record DrainedNode(String name, long id, ProcessKind kind)
         return kind == ProcessKind.SESSION;
     }
 
-    /** Returns the words for the progress of a game node or a match node. */
+    String question()
+    {
+        return kind.drainTexts().question().replace("{node}", name);
+    }
+
+    /** Returns the words that follow the number of the drain's progress. */
     String parts()
     {
-        return kind == ProcessKind.MATCH ? "tickets and ranges moved" : "instances ended";
+        return kind.drainTexts().progress();
     }
 }
