@@ -15,10 +15,13 @@ public final class ClientSettings
     /** Maximum number of unacknowledged inputs of one player, 1 to 4,096; {@link Player#input} refuses more. */
     public int inputsMax = 64;
 
-    /** Maximum size of the unacknowledged inputs of one player in bytes, at least 4,096. */
+    /** Maximum size of the unacknowledged inputs of one player in bytes, at least 1,024. No input may be longer. */
     public int inputBytesMax = 8 * 1024;
 
-    /** Size of a player's send buffer in bytes, at least 8,192. Messages that do not fit are sent later. */
+    /**
+     * Size of a player's send buffer in bytes, at least 2,048. The buffer holds at least two of the longest inputs,
+     * which is 8,192 bytes. Messages that do not fit are sent later.
+     */
     public int sendBytesMax = 8 * 1024;
 
     /** Timeout for opening a TCP connection, after which another session node is tried. */
@@ -49,8 +52,8 @@ public final class ClientSettings
     {
         require(!sessionNodes.isEmpty(), "sessionNodes must contain at least one session node");
         require(inputsMax >= 1 && inputsMax <= 4_096, "inputsMax must be 1 to 4,096");
-        require(inputBytesMax >= Player.INPUT_BYTES_MAX, "inputBytesMax must hold at least one input");
-        require(sendBytesMax >= 2 * Player.INPUT_BYTES_MAX, "sendBytesMax must hold at least two inputs");
+        require(inputBytesMax >= 1_024, "inputBytesMax must be at least 1,024");
+        require(sendBytesMax >= 2_048, "sendBytesMax must be at least 2,048");
         require(stopSpreadNs >= 0, "stopSpreadNs must not be negative");
         require(retryMinNs > 0 && retryMinNs <= retryMaxNs, "retryMinNs must be above 0 and not above retryMaxNs");
     }

@@ -48,12 +48,6 @@ public final class InstanceFilter
         return with(new Condition(Keyword.of(tag), ConditionTest.TAGGED, 0, 0));
     }
 
-    int bytes()
-    {
-        return FindEncoder.ConditionsEncoder.HEADER_SIZE +
-            conditions.size() * FindEncoder.ConditionsEncoder.sbeBlockLength();
-    }
-
     void encode(final FindEncoder message)
     {
         final FindEncoder.ConditionsEncoder group = message.conditionsCount(conditions.size());

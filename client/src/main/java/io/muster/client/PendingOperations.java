@@ -1,31 +1,32 @@
 package io.muster.client;
 
-import io.muster.client.request.InstanceOptions;
+import io.muster.client.facet.FacetChannel;
 import io.muster.client.request.Request;
 import io.muster.client.request.RequestWindow;
-import io.muster.client.request.RequestWriter;
 import io.muster.client.state.PendingQuery;
-import io.muster.client.ticket.TicketSession;
+import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.codecs.RefusalCode;
+import io.muster.codecs.frame.FrameSchema;
 import org.agrona.DirectBuffer;
+import org.agrona.ExpandableArrayBuffer;
 
+import java.nio.ByteOrder;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /** The requests and the query of a player without a reply. They are sent again if they may be lost. */
-final class PendingOperations implements TicketSession.TicketChannel
+final class PendingOperations implements FacetChannel
 {
     private static final long RETRY_NS = TimeUnit.MILLISECONDS.toNanos(250);
 
-    final TicketSession ticket = new TicketSession(this);
     private final Player player;
     private final Client client;
     private final PlayerListener listener;
     private final long queryTimeoutNs;
     private final RequestWindow requests = new RequestWindow();
-    private final RequestWriter writer = new RequestWriter();
     private final PendingQuery query = new PendingQuery();
-    private InstanceFilter filter = InstanceFilter.ANY;
+    private final ExpandableArrayBuffer queryMessage = new ExpandableArrayBuffer(0);
+    private int queryLength;
 
     PendingOperations(
         final Player player, final Client client, final PlayerListener listener, final long queryTimeoutNs)
@@ -36,56 +37,70 @@ final class PendingOperations implements TicketSession.TicketChannel
         this.queryTimeoutNs = queryTimeoutNs;
     }
 
-    long create(final byte[] gameType, final InstanceOptions options)
+    @Override
+    public long request(final DirectBuffer message, final int length)
     {
-        final Request request = requests.add();
+        final Request request = player.hasUser() ? requests.add() : null;
         if (request == null)
         {
             return 0;
         }
-        writer.create(request, gameType, options);
+        request.write(message, length);
+        sendPending(client.nowNs());
         return request.seq();
     }
 
-    long join(final long instanceId, final byte[] joinData)
+    @Override
+    public long query(final DirectBuffer message, final int length)
     {
-        final Request request = requests.add();
-        if (request == null)
+        final long queryId = player.hasUser() ? query.start(FrameSchema.templateId(message, 0)) : 0;
+        if (queryId != 0)
         {
-            return 0;
+            queryMessage.putBytes(0, message, 0, length);
+            queryMessage.putLong(MessageHeaderEncoder.ENCODED_LENGTH, queryId, ByteOrder.LITTLE_ENDIAN);
+            queryLength = length;
+            sendPending(client.nowNs());
         }
-        writer.join(request, instanceId, joinData);
-        return request.seq();
-    }
-
-    long leave(final long instanceId)
-    {
-        final Request request = requests.add();
-        if (request == null)
-        {
-            return 0;
-        }
-        writer.leave(request, instanceId);
-        return request.seq();
-    }
-
-    long query(final int templateId, final byte[] gameType, final int instancesMax, final InstanceFilter newFilter)
-    {
-        final long queryId = query.start(templateId, gameType, instancesMax);
-        filter = queryId == 0 ? filter : newFilter;
         return queryId;
     }
 
-    void send(final long nowNs)
+    @Override
+    public boolean acceptEvent(final long eventSeq)
     {
+        return player.isNewEvent(eventSeq);
+    }
+
+    @Override
+    public boolean acceptReply(final long eventSeq, final long requestSeq)
+    {
+        final boolean isNew = acceptEvent(eventSeq);
+        if (isNew)
+        {
+            requests.onReply(requestSeq);
+        }
+        return isNew;
+    }
+
+    @Override
+    public boolean acceptResult(final long queryId)
+    {
+        return query.onResult(queryId);
+    }
+
+    /** Sends the requests and the query that are due, while the player is connected and there is room. */
+    void sendPending(final long nowNs)
+    {
+        if (player.state() != PlayerState.ATTACHED)
+        {
+            return;
+        }
         Request request = requests.nextToSend(nowNs);
-        while (request != null && player.publisher().request(request))
+        while (request != null && player.publisher().encoded(request.buffer(), request.length(), request.seq()))
         {
             requests.onSent(request);
             request = requests.nextToSend(nowNs);
         }
-        ticket.poll(nowNs);
-        if (query.isDue(nowNs) && player.publisher().query(query, filter))
+        if (query.isDue(nowNs) && player.publisher().encoded(queryMessage, queryLength, query.seq()))
         {
             query.onSent();
             query.resendAt(nowNs + queryTimeoutNs);
@@ -97,7 +112,6 @@ final class PendingOperations implements TicketSession.TicketChannel
     {
         requests.startAfter(0);
         query.startAfter(query.seq());
-        ticket.end(RefusalCode.USER_UNKNOWN);
     }
 
     /**
@@ -120,16 +134,10 @@ final class PendingOperations implements TicketSession.TicketChannel
         query.resend();
     }
 
-    void onReply(final long requestSeq)
-    {
-        requests.onReply(requestSeq);
-    }
-
     /** Replies to requests up to this one may be lost. */
     void onResync(final long requestSeq)
     {
         requests.dropUpTo(requestSeq);
-        ticket.onResync();
     }
 
     /**
@@ -138,7 +146,7 @@ final class PendingOperations implements TicketSession.TicketChannel
      */
     void onRequestRefused(final long requestSeq, final long eventSeq, final RefusalCode code, final String sentence)
     {
-        if (eventSeq != 0 && !player.isNewEvent(eventSeq))
+        if (eventSeq != 0 && !acceptEvent(eventSeq))
         {
             return;
         }
@@ -162,7 +170,7 @@ final class PendingOperations implements TicketSession.TicketChannel
 
     void onQueryRefused(final long queryId, final RefusalCode code, final String sentence)
     {
-        if (query.onResult(queryId))
+        if (acceptResult(queryId))
         {
             listener.onQueryRefused(player, queryId, code, sentence);
         }
@@ -170,7 +178,7 @@ final class PendingOperations implements TicketSession.TicketChannel
 
     void onFound(final long queryId, final List<FoundInstance> instances)
     {
-        if (query.onResult(queryId))
+        if (acceptResult(queryId))
         {
             listener.onFound(player, queryId, instances);
         }
@@ -178,7 +186,7 @@ final class PendingOperations implements TicketSession.TicketChannel
 
     void onDescribed(final long queryId, final UserDescription user)
     {
-        if (query.onResult(queryId))
+        if (acceptResult(queryId))
         {
             listener.onDescribed(player, queryId, user);
         }

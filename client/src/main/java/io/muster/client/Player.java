@@ -5,11 +5,10 @@ import io.muster.client.request.RequestWriter;
 import io.muster.client.state.Seat;
 import io.muster.client.ticket.PlayerTickets;
 import io.muster.client.wire.FrameListener;
-import io.muster.codecs.DescribeUserEncoder;
-import io.muster.codecs.FindEncoder;
 import io.muster.codecs.GameTypes;
 import io.muster.codecs.InputBytesEncoder;
 import io.muster.codecs.OutputDecoder;
+import io.muster.codecs.RefusalCode;
 import io.muster.codecs.SeatGrantedDecoder;
 import io.muster.codecs.SeatReason;
 import io.muster.codecs.StateDecoder;
@@ -45,7 +44,11 @@ public final class Player
     private final SessionPublisher publisher;
     private final Seat seat;
     private final PendingOperations pending;
+    private final PlayerFacets facets;
     private final InstanceTraffic play;
+    private final RequestWriter requests = new RequestWriter();
+    private final QueryWriter queries = new QueryWriter();
+    private final int inputBytesMax;
     private final long clientId;
     private long userId;
     private long eventSeq;
@@ -60,6 +63,8 @@ public final class Player
         session = new PlayerSession(this, client, settings, listener);
         publisher = session.publisher();
         pending = new PendingOperations(this, client, listener, settings.queryTimeoutNs);
+        facets = new PlayerFacets(pending);
+        inputBytesMax = Math.min(INPUT_BYTES_MAX, settings.inputBytesMax);
         seat = new Seat(settings.inputsMax, settings.inputBytesMax);
         play = new InstanceTraffic(this, client, listener, publisher, seat);
     }
@@ -111,7 +116,7 @@ public final class Player
     public long create(final String gameType, final InstanceOptions options)
     {
         final byte[] type = GameTypes.bytesOf(gameType);
-        return sendNow(hasUser() ? pending.create(type, options) : 0);
+        return sendNow(pending.request(requests.message(), requests.create(type, options)));
     }
 
     /** Takes a seat in an instance; see {@link #join(long, byte[])}. */
@@ -129,7 +134,7 @@ public final class Player
     public long join(final long instanceId, final byte[] joinData)
     {
         require(joinData.length <= RequestWriter.JOIN_BYTES_MAX, "data of a player who joins has at most 256 bytes");
-        return sendNow(hasUser() ? pending.join(instanceId, joinData) : 0);
+        return sendNow(pending.request(requests.message(), requests.join(instanceId, joinData)));
     }
 
     /**
@@ -139,7 +144,7 @@ public final class Player
      */
     public long leave(final long instanceId)
     {
-        return sendNow(hasUser() ? pending.leave(instanceId) : 0);
+        return sendNow(pending.request(requests.message(), requests.leave(instanceId)));
     }
 
     /** Searches for instances of a game with a free seat. */
@@ -159,7 +164,7 @@ public final class Player
     {
         require(instancesMax >= 1 && instancesMax <= FOUND_MAX, "a search returns 1 to 100 instances");
         final byte[] type = GameTypes.bytesOf(gameType);
-        return sendNow(hasUser() ? pending.query(FindEncoder.TEMPLATE_ID, type, instancesMax, filter) : 0);
+        return sendNow(pending.query(queries.message(), queries.find(type, instancesMax, filter)));
     }
 
     /**
@@ -170,13 +175,13 @@ public final class Player
      */
     public long describe()
     {
-        return sendNow(hasUser() ? pending.query(DescribeUserEncoder.TEMPLATE_ID, null, 0, null) : 0);
+        return sendNow(pending.query(queries.message(), queries.describeUser()));
     }
 
     /** Returns the matchmaking of this player. */
     public PlayerTickets tickets()
     {
-        return pending.ticket;
+        return facets.tickets;
     }
 
     /**
@@ -184,11 +189,12 @@ public final class Player
      *
      * @return the number of the input, from 1 in each instance; 0 if there is no seat, or the limits of {@link
      *     ClientSettings} for unacknowledged inputs are reached: drop the input, or retry it after the next output.
-     * @throws IllegalArgumentException if it is longer than {@link #INPUT_BYTES_MAX}.
+     * @throws IllegalArgumentException if it is longer than {@link #INPUT_BYTES_MAX} or {@link
+     *     ClientSettings#inputBytesMax}.
      */
     public long input(final DirectBuffer buffer, final int offset, final int length)
     {
-        require(length >= 0 && length <= INPUT_BYTES_MAX, "an input is longer than INPUT_BYTES_MAX");
+        require(length >= 0 && length <= inputBytesMax, "an input is longer than INPUT_BYTES_MAX or inputBytesMax");
         return sendNow(play.input(buffer, offset, length));
     }
 
@@ -256,6 +262,11 @@ public final class Player
         return pending;
     }
 
+    PlayerFacets facets()
+    {
+        return facets;
+    }
+
     long clientId()
     {
         return clientId;
@@ -285,7 +296,7 @@ public final class Player
             listener.onUserReplaced(this, session.resumeRefusalCode(), session.resumeRefusalSentence());
         }
         pending.onWelcome(message.requestSeq(), userId == message.userId());
-        pending.ticket.onWelcome(message.eventSeq());
+        facets.onWelcome(message.eventSeq());
         userId = message.userId();
         seat.resume(client.nowNs());
         listener.onWelcome(this, message.resumedRaw() != 0);
@@ -295,24 +306,22 @@ public final class Player
 
     void onSeatGranted(final SeatGrantedDecoder message)
     {
-        if (isNewEvent(message.eventSeq()))
+        if (pending.acceptReply(message.eventSeq(), message.requestSeq()))
         {
             seat.take(message.instanceId(), message.seat(), message.seatsMax(), client.nowNs());
-            pending.onReply(message.requestSeq());
-            pending.ticket.onSeatGranted(message.eventSeq());
+            facets.onSeatGranted(message.eventSeq());
             listener.onSeatGranted(this, message.requestSeq());
         }
     }
 
     void onSeatClosed(final long requestSeq, final long eventSeq, final long instanceId, final SeatReason reason)
     {
-        if (isNewEvent(eventSeq))
+        if (pending.acceptReply(eventSeq, requestSeq))
         {
             if (seat.instanceId() == instanceId)
             {
                 seat.release();
             }
-            pending.onReply(requestSeq);
             listener.onSeatClosed(this, requestSeq, instanceId, reason);
         }
     }
@@ -341,6 +350,7 @@ public final class Player
         if (isNewEvent(eventSeq))
         {
             pending.onResync(requestSeq);
+            facets.onResync();
             play.onResync(eventSeq);
             listener.onResync(this);
         }
@@ -365,7 +375,8 @@ public final class Player
         {
             return;
         }
-        pending.send(nowNs);
+        pending.sendPending(nowNs);
+        facets.poll(nowNs);
         play.send(nowNs);
         if (eventSeq > ackedEventSeq && publisher.eventAck(eventSeq))
         {
@@ -388,6 +399,7 @@ public final class Player
         ackedEventSeq = 0;
         seat.release();
         pending.clear();
+        facets.onUserGone(RefusalCode.USER_UNKNOWN);
     }
 
     static void require(final boolean holds, final String sentence)

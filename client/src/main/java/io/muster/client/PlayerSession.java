@@ -20,6 +20,7 @@ final class PlayerSession implements ConnectionListener
     private static final int SILENT_HEARTBEATS_MAX = 3;
     private static final int KEY_BYTES_MAX = 1_024;
     private static final int DOUBLINGS_MAX = 16;
+    private static final int SEND_BYTES_MIN = 2 * Player.INPUT_BYTES_MAX;
 
     private final Player player;
     private final Client client;
@@ -54,7 +55,7 @@ final class PlayerSession implements ConnectionListener
         this.client = client;
         this.settings = settings;
         this.listener = listener;
-        connection = new Connection(this, client.receiveBytes(), settings.sendBytesMax);
+        connection = new Connection(this, client.receiveBytes(), Math.max(settings.sendBytesMax, SEND_BYTES_MIN));
         publisher = new SessionPublisher(player, client, connection);
         adapter = new SessionAdapter(player, this, client);
     }
@@ -341,7 +342,7 @@ final class PlayerSession implements ConnectionListener
     {
         key = null;
         close();
-        player.pending().ticket.end(code);
+        player.facets().onUserGone(code);
         listener.onClosed(player, code, sentence);
     }
 

@@ -32,7 +32,7 @@ import static io.muster.codecs.frame.MusterFrames.FRAMES;
 /** Receives the messages for a player from its session node. Each frame is checked before it is decoded. */
 final class SessionAdapter
 {
-    private static final Flow RECEIVED = Flow.of("session,master>player");
+    private static final Flow RECEIVED = Flow.of("session,master,replica>player");
 
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final SessionNodesDecoder sessionNodes = new SessionNodesDecoder();
@@ -49,6 +49,9 @@ final class SessionAdapter
     private final StateDecoder state = new StateDecoder();
     private final AttachedDecoder attached = new AttachedDecoder();
     private final ResyncDecoder resync = new ResyncDecoder();
+    private final TicketStatusDecoder ticketStatus = new TicketStatusDecoder();
+    private final MatchFoundDecoder matchFound = new MatchFoundDecoder();
+    private final TicketEndedDecoder ticketEnded = new TicketEndedDecoder();
 
     private final Player player;
     private final PlayerSession session;
@@ -105,18 +108,11 @@ final class SessionAdapter
             case ResyncDecoder.TEMPLATE_ID -> on(resync.wrapAndApplyHeader(frame, 0, header));
             case MoveToNodeDecoder.TEMPLATE_ID -> on(moveToNode.wrapAndApplyHeader(frame, 0, header));
             case AttachedDecoder.TEMPLATE_ID -> on(attached.wrapAndApplyHeader(frame, 0, header));
-            default -> dispatchTicket(templateId, frame);
-        }
-    }
-
-    private void dispatchTicket(final int templateId, final DirectBuffer frame)
-    {
-        switch (templateId)
-        {
             case TicketStatusDecoder.TEMPLATE_ID ->
-                player.pending().ticket.on(new TicketStatusDecoder().wrapAndApplyHeader(frame, 0, header));
-            case MatchFoundDecoder.TEMPLATE_ID -> on(new MatchFoundDecoder().wrapAndApplyHeader(frame, 0, header));
-            case TicketEndedDecoder.TEMPLATE_ID -> on(new TicketEndedDecoder().wrapAndApplyHeader(frame, 0, header));
+                player.facets().tickets.on(ticketStatus.wrapAndApplyHeader(frame, 0, header));
+            case MatchFoundDecoder.TEMPLATE_ID -> on(matchFound.wrapAndApplyHeader(frame, 0, header));
+            case TicketEndedDecoder.TEMPLATE_ID ->
+                player.facets().tickets.on(ticketEnded.wrapAndApplyHeader(frame, 0, header));
             default ->
             {
                 // Not used by this SDK.
@@ -130,17 +126,9 @@ final class SessionAdapter
         {
             session.onLost(RefusalCode.FRAME_MALFORMED, "the session node sent a match with an invalid queue name");
         }
-        else if (player.isNewEvent(message.eventSeq()))
+        else
         {
-            player.pending().ticket.on(message);
-        }
-    }
-
-    private void on(final TicketEndedDecoder message)
-    {
-        if (player.isNewEvent(message.eventSeq()))
-        {
-            player.pending().ticket.on(message);
+            player.facets().tickets.on(message);
         }
     }
 

@@ -1,15 +1,11 @@
 package io.muster.client;
 
-import io.muster.client.request.Request;
 import io.muster.client.state.InputWindow;
-import io.muster.client.state.PendingQuery;
 import io.muster.client.state.Seat;
 import io.muster.client.wire.Connection;
 import io.muster.client.wire.FrameListener;
 import io.muster.codecs.CheckInEncoder;
-import io.muster.codecs.DescribeUserEncoder;
 import io.muster.codecs.EventAckEncoder;
-import io.muster.codecs.FindEncoder;
 import io.muster.codecs.InputEncoder;
 import io.muster.codecs.LoginEncoder;
 import io.muster.codecs.LogoutEncoder;
@@ -35,8 +31,6 @@ final class SessionPublisher
     private final ResumeEncoder resume = new ResumeEncoder();
     private final LogoutEncoder logout = new LogoutEncoder();
     private final PlayerHeartbeatEncoder heartbeat = new PlayerHeartbeatEncoder();
-    private final FindEncoder find = new FindEncoder();
-    private final DescribeUserEncoder describeUser = new DescribeUserEncoder();
     private final InputEncoder input = new InputEncoder();
     private final OutputAckEncoder outputAck = new OutputAckEncoder();
     private final EventAckEncoder eventAck = new EventAckEncoder();
@@ -122,11 +116,6 @@ final class SessionPublisher
         return sent(PlayerHeartbeatEncoder.TEMPLATE_ID, 0);
     }
 
-    boolean request(final Request request)
-    {
-        return encoded(request.buffer(), request.length(), request.seq());
-    }
-
     boolean encoded(final DirectBuffer message, final int length, final long seq)
     {
         final int at = connection.claim(length);
@@ -147,16 +136,6 @@ final class SessionPublisher
         }
         eventAck.wrapAndApplyHeader(connection.buffer(), at, header).eventSeq(eventSeq);
         return sent(EventAckEncoder.TEMPLATE_ID, eventSeq);
-    }
-
-    boolean query(final PendingQuery query, final InstanceFilter filter)
-    {
-        return switch (query.templateId())
-        {
-            case FindEncoder.TEMPLATE_ID -> find(query, filter);
-            case DescribeUserEncoder.TEMPLATE_ID -> describeUser(query);
-            default -> throw new IllegalStateException("unknown query template " + query.templateId());
-        };
     }
 
     boolean input(final Seat seat, final long inputSeq)
@@ -192,32 +171,6 @@ final class SessionPublisher
             .ackedStateSeq(seat.stateSeq())
             .eventSeq(player.eventSeq());
         return sent(OutputAckEncoder.TEMPLATE_ID, seat.outputSeq());
-    }
-
-    private boolean find(final PendingQuery query, final InstanceFilter filter)
-    {
-        final int at = connection.claim(HEADER + FindEncoder.BLOCK_LENGTH + filter.bytes());
-        if (at < 0)
-        {
-            return false;
-        }
-        find.wrapAndApplyHeader(connection.buffer(), at, header)
-            .queryId(query.seq())
-            .putGameType(query.gameType(), 0)
-            .instancesMax((short)query.count());
-        filter.encode(find);
-        return sent(FindEncoder.TEMPLATE_ID, query.seq());
-    }
-
-    private boolean describeUser(final PendingQuery query)
-    {
-        final int at = connection.claim(HEADER + DescribeUserEncoder.BLOCK_LENGTH);
-        if (at < 0)
-        {
-            return false;
-        }
-        describeUser.wrapAndApplyHeader(connection.buffer(), at, header).queryId(query.seq());
-        return sent(DescribeUserEncoder.TEMPLATE_ID, query.seq());
     }
 
     private boolean sent(final int templateId, final long seq)

@@ -1,7 +1,11 @@
 package io.muster.client.request;
 
+import io.muster.codecs.MessageHeaderEncoder;
+import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.MutableDirectBuffer;
+
+import java.nio.ByteOrder;
 
 /** A request without a reply, with its whole message. Belongs to a {@link RequestWindow}. */
 public final class Request
@@ -34,6 +38,14 @@ public final class Request
     public int length()
     {
         return length;
+    }
+
+    /** Copies a message, and writes the number of this request into its first field. */
+    public void write(final DirectBuffer message, final int messageLength)
+    {
+        buffer.putBytes(0, message, 0, messageLength);
+        buffer.putLong(MessageHeaderEncoder.ENCODED_LENGTH, seq, ByteOrder.LITTLE_ENDIAN);
+        onWritten(messageLength);
     }
 
     /** The message was written to {@link #buffer}. */

@@ -6,6 +6,8 @@ import io.muster.codecs.JoinEncoder;
 import io.muster.codecs.LeaveEncoder;
 import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.codecs.ParameterBytesEncoder;
+import org.agrona.DirectBuffer;
+import org.agrona.ExpandableArrayBuffer;
 
 /** Encodes requests, which session nodes forward to the master. */
 public final class RequestWriter
@@ -16,32 +18,53 @@ public final class RequestWriter
     /** Maximum length of a joining player's data. */
     public static final int JOIN_BYTES_MAX = JoinBytesEncoder.lengthMaxValue();
 
-    private static final int HEADER = MessageHeaderEncoder.ENCODED_LENGTH;
-
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
     private final CreateEncoder create = new CreateEncoder();
     private final JoinEncoder join = new JoinEncoder();
     private final LeaveEncoder leave = new LeaveEncoder();
+    private final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer(0);
 
+    /** Returns the last message, without its number. The methods that encode a message return its length. */
+    public DirectBuffer message()
+    {
+        return buffer;
+    }
+
+    public int create(final byte[] gameType, final InstanceOptions options)
+    {
+        options.encode(create.wrapAndApplyHeader(buffer, 0, header).putGameType(gameType, 0));
+        return create.limit();
+    }
+
+    public int join(final long instanceId, final byte[] joinData)
+    {
+        return join.wrapAndApplyHeader(buffer, 0, header).instanceId(instanceId)
+            .putJoinData(joinData, 0, joinData.length).limit();
+    }
+
+    public int leave(final long instanceId)
+    {
+        return leave.wrapAndApplyHeader(buffer, 0, header).instanceId(instanceId).limit();
+    }
+
+    /** @deprecated Use {@link #create(byte[], InstanceOptions)} and {@link Request#write}. */
+    @Deprecated
     public void create(final Request request, final byte[] gameType, final InstanceOptions options)
     {
-        create.wrapAndApplyHeader(request.buffer(), 0, header).requestSeq(request.seq()).putGameType(gameType, 0);
-        options.encode(create);
-        request.onWritten(HEADER + create.encodedLength());
+        request.write(buffer, create(gameType, options));
     }
 
+    /** @deprecated Use {@link #join(long, byte[])} and {@link Request#write}. */
+    @Deprecated
     public void join(final Request request, final long instanceId, final byte[] joinData)
     {
-        join.wrapAndApplyHeader(request.buffer(), 0, header)
-            .requestSeq(request.seq())
-            .instanceId(instanceId)
-            .putJoinData(joinData, 0, joinData.length);
-        request.onWritten(HEADER + join.encodedLength());
+        request.write(buffer, join(instanceId, joinData));
     }
 
+    /** @deprecated Use {@link #leave(long)} and {@link Request#write}. */
+    @Deprecated
     public void leave(final Request request, final long instanceId)
     {
-        leave.wrapAndApplyHeader(request.buffer(), 0, header).requestSeq(request.seq()).instanceId(instanceId);
-        request.onWritten(HEADER + leave.encodedLength());
+        request.write(buffer, leave(instanceId));
     }
 }

@@ -17,15 +17,13 @@ public final class PendingQuery
      *
      * @return its number, or 0 if another one is pending.
      */
-    public long start(final int templateId, final byte[] gameType, final int count)
+    public long start(final int templateId)
     {
         if (isPending())
         {
             return 0;
         }
         this.templateId = templateId;
-        this.gameType = gameType;
-        this.count = count;
         isSent = false;
         resendNs = NEVER;
         return ++seq;
@@ -102,13 +100,27 @@ public final class PendingQuery
         return templateId;
     }
 
-    /** Returns the game type of a find, padded with zeros. */
+    /** @deprecated Use {@link #start(int)}, and keep the encoded message. */
+    @Deprecated
+    public long start(final int templateId, final byte[] gameType, final int count)
+    {
+        if (!isPending())
+        {
+            this.gameType = gameType;
+            this.count = count;
+        }
+        return start(templateId);
+    }
+
+    /** @deprecated Only {@link #start(int, byte[], int)} sets the game type. */
+    @Deprecated
     public byte[] gameType()
     {
         return gameType;
     }
 
-    /** Returns the maximum number of instances of a find. */
+    /** @deprecated Only {@link #start(int, byte[], int)} sets the count. */
+    @Deprecated
     public int count()
     {
         return count;

@@ -1,5 +1,7 @@
 package io.muster.client.ticket;
 
+import io.muster.client.facet.Facet;
+import io.muster.client.facet.MessageChannel;
 import io.muster.codecs.AnswerMatchEncoder;
 import io.muster.codecs.BooleanType;
 import io.muster.codecs.CancelTicketEncoder;
@@ -21,13 +23,13 @@ import java.util.concurrent.TimeUnit;
  * The protocol of {@link PlayerTickets}. Each message may be repeated, so the present one is sent every second until it
  * has had its effect.
  */
-public final class TicketSession implements PlayerTickets
+public final class TicketSession implements PlayerTickets, Facet
 {
     private static final long RETRY_NS = TimeUnit.SECONDS.toNanos(1);
 
     private final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer(0);
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
-    private final TicketChannel channel;
+    private final MessageChannel channel;
     private TicketRequest request;
     private TicketListener listener;
     private DirectBuffer attributes;
@@ -43,21 +45,33 @@ public final class TicketSession implements PlayerTickets
     private boolean isCancelled;
     private boolean mayHaveMissedEnd;
 
-    /** The player's connection. */
-    public interface TicketChannel
+    /** The connection of a caller that runs the protocol without a player, and drops duplicate events itself. */
+    public interface TicketChannel extends MessageChannel
     {
-        /** Returns the last event that the player has received, or -1 if it is not logged in. */
+        @Override
         long eventSeq();
 
+        @Override
         long nowNs();
 
-        /** Sends a message if the player is connected and there is room. */
+        @Override
         void send(DirectBuffer message, int length);
+
+        @Override
+        default boolean acceptEvent(final long eventSeq)
+        {
+            return true;
+        }
+    }
+
+    public TicketSession(final MessageChannel channel)
+    {
+        this.channel = channel;
     }
 
     public TicketSession(final TicketChannel channel)
     {
-        this.channel = channel;
+        this((MessageChannel)channel);
     }
 
     @Override
@@ -102,6 +116,7 @@ public final class TicketSession implements PlayerTickets
         return request != null;
     }
 
+    @Override
     public void poll(final long nowNs)
     {
         if (isOpen() && nowNs - dueNs >= 0)
@@ -148,6 +163,7 @@ public final class TicketSession implements PlayerTickets
         return submit.putAttributes(attributes, 0, attributes.capacity()).limit();
     }
 
+    @Override
     public void onWelcome(final long latestEventSeq)
     {
         welcomeEventSeq = latestEventSeq;
@@ -155,6 +171,7 @@ public final class TicketSession implements PlayerTickets
     }
 
     /** Events were lost, perhaps the end of the ticket too. The session node knows. */
+    @Override
     public void onResync()
     {
         mayHaveMissedEnd = true;
@@ -192,7 +209,7 @@ public final class TicketSession implements PlayerTickets
 
     public void on(final MatchFoundDecoder message)
     {
-        if (isOpen() && message.eventSeq() > eventSeq)
+        if (channel.acceptEvent(message.eventSeq()) && isOpen() && message.eventSeq() > eventSeq)
         {
             listener.onMatchFound(message.matchId(), Keyword.text(message.queue()), message.team(), message.region());
         }
@@ -201,15 +218,22 @@ public final class TicketSession implements PlayerTickets
     /** The event ends every ticket that was created before it, whatever its id. */
     public void on(final TicketEndedDecoder message)
     {
-        if (message.eventSeq() > eventSeq)
+        if (channel.acceptEvent(message.eventSeq()) && message.eventSeq() > eventSeq)
         {
             end(message.code());
         }
     }
 
+    @Override
     public void onSeatGranted(final long seatEventSeq)
     {
         request = seatEventSeq > eventSeq ? null : request;
+    }
+
+    @Override
+    public void onUserGone(final RefusalCode code)
+    {
+        end(code);
     }
 
     /** Ends the open ticket, if there is one. */
