@@ -42,7 +42,7 @@ public final class Client implements AutoCloseable
     private final Selector selector;
     private final ByteBuffer receiveBytes = ByteBuffer.allocateDirect(RECEIVE_BYTES);
     private final SecureRandom clientIds = new SecureRandom();
-    private final Random random = new Random(clientIds.nextLong());
+    private final Random random;
     private final Consumer<SelectionKey> onReady = (key) -> ((Connection)key.attachment()).onReady();
     private final ArrayList<Player> players = new ArrayList<>();
     private final ArrayList<Player> unflushed = new ArrayList<>();
@@ -58,6 +58,7 @@ public final class Client implements AutoCloseable
     {
         settings.check();
         this.settings = settings;
+        random = new Random(settings.seed != 0 ? settings.seed : clientIds.nextLong());
         nodes = new KnownNodes(settings.sessionNodes, settings.checkInEveryNs);
         nowNs = System.nanoTime();
         timersNs = nowNs;

@@ -48,6 +48,9 @@ public final class ClientSettings
     /** Time after which the list of session nodes is requested again with the next connection. */
     public long checkInEveryNs = TimeUnit.MINUTES.toNanos(1);
 
+    /** Seed of the choice of session nodes and of the random pauses, for tests; 0 draws one. Ids are always random. */
+    public long seed;
+
     void check()
     {
         require(!sessionNodes.isEmpty(), "sessionNodes must contain at least one session node");

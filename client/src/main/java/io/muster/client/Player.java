@@ -5,6 +5,7 @@ import io.muster.client.request.RequestWriter;
 import io.muster.client.state.Seat;
 import io.muster.client.ticket.PlayerTickets;
 import io.muster.client.wire.FrameListener;
+import io.muster.client.wire.FrameTap;
 import io.muster.codecs.GameTypes;
 import io.muster.codecs.InputBytesEncoder;
 import io.muster.codecs.OutputDecoder;
@@ -250,6 +251,20 @@ public final class Player
     public long roundTripNs()
     {
         return session.roundTripNs();
+    }
+
+    /** @deprecated Use {@link #find(String, int, InstanceFilter)}. */
+    @Deprecated
+    public long find(final String gameType, final int instancesMax, final Wanted wanted)
+    {
+        return find(gameType, instancesMax, wanted.filter);
+    }
+
+    /** @deprecated Use {@link #frameListener}. */
+    @Deprecated
+    public void tap(final FrameTap tap)
+    {
+        frameListener(tap);
     }
 
     SessionPublisher publisher()

@@ -34,6 +34,7 @@ public interface PlayerListener
      */
     default void onUserReplaced(final Player player, final RefusalCode code, final String sentence)
     {
+        onStartedAnew(player, code, sentence);
     }
 
     /** The player is logged out ({@code LOGGED_OUT}), refused, or connected elsewhere ({@code USER_MOVED}). */
@@ -112,6 +113,12 @@ public interface PlayerListener
 
     /** The game has sent an output. Outputs arrive once and in order. */
     default void onOutput(final Player player, final Output output)
+    {
+    }
+
+    /** @deprecated Override {@link #onUserReplaced}, whose default calls this method. */
+    @Deprecated
+    default void onStartedAnew(final Player player, final RefusalCode code, final String sentence)
     {
     }
 }
