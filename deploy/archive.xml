@@ -91,6 +91,15 @@
                 <include>monitoring/**</include>
                 <include>systemd/muster*</include>
             </includes>
+            <excludes>
+                <exclude>conf/*.jvm</exclude>
+            </excludes>
+            <fileMode>0644</fileMode>
+            <directoryMode>0755</directoryMode>
+        </fileSet>
+        <fileSet>
+            <directory>${project.build.directory}/conf</directory>
+            <outputDirectory>conf</outputDirectory>
             <fileMode>0644</fileMode>
             <directoryMode>0755</directoryMode>
         </fileSet>

@@ -87,6 +87,33 @@
                 </executions>
             </plugin>
             <plugin>
+                <!-- The master computes its flag for direct memory from its tables. -->
+                <artifactId>maven-antrun-plugin</artifactId>
+                <executions>
+                    <execution>
+                        <id>jvm-flags</id>
+                        <phase>prepare-package</phase>
+                        <goals>
+                            <goal>run</goal>
+                        </goals>
+                        <configuration>
+                            <target>
+                                <java classname="io.muster.master.MasterMemory" classpathref="maven.runtime.classpath"
+                                      fork="true" failonerror="true" logError="true" outputproperty="memoryFlag">
+                                    <jvmarg line="${jvm.options} ${jvm.options.here} ${jvm.options.quick}"/>
+                                </java>
+                                <copy todir="${project.build.directory}/conf" overwrite="true" encoding="UTF-8">
+                                    <fileset dir="${project.basedir}/conf" includes="*.jvm"/>
+                                    <filterset>
+                                        <filter token="memoryFlag" value="${memoryFlag}"/>
+                                    </filterset>
+                                </copy>
+                            </target>
+                        </configuration>
+                    </execution>
+                </executions>
+            </plugin>
+            <plugin>
                 <artifactId>maven-assembly-plugin</artifactId>
                 <executions>
                     <execution>

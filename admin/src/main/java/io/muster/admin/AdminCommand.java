@@ -2,6 +2,7 @@ package io.muster.admin;
 
 import io.muster.console.command.MusterCommand;
 import io.muster.console.local.JvmCommandLine;
+import io.muster.master.MasterMemory;
 import io.muster.node.error.CodedException;
 import io.muster.node.log.LogFormat;
 import io.muster.node.log.NodeLog;
@@ -59,7 +60,7 @@ public final class AdminCommand implements MusterCommand
     @Override
     public Optional<List<String>> ownJvm()
     {
-        return Optional.of(JvmCommandLine.quickStart("-Xms16m", "-Xmx128m", "-XX:MaxDirectMemorySize=640m"));
+        return Optional.of(JvmCommandLine.quickStart("-Xms16m", "-Xmx128m", MasterMemory.jvmFlag()));
     }
 
     @Override

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.NullNode;
 import io.muster.console.local.PortBlock;
+import io.muster.master.MasterMemory;
 import io.muster.node.MasterMembers;
 import io.muster.node.MasterMembers.Member;
 import io.muster.node.MasterMembers.ReplicaPort;
@@ -241,7 +242,7 @@ public final class ReplicaProcesses implements AutoCloseable
         final List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments());
-        command.addAll(List.of("-XX:+UseSerialGC", "-Xms256m", "-Xmx512m", "-XX:MaxDirectMemorySize=640m"));
+        command.addAll(List.of("-XX:+UseSerialGC", "-Xms256m", "-Xmx512m", MasterMemory.jvmFlag()));
         command.addAll(List.of("-cp", System.getProperty("java.class.path"), mainClass.getName()));
         command.add("--stop-with-parent");
         set(command, "master.members", members());

@@ -1,6 +1,7 @@
 package io.muster.master;
 
 import io.muster.master.disk.ThreadFailureHandler;
+import io.muster.master.engine.settings.FeatureLevel;
 import io.muster.master.operator.LogClient;
 import io.muster.master.operator.OperationRequests;
 import io.muster.master.operator.OperatorCommands;
@@ -62,7 +63,7 @@ public final class MasterNode implements Node
     public String start(final ErrorHandler onFailure)
     {
         Thread.setDefaultUncaughtExceptionHandler(new ThreadFailureHandler(settings.dir, onFailure));
-        Preflight.checkContainer(settings.directBytesMax());
+        Preflight.checkContainer(settings.memory.bytesMax(settings.engine, FeatureLevel.FIRST));
         Preflight.checkWritable(settings.dir);
         Preflight.checkDiskSpace(settings.dir, settings.node.diskBytesMin);
         resources.add(DirectoryLock.acquire(settings.dir));
@@ -103,9 +104,14 @@ public final class MasterNode implements Node
     {
         final LogClient log = new LogClient(settings.aeronDir, settings.members, settings.member);
         final OperationRequests operations = new OperationRequests(log);
-        final SettingRequests changes = new SettingRequests(log, masterCounters.settings::get);
+        final SettingRequests changes = new SettingRequests(log, masterCounters.settings::get, (inForce, level) ->
+        {
+            settings.memory.require(settings.engine, level);
+            settings.memory.require(inForce, level);
+        });
         return page.command("/settings/change", changes::change)
             .command("/settings/feature-level", changes::raiseFeatureLevel)
+            .command("/settings/memory", changes::checkMemory)
             .command("/revoke-keys", new OperatorCommands(log)::revokeKeys)
             .command("/operations", operations::begin)
             .command("/operations/update", operations::update)

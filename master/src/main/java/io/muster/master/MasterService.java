@@ -15,17 +15,18 @@ import io.muster.master.election.ElectionHooks;
 import io.muster.master.engine.Engine;
 import io.muster.master.engine.command.ApplyResult;
 import io.muster.master.engine.log.LogClock;
+import io.muster.master.engine.settings.FeatureLevel;
 import io.muster.master.engine.settings.LaterLevelException;
 import io.muster.master.handover.Handover;
-import io.muster.master.recovery.InvalidatedSnapshots;
-import io.muster.master.recovery.RestoredState;
 import io.muster.master.operator.LogClient;
 import io.muster.master.operator.OperatorReplySender;
 import io.muster.master.outbound.EventSender;
+import io.muster.master.outbound.LeaderTermPublisher;
 import io.muster.master.outbound.NodeChannels;
 import io.muster.master.outbound.OperatorQueries;
 import io.muster.master.outbound.QueryServer;
-import io.muster.master.outbound.LeaderTermPublisher;
+import io.muster.master.recovery.InvalidatedSnapshots;
+import io.muster.master.recovery.RestoredState;
 import io.muster.master.settings.SettingsPublisher;
 import io.muster.master.snapshot.BackgroundSnapshot;
 import io.muster.master.snapshot.SnapshotScheduler;
@@ -79,6 +80,7 @@ final class MasterService implements ClusteredService
     private BackgroundSnapshot snapshot;
     private Handover handover;
     private long appliedPosition;
+    private int checkedLevel = FeatureLevel.FIRST;
     private boolean isIdling;
 
     /**
@@ -124,6 +126,7 @@ final class MasterService implements ClusteredService
                 throw new IllegalStateException("the log continues at position " + cluster.logPosition() +
                     ", but the engine was restored at position " + restoredPosition);
             }
+            checkMemory();
             disk = new DiskStallDetector(cluster.aeron().countersReader(), settings.peerIds(), settings.disk.stallNs());
             witnessChannel = new WitnessChannel(
                 cluster.aeron(),
@@ -185,6 +188,7 @@ final class MasterService implements ClusteredService
         {
             final ApplyResult outcome = engine.apply(timestamp, cluster.logPosition(), buffer, offset, length);
             applied();
+            checkMemory();
             if (operatorReplies.reply(session, outcome, buffer, offset, length))
             {
                 return;
@@ -319,6 +323,17 @@ final class MasterService implements ClusteredService
     {
         appliedPosition = cluster.logPosition();
         witness.applied(appliedPosition, engine.digest());
+    }
+
+    /** Stops a replica that lacks the memory for the tables of the feature level, before these tables fill. */
+    private void checkMemory()
+    {
+        final int level = engine.settings().level().inForce();
+        if (level != checkedLevel)
+        {
+            checkedLevel = level;
+            settings.memory.require(settings.engine, level);
+        }
     }
 
     private void onDuplicate(final DirectBuffer buffer, final int offset)

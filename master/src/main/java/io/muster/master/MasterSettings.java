@@ -4,11 +4,12 @@ import io.aeron.archive.checksum.Checksum;
 import io.aeron.archive.checksum.Checksums;
 import io.muster.master.disk.DiskSettings;
 import io.muster.master.engine.settings.EngineSettings;
+import io.muster.master.engine.settings.FeatureLevel;
 import io.muster.master.outbound.OutboundSettings;
 import io.muster.master.settings.EngineSettingsParser;
+import io.muster.node.MasterMembers;
 import io.muster.node.MasterMembers.Member;
 import io.muster.node.MasterMembers.ReplicaPort;
-import io.muster.node.MasterMembers;
 import io.muster.node.NodeSettings;
 import io.muster.node.machine.Endpoint;
 import io.muster.node.settings.Settings;
@@ -23,7 +24,6 @@ import java.nio.file.Path;
 public final class MasterSettings
 {
     private static final int HEAP_MB_OF_PROCESS = 64;
-    private static final long DIRECT_BYTES_OF_AERON = 32 << 20;
 
     final NodeSettings node;
     final MasterMembers members;
@@ -33,6 +33,7 @@ public final class MasterSettings
     final boolean isWitnessRequired;
     final StatusSettings status;
     final EngineSettings engine;
+    final MasterMemory memory = MasterMemory.ofThisProcess();
     final long leaderTimeoutNs;
     final long leaderIntervalNs;
     final long electionTimeoutNs;
@@ -156,25 +157,15 @@ public final class MasterSettings
         return isChecksumOn ? Checksums.crc32c() : null;
     }
 
-    /** Checks memory at startup. Otherwise all replicas would run out of it at the same command. */
+    /** The feature level is not known before the log is read, so {@link MasterService} checks higher levels. */
     private void checkMemory(final Settings settings)
     {
-        final long neededMb = directBytesMax() >> 20;
-        final long directMb = DirectMemory.limitBytes() >> 20;
-        settings.require(neededMb <= directMb, "master.usersMax and master.instancesMax may take " + neededMb +
-            " MiB outside the heap, and the JVM gives " + directMb + "; start it with -XX:MaxDirectMemorySize=" +
-            neededMb + "m, or lower them");
+        memory.shortage(engine, FeatureLevel.FIRST).ifPresent((sentence) -> settings.require(false, sentence));
         final long heapNeededMb = (engine.outboxBytesOfAllMax() >> 20) + HEAP_MB_OF_PROCESS;
         final long heapMb = Runtime.getRuntime().maxMemory() >> 20;
         settings.require(heapNeededMb <= heapMb, "master.nodesMax outboxes of master.outboxMax may take " +
             heapNeededMb + " MiB of the heap, and the JVM gives " + heapMb + "; start it with -Xmx" +
             (heapNeededMb + HEAP_MB_OF_PROCESS) + "m, or lower them");
-    }
-
-    /** Returns how much memory outside the heap the replica may allocate. */
-    long directBytesMax()
-    {
-        return engine.directoryBytesMax() + DIRECT_BYTES_OF_AERON;
     }
 
     File archiveDir()

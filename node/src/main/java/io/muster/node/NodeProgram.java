@@ -29,6 +29,29 @@ public record NodeProgram(String mainClass, SortedSet<String> libraries)
     /** @param kind {@code master}, {@code session} or {@code game}; its module must be on the class path. */
     public static NodeProgram of(final String kind)
     {
+        final Properties properties = propertiesOf(kind);
+        return new NodeProgram(
+            properties.getProperty("main"), new TreeSet<>(List.of(properties.getProperty("libraries").split("\\s+"))));
+    }
+
+    /**
+     * Returns the JVM flag for the direct memory of a kind of node that computes it. The property {@code memory} names
+     * a class with a static method {@code jvmFlag}, since the console is compiled without the modules of nodes.
+     */
+    public static String memoryFlag(final String kind)
+    {
+        try
+        {
+            return (String)Class.forName(propertiesOf(kind).getProperty("memory")).getMethod("jvmFlag").invoke(null);
+        }
+        catch (final ReflectiveOperationException ex)
+        {
+            throw new IllegalStateException("the memory of " + kind + " nodes cannot be computed", ex);
+        }
+    }
+
+    private static Properties propertiesOf(final String kind)
+    {
         final Properties properties = new Properties();
         try (InputStream stream = NodeProgram.class.getResourceAsStream("/META-INF/muster/" + kind + ".properties"))
         {
@@ -42,8 +65,7 @@ public record NodeProgram(String mainClass, SortedSet<String> libraries)
         {
             throw new UncheckedIOException(ex);
         }
-        return new NodeProgram(
-            properties.getProperty("main"), new TreeSet<>(List.of(properties.getProperty("libraries").split("\\s+"))));
+        return properties;
     }
 
     /**

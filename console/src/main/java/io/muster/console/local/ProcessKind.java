@@ -1,5 +1,7 @@
 package io.muster.console.local;
 
+import io.muster.node.NodeProgram;
+
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -14,7 +16,7 @@ import java.util.stream.Stream;
 public enum ProcessKind
 {
     /** A replica of the master. Masters accept the messages of earlier builds, so a roll begins with them. */
-    MASTER(384, 640,
+    MASTER(384, ProcessKind.COMPUTED,
         new Numbering(0, List.of(0, 1, 2)), new Service(true, 0), null),
 
     /** Connects players. */
@@ -40,6 +42,9 @@ public enum ProcessKind
             "Move the tickets of {node} to other match nodes?",
             "tickets and ranges moved",
             "Its tickets move to other match nodes and keep their age."));
+
+    /** Stands for the direct memory of a kind whose module computes it. */
+    private static final int COMPUTED = 0;
 
     private final int heapMb;
     private final int directMb;
@@ -172,7 +177,7 @@ public enum ProcessKind
     /**
      * Returns JVM flags for a node that shares two cores with the others.
      * <ul>
-     * <li>Direct memory of a master: the size of its directories at their default limits.</li>
+     * <li>Direct memory of a master: computed from its tables at their default limits.</li>
      * <li>No shared performance data: writing the file causes pauses.</li>
      * <li>Exit on out of memory: a node that continues without one of its threads is worse than a stopped one.</li>
      * </ul>
@@ -182,7 +187,7 @@ public enum ProcessKind
         return JvmCommandLine.quickStart(
             "-Xms" + heapMb / 4 + "m",
             "-Xmx" + heapMb + "m",
-            "-XX:MaxDirectMemorySize=" + directMb + "m",
+            directMb == COMPUTED ? NodeProgram.memoryFlag(word()) : "-XX:MaxDirectMemorySize=" + directMb + "m",
             "-XX:+PerfDisableSharedMem",
             "-XX:+ExitOnOutOfMemoryError");
     }

@@ -3,6 +3,7 @@ package io.muster.console.upgrade;
 import io.muster.codecs.OperationKind;
 import io.muster.codecs.RefusalCode;
 import io.muster.console.local.LocalCluster;
+import io.muster.console.local.LocalNode;
 import io.muster.console.local.ProcessKind;
 import io.muster.console.operate.OperationClient;
 import io.muster.console.operate.OperationRequest;
@@ -39,7 +40,8 @@ public final class UpgradeFinalizer
     /**
      * True if the cluster has a lower feature level than the version.
      *
-     * @throws CodedException MASTER_DOWN, BUILDS_DIFFER or NOT_UPGRADED with the names of the processes.
+     * @throws CodedException MASTER_DOWN, BUILDS_DIFFER, NOT_UPGRADED or LEVEL_NEEDS_MEMORY with the names of the
+     *                        processes.
      */
     public boolean isNeeded()
     {
@@ -62,7 +64,24 @@ public final class UpgradeFinalizer
             throw notUpgraded(old.stream().map((it) -> it.name() + " runs " + it.version())
                 .collect(Collectors.joining(", ")));
         }
-        return versions.levelMax() > versions.levelInForce();
+        final boolean isNeeded = versions.levelMax() > versions.levelInForce();
+        if (isNeeded)
+        {
+            cluster.nodes(ProcessKind.MASTER).forEach(this::requireMemory);
+        }
+        return isNeeded;
+    }
+
+    /** A master that lacks the memory for the tables of the new level would stop when the level is raised. */
+    private void requireMemory(final LocalNode master)
+    {
+        final String reply = cluster.command(master, "/settings/memory?level=" + versions.levelMax())
+            .orElseThrow(() -> new CodedException(ErrorCode.MASTER_DOWN,
+                master.name() + " does not reply, so its memory is not known"));
+        if (!reply.equals(RefusalCode.NONE.name()))
+        {
+            throw new CodedException(ErrorCode.LEVEL_NEEDS_MEMORY, master.name() + ": " + reply);
+        }
     }
 
     /** Checks that there is a way back. @throws CodedException BACKUP_NEEDED. */

@@ -4,6 +4,7 @@ import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.console.Muster;
 import io.muster.console.local.JvmCommandLine;
 import io.muster.console.local.ProcessKind;
+import io.muster.master.MasterMemory;
 import io.muster.node.BuildVersion;
 import io.muster.node.machine.ClassCache;
 import org.agrona.IoUtil;
@@ -92,7 +93,7 @@ public final class NextRelease
     /** Creates a directory with the command {@code muster} of the release, for host agents and operators. */
     public static void install(final Path directory) throws IOException
     {
-        final List<String> flags = JvmCommandLine.quickStart("-Xmx512m", "-XX:MaxDirectMemorySize=640m");
+        final List<String> flags = JvmCommandLine.quickStart("-Xmx512m", MasterMemory.jvmFlag());
         final StringBuilder script = new StringBuilder("#!/bin/sh\n");
         for (final ProcessKind kind : ProcessKind.values())
         {

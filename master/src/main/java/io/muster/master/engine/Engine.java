@@ -129,11 +129,7 @@ public final class Engine
             nodeCommands, users, requests, games, new DescriptionCommands(directories, nodeCommands), matchmaking);
         links = new LinkReceiver(
             directories, new Incarnations(clock, directories.settings()), roles, commands, nodeCommands, events);
-        settingsCommands = new SettingsCommands(directories, () ->
-        {
-            events.mailboxes().limit(settings().inForce().mailboxRecordsMax());
-            matchmaking.applyLimits();
-        }, clock);
+        settingsCommands = new SettingsCommands(directories, clock);
         keyCommands = new KeyCommands(users);
         levelCommands = new LevelCommands(directories);
         leaderChange = new LeaderChange(operations);

@@ -14,13 +14,11 @@ final class SettingsCommands
 {
     private final ClusterSettings settings;
     private final Directories directories;
-    private final Runnable stateMachine;
     private final LogClock clock;
     private long[] values;
 
-    SettingsCommands(final Directories directories, final Runnable stateMachine, final LogClock clock)
+    SettingsCommands(final Directories directories, final LogClock clock)
     {
-        this.stateMachine = stateMachine;
         settings = directories.settings();
         this.directories = directories;
         this.clock = clock;
@@ -87,7 +85,6 @@ final class SettingsCommands
         final EngineSettings inForce = settings.inForce();
         directories.applyLimits();
         directories.tables().raiseLevel(settings.level().inForce());
-        stateMachine.run();
         clock.silenceMax(inForce.silenceMaxMs());
     }
 }

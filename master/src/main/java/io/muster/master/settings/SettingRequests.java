@@ -18,7 +18,9 @@ import io.muster.node.status.HttpPageServer.PageRequest;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.ObjIntConsumer;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
@@ -29,8 +31,8 @@ import static io.muster.codecs.frame.MusterFrames.FRAMES;
  * threads call this class.
  * <p>
  * Each method returns 200 and the code of the leader's reply: {@code NONE}, or the reason why nothing changed; or the
- * sentence of an invalid value, which begins with its error code. 503 if the leader did not reply. Then the change may
- * be in the log nevertheless, and can be repeated.
+ * sentence of an invalid value or of too little memory, which begins with its error code. 503 if the leader did not
+ * reply. Then the change may be in the log nevertheless, and can be repeated.
  */
 public final class SettingRequests
 {
@@ -38,13 +40,17 @@ public final class SettingRequests
 
     private final LogClient log;
     private final Supplier<SettingsInForce> inForce;
+    private final ObjIntConsumer<EngineSettings> memory;
 
     /**
      * @param log     sends the requests to the leader.
      * @param inForce returns the present settings, or null before the log has any.
+     * @param memory  throws a CodedException if this replica lacks the memory for settings at a feature level.
      */
-    public SettingRequests(final LogClient log, final Supplier<SettingsInForce> inForce)
+    public SettingRequests(
+        final LogClient log, final Supplier<SettingsInForce> inForce, final ObjIntConsumer<EngineSettings> memory)
     {
+        this.memory = memory;
         this.log = log;
         this.inForce = inForce;
     }
@@ -83,22 +89,50 @@ public final class SettingRequests
             send(message, encoder.encodedLength());
     }
 
+    /** Checks that this replica has the memory for a feature level. The parameter is {@code level}. Changes nothing. */
+    public PageReply checkMemory(final PageRequest request)
+    {
+        return refusalOfLevel(request).orElse(PageReply.of(200, RefusalCode.NONE + "\n"));
+    }
+
     /** Raises the feature level. The parameter is {@code level}. */
     public PageReply raiseFeatureLevel(final PageRequest request)
+    {
+        return refusalOfLevel(request).orElseGet(() ->
+        {
+            final ExpandableArrayBuffer message = new ExpandableArrayBuffer();
+            return send(message, new RaiseFeatureLevelEncoder()
+                .wrapAndApplyHeader(message, 0, new MessageHeaderEncoder())
+                .featureLevel(Integer.parseInt(request.parameters().get("level"))).encodedLength());
+        });
+    }
+
+    private Optional<PageReply> refusalOfLevel(final PageRequest request)
     {
         final String level = request.parameters().getOrDefault("level", "");
         if (!level.matches("[1-9][0-9]{0,3}"))
         {
-            return PageReply.of(400, "level must be a number from 1 to 9999\n");
+            return Optional.of(PageReply.of(400, "level must be a number from 1 to 9999\n"));
         }
         if (Integer.parseInt(level) > FeatureLevel.NEWEST)
         {
             // In the log, the entry would stop this replica for good.
-            return PageReply.of(200, RefusalCode.BUILD_TOO_OLD + "\n");
+            return Optional.of(PageReply.of(200, RefusalCode.BUILD_TOO_OLD + "\n"));
         }
-        final ExpandableArrayBuffer message = new ExpandableArrayBuffer();
-        return send(message, new RaiseFeatureLevelEncoder().wrapAndApplyHeader(message, 0, new MessageHeaderEncoder())
-            .featureLevel(Integer.parseInt(level)).encodedLength());
+        final SettingsInForce present = inForce.get();
+        if (present == null)
+        {
+            return Optional.of(PageReply.of(503, "the log has no settings yet; retry\n"));
+        }
+        try
+        {
+            memory.accept(present.values(), Integer.parseInt(level));
+            return Optional.empty();
+        }
+        catch (final CodedException shortage)
+        {
+            return Optional.of(PageReply.of(200, shortage.getMessage() + "\n"));
+        }
     }
 
     private PageReply send(final DirectBuffer message, final int encodedLength)

@@ -1,5 +1,6 @@
 package io.muster.master.cluster;
 
+import io.muster.master.MasterMemory;
 import io.muster.master.MasterNode;
 import io.muster.node.machine.ClassCache;
 import org.agrona.IoUtil;
@@ -26,7 +27,7 @@ final class MasterJvm
         "--add-opens", "java.base/jdk.internal.misc=ALL-UNNAMED",
         "--add-opens", "java.base/java.util.zip=ALL-UNNAMED",
         "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-XX:+PerfDisableSharedMem",
-        "-Xmx384m", "-XX:MaxDirectMemorySize=640m");
+        "-Xmx384m", MasterMemory.jvmFlag());
     private static final ClassCache CACHE = temporaryCache();
 
     private static int clusters;

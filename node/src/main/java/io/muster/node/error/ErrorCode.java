@@ -179,6 +179,8 @@ public enum ErrorCode
         "./muster upgrade status lists the versions"),
     NOT_UPGRADED(328, ErrorCode.REFUSED, "a process does not support the feature level of the new version",
         "upgrade that process, or stop it"),
+    LEVEL_NEEDS_MEMORY(701, ErrorCode.REFUSED, "a master lacks the memory for the tables of the new feature level",
+        "raise the limit that the message names, restart that master, and finalize again"),
     SETTING_OF_PROCESS(362, ErrorCode.REQUEST, "the setting belongs to one process, and is read when it starts", ""),
     VALUE_REFUSED(363, ErrorCode.REQUEST, "a new value of a setting is malformed or out of range", ""),
     CHANGE_REFUSED(364, ErrorCode.REFUSED, "the leader refused a change of a setting", ""),

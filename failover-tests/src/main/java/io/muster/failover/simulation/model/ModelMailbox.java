@@ -126,7 +126,7 @@ final class ModelMailbox
     {
         final int userRecords = records() + message.records();
         final int allRecords = model.mailboxRecords() + message.records();
-        final int allRecordsMax = model.settings.mailboxRecordsMax();
+        final int allRecordsMax = Math.max(model.settings.usersMax(), 1_024);
         return userRecords <= RECORDS_GUARANTEED ? allRecords <= allRecordsMax :
             userRecords <= RECORDS_MAX && allRecords <= allRecordsMax / 2;
     }

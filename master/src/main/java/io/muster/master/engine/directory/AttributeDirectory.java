@@ -29,7 +29,10 @@ public final class AttributeDirectory
     private static final int TAG = 3;
     private static final int NUMBERS_PER_TYPE = 128;
     private static final TableDefinition ATTRIBUTES =
-        new TableDefinition("attributes", AttributeRecordDecoder.TEMPLATE_ID, AttributeRecordDecoder.BLOCK_LENGTH);
+        new TableDefinition("attributes", AttributeRecordDecoder.TEMPLATE_ID, AttributeRecordDecoder.BLOCK_LENGTH)
+            .limit(GameTypeDirectory.TYPES_MAX * (ATTRIBUTES_MAX + TAGS_MAX))
+            .recordBytes(40)
+            .firstLevel(4);
     private static final Field NUMBER =
         ATTRIBUTES.id("number", AttributeRecordDecoder.numberEncodingOffset(), Long.BYTES);
     private static final Field NAME = ATTRIBUTES.keyword("name", AttributeRecordDecoder.nameEncodingOffset());
@@ -41,7 +44,7 @@ public final class AttributeDirectory
 
     AttributeDirectory(final Tables tables)
     {
-        table = tables.add(ATTRIBUTES, GameTypeDirectory.TYPES_MAX * (ATTRIBUTES_MAX + TAGS_MAX));
+        table = tables.add(ATTRIBUTES);
         slab = table.slab();
     }
 

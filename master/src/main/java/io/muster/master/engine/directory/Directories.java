@@ -17,9 +17,9 @@ public final class Directories
     /** Schema version 0 had a table for each template id up to this one. */
     private static final int LAST_OF_VERSION_0 = UserRecordDecoder.TEMPLATE_ID;
 
-    private final Tables tables = new Tables();
-    private final GameTypeDirectory gameTypes = new GameTypeDirectory(tables);
-    private final AttributeDirectory attributes = new AttributeDirectory(tables);
+    private final Tables tables;
+    private final GameTypeDirectory gameTypes;
+    private final AttributeDirectory attributes;
     private final ClusterSettings settings;
     private final NodeDirectory nodes;
     private final InstanceDirectory instances;
@@ -34,10 +34,13 @@ public final class Directories
     /** @param supported the highest feature level of this build. */
     public Directories(final EngineSettings initial, final int supported)
     {
+        tables = new Tables(initial.values());
+        gameTypes = new GameTypeDirectory(tables);
+        attributes = new AttributeDirectory(tables);
         settings = new ClusterSettings(tables, initial, supported);
-        nodes = new NodeDirectory(tables, initial.nodesMax(), initial.outboxBytesMax());
-        instances = new InstanceDirectory(tables, initial.instancesMax(), nodes);
-        users = new UserDirectory(tables, initial.usersMax(), nodes);
+        nodes = new NodeDirectory(tables, initial.outboxBytesMax());
+        instances = new InstanceDirectory(tables, nodes);
+        users = new UserDirectory(tables, nodes);
     }
 
     /** Returns the limits and times in force. */
@@ -50,9 +53,8 @@ public final class Directories
     public void applyLimits()
     {
         final EngineSettings inForce = settings.inForce();
-        nodes.limit(inForce.nodesMax(), inForce.outboxBytesMax());
-        instances.table().slab().limit(inForce.instancesMax());
-        users.table().slab().limit(inForce.usersMax());
+        tables.applyLimits(inForce.values());
+        nodes.limitOutboxes(inForce.outboxBytesMax());
     }
 
     /** Returns the game types that nodes have registered. */

@@ -23,7 +23,10 @@ public final class GameTypeDirectory
     public static final int TYPES_MAX = 4_096;
 
     private static final TableDefinition GAME_TYPES =
-        new TableDefinition("game-types", GameTypeRecordDecoder.TEMPLATE_ID, GameTypeRecordDecoder.BLOCK_LENGTH);
+        new TableDefinition("game-types", GameTypeRecordDecoder.TEMPLATE_ID, GameTypeRecordDecoder.BLOCK_LENGTH)
+            .limit(TYPES_MAX)
+            .recordBytes(64)
+            .firstLevel(4);
 
     /** The number that records refer to. */
     private static final Field NUMBER =
@@ -39,7 +42,7 @@ public final class GameTypeDirectory
 
     GameTypeDirectory(final Tables tables)
     {
-        table = tables.add(GAME_TYPES, TYPES_MAX);
+        table = tables.add(GAME_TYPES);
         slab = table.slab();
         byType = (UniqueTextIndex)table.index(IndexDefinition.Kind.UNIQUE_TEXT, TYPE);
     }

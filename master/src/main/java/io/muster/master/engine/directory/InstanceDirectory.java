@@ -33,13 +33,12 @@ public final class InstanceDirectory
 
     /**
      * @param tables       receives the table of instances.
-     * @param instancesMax limit of instances, starting or running.
      * @param nodes        the nodes that run them, whose load is updated.
      */
-    public InstanceDirectory(final Tables tables, final int instancesMax, final NodeDirectory nodes)
+    public InstanceDirectory(final Tables tables, final NodeDirectory nodes)
     {
         this.nodes = nodes;
-        table = tables.add(InstanceFields.INSTANCES, instancesMax);
+        table = tables.add(InstanceFields.INSTANCES);
         slab = table.slab();
         byNode = (GroupIndex)table.index(IndexDefinition.Kind.GROUP, InstanceFields.NODE);
         byType = (GroupIndex)table.index(IndexDefinition.Kind.GROUP, InstanceFields.TYPE);

@@ -1,5 +1,6 @@
 package io.muster.master.engine.directory;
 
+import io.muster.codecs.ClusterSetting;
 import io.muster.codecs.InstanceRecordDecoder;
 import io.muster.master.engine.slab.Field;
 import io.muster.master.engine.table.TableDefinition;
@@ -17,7 +18,10 @@ public final class InstanceFields
 {
     /** The table. */
     public static final TableDefinition INSTANCES =
-        new TableDefinition("instances", InstanceRecordDecoder.TEMPLATE_ID, InstanceRecordDecoder.BLOCK_LENGTH);
+        new TableDefinition("instances", InstanceRecordDecoder.TEMPLATE_ID, InstanceRecordDecoder.BLOCK_LENGTH)
+            .limit(ClusterSetting.INSTANCES_MAX)
+            .recordBytes(708)
+            .firstLevel(4);
 
     /** The id, which is never reused. */
     public static final Field ID = INSTANCES.id("id", InstanceRecordDecoder.instanceIdEncodingOffset(), Long.BYTES);

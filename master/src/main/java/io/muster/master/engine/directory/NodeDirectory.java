@@ -35,12 +35,11 @@ public final class NodeDirectory
 
     /**
      * @param tables         receives the table of nodes.
-     * @param nodesMax       limit of nodes, up or down.
      * @param outboxBytesMax size of each outbox, which is allocated when the slot is first used.
      */
-    public NodeDirectory(final Tables tables, final int nodesMax, final int outboxBytesMax)
+    public NodeDirectory(final Tables tables, final int outboxBytesMax)
     {
-        table = tables.add(NodeFields.NODES, nodesMax);
+        table = tables.add(NodeFields.NODES);
         slab = table.slab();
         byKind = (GroupIndex)table.index(IndexDefinition.Kind.GROUP, NodeFields.KIND);
         byLoad = (SortedIndex)table.index(IndexDefinition.Kind.SORTED, NodeFields.LOAD);
@@ -70,10 +69,9 @@ public final class NodeDirectory
         table.show(ResultColumn.text(name, (slot) -> text.apply(nodes[slot].registration())));
     }
 
-    /** Changes the limit of nodes and the size of their outboxes. */
-    public void limit(final int nodesMax, final int newOutboxBytesMax)
+    /** Changes the size of the outboxes. */
+    public void limitOutboxes(final int newOutboxBytesMax)
     {
-        slab.limit(nodesMax);
         outboxBytesMax = newOutboxBytesMax;
         for (int slot = 0; slot < slotsUsed; slot++)
         {

@@ -1,5 +1,6 @@
 package io.muster.master.engine.directory;
 
+import io.muster.codecs.ClusterSetting;
 import io.muster.codecs.NodeKind;
 import io.muster.codecs.NodeRecordDecoder;
 import io.muster.master.engine.slab.Field;
@@ -17,7 +18,10 @@ public final class NodeFields
 {
     /** The table. */
     public static final TableDefinition NODES =
-        new TableDefinition("nodes", NodeRecordDecoder.TEMPLATE_ID, NodeRecordDecoder.BLOCK_LENGTH);
+        new TableDefinition("nodes", NodeRecordDecoder.TEMPLATE_ID, NodeRecordDecoder.BLOCK_LENGTH)
+            .limit(ClusterSetting.NODES_MAX)
+            .recordBytes(160)
+            .firstLevel(4);
 
     /** The permanent id. */
     public static final Field ID = NODES.id("id", NodeRecordDecoder.nodeIdEncodingOffset(), Integer.BYTES);

@@ -37,13 +37,12 @@ public final class UserDirectory
 
     /**
      * @param tables   receives the table of users.
-     * @param usersMax limit of users, attached or detached.
      * @param nodes    the session nodes, whose load is updated.
      */
-    public UserDirectory(final Tables tables, final int usersMax, final NodeDirectory nodes)
+    public UserDirectory(final Tables tables, final NodeDirectory nodes)
     {
         this.nodes = nodes;
-        table = tables.add(UserFields.USERS, usersMax);
+        table = tables.add(UserFields.USERS);
         slab = table.slab();
         byName = (UniqueTextIndex)table.index(IndexDefinition.Kind.UNIQUE_TEXT, UserFields.NAME);
         byNameKey = (UniqueTextIndex)table.index(IndexDefinition.Kind.UNIQUE_TEXT, UserFields.NAME_KEY);

@@ -1,5 +1,6 @@
 package io.muster.master.engine.directory;
 
+import io.muster.codecs.ClusterSetting;
 import io.muster.codecs.UserRecordDecoder;
 import io.muster.master.engine.slab.Field;
 import io.muster.master.engine.table.TableDefinition;
@@ -14,7 +15,10 @@ public final class UserFields
 {
     /** The table. */
     public static final TableDefinition USERS =
-        new TableDefinition("users", UserRecordDecoder.TEMPLATE_ID, UserRecordDecoder.BLOCK_LENGTH);
+        new TableDefinition("users", UserRecordDecoder.TEMPLATE_ID, UserRecordDecoder.BLOCK_LENGTH)
+            .limit(ClusterSetting.USERS_MAX)
+            .recordBytes(256)
+            .firstLevel(4);
 
     /** The id, which is never reused. */
     public static final Field ID = USERS.id("id", UserRecordDecoder.userIdEncodingOffset(), Long.BYTES);

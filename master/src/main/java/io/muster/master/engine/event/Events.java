@@ -19,9 +19,7 @@ public final class Events
     public Events(final Directories directories)
     {
         outboxes = new OutboxWriter(directories.settings().level());
-        mailboxes = new MailboxEvents(
-            new Mailboxes(directories.tables(), directories.settings().inForce().mailboxRecordsMax()), directories,
-            outboxes);
+        mailboxes = new MailboxEvents(new Mailboxes(directories.tables()), directories, outboxes);
         players = new PlayerMessages(mailboxes, directories, refusals);
         nodes = new NodeEvents(outboxes);
         users = new UserEvents(directories, players, mailboxes, outboxes, refusals);

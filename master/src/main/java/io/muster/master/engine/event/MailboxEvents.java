@@ -57,12 +57,6 @@ public final class MailboxEvents implements Feature
         return mailboxes.records() + replyRecords;
     }
 
-    /** Changes the limit of records for all users together. */
-    public void limit(final int recordsMax)
-    {
-        mailboxes.limit(recordsMax);
-    }
-
     /** Counts the replies again, because they may have other lengths in the new level. */
     @Override
     public void onLevelRaised()

@@ -1,5 +1,6 @@
 package io.muster.master.engine.mailbox;
 
+import io.muster.codecs.ClusterSetting;
 import io.muster.codecs.MailboxRecordDecoder;
 import io.muster.master.engine.index.GroupIndex;
 import io.muster.master.engine.index.IndexDefinition;
@@ -27,8 +28,13 @@ public final class Mailboxes
     /** Records that each user may have even if the mailboxes of all users are more than half full. */
     public static final int RECORDS_PER_USER_MIN = 4;
 
+    /** The limit for all users together is one record for each user, but not less than this. */
+    private static final int RECORDS_OF_ALL_MIN = 1_024;
     private static final TableDefinition MAILBOXES =
-        new TableDefinition("mailboxes", MailboxRecordDecoder.TEMPLATE_ID, MailboxRecordDecoder.BLOCK_LENGTH);
+        new TableDefinition("mailboxes", MailboxRecordDecoder.TEMPLATE_ID, MailboxRecordDecoder.BLOCK_LENGTH)
+            .limit(ClusterSetting.USERS_MAX, RECORDS_OF_ALL_MIN)
+            .recordBytes(130)
+            .firstLevel(4);
     private static final Field ID = MAILBOXES.id("id", MailboxRecordDecoder.recordIdEncodingOffset(), Long.BYTES);
     private static final Field USER = MAILBOXES.number(
         "user", MailboxRecordDecoder.userIdEncodingOffset(), Long.BYTES, IndexDefinition.Kind.GROUP);
@@ -47,18 +53,12 @@ public final class Mailboxes
     private final Slab slab;
     private final GroupIndex byUser;
 
-    /** @param recordsMax limit for all users together. */
-    public Mailboxes(final Tables tables, final int recordsMax)
+    /** @param tables receives the table of mailboxes. */
+    public Mailboxes(final Tables tables)
     {
-        table = tables.add(MAILBOXES, recordsMax);
+        table = tables.add(MAILBOXES);
         slab = table.slab();
         byUser = (GroupIndex)table.index(IndexDefinition.Kind.GROUP, USER);
-    }
-
-    /** Changes the limit for all users together. */
-    public void limit(final int recordsMax)
-    {
-        slab.limit(recordsMax);
     }
 
     /** Returns the number of records that a message takes. */

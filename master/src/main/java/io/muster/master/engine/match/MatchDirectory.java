@@ -2,6 +2,7 @@ package io.muster.master.engine.match;
 
 import io.muster.codecs.BackfillSeatEncoder;
 import io.muster.codecs.BooleanType;
+import io.muster.codecs.ClusterSetting;
 import io.muster.codecs.MatchRecordDecoder;
 import io.muster.codecs.NodeKind;
 import io.muster.codecs.PlaceMatchDecoder;
@@ -17,7 +18,6 @@ import io.muster.master.engine.index.IndexDefinition;
 import io.muster.master.engine.log.LogClock;
 import io.muster.master.engine.match.StoredBytes.BytesPurpose;
 import io.muster.master.engine.outbox.Outbox;
-import io.muster.master.engine.settings.EngineSettings;
 import io.muster.master.engine.slab.Field;
 import io.muster.master.engine.slab.Slab;
 import io.muster.master.engine.table.Table;
@@ -31,8 +31,11 @@ import org.agrona.concurrent.UnsafeBuffer;
  */
 final class MatchDirectory
 {
-    private static final TableDefinition MATCHES = new TableDefinition("matches", MatchRecordDecoder.TEMPLATE_ID,
-        MatchRecordDecoder.BLOCK_LENGTH);
+    private static final TableDefinition MATCHES =
+        new TableDefinition("matches", MatchRecordDecoder.TEMPLATE_ID, MatchRecordDecoder.BLOCK_LENGTH)
+            .limit(ClusterSetting.INSTANCES_MAX)
+            .recordBytes(72)
+            .firstLevel(4);
     private static final Field ID = MATCHES.id("id", MatchRecordDecoder.instanceIdEncodingOffset(), Long.BYTES);
     private static final Field QUEUE = MATCHES.keyword("queue", MatchRecordDecoder.queueEncodingOffset());
     private static final Field GENERATION =
@@ -66,19 +69,12 @@ final class MatchDirectory
         this.bytes = bytes;
         this.outboxes = outboxes;
         this.clock = clock;
-        final EngineSettings limits = directories.settings().inForce();
-        table = directories.tables().add(MATCHES, limits.instancesMax());
-        rosterTable = directories.tables().add(RosterFields.ROSTERS, limits.usersMax());
+        table = directories.tables().add(MATCHES);
+        rosterTable = directories.tables().add(RosterFields.ROSTERS);
         matches = table.slab();
         rosters = rosterTable.slab();
         byChanged = (GroupIndex)table.index(IndexDefinition.Kind.GROUP, IS_CHANGED);
         byInstance = (GroupIndex)rosterTable.index(IndexDefinition.Kind.GROUP, RosterFields.INSTANCE);
-    }
-
-    void applyLimits()
-    {
-        matches.limit(directories.settings().inForce().instancesMax());
-        rosters.limit(directories.settings().inForce().usersMax());
     }
 
     boolean hasRoomFor(final int players)

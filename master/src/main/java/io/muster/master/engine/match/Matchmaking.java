@@ -80,11 +80,6 @@ public final class Matchmaking implements Feature
         placer = new MatchPlacer(directories, tickets, matches, placement, seats, events.games(), clock);
     }
 
-    public void applyLimits()
-    {
-        matches.applyLimits();
-    }
-
     @Override
     public void tick()
     {

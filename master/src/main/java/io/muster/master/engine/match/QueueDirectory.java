@@ -33,8 +33,11 @@ import org.agrona.concurrent.UnsafeBuffer;
  */
 final class QueueDirectory
 {
-    private static final TableDefinition QUEUES = new TableDefinition("queues", QueueRecordDecoder.TEMPLATE_ID,
-        QueueRecordDecoder.BLOCK_LENGTH);
+    private static final TableDefinition QUEUES =
+        new TableDefinition("queues", QueueRecordDecoder.TEMPLATE_ID, QueueRecordDecoder.BLOCK_LENGTH)
+            .limit(QueueRoute.QUEUES_MAX)
+            .recordBytes(48)
+            .firstLevel(4);
     private static final Field ID = QUEUES.id("id", QueueRecordDecoder.recordIdEncodingOffset(), Long.BYTES);
     private static final Field NAME = QUEUES.keyword("name", QueueRecordDecoder.queueEncodingOffset());
     private static final Field STEP_MS = QUEUES.internal("step-ms", QueueRecordDecoder.stepMsEncodingOffset(),
@@ -64,7 +67,7 @@ final class QueueDirectory
         this.bytes = bytes;
         this.outboxes = outboxes;
         this.clock = clock;
-        table = directories.tables().add(QUEUES, QueueRoute.QUEUES_MAX);
+        table = directories.tables().add(QUEUES);
         slab = table.slab();
         nodes = directories.nodes();
         level = directories.settings().level();

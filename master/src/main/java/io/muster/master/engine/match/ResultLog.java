@@ -11,7 +11,6 @@ import io.muster.master.engine.directory.Node;
 import io.muster.master.engine.directory.NodeDirectory;
 import io.muster.master.engine.event.OutboxWriter;
 import io.muster.master.engine.index.GroupIndex;
-import io.muster.master.engine.settings.EngineSettings;
 import io.muster.master.engine.slab.Field;
 import io.muster.master.engine.slab.Slab;
 import io.muster.master.engine.table.Table;
@@ -23,8 +22,13 @@ import io.muster.master.engine.table.TableDefinition;
  */
 final class ResultLog
 {
-    private static final TableDefinition RESULTS = new TableDefinition("results", ResultRecordDecoder.TEMPLATE_ID,
-        ResultRecordDecoder.BLOCK_LENGTH);
+    /** Rows of results. Beyond it the oldest is dropped, and a match node that has not read it counts a gap. */
+    private static final int RECORDS_MAX = 65_536;
+    private static final TableDefinition RESULTS =
+        new TableDefinition("results", ResultRecordDecoder.TEMPLATE_ID, ResultRecordDecoder.BLOCK_LENGTH)
+            .limit(RECORDS_MAX)
+            .recordBytes(72)
+            .firstLevel(4);
     private static final Field ID = RESULTS.id("id", ResultRecordDecoder.resultSeqEncodingOffset(), Long.BYTES);
     private static final Field QUEUE = RESULTS.keyword("queue", ResultRecordDecoder.queueEncodingOffset());
     private static final Field RATING_KEY =
@@ -46,7 +50,7 @@ final class ResultLog
     ResultLog(final Directories directories, final OutboxWriter outboxes)
     {
         this.outboxes = outboxes;
-        table = directories.tables().add(RESULTS, EngineSettings.RESULT_RECORDS_MAX);
+        table = directories.tables().add(RESULTS);
         slab = table.slab();
         nodes = directories.nodes();
     }

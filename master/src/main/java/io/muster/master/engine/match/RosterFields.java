@@ -1,5 +1,6 @@
 package io.muster.master.engine.match;
 
+import io.muster.codecs.ClusterSetting;
 import io.muster.codecs.RosterRecordDecoder;
 import io.muster.master.engine.index.IndexDefinition;
 import io.muster.master.engine.slab.Field;
@@ -8,8 +9,11 @@ import io.muster.master.engine.table.TableDefinition;
 /** The fields of the players of matches. */
 final class RosterFields
 {
-    static final TableDefinition ROSTERS = new TableDefinition("rosters", RosterRecordDecoder.TEMPLATE_ID,
-        RosterRecordDecoder.BLOCK_LENGTH);
+    static final TableDefinition ROSTERS =
+        new TableDefinition("rosters", RosterRecordDecoder.TEMPLATE_ID, RosterRecordDecoder.BLOCK_LENGTH)
+            .limit(ClusterSetting.USERS_MAX)
+            .recordBytes(72)
+            .firstLevel(4);
     static final Field ID = ROSTERS.id("id", RosterRecordDecoder.recordIdEncodingOffset(), Long.BYTES);
     static final Field INSTANCE = ROSTERS.number("instance", RosterRecordDecoder.instanceIdEncodingOffset(), Long.BYTES,
         IndexDefinition.Kind.GROUP);

@@ -3,7 +3,6 @@ package io.muster.master.engine.match;
 import io.muster.codecs.BytesRecordDecoder;
 import io.muster.master.engine.index.GroupIndex;
 import io.muster.master.engine.index.IndexDefinition;
-import io.muster.master.engine.settings.EngineSettings;
 import io.muster.master.engine.slab.Field;
 import io.muster.master.engine.slab.Slab;
 import io.muster.master.engine.table.Table;
@@ -16,8 +15,13 @@ import org.agrona.concurrent.UnsafeBuffer;
 /** Byte strings of any length, as chains of records. */
 final class StoredBytes
 {
-    private static final TableDefinition BYTES = new TableDefinition("bytes", BytesRecordDecoder.TEMPLATE_ID,
-        BytesRecordDecoder.BLOCK_LENGTH);
+    /** Records of 232 bytes for queues and for the attributes of players. Near it new matches get no backfill. */
+    private static final int RECORDS_MAX = 65_536;
+    private static final TableDefinition BYTES =
+        new TableDefinition("bytes", BytesRecordDecoder.TEMPLATE_ID, BytesRecordDecoder.BLOCK_LENGTH)
+            .limit(RECORDS_MAX)
+            .recordBytes(296)
+            .firstLevel(4);
     private static final Field ID = BYTES.id("id", BytesRecordDecoder.recordIdEncodingOffset(), Long.BYTES);
     private static final Field OWNER = BYTES.internal("owner", BytesRecordDecoder.ownerEncodingOffset(), Long.BYTES,
         IndexDefinition.Kind.GROUP);
@@ -54,7 +58,7 @@ final class StoredBytes
 
     StoredBytes(final Tables tables)
     {
-        table = tables.add(BYTES, EngineSettings.BYTES_RECORDS_MAX);
+        table = tables.add(BYTES);
         byOwner = (GroupIndex)table.index(IndexDefinition.Kind.GROUP, OWNER);
     }
 

@@ -28,8 +28,11 @@ public final class OperationDirectory
     /** The longest is the name of a RefusalCode. */
     private static final int COMPUTED_TEXT_MAX = 32;
 
-    static final TableDefinition OPERATIONS = new TableDefinition(
-        "operations", OperationRecordDecoder.TEMPLATE_ID, OperationRecordDecoder.BLOCK_LENGTH);
+    static final TableDefinition OPERATIONS =
+        new TableDefinition("operations", OperationRecordDecoder.TEMPLATE_ID, OperationRecordDecoder.BLOCK_LENGTH)
+            .limit(OPERATIONS_MAX)
+            .recordBytes(848)
+            .firstLevel(4);
     static final Field ID =
         OPERATIONS.id("id", OperationRecordDecoder.operationIdEncodingOffset(), Long.BYTES);
     static final Field NEWEST =
@@ -106,7 +109,7 @@ public final class OperationDirectory
     /** @param tables receives the table of operations. */
     public OperationDirectory(final Tables tables)
     {
-        table = tables.add(OPERATIONS, OPERATIONS_MAX);
+        table = tables.add(OPERATIONS);
         slab = table.slab();
         byKey = (UniqueIndex)table.index(IndexDefinition.Kind.UNIQUE, KEY);
         byState = (GroupIndex)table.index(IndexDefinition.Kind.GROUP, STATE);

@@ -17,7 +17,10 @@ import java.util.function.UnaryOperator;
 public final class ClusterSettings
 {
     private static final TableDefinition SETTINGS =
-        new TableDefinition("settings", SettingRecordDecoder.TEMPLATE_ID, SettingRecordDecoder.BLOCK_LENGTH);
+        new TableDefinition("settings", SettingRecordDecoder.TEMPLATE_ID, SettingRecordDecoder.BLOCK_LENGTH)
+            .limit(ClusterSetting.values().length)
+            .recordBytes(32)
+            .firstLevel(4);
     private static final Field ID = SETTINGS.id("id", SettingRecordDecoder.settingEncodingOffset(), Long.BYTES);
     private static final Field VALUE =
         SETTINGS.number("value", SettingRecordDecoder.valueEncodingOffset(), Long.BYTES);
@@ -39,7 +42,7 @@ public final class ClusterSettings
     public ClusterSettings(final Tables tables, final EngineSettings initial, final int supported)
     {
         level = new FeatureLevel(supported);
-        table = tables.add(SETTINGS, ClusterSetting.values().length);
+        table = tables.add(SETTINGS);
         this.initial = initial;
         inForce = initial;
     }

@@ -42,25 +42,6 @@ public record EngineSettings(
     /** Upper bound of the size of a NodeUp event. A new node receives one for every other node at once. */
     public static final int NODE_UP_BYTES_MAX = 600;
 
-    /** Memory for a user, indexes included. A test verifies this bound. */
-    public static final long USER_BYTES_MAX = 256;
-
-    /** Memory for an instance, indexes included. A test verifies this bound. */
-    public static final long INSTANCE_BYTES_MAX = 708;
-
-    /** Memory for a record of a mailbox, indexes included. A test verifies this bound. */
-    public static final long MAILBOX_RECORD_BYTES_MAX = 130;
-    /** Memory of a match, of a player in its roster, or of a row of a result. */
-    public static final long MATCH_RECORD_BYTES_MAX = 72;
-    /** Rows of results. Beyond it the oldest is dropped, and a match node that has not read it counts a gap. */
-    public static final int RESULT_RECORDS_MAX = 65_536;
-    /** Records of 232 bytes for queues and for the attributes of players. Near it new matches get no backfill. */
-    public static final int BYTES_RECORDS_MAX = 65_536;
-    private static final long BYTES_RECORD_BYTES_MAX = 288;
-
-    /** Minimum number of records in the mailboxes of all users together. */
-    private static final int MAILBOX_RECORDS_MIN = 1_024;
-
     /** The default values. */
     public static final EngineSettings DEFAULT =
         new EngineSettings(256, 1_000_000, 100_000, 1024 * 1024, 5_000, 15_000, 10_000, 1_000, 1_000);
@@ -133,20 +114,6 @@ public record EngineSettings(
             setting != ClusterSetting.FEATURE_LEVEL, setting + " is no limit or time");
         values[setting.value()] = value;
         return of(values);
-    }
-
-    /** Returns the limit of records in the mailboxes of all users together: at least one for each user. */
-    public int mailboxRecordsMax()
-    {
-        return Math.max(usersMax, MAILBOX_RECORDS_MIN);
-    }
-
-    /** Returns the maximum memory of directories and mailboxes outside the heap, in bytes. Outboxes are on the heap. */
-    public long directoryBytesMax()
-    {
-        return USER_BYTES_MAX * usersMax + INSTANCE_BYTES_MAX * instancesMax +
-            MAILBOX_RECORD_BYTES_MAX * mailboxRecordsMax() + BYTES_RECORD_BYTES_MAX * BYTES_RECORDS_MAX +
-            MATCH_RECORD_BYTES_MAX * (usersMax + instancesMax + RESULT_RECORDS_MAX);
     }
 
     /** Returns the maximum memory of all outboxes, in bytes. They are on the heap and grow with their contents. */

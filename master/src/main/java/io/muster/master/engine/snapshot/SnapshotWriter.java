@@ -158,7 +158,7 @@ public final class SnapshotWriter
             .nextInstanceId(directories.instances().table().nextId())
             .clockMs(clock.nowMs());
         final List<Table> known = IntStream.range(0, tables.count()).mapToObj(tables::get)
-            .filter((table) -> trimmer == null || FRAMES.sinceVersion(table.definition().templateId()) <= level)
+            .filter((table) -> table.definition().firstLevel() <= level)
             .toList();
         final SnapshotBeginEncoder.NextIdsEncoder nextIds = begin.nextIdsCount(known.size());
         known.forEach((table) -> nextIds.next()

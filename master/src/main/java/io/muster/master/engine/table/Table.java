@@ -166,9 +166,18 @@ public final class Table
         return idField;
     }
 
-    /** Allocates an empty record that is in no index yet. @return {@link Slab#NONE} if the table is full. */
+    /**
+     * Allocates an empty record that is in no index yet.
+     *
+     * @return {@link Slab#NONE} if the table is full.
+     * @throws IllegalStateException below the table's first feature level: older replicas would have no such record.
+     */
     public int allocate()
     {
+        if (level < definition.firstLevel())
+        {
+            throw new IllegalStateException("feature level " + level + " has no table " + definition.name());
+        }
         return slab.allocate();
     }
 

@@ -1,5 +1,6 @@
 package io.muster.master.engine.table;
 
+import io.muster.codecs.ClusterSetting;
 import io.muster.codecs.Keyword;
 import io.muster.master.engine.index.IndexDefinition;
 import io.muster.master.engine.slab.Field;
@@ -14,6 +15,9 @@ import java.util.List;
  * A directory class declares the definition and each field as constants. The definition is complete when the class is
  * initialized, and never changes. The order of the fields with a {@link IndexDefinition.Kind#GROUP} determines the
  * order of their links in a snapshot: append such fields, never reorder them.
+ * <p>
+ * A table of the engine also declares its limit, the memory of a record and its first feature level. The limits in
+ * force and the master's memory check follow from these three.
  */
 public final class TableDefinition
 {
@@ -23,6 +27,10 @@ public final class TableDefinition
     private final int blockBytes;
     private final List<Column> columns = new ArrayList<>();
     private final List<IndexDefinition> indexes = new ArrayList<>();
+    private ClusterSetting limit;
+    private int recordsMin;
+    private int recordBytes;
+    private int firstLevel;
 
     /**
      * Creates a definition without fields.
@@ -37,6 +45,40 @@ public final class TableDefinition
         keyword = Keyword.of(name);
         this.templateId = templateId;
         this.blockBytes = blockBytes;
+    }
+
+    /** Declares a limit of records that never changes. */
+    public TableDefinition limit(final int recordsMax)
+    {
+        return limit(null, recordsMax);
+    }
+
+    /** Declares the setting that limits the records. If the setting is lowered, existing records stay. */
+    public TableDefinition limit(final ClusterSetting setting)
+    {
+        return limit(setting, 1);
+    }
+
+    /** Declares the setting that limits the records, and the limit for lower values of the setting. */
+    public TableDefinition limit(final ClusterSetting setting, final int atLeast)
+    {
+        limit = setting;
+        recordsMin = atLeast;
+        return this;
+    }
+
+    /** Declares the most memory outside the heap that a record takes, indexes included. A test verifies the bound. */
+    public TableDefinition recordBytes(final int bytes)
+    {
+        recordBytes = bytes;
+        return this;
+    }
+
+    /** Declares the first feature level with this table. Below that level the table is empty and needs no memory. */
+    public TableDefinition firstLevel(final int level)
+    {
+        firstLevel = level;
+        return this;
     }
 
     /** Declares the id: a positive number that is unique and never reused. It must be first, and is always indexed. */
@@ -147,6 +189,24 @@ public final class TableDefinition
     public int templateId()
     {
         return templateId;
+    }
+
+    /** Returns the limit of records. @param settings values by the number of their {@link ClusterSetting}. */
+    public int recordsMax(final long[] settings)
+    {
+        return limit == null ? recordsMin : Math.max(recordsMin, Math.toIntExact(settings[limit.value()]));
+    }
+
+    /** Returns the most memory of a record, in bytes. */
+    public int recordBytes()
+    {
+        return recordBytes;
+    }
+
+    /** Returns the first feature level with this table. */
+    public int firstLevel()
+    {
+        return firstLevel;
     }
 
     int blockBytes()

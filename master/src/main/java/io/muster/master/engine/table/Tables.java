@@ -7,14 +7,27 @@ import java.util.List;
 public final class Tables
 {
     private final List<Table> tables = new ArrayList<>();
+    private final long[] initialSettings;
+
+    /** @param initialSettings values by the number of their {@code ClusterSetting}, until {@link #applyLimits}. */
+    public Tables(final long[] initialSettings)
+    {
+        this.initialSettings = initialSettings.clone();
+    }
 
     /**
      * Adds an empty table, before the engine applies or restores anything.
      *
-     * @param recordsMax limit of its records.
+     * @throws IllegalStateException if the definition lacks its limit, its bytes or its first level.
      */
-    public Table add(final TableDefinition definition, final int recordsMax)
+    public Table add(final TableDefinition definition)
     {
+        final int recordsMax = definition.recordsMax(initialSettings);
+        if (recordsMax < 1 || definition.recordBytes() < definition.blockBytes() || definition.firstLevel() < 1)
+        {
+            throw new IllegalStateException(
+                "the table " + definition.name() + " must declare its limit, recordBytes and firstLevel");
+        }
         int index = 0;
         while (index < tables.size() && tables.get(index).definition().templateId() < definition.templateId())
         {
@@ -26,6 +39,21 @@ public final class Tables
         }
         tables.add(index, new Table(definition, recordsMax));
         return tables.get(index);
+    }
+
+    /** Applies the limits of other settings. Existing records stay, even beyond them. */
+    public void applyLimits(final long[] settings)
+    {
+        tables.forEach((table) -> table.slab().limit(table.definition().recordsMax(settings)));
+    }
+
+    /** Returns the most memory outside the heap that the tables of a feature level take with settings, in bytes. */
+    public long bytesMax(final long[] settings, final int featureLevel)
+    {
+        return tables.stream().map(Table::definition)
+            .filter((definition) -> definition.firstLevel() <= featureLevel)
+            .mapToLong((definition) -> (long)definition.recordsMax(settings) * definition.recordBytes())
+            .sum();
     }
 
     /** Selects the indexes of a feature level, before records are restored. */

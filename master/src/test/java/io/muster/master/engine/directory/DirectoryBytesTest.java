@@ -38,7 +38,7 @@ class DirectoryBytesTest
             users.setNameKey(user, i * 0x9E37_79B9_7F4A_7C15L, i);
             users.attach(user, node, i);
             users.seat(user, i, 0); // In an instance of its own, for the highest number of groups.
-            expect(users.table(), i, EngineSettings.USER_BYTES_MAX);
+            expect(users.table(), i);
         }
     }
 
@@ -58,30 +58,31 @@ class DirectoryBytesTest
             {
                 directories.instances().takeSeat(instance);
             }
-            expect(directories.instances().table(), i, EngineSettings.INSTANCE_BYTES_MAX);
+            expect(directories.instances().table(), i);
         }
     }
 
     @Test
     void shouldTakeNoMoreMemoryForAMailboxRecordThanPlanned()
     {
-        final Tables tables = new Tables();
-        final Mailboxes mailboxes = new Mailboxes(tables, COUNT_MAX);
+        final Tables tables = new Tables(EngineSettings.DEFAULT.values());
+        final Mailboxes mailboxes = new Mailboxes(tables);
         final MailboxMessage message = new MailboxMessage();
         for (int i = 1; i <= COUNT_MAX; i++)
         {
             message.set(i, i, MailboxMessage.ORDERED, 64);
             mailboxes.add(i, message);
-            expect(tables.get(0), i, EngineSettings.MAILBOX_RECORD_BYTES_MAX);
+            expect(tables.get(0), i);
         }
     }
 
     /** Checks the memory once a partly used chunk no longer matters. */
-    private static void expect(final Table table, final int count, final long bytesMax)
+    private static void expect(final Table table, final int count)
     {
         if (count >= COUNT_MAX / 2 && count % 1_000 == 0)
         {
-            assertTrue(table.bytes() / count <= bytesMax, count + " take " + table.bytes() + " bytes");
+            assertTrue(table.bytes() / count <= table.definition().recordBytes(),
+                count + " take " + table.bytes() + " bytes");
         }
     }
 }

@@ -1,5 +1,7 @@
 package io.muster.master.engine.directory;
 
+import io.muster.codecs.ClusterSetting;
+import io.muster.master.engine.settings.EngineSettings;
 import io.muster.master.engine.table.Tables;
 import org.junit.jupiter.api.Test;
 
@@ -17,8 +19,9 @@ class NodeDirectoryTest
     private static final int OUTBOX_BYTES_MAX = 4096;
     private static final Registration REGISTRATION =
         new Registration(10, "localhost:1", "localhost:2", new RolePart.SessionPart(1, 2, "localhost"));
+    private static final long[] LIMITS = EngineSettings.DEFAULT.with(ClusterSetting.NODES_MAX, NODES_MAX).values();
 
-    private final NodeDirectory nodes = new NodeDirectory(new Tables(), NODES_MAX, OUTBOX_BYTES_MAX);
+    private final NodeDirectory nodes = new NodeDirectory(new Tables(LIMITS), OUTBOX_BYTES_MAX);
 
     @Test
     void shouldFindANodeUpOrDown()
@@ -56,7 +59,7 @@ class NodeDirectoryTest
     {
         runRandomly(new Random(42), 10_000);
 
-        final NodeDirectory restored = new NodeDirectory(new Tables(), NODES_MAX, OUTBOX_BYTES_MAX);
+        final NodeDirectory restored = new NodeDirectory(new Tables(LIMITS), OUTBOX_BYTES_MAX);
         SlabCopy.restore(nodes.table(), restored.table());
         restored.finishRestore();
         for (Node node = restored.first(); node != null; node = restored.next(node))

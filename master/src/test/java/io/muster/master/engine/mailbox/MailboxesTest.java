@@ -1,6 +1,8 @@
 package io.muster.master.engine.mailbox;
 
+import io.muster.master.engine.settings.EngineSettings;
 import io.muster.master.engine.table.Tables;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 import java.util.ArrayList;
@@ -15,9 +17,15 @@ class MailboxesTest
     private static final int RECORDS_MAX = 200;
     private static final int TOPIC = 7;
 
-    private final Tables tables = new Tables();
-    private final Mailboxes mailboxes = new Mailboxes(tables, RECORDS_MAX);
+    private final Tables tables = new Tables(EngineSettings.DEFAULT.values());
+    private final Mailboxes mailboxes = new Mailboxes(tables);
     private final MailboxMessage message = new MailboxMessage();
+
+    @BeforeEach
+    void lowerTheLimit()
+    {
+        tables.get(0).slab().limit(RECORDS_MAX);
+    }
 
     @Test
     void shouldReturnMessagesOfAnyLengthInOrder()

@@ -3,12 +3,14 @@ package io.muster.master.engine.table;
 import io.muster.codecs.ClusterSetting;
 import io.muster.codecs.RefusalCode;
 import io.muster.master.engine.Engine;
+import io.muster.master.engine.TestLog;
 import io.muster.master.engine.directory.Directories;
 import io.muster.master.engine.findrecords.FindRecordsBuilder;
 import io.muster.master.engine.findrecords.FindRecordsHandler;
 import io.muster.master.engine.findrecords.QueryResult;
 import io.muster.master.engine.log.LogClock;
 import io.muster.master.engine.settings.EngineSettings;
+import io.muster.master.engine.settings.FeatureLevel;
 import io.muster.master.engine.snapshot.SnapshotReader;
 import io.muster.master.engine.snapshot.SnapshotWriter;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -19,11 +21,14 @@ import java.util.List;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Tests a table that exists only here. A definition is all that it needs. */
 class AddedTableTest
 {
+    private static final int LATER = FeatureLevel.NEWEST + 1;
+
     private final Directories directories = newDirectories();
     private final PartyDirectory parties = new PartyDirectory(directories.tables());
 
@@ -94,6 +99,49 @@ class AddedTableTest
 
         assertEquals(List.of("parties: slot 0: rating: 1501 here, 1500 there"),
             directories.tables().differencesFrom(other.tables(), 9));
+    }
+
+    @Test
+    void shouldFollowTheSettingThatLimitsIt()
+    {
+        assertEquals(4, parties.table().slab().recordsMax());
+
+        directories.settings().override((inForce) -> inForce.with(ClusterSetting.USERS_MAX, 9));
+        directories.applyLimits();
+
+        assertEquals(9, parties.table().slab().recordsMax());
+    }
+
+    @Test
+    void shouldBeRefusedWithoutItsLimitItsBytesOrItsLevel()
+    {
+        final Tables tables = directories.tables();
+
+        assertThrows(IllegalStateException.class, () -> tables.add(guilds().recordBytes(16).firstLevel(LATER)));
+        assertThrows(IllegalStateException.class, () -> tables.add(guilds().limit(9).firstLevel(LATER)));
+        assertThrows(IllegalStateException.class, () -> tables.add(guilds().limit(9).recordBytes(16)));
+    }
+
+    @Test
+    void shouldNotExistBelowItsFirstLevel()
+    {
+        final Engine without = new Engine(TestLog.SETTINGS);
+        final TestLog log = new TestLog(new Engine(TestLog.SETTINGS, 1, LATER));
+        final Table guilds = log.engine().tables().add(guilds().limit(9).recordBytes(16).firstLevel(LATER));
+        log.engine().tables().restoreLevel(FeatureLevel.FIRST);
+
+        assertEquals(TestLog.snapshotOf(without), TestLog.snapshotOf(log.engine()), "an older build reads it");
+        assertThrows(IllegalStateException.class, guilds::allocate);
+
+        log.raiseFeatureLevel(LATER);
+        assertEquals(0, guilds.allocate());
+    }
+
+    private static TableDefinition guilds()
+    {
+        final TableDefinition guilds = new TableDefinition("guilds", 9_998, Long.BYTES);
+        guilds.id("id", 0, Long.BYTES);
+        return guilds;
     }
 
     private void restore(final Directories restored)

@@ -1,13 +1,18 @@
 package io.muster.master.engine.table;
 
+import io.muster.codecs.ClusterSetting;
 import io.muster.master.engine.index.GroupIndex;
 import io.muster.master.engine.index.IndexDefinition;
+import io.muster.master.engine.settings.FeatureLevel;
 import io.muster.master.engine.slab.Field;
 
 /** Parties, as an example of a new directory: the definition and the operations for commands in one class. */
 final class PartyDirectory
 {
-    private static final TableDefinition PARTIES = new TableDefinition("parties", 9_999, 24);
+    private static final TableDefinition PARTIES = new TableDefinition("parties", 9_999, 24)
+        .limit(ClusterSetting.USERS_MAX)
+        .recordBytes(80)
+        .firstLevel(FeatureLevel.FIRST);
     private static final Field ID = PARTIES.id("id", 0, Long.BYTES);
     private static final Field LEADER = PARTIES.number("leader", 8, Long.BYTES, IndexDefinition.Kind.GROUP);
     private static final Field RATING = PARTIES.number("rating", 16, Integer.BYTES, IndexDefinition.Kind.SORTED);
@@ -17,7 +22,7 @@ final class PartyDirectory
 
     PartyDirectory(final Tables tables)
     {
-        table = tables.add(PARTIES, 100);
+        table = tables.add(PARTIES);
         byLeader = (GroupIndex)table.index(IndexDefinition.Kind.GROUP, LEADER);
     }
 
