@@ -44,9 +44,14 @@ class SearchModelTest
     private final Query query = new Query();
     private long nextId = 1;
 
-    @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3})
-    void shouldAgreeWithAFullScan(final long seed)
+    /** {@link SearchModelIT} runs further seeds. */
+    @Test
+    void shouldAgreeWithAFullScan()
+    {
+        compareWithAFullScan(Long.getLong("seed", 1));
+    }
+
+    void compareWithAFullScan(final long seed)
     {
         final SplittableRandom random = new SplittableRandom(seed);
         for (int i = 0; i < 3_000; i++)

@@ -26,6 +26,7 @@ class FeatureLevelTest
     @Test
     void shouldStayUntilAnOperatorRaisesIt()
     {
+        log.raiseFeatureLevel(PRESENT);
         TestNode.session(log, 1).build(LATER).up();
         assertEquals(PRESENT, level());
 
