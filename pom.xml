@@ -466,6 +466,68 @@
                     <version>2.9.3</version>
                 </plugin>
                 <plugin>
+                    <!--
+                        Fails if a program that was compiled against a release would not link. A module that names this
+                        plugin has the jar of each release in its directory releases: see docs/upgrade.md.
+                    -->
+                    <groupId>com.github.siom79.japicmp</groupId>
+                    <artifactId>japicmp-maven-plugin</artifactId>
+                    <version>0.27.0</version>
+                    <configuration>
+                        <newVersion>
+                            <file>
+                                <path>${project.build.directory}/${project.build.finalName}.jar</path>
+                            </file>
+                        </newVersion>
+                        <parameter>
+                            <breakBuildOnBinaryIncompatibleModifications>true</breakBuildOnBinaryIncompatibleModifications>
+                            <onlyBinaryIncompatible>true</onlyBinaryIncompatible>
+                            <!-- A method with two return types has one of them as a synthetic bridge. -->
+                            <includeSynthetic>true</includeSynthetic>
+                            <skipHtmlReport>true</skipHtmlReport>
+                            <skipMarkdownReport>true</skipMarkdownReport>
+                            <skipXmlReport>true</skipXmlReport>
+                            <overrideCompatibilityChangeParameters>
+                                <overrideCompatibilityChangeParameter>
+                                    <compatibilityChange>METHOD_ABSTRACT_NOW_DEFAULT</compatibilityChange>
+                                    <binaryCompatible>true</binaryCompatible>
+                                    <sourceCompatible>true</sourceCompatible>
+                                </overrideCompatibilityChangeParameter>
+                            </overrideCompatibilityChangeParameters>
+                        </parameter>
+                    </configuration>
+                    <executions>
+                        <execution>
+                            <id>release-022749e</id>
+                            <phase>verify</phase>
+                            <goals>
+                                <goal>cmp</goal>
+                            </goals>
+                            <configuration>
+                                <oldVersion>
+                                    <file>
+                                        <path>${project.basedir}/releases/022749e/${project.artifactId}.jar</path>
+                                    </file>
+                                </oldVersion>
+                            </configuration>
+                        </execution>
+                        <execution>
+                            <id>release-85d26fa</id>
+                            <phase>verify</phase>
+                            <goals>
+                                <goal>cmp</goal>
+                            </goals>
+                            <configuration>
+                                <oldVersion>
+                                    <file>
+                                        <path>${project.basedir}/releases/85d26fa/${project.artifactId}.jar</path>
+                                    </file>
+                                </oldVersion>
+                            </configuration>
+                        </execution>
+                    </executions>
+                </plugin>
+                <plugin>
                     <artifactId>maven-antrun-plugin</artifactId>
                     <version>3.2.0</version>
                 </plugin>

@@ -25,4 +25,40 @@
             <optional>true</optional>
         </dependency>
     </dependencies>
+
+    <build>
+        <plugins>
+            <plugin>
+                <groupId>com.github.siom79.japicmp</groupId>
+                <artifactId>japicmp-maven-plugin</artifactId>
+                <executions>
+                    <execution>
+                        <!-- Java cannot declare these members beside those of 85d26fa: see docs/upgrade.md. -->
+                        <id>release-022749e</id>
+                        <configuration>
+                            <parameter>
+                                <excludes>
+                                    <exclude>io.muster.game.Attribute#kind()</exclude>
+                                    <exclude>io.muster.game.Attribute#Attribute(java.lang.String,io.muster.codecs.AttributeKind)</exclude>
+                                </excludes>
+                                <!-- A Rehearsal was a Stage, but both have a method tick() now. -->
+                                <overrideCompatibilityChangeParameters combine.children="append">
+                                    <overrideCompatibilityChangeParameter>
+                                        <compatibilityChange>INTERFACE_REMOVED</compatibilityChange>
+                                        <binaryCompatible>true</binaryCompatible>
+                                        <sourceCompatible>true</sourceCompatible>
+                                    </overrideCompatibilityChangeParameter>
+                                    <overrideCompatibilityChangeParameter>
+                                        <compatibilityChange>METHOD_ABSTRACT_ADDED_IN_IMPLEMENTED_INTERFACE</compatibilityChange>
+                                        <binaryCompatible>true</binaryCompatible>
+                                        <sourceCompatible>true</sourceCompatible>
+                                    </overrideCompatibilityChangeParameter>
+                                </overrideCompatibilityChangeParameters>
+                            </parameter>
+                        </configuration>
+                    </execution>
+                </executions>
+            </plugin>
+        </plugins>
+    </build>
 </project>

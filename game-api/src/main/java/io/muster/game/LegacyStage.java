@@ -1,12 +1,8 @@
 package io.muster.game;
 
-/** The members of {@link Stage} that release 022749e had. Only {@code Stage} extends this interface. */
+/** The methods of {@link Stage} that release 022749e had. Only {@code Stage} extends this interface. */
 public interface LegacyStage
 {
-    /** @deprecated use {@link GameType#inputBytesMax()}, whose default is this value. */
-    @Deprecated
-    int INPUT_BYTES_MAX = 1024;
-
     /** @deprecated use {@link Stage#random()}, which continues the same sequence. */
     @Deprecated
     default Dice dice()

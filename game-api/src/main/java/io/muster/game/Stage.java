@@ -22,6 +22,10 @@ public interface Stage extends LegacyStage
     /** Number of timers, numbered from 0. There are enough for one per seat. */
     int TIMERS_MAX = 256;
 
+    /** @deprecated use {@link GameType#inputBytesMax()}, whose default is this value. */
+    @Deprecated
+    int INPUT_BYTES_MAX = 1024;
+
     /** Returns the number of the current or last tick; 0 before the first. */
     long tick();
 
