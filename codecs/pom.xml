@@ -101,6 +101,11 @@
                     </execution>
                 </executions>
             </plugin>
+            <plugin>
+                <!-- The jars of the releases have only the types that the SDK and the game API use in their own. -->
+                <groupId>com.github.siom79.japicmp</groupId>
+                <artifactId>japicmp-maven-plugin</artifactId>
+            </plugin>
         </plugins>
     </build>
 </project>
