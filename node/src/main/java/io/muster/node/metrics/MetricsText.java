@@ -23,6 +23,11 @@ public final class MetricsText
         return metrics.computeIfAbsent(name, (ignored) -> new Metric(name, type, help));
     }
 
+    boolean has(final String name)
+    {
+        return metrics.containsKey(name);
+    }
+
     @Override
     public String toString()
     {

@@ -37,6 +37,8 @@ public final class StatusPage implements AutoCloseable
     private static final String MESSAGE = "application/octet-stream";
     private static final String JSON_TYPE = "application/json";
     private static final ObjectMapper JSON = new ObjectMapper();
+    /** The release whose names of metrics a scrape can ask for. They break the conventions of Prometheus. */
+    private static final String FORMER_NAMES = "022749e";
     private static final String METRICS = "text/plain; version=0.0.4; charset=utf-8";
 
     private final StatusSettings settings;
@@ -166,7 +168,8 @@ public final class StatusPage implements AutoCloseable
             .get("/status", (request) -> PageReply.of(200, JSON_TYPE, status()))
             .get("/settings", (request) ->
                 PageReply.of(200, JSON_TYPE, JSON.writeValueAsString(descriptions.get()) + "\n"))
-            .get("/metrics", (request) -> PageReply.of(200, METRICS, metrics()))
+            .get("/metrics", (request) ->
+                PageReply.of(200, METRICS, metrics(FORMER_NAMES.equals(request.parameters().get("names")))))
             .getPublic("/health", (request) -> health());
         if (probes != null)
         {
@@ -256,7 +259,7 @@ public final class StatusPage implements AutoCloseable
         return JSON.writeValueAsString(values) + "\n";
     }
 
-    private String metrics()
+    private String metrics(final boolean hasFormerNames)
     {
         final MetricsText text = new MetricsText();
         counters.writeTo(text, names);
@@ -266,6 +269,11 @@ public final class StatusPage implements AutoCloseable
             text.metric("muster_ready", "1 while /readyz is 200").add(probes.readinessProblem() == null ? 1 : 0);
         }
         furtherMetrics.accept(text);
+        if (hasFormerNames)
+        {
+            counters.entries()
+                .forEach((it) -> CounterNames.writeFormer(text, it.name(), it.sentence(), it.counter().get()));
+        }
         return text.toString();
     }
 }

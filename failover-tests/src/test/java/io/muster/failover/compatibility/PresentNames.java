@@ -1,0 +1,179 @@
+package io.muster.failover.compatibility;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.muster.admin.AdminCommand;
+import io.muster.console.Muster;
+import io.muster.console.local.PortBlock;
+import io.muster.console.local.ProcessKind;
+import io.muster.node.Node;
+import io.muster.node.NodeProgram;
+import io.muster.node.log.LogFormat;
+import io.muster.node.settings.Settings;
+import org.agrona.CloseHelper;
+import org.yaml.snakeyaml.Yaml;
+import picocli.CommandLine;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.net.HttpURLConnection;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.regex.Pattern;
+
+/**
+ * Collects the names that this build offers to operators. It starts one node of each kind in this process and reads
+ * their pages at once: it waits for no election and no registration.
+ */
+final class PresentNames
+{
+    /** The kind of the metrics that a node serves on request only, with their names of release 022749e. */
+    static final String FORMER_METRIC = "former-metric";
+
+    private static final Pattern METRIC = Pattern.compile("(?m)^# TYPE (\\S+)");
+    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final int MASTER_STATUS_PORT = 7;
+    private static final int FIRST_STATUS_PORT = 20;
+
+    private final NameList names = new NameList();
+
+    private PresentNames()
+    {
+    }
+
+    /** @param folder for the files of the nodes. */
+    static NameList collect(final Path folder) throws IOException, ReflectiveOperationException
+    {
+        final PresentNames present = new PresentNames();
+        present.addCommand("muster", Muster.commandLine(true));
+        present.addAdmin();
+        final List<Node> nodes = new ArrayList<>();
+        final Thread.UncaughtExceptionHandler handler = Thread.getDefaultUncaughtExceptionHandler();
+        try (PortBlock ports = PortBlock.claim())
+        {
+            try
+            {
+                for (final ProcessKind kind : ProcessKind.values())
+                {
+                    present.addNode(kind, Files.createDirectory(folder.resolve(kind.word())), ports, nodes);
+                }
+            }
+            finally
+            {
+                CloseHelper.closeAll(nodes);
+                Thread.setDefaultUncaughtExceptionHandler(handler); // A master installs its own.
+            }
+        }
+        return present.names;
+    }
+
+    private void addCommand(final String path, final CommandLine command)
+    {
+        command.getCommandSpec().optionsMap().keySet().forEach((flag) -> names.add("flag " + path, flag));
+        command.getCommandSpec().negatedOptionsMap().keySet().forEach((flag) -> names.add("flag " + path, flag));
+        command.getSubcommands().forEach((name, subcommand) ->
+        {
+            names.add("command " + path, name);
+            addCommand(path + " " + name, subcommand);
+        });
+    }
+
+    private void addAdmin() throws IOException
+    {
+        final StringWriter settings = new StringWriter();
+        Muster.run(new PrintWriter(settings), new PrintWriter(System.err), "admin", "--print-settings");
+        settings.toString().lines().forEach((line) -> names.add("setting admin", line.split(" ")[0]));
+        try (InputStream in = AdminCommand.class.getResourceAsStream("openapi.yaml"))
+        {
+            final JsonNode api = JSON.valueToTree(new Yaml().<Object>load(in));
+            api.path("paths").properties().forEach((path) -> path.getValue().properties().forEach((method) ->
+                addAdminRoute(api, method.getKey().toUpperCase(Locale.ROOT), path.getKey(), method.getValue())));
+        }
+    }
+
+    /** Adds a route with the parameters and the fields of the body that a caller may send. */
+    private void addAdminRoute(final JsonNode api, final String method, final String path, final JsonNode operation)
+    {
+        final String subject = "parameter admin " + method + " " + path;
+        names.add("route admin " + method, path);
+        operation.path("parameters").forEach((it) -> names.add(subject, resolve(api, it).path("name").asText()));
+        resolve(api, resolve(api, operation.path("requestBody")).at("/content/application~1json/schema"))
+            .path("properties").fieldNames().forEachRemaining((field) -> names.add(subject, field));
+    }
+
+    private static JsonNode resolve(final JsonNode api, final JsonNode node)
+    {
+        return node.has("$ref") ? api.at(node.get("$ref").asText().substring(1)) : node;
+    }
+
+    private void addNode(final ProcessKind kind, final Path dir, final PortBlock ports, final List<Node> nodes)
+        throws IOException, ReflectiveOperationException
+    {
+        final int port = ports.port(kind == ProcessKind.MASTER ? MASTER_STATUS_PORT : FIRST_STATUS_PORT + nodes.size());
+        final Settings settings = Settings.of(null, settingsOf(kind, dir, ports.port(0), port));
+        LogFormat.of(settings);
+        final Node node = (Node)Class.forName(NodeProgram.of(kind.word()).mainClass())
+            .getConstructor(Settings.class).newInstance(settings);
+        nodes.add(0, node);
+        node.start(Throwable::printStackTrace);
+
+        settings.describe().forEach((setting) -> names.add("setting " + kind.word(), setting.name()));
+        JSON.readTree(call(port, "GET", "/status")).fieldNames()
+            .forEachRemaining((field) -> names.add("status " + kind.word(), field));
+        addMetrics("metric " + kind.word(), call(port, "GET", "/metrics"));
+        addMetrics(FORMER_METRIC + " " + kind.word(), call(port, "GET", "/metrics?names=022749e"));
+        // The refusal of an unknown page lists all pages, and that of a wrong method names the right method.
+        for (final String path : call(port, "GET", "/unknown").strip().split("[:,] "))
+        {
+            if (path.startsWith("/"))
+            {
+                names.add("route " + kind.word() + call(port, "DELETE", path).strip().replace("only", ""), path);
+            }
+        }
+    }
+
+    /** A node reads only its own settings of these. */
+    private static Map<String, String> settingsOf(
+        final ProcessKind kind, final Path dir, final int masterPort, final int statusPort) throws IOException
+    {
+        final Path keys = Files.writeString(dir.resolve("keys"), "00".repeat(32) + "\n");
+        Files.setPosixFilePermissions(keys, PosixFilePermissions.fromString("rw-------"));
+        final Map<String, String> settings = new HashMap<>(Map.of(
+            "master.members", "0=127.0.0.1:" + masterPort, "master.dir", dir.resolve("log").toString(),
+            "master.witness", "false", "master.usersMax", "1000", "master.instancesMax", "100",
+            "session.keyFile", keys.toString(), "session.tcpPort", "0", "session.webSocketPort", "0",
+            "capture.dir", dir.resolve("capture").toString(), "capture.diskMin", "0"));
+        if (kind != ProcessKind.MASTER)
+        {
+            settings.put("node.id", Integer.toString(kind.ordinal()));
+            settings.put("node.statusPort", Integer.toString(statusPort));
+        }
+        return settings;
+    }
+
+    private void addMetrics(final String subject, final String page)
+    {
+        METRIC.matcher(page).results().forEach((metric) -> names.add(subject, metric.group(1)));
+    }
+
+    private static String call(final int port, final String method, final String path) throws IOException
+    {
+        final HttpURLConnection http =
+            (HttpURLConnection)URI.create("http://127.0.0.1:" + port + path).toURL().openConnection();
+        http.setRequestMethod(method);
+        try (InputStream in = http.getResponseCode() == 200 ? http.getInputStream() : http.getErrorStream())
+        {
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+        }
+    }
+}
