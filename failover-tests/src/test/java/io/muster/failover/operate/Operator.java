@@ -29,6 +29,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 import static io.muster.failover.operate.Operator.COMMAND_S;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -164,6 +165,14 @@ record Operator(Path folder)
     String run(final String command)
     {
         return expect(0, command).out();
+    }
+
+    /** Runs a command that must succeed with the {@code muster} of another build. */
+    void runWith(final Path muster, final String command)
+    {
+        final List<String> words = Stream.concat(Stream.of(muster.toString()), Stream.of(command.split(" "))).toList();
+        final MusterProcess run = MusterProcess.start(folder, words).awaitEnd(COMMAND_S);
+        require(0, command, new CommandOutput(run.exitStatus(), run.out(), run.err()));
     }
 
     /** Runs a command that must fail with an error that begins with a text. Returns the error. */
