@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.console.command.JsonFileOption;
 import io.muster.console.local.JvmCommandLine;
-import io.muster.failover.simulation.match.MatchSimulation;
 import io.muster.failover.simulation.mutant.Mutant;
 import io.muster.failover.simulation.mutant.MutantRunner;
 import io.muster.node.error.CodedException;
@@ -70,13 +69,12 @@ final class MutantReport
     {
         // Most defects are found before the optimizing compiler would save time.
         final List<String> jvm = JvmCommandLine.java(JvmCommandLine.QUICK_START);
-        final Class<?> search = mutant.name().startsWith("match: ") ? MatchSimulation.class : MutantSearch.class;
         final String classPath =
             System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"));
         try
         {
             return new MutantRunner(root, jvm, classPath)
-                .run(mutant, search.getName(), seeds);
+                .run(mutant, List.of(MutantSearch.class.getName(), SimulationFocus.of(mutant).name(), "" + seeds));
         }
         catch (final IllegalStateException ex)
         {

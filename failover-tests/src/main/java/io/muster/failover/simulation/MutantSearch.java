@@ -16,15 +16,17 @@ public final class MutantSearch
     {
     }
 
-    /** @param args the number of seeds. */
+    /** @param args the name of a {@link SimulationFocus}, and the number of seeds. */
     public static void main(final String[] args)
     {
-        final int seeds = Integer.parseInt(args[0]);
+        final SimulationFocus focus = SimulationFocus.valueOf(args[0]);
+        final int seeds = Integer.parseInt(args[1]);
         SimulationFailure failure = null;
         for (long seed = 1; failure == null && seed <= seeds; seed++)
         {
-            final int steps = seed % MANY_EVERY == 0 ? STEPS_MANY : STEPS;
-            failure = SimulationFailure.of(Simulation.of(seed, steps), seed, steps);
+            final int steps = focus != SimulationFocus.ALL ? focus.steps() :
+                seed % MANY_EVERY == 0 ? STEPS_MANY : STEPS;
+            failure = SimulationFailure.of(Simulation.of(focus, seed, steps), seed, steps);
         }
         if (failure == null)
         {

@@ -51,7 +51,8 @@ final class PlanShrinker
     private boolean isBrokenBy(final List<SimulationPlan.PlannedStep> steps)
     {
         runs++;
-        final Simulation simulation = Simulation.of(smallest.seed(), new SimulationPlan(steps, smallest.endNs()));
+        final Simulation simulation =
+            Simulation.of(smallest.focus(), smallest.seed(), new SimulationPlan(steps, smallest.endNs()));
         final SimulationFailure failure = SimulationFailure.of(simulation, smallest.seed(), smallest.steps());
         final boolean isSame = failure != null && failure.invariant().equals(smallest.invariant());
         if (isSame)

@@ -67,7 +67,7 @@ final class SeedCampaign
             while (isRunning)
             {
                 final long seed = takeSeed();
-                final Simulation simulation = Simulation.of(seed, options.steps());
+                final Simulation simulation = Simulation.of(options.focus(), seed, options.steps());
                 final SimulationFailure found = SimulationFailure.of(simulation, seed, options.steps());
                 isRunning = add(simulation, found) && options.minutes() > 0;
             }

@@ -1,12 +1,8 @@
 package io.muster.failover.simulation;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.muster.console.command.JsonFileOption;
 import io.muster.console.command.MusterCommand;
 import io.muster.console.command.OptionRange;
-import io.muster.console.command.ProgressLine;
-import io.muster.failover.simulation.match.MatchSimulation;
-import io.muster.failover.simulation.runtime.InvariantViolation;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -18,7 +14,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.TimeUnit;
 
 /** The command {@code simulate}. */
 @Command(
@@ -46,7 +41,7 @@ public final class SimulateCommand implements MusterCommand
         names = "--steps",
         paramLabel = "N",
         defaultValue = "" + SimulateOptions.STEPS,
-        description = "players' steps per seed")
+        description = "players' steps per seed; fewer by default with --match")
     @OptionRange(min = 10, max = 1_000_000)
     private int steps;
 
@@ -70,7 +65,7 @@ public final class SimulateCommand implements MusterCommand
     @Option(names = "--mutants", description = "insert defects into copies of the sources, and print what finds each")
     private boolean isMutants;
 
-    @Option(names = "--match", description = "simulate matchmaking instead; with --seed, --minutes or --mutants")
+    @Option(names = "--match", description = "simulate mostly matchmaking; with --seed, --minutes or --mutants")
     private boolean isMatch;
 
     @Mixin
@@ -94,40 +89,11 @@ public final class SimulateCommand implements MusterCommand
             return new MutantReport(System.out).run(json, isMatch ? "match: " : "");
         }
         final double length = minutes != null ? minutes : seed == null ? 1 : 0;
-        if (isMatch)
-        {
-            return simulateMatches(length);
-        }
-        return new SimulationRunner(spec.commandLine().getOut(), json).run(
-            new SimulateOptions(seed, steps, length, threads, only == null ? null : numbers(only)));
-    }
+        final SimulationFocus focus = isMatch ? SimulationFocus.MATCH : SimulationFocus.ALL;
+        final int stepsOfSeed = spec.commandLine().getParseResult().hasMatchedOption("--steps") ? steps : focus.steps();
 
-    private int simulateMatches(final double length)
-    {
-        final ProgressLine progress = new ProgressLine(spec.commandLine().getOut());
-        final long endNs = System.nanoTime() + (long)(length * TimeUnit.MINUTES.toNanos(1));
-        final long first = seed == null ? System.currentTimeMillis() : seed;
-        long next = first;
-        long seats = 0;
-        String verdict = "ok";
-        try
-        {
-            for (; next == first || System.nanoTime() - endNs < 0; next++)
-            {
-                progress.begin("seed " + next);
-                seats += MatchSimulation.run(next);
-            }
-        }
-        catch (final InvariantViolation | IllegalStateException ex)
-        {
-            verdict = ex.getMessage() + "; repeat it: ./muster simulate --match --seed " + next;
-        }
-        progress.clear();
-        spec.commandLine().getOut()
-            .println(next - first + " seeds passed, with " + seats + " seats; verdict: " + verdict);
-        json.write(new ObjectMapper().createObjectNode().put("seeds", next - first).put("seats", seats).put("verdict",
-            verdict));
-        return verdict.equals("ok") ? 0 : 1;
+        return new SimulationRunner(spec.commandLine().getOut(), json).run(
+            new SimulateOptions(focus, seed, stepsOfSeed, length, threads, only == null ? null : numbers(only)));
     }
 
     private Set<Integer> numbers(final String list)

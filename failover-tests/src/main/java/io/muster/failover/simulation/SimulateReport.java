@@ -3,7 +3,6 @@ package io.muster.failover.simulation;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.failover.simulation.fault.SimulationPlan;
-import io.muster.failover.simulation.invariant.InvariantChecker;
 import io.muster.failover.simulation.runtime.SimulatedFault;
 import io.muster.failover.simulation.runtime.SimulationCounters;
 
@@ -35,8 +34,9 @@ final class SimulateReport
         rate(counters.replicaCommands(), campaign, COMMANDS_BAR, "commands applied by replicas");
         rate(counters.events(), campaign, EVENTS_BAR, "events of the simulated systems");
         out.printf(Locale.ROOT, "%,20d inputs received by games%n", counters.inputs());
+        out.printf(Locale.ROOT, "%,20d seats given by matches%n", counters.matchedSeats());
         out.printf(Locale.ROOT, "%,20d checks of invariants: %s%n%n", counters.checks(), String.join(", ",
-            InvariantChecker.names()));
+            SimulationFocus.invariantNames()));
         for (final SimulatedFault fault : SimulatedFault.values())
         {
             out.printf(Locale.ROOT, "%,20d x %s%n", counters.of(fault), fault.description());
@@ -88,13 +88,14 @@ final class SimulateReport
             .put("systemEvents", counters.events())
             .put("systemEventsPerMinute", counters.events() / campaign.minutesTaken())
             .put("inputs", counters.inputs())
+            .put("seats", counters.matchedSeats())
             .put("invariantChecks", counters.checks());
         final ObjectNode faults = root.putObject("faults");
         for (final SimulatedFault fault : SimulatedFault.values())
         {
             faults.put(fault.name(), counters.of(fault));
         }
-        InvariantChecker.names().forEach(root.putArray("invariants")::add);
+        SimulationFocus.invariantNames().forEach(root.putArray("invariants")::add);
         root.put("verdict", shrunk == null ? "ok" : shrunk.sentence());
         if (shrunk != null)
         {

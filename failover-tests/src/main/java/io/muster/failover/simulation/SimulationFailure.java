@@ -10,6 +10,7 @@ import java.util.List;
  *
  * @param invariant its name.
  * @param sentence  describes the violation.
+ * @param focus     of the simulation.
  * @param seed      of the simulation.
  * @param steps     number of players' steps in the whole plan.
  * @param history   steps of the plan up to the violation; after shrinking, those that cause it.
@@ -17,7 +18,8 @@ import java.util.List;
  * @param state     of all members and nodes.
  */
 record SimulationFailure(
-    String invariant, String sentence, long seed, int steps, List<SimulationPlan.PlannedStep> history, long endNs,
+    String invariant, String sentence, SimulationFocus focus,
+    long seed, int steps, List<SimulationPlan.PlannedStep> history, long endNs,
         String state)
 {
     /** Name for an exception of the product, which is a violation too. */
@@ -51,7 +53,8 @@ record SimulationFailure(
         final List<SimulationPlan.PlannedStep> history = simulation.plan().steps().stream()
             .filter((step) -> step.timeNs() <= simulation.nowNs()).toList();
         return new SimulationFailure(
-            invariant, sentence, seed, steps, history, simulation.plan().endNs(), simulation.state());
+            invariant, sentence, simulation.focus(), seed, steps, history, simulation.plan().endNs(),
+            simulation.state());
     }
 
     /** Returns the command that repeats the failure. */
@@ -70,7 +73,8 @@ record SimulationFailure(
             only.append(last == i ? "" : "-" + history.get(last).number());
             i = last;
         }
-        return "./muster simulate --seed " + seed + (steps == SimulateOptions.STEPS ? "" : " --steps " + steps) +
+        return "./muster simulate" + focus.option() + " --seed " + seed +
+            (steps == focus.steps() ? "" : " --steps " + steps) +
             (ranges == 0 || ranges > RANGES_MAX ? "" : " --only " + only);
     }
 }

@@ -54,10 +54,10 @@ final class SimulationRunner
 
     private int runOnly(final SimulateOptions options)
     {
-        final SimulationPlan whole = Simulation.of(options.seed(), options.steps()).plan();
+        final SimulationPlan whole = Simulation.of(options.focus(), options.seed(), options.steps()).plan();
         final List<SimulationPlan.PlannedStep> some = whole.steps().stream()
             .filter((step) -> options.only().contains(step.number())).toList();
-        final Simulation simulation = Simulation.of(options.seed(), whole.with(some));
+        final Simulation simulation = Simulation.of(options.focus(), options.seed(), whole.with(some));
         final SimulationFailure failure = SimulationFailure.of(simulation, options.seed(), options.steps());
         if (failure != null)
         {

@@ -1,8 +1,20 @@
 package io.muster.failover.simulation;
 
+import io.muster.failover.simulation.fault.SimulationPlan;
+import io.muster.failover.simulation.fault.SimulationPlan.PlannedStep;
+import io.muster.failover.simulation.fault.SimulationShape;
+import io.muster.failover.simulation.log.SimulatedCluster;
+import io.muster.failover.simulation.log.SimulatedMember;
+import io.muster.failover.simulation.model.ModelNode;
+import io.muster.failover.simulation.node.SimulatedNode;
 import io.muster.failover.simulation.runtime.SimulatedFault;
+import io.muster.failover.simulation.runtime.SimulationCounters;
+import io.muster.failover.simulation.world.SimulatedWorld;
 import org.junit.jupiter.api.Test;
 
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.LongStream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -15,16 +27,27 @@ class SimulationTest
 {
     private static final int STEPS = 3_000;
     private static final int SEEDS = 16;
+    private static final int FLIP_SEEDS = 4;
+    private static final int SEARCHED_SEEDS = 200;
+    private static final long FAULT_NS = 250 * SimulatedWorld.MS;
     private static final long FIRST_SEED = Long.getLong("seed", 1);
-    /** First seed to try. A commit is lost in it, unless the simulation has changed since. */
-    private static final long STALE_SEED = 2040;
 
     static Simulation run(final long seed, final int steps)
     {
-        final Simulation world = Simulation.of(seed, steps);
-        final SimulationFailure failure = SimulationFailure.of(world, seed, steps);
+        return run(SimulationFocus.ALL, seed, steps);
+    }
+
+    static Simulation run(final SimulationFocus focus, final long seed, final int steps)
+    {
+        return run(Simulation.of(focus, seed, steps), seed, steps);
+    }
+
+    static Simulation run(final Simulation simulation, final long seed, final int steps)
+    {
+        final SimulationFailure failure = SimulationFailure.of(simulation, seed, steps);
         assertNull(failure, () -> failure.sentence() + "\n" + failure.command() + "\n" + failure.state());
-        return world;
+
+        return simulation;
     }
 
     @Test
@@ -48,27 +71,90 @@ class SimulationTest
         assertNotEquals(run(1, STEPS).hash(), run(2, STEPS).hash());
     }
 
-    /** In some seeds the log loses committed entries, as Aeron 1.51 can, but no acknowledged operation is lost. */
+    /** The log loses committed entries, as Aeron 1.51 can, but no acknowledged operation is lost. */
     @Test
     void shouldTolerateALogThatLosesCommittedEntries()
     {
-        long lost = 0;
-        for (long seed = STALE_SEED; seed < STALE_SEED + 40 && lost == 0; seed++)
-        {
-            lost = run(seed, STEPS).counters().of(SimulatedFault.COMMIT_LOST);
-        }
-        assertTrue(lost > 0, "no seed lost a commit: the fault has no effect any more");
+        assertHappens(SimulatedFault.COMMIT_LOST, (shape) -> shape.log().isTermBlind(), SimulatedFault.STALE_TERM);
     }
 
     /** In one seed of eight games declare no attributes, and replicas restore snapshots of schema version 0. */
     @Test
     void shouldRestoreSnapshotsOfAnOlderBuild()
     {
-        long restored = 0;
-        for (long seed = 1; seed <= 60 && restored == 0; seed++)
+        assertHappens(SimulatedFault.OLD_SNAPSHOT, (shape) -> shape.log().isOlderBuild(),
+            SimulatedFault.SNAPSHOT, SimulatedFault.KILL_STANDBY);
+    }
+
+    /**
+     * A replica with a flipped bit takes snapshots and restores them, and flips are tried beside a log that loses its
+     * tail. The invariants must blame no replica that has the right state.
+     */
+    @Test
+    void shouldBlameOnlyTheReplicaWithAFlippedBit()
+    {
+        long flips = 0;
+        for (long seed = 1; seed <= FLIP_SEEDS; seed++)
         {
-            restored = run(seed, STEPS).counters().of(SimulatedFault.OLD_SNAPSHOT);
+            flips += runWith(seed, SimulatedFault.FLIP, SimulatedFault.SNAPSHOT, SimulatedFault.FLIP,
+                SimulatedFault.KILL_STANDBY, SimulatedFault.FLIP, SimulatedFault.STALE_TERM).of(SimulatedFault.FLIP);
         }
-        assertTrue(restored > 0, "no seed from 1 to 60 restores an older build's snapshot any more");
+
+        assertTrue(flips >= FLIP_SEEDS, flips + " flipped bits");
+    }
+
+    /** Runs the worlds of a kind with scripted faults, until one has an effect. */
+    private static void assertHappens(
+        final SimulatedFault effect, final Predicate<SimulationShape> kind, final SimulatedFault... faults)
+    {
+        assertTrue(
+            LongStream.rangeClosed(1, SEARCHED_SEEDS)
+            .filter((seed) -> kind.test(Simulation.of(seed, STEPS).world().shape()))
+            .anyMatch((seed) -> runWith(seed, faults).of(effect) > 0),
+            "in no seed up to " + SEARCHED_SEEDS + " " + effect.description());
+    }
+
+    /** Runs the players' steps of a seed, with the given faults in turn instead of its own. */
+    private static SimulationCounters runWith(final long seed, final SimulatedFault... faults)
+    {
+        final SimulationPlan own = Simulation.of(seed, STEPS).plan();
+        final List<PlannedStep> steps = new ArrayList<>();
+        long dueNs = own.steps().get(0).timeNs();
+        int injected = 0;
+        for (final PlannedStep step : own.steps())
+        {
+            if (step.timeNs() >= dueNs)
+            {
+                dueNs += FAULT_NS;
+                steps.add(new PlannedStep(
+                    steps.size(), step.timeNs(), faults[injected++ % faults.length], step.roll(), step.roll()));
+            }
+            if (step.fault() == null)
+            {
+                steps.add(new PlannedStep(steps.size(), step.timeNs(), null, step.who(), step.roll()));
+            }
+        }
+
+        return run(Simulation.of(SimulationFocus.ALL, seed, own.with(steps)), seed, STEPS).counters();
+    }
+
+    /** The node is deaf until the master has dropped its NodeDown, and sends heartbeats to a former leader. */
+    @Test
+    void shouldReconnectANodeThatMissedTheNewsOfALeader()
+    {
+        final SimulatedWorld world = SimulatedWorld.scripted(1);
+        final SimulatedCluster cluster = world.cluster();
+        final SimulatedNode node = world.nodes().get(0);
+        final SimulatedMember formerLeader = cluster.leader();
+        final ModelNode atMaster = world.checker().model().node(node.nodeId());
+
+        cluster.members().forEach((member) -> cluster.network().disconnect(member.address(), node.address()));
+        formerLeader.kill();
+        world.await("test", 10_000, () -> !atMaster.isUp() && atMaster.bytes() == 0, "the lease does not expire");
+        cluster.restart(formerLeader);
+        cluster.network().reconnectAll();
+
+        world.await("test", 30_000, atMaster::isUp, "the node does not register again");
+        world.awaitConvergence();
     }
 }

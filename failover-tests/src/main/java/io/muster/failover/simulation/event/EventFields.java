@@ -2,6 +2,8 @@ package io.muster.failover.simulation.event;
 
 import java.util.Arrays;
 
+import static io.muster.codecs.frame.MusterFrames.FRAMES;
+
 /** The template id of an event and its fields as numbers, for comparisons. */
 public final class EventFields
 {
@@ -26,6 +28,12 @@ public final class EventFields
         return template;
     }
 
+    /** Returns a field, from 0 on. */
+    public long field(final int index)
+    {
+        return fields[index];
+    }
+
     @Override
     public boolean equals(final Object other)
     {
@@ -42,6 +50,6 @@ public final class EventFields
     @Override
     public String toString()
     {
-        return EventFieldsReader.nameOf(template) + Arrays.toString(fields);
+        return FRAMES.nameOf(template) + Arrays.toString(fields);
     }
 }

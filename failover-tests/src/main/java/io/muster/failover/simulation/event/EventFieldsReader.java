@@ -11,6 +11,7 @@ import io.muster.codecs.NodeRegisteredDecoder;
 import io.muster.codecs.NodeUpDecoder;
 import io.muster.codecs.OfferSeatDecoder;
 import io.muster.codecs.RefusedDecoder;
+import io.muster.codecs.ResyncDecoder;
 import io.muster.codecs.SeatClosedDecoder;
 import io.muster.codecs.SeatGrantedDecoder;
 import io.muster.codecs.StartInstanceDecoder;
@@ -23,39 +24,27 @@ import io.muster.codecs.UserRefusedDecoder;
 import io.muster.codecs.UserSeatedDecoder;
 import io.muster.codecs.UserUnseatedDecoder;
 import io.muster.codecs.VacateSeatDecoder;
+import io.muster.failover.simulation.runtime.InvariantViolation;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
-import java.util.Map;
-import java.util.TreeMap;
+import java.util.List;
+import java.util.Set;
 import java.util.stream.LongStream;
 
 /** Reads the fields of events that the master has sent. */
 public final class EventFieldsReader
 {
-    private static final Map<Integer, String> NAMES = new TreeMap<>(Map.of(
-        NodeRegisteredDecoder.TEMPLATE_ID, "NodeRegistered",
-        CommandsAppliedDecoder.TEMPLATE_ID, "CommandsApplied",
-        CommandsWantedDecoder.TEMPLATE_ID, "CommandsWanted",
-        NodeDownDecoder.TEMPLATE_ID, "NodeDown",
-        NodeUpDecoder.TEMPLATE_ID, "NodeUp",
-        NodeGoneDecoder.TEMPLATE_ID, "NodeGone",
-        UserEnteredDecoder.TEMPLATE_ID, "UserEntered",
-        UserRefusedDecoder.TEMPLATE_ID, "UserRefused",
-        UserMovedDecoder.TEMPLATE_ID, "UserMoved",
-        UserLeftDecoder.TEMPLATE_ID, "UserLeft"));
-
-    static
-    {
-        NAMES.put(NodeDrainingDecoder.TEMPLATE_ID, "NodeDraining");
-        NAMES.put(UserSeatedDecoder.TEMPLATE_ID, "UserSeated");
-        NAMES.put(UserUnseatedDecoder.TEMPLATE_ID, "UserUnseated");
-        NAMES.put(UserMessageDecoder.TEMPLATE_ID, "UserMessage");
-        NAMES.put(StartInstanceDecoder.TEMPLATE_ID, "StartInstance");
-        NAMES.put(StopInstanceDecoder.TEMPLATE_ID, "StopInstance");
-        NAMES.put(OfferSeatDecoder.TEMPLATE_ID, "OfferSeat");
-        NAMES.put(VacateSeatDecoder.TEMPLATE_ID, "VacateSeat");
-    }
+    private static final Set<Integer> EVENTS = Set.of(
+        NodeRegisteredDecoder.TEMPLATE_ID, CommandsAppliedDecoder.TEMPLATE_ID, CommandsWantedDecoder.TEMPLATE_ID,
+        NodeDownDecoder.TEMPLATE_ID, NodeUpDecoder.TEMPLATE_ID, NodeGoneDecoder.TEMPLATE_ID,
+        NodeDrainingDecoder.TEMPLATE_ID, UserEnteredDecoder.TEMPLATE_ID, UserRefusedDecoder.TEMPLATE_ID,
+        UserMovedDecoder.TEMPLATE_ID, UserLeftDecoder.TEMPLATE_ID, UserSeatedDecoder.TEMPLATE_ID,
+        UserUnseatedDecoder.TEMPLATE_ID, UserMessageDecoder.TEMPLATE_ID, StartInstanceDecoder.TEMPLATE_ID,
+        StopInstanceDecoder.TEMPLATE_ID, OfferSeatDecoder.TEMPLATE_ID, VacateSeatDecoder.TEMPLATE_ID);
+    private static final Set<Integer> USER_MESSAGES = Set.of(
+        SeatGrantedDecoder.TEMPLATE_ID, SeatClosedDecoder.TEMPLATE_ID, RefusedDecoder.TEMPLATE_ID,
+        ResyncDecoder.TEMPLATE_ID);
 
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final NodeUpDecoder nodeUp = new NodeUpDecoder();
@@ -66,6 +55,7 @@ public final class EventFieldsReader
     private final SeatGrantedDecoder seatGranted = new SeatGrantedDecoder();
     private final SeatClosedDecoder seatClosed = new SeatClosedDecoder();
     private final RefusedDecoder refused = new RefusedDecoder();
+    private final ResyncDecoder resync = new ResyncDecoder();
     private final UnsafeBuffer message = new UnsafeBuffer(0, 0);
     private final StartInstanceDecoder startInstance = new StartInstanceDecoder();
     private final OfferSeatDecoder offerSeat = new OfferSeatDecoder();
@@ -73,6 +63,18 @@ public final class EventFieldsReader
     private final UserRefusedDecoder userRefused = new UserRefusedDecoder();
     private final NodeDownDecoder nodeDown = new NodeDownDecoder();
     private final NodeDrainingDecoder nodeDraining = new NodeDrainingDecoder();
+
+    /** True if the model predicts such events. Of other events only the template is read. */
+    public static boolean isKnownEvent(final int template)
+    {
+        return EVENTS.contains(template);
+    }
+
+    /** True if the model predicts such messages to users. Of other messages only template and numbers are read. */
+    public static boolean isKnownUserMessage(final int template)
+    {
+        return USER_MESSAGES.contains(template);
+    }
 
     /** Reads the event whose message header is at an offset. */
     public EventFields read(final DirectBuffer buffer, final int offset)
@@ -107,7 +109,8 @@ public final class EventFieldsReader
 
     private static EventFields of(final NodeUpDecoder event)
     {
-        return EventFields.of(NodeUpDecoder.TEMPLATE_ID, event.nodeId(), event.kindRaw(), event.tcpPort());
+        return EventFields.of(NodeUpDecoder.TEMPLATE_ID, event.nodeId(), event.kindRaw(), event.tcpPort(),
+            List.of(event.playEndpoint(), event.playerHost(), event.webSocketUrl()).hashCode());
     }
 
     private static EventFields of(final NodeDrainingDecoder event)
@@ -146,29 +149,45 @@ public final class EventFieldsReader
         final long eventSeq = event.eventSeq();
         final long requestSeq = event.requestSeq();
         event.wrapMessage(message);
-        final int template = header.wrap(message, 0).templateId();
-        final int at = MessageHeaderDecoder.ENCODED_LENGTH;
-        return switch (template)
+
+        return read(userId, eventSeq, requestSeq, message);
+    }
+
+    /** Reads a message to a user, header first from index 0, as the UserMessage with these numbers that carries it. */
+    public EventFields read(final long userId, final long eventSeq, final long requestSeq, final DirectBuffer frame)
+    {
+        final int template = header.wrap(frame, 0).templateId();
+        final LongStream.Builder fields = LongStream.builder().add(userId).add(eventSeq).add(requestSeq).add(template);
+        final boolean hasSameNumbers = switch (template)
         {
             case SeatGrantedDecoder.TEMPLATE_ID ->
             {
-                seatGranted.wrapAndApplyHeader(message, 0, header);
-                yield EventFields.of(UserMessageDecoder.TEMPLATE_ID, userId, eventSeq, requestSeq, template,
-                    seatGranted.instanceId(), type(message, at + SeatGrantedDecoder.gameTypeEncodingOffset()),
-                    seatGranted.seat(), seatGranted.seatsMax());
+                fields.add(seatGranted.wrapAndApplyHeader(frame, 0, header).instanceId())
+                    .add(type(frame, seatGranted.offset() + SeatGrantedDecoder.gameTypeEncodingOffset()))
+                    .add(seatGranted.seat()).add(seatGranted.seatsMax());
+                yield seatGranted.eventSeq() == eventSeq && seatGranted.requestSeq() == requestSeq;
             }
             case SeatClosedDecoder.TEMPLATE_ID ->
             {
-                seatClosed.wrapAndApplyHeader(message, 0, header);
-                yield EventFields.of(UserMessageDecoder.TEMPLATE_ID, userId, eventSeq, requestSeq, template,
-                    seatClosed.instanceId(), seatClosed.reasonRaw());
+                fields.add(seatClosed.wrapAndApplyHeader(frame, 0, header).instanceId()).add(seatClosed.reasonRaw());
+                yield seatClosed.eventSeq() == eventSeq && seatClosed.requestSeq() == requestSeq;
             }
-            case RefusedDecoder.TEMPLATE_ID -> EventFields.of(UserMessageDecoder.TEMPLATE_ID, userId, eventSeq,
-                requestSeq,
-                template, refused.wrapAndApplyHeader(message, 0, header).codeRaw());
-            default -> EventFields.of(UserMessageDecoder.TEMPLATE_ID, userId, eventSeq, requestSeq, template,
-                message.getLong(at + Long.BYTES));
+            case RefusedDecoder.TEMPLATE_ID ->
+            {
+                fields.add(refused.wrapAndApplyHeader(frame, 0, header).codeRaw());
+                yield refused.eventSeq() == eventSeq && refused.requestSeq() == requestSeq;
+            }
+            case ResyncDecoder.TEMPLATE_ID ->
+            {
+                fields.add(resync.wrapAndApplyHeader(frame, 0, header).requestSeq());
+                yield resync.eventSeq() == eventSeq;
+            }
+            default -> true;
         };
+        InvariantViolation.check(
+            hasSameNumbers, "EventsDeliveredOnceInOrder", "a message has other numbers than its UserMessage");
+
+        return EventFields.of(UserMessageDecoder.TEMPLATE_ID, fields.build().toArray());
     }
 
     private static EventFields of(final StartInstanceDecoder event)
@@ -179,7 +198,8 @@ public final class EventFieldsReader
 
     private static EventFields of(final OfferSeatDecoder event)
     {
-        return EventFields.of(OfferSeatDecoder.TEMPLATE_ID, event.instanceId(), event.userId(), event.seat());
+        return EventFields.of(
+            OfferSeatDecoder.TEMPLATE_ID, event.instanceId(), event.userId(), event.seat(), event.name().hashCode());
     }
 
     private static EventFields of(final VacateSeatDecoder event)
@@ -190,10 +210,5 @@ public final class EventFieldsReader
     private static long type(final DirectBuffer buffer, final int index)
     {
         return GameTypes.head(buffer, index);
-    }
-
-    static String nameOf(final int template)
-    {
-        return NAMES.getOrDefault(template, "message " + template);
     }
 }

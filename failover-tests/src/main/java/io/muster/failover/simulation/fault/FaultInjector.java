@@ -7,18 +7,20 @@ import io.muster.codecs.RevokeKeysEncoder;
 import io.muster.codecs.TargetKind;
 import io.muster.failover.simulation.log.SimulatedCluster;
 import io.muster.failover.simulation.log.SimulatedMember;
+import io.muster.failover.simulation.node.LoadNode;
 import io.muster.failover.simulation.node.SimulatedNode;
 import io.muster.failover.simulation.operation.OperatorMessages;
 import io.muster.failover.simulation.runtime.SeededRandom;
 import io.muster.failover.simulation.runtime.SimulatedFault;
 import io.muster.failover.simulation.runtime.SimulatedProcess;
-import io.muster.failover.simulation.runtime.SimulationScheduler;
 import io.muster.failover.simulation.runtime.SimulationCounters;
+import io.muster.failover.simulation.runtime.SimulationScheduler;
 import io.muster.failover.simulation.scan.EngineScan;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 import java.util.List;
+import java.util.stream.IntStream;
 
 /** Injects the faults of a plan, and ends each of them after a while. */
 public final class FaultInjector
@@ -29,13 +31,14 @@ public final class FaultInjector
     /** Operators and executors send several messages at the same time, since the lease of an executor is short. */
     private static final int OPERATOR_MESSAGES_MAX = 24;
     private static final long CANCEL_NS = 500 * MS;
+    private static final int UNKNOWN_NODE_ID = 63;
 
     private final SimulationScheduler schedule;
     private final SimulatedCluster cluster;
     private final List<SimulatedNode> nodes;
     private final SimulationCounters counters;
     private final StaleTermScenario staleTerm;
-    private final OperatorMessages operatorMessages = new OperatorMessages();
+    private final OperatorMessages operatorMessages;
     private long operations;
     private boolean isOver;
 
@@ -48,6 +51,10 @@ public final class FaultInjector
         this.nodes = nodes;
         this.counters = counters;
         staleTerm = new StaleTermScenario(schedule, cluster);
+        // The load generator does not report the progress of a drain.
+        final IntStream nodeIds =
+            nodes.stream().filter((node) -> !(node instanceof LoadNode)).mapToInt(SimulatedNode::nodeId);
+        operatorMessages = new OperatorMessages(IntStream.concat(nodeIds, IntStream.of(UNKNOWN_NODE_ID)).toArray());
     }
 
     /** Injects the fault of a step. */

@@ -2,19 +2,20 @@ package io.muster.failover.simulation.fault;
 
 import io.muster.codecs.ClusterSetting;
 import io.muster.failover.simulation.log.LogSettings;
-import io.muster.failover.simulation.runtime.SeededRandom;
 import io.muster.failover.simulation.runtime.NetworkConditions;
+import io.muster.failover.simulation.runtime.SeededRandom;
 import io.muster.master.engine.settings.EngineSettings;
 
 /**
  * The parameters of a simulated system, drawn from its seed.
  *
- * @param players      number of players.
- * @param sessionNodes number of session nodes.
- * @param gameNodes    number of game nodes.
- * @param capacity     instances per game node.
- * @param actNs        mean time between two steps of players.
- * @param faultNs      mean time between two faults; 0: no faults.
+ * @param players        number of players.
+ * @param sessionNodes   number of session nodes.
+ * @param gameNodes      number of game nodes.
+ * @param capacity       instances per game node.
+ * @param actNs          mean time between two steps of players.
+ * @param faultNs        mean time between two faults; 0: no faults.
+ * @param featurePercent share of the players' steps that go to features, if the world has any.
  */
 public record SimulationShape(
     LogSettings log,
@@ -24,7 +25,8 @@ public record SimulationShape(
     int gameNodes,
     int capacity,
     long actNs,
-    long faultNs)
+    long faultNs,
+    int featurePercent)
 {
     private static final long US = 1_000L;
     private static final long MS = 1_000_000L;
@@ -37,6 +39,16 @@ public record SimulationShape(
     private static final int[] DATAGRAM_BYTES = { 1_376, 8_160 };
     private static final int OLDER_BUILD_ONE_IN = 8;
     private static final int[] WITNESS_MAX = { 64, 4_096, 16_384 };
+    private static final int CAPACITY = 1_000;
+    private static final int FEATURE_PERCENT = 40;
+    private static final EngineSettings ROOMY = EngineSettings.DEFAULT
+        .with(ClusterSetting.NODES_MAX, 16)
+        .with(ClusterSetting.USERS_MAX, 1_000)
+        .with(ClusterSetting.INSTANCES_MAX, 1_000)
+        .with(ClusterSetting.LEASE_MS, 2_000)
+        .with(ClusterSetting.GRACE_MS, 60_000)
+        .with(ClusterSetting.START_TIMEOUT_MS, 1_000)
+        .with(ClusterSetting.CREATE_INTERVAL_MS, 0);
 
     public static SimulationShape draw(final SeededRandom random)
     {
@@ -66,6 +78,31 @@ public record SimulationShape(
         final LogSettings log =
             new LogSettings(engine, isTermBlind, datagramBytes, witnessMax, cycleNs, isOlderBuild);
         return new SimulationShape(
-            log, conditions, players, sessionNodes, gameNodes, isTight ? 4 : 1_000, actNs, faultNs);
+            log, conditions, players, sessionNodes, gameNodes, isTight ? 4 : CAPACITY, actNs, faultNs,
+            FEATURE_PERCENT);
+    }
+
+    /** Draws a shape in which a few patient players mostly use features, and the limits leave room for that. */
+    public static SimulationShape drawForFeatures(final SeededRandom random)
+    {
+        final SimulationShape drawn = draw(random);
+        final LogSettings log = drawn.log;
+
+        return new SimulationShape(
+            new LogSettings(ROOMY, log.isTermBlind(), log.datagramBytes(), log.witnessMax(), log.cycleNs(), false),
+            drawn.conditions, 40, drawn.sessionNodes, drawn.gameNodes, CAPACITY, 20 * MS, 1_000 * MS, 90);
+    }
+
+    /** Returns the shape for scripts, which add their own players. */
+    public static SimulationShape forScripts()
+    {
+        final LogSettings log = new LogSettings(ROOMY, false, DATAGRAM_BYTES[0], 4_096, 3 * MS, false);
+        return new SimulationShape(log, NetworkConditions.RELIABLE, 0, 2, 2, CAPACITY, 0, 0, 0);
+    }
+
+    /** True if game nodes and the master are often too full for a new instance. */
+    public boolean isTight()
+    {
+        return capacity < CAPACITY;
     }
 }

@@ -5,12 +5,16 @@ import io.muster.game.GameType;
 import io.muster.game.Player;
 import io.muster.game.Stage;
 
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.stream.IntStream;
 
+import static io.muster.failover.simulation.runtime.InvariantViolation.check;
+
 /**
- * A game that checks its players against the rules of {@link MatchWorld#put}, and ends with a win of the first team.
+ * A game that checks its players against the rules of {@link MatchFeature#put}, and ends with a win of the first team.
  */
 final class RosterGame implements Game
 {
@@ -20,15 +24,11 @@ final class RosterGame implements Game
     /** Its type, with the faults that it has. */
     static final class Type implements GameType
     {
-        final List<QueuedPlayer> players;
+        /** The skills of all users that have submitted a ticket, by id. */
+        final Map<Long, Integer> skills = new HashMap<>();
         long bannedUserId;
         int failingPercent;
         int ticks = 15;
-
-        Type(final List<QueuedPlayer> players)
-        {
-            this.players = players;
-        }
 
         @Override
         public String name()
@@ -88,18 +88,18 @@ final class RosterGame implements Game
     {
         final List<Player> present = IntStream.range(0, stage.seatsMax()).mapToObj(stage::player)
             .filter(Objects::nonNull).toList();
-        MatchWorld.check(present.stream().filter((other) -> other.team() == player.team())
+        check(present.stream().filter((other) -> other.team() == player.team())
             .count() <= stage.seatsMax() / 2, "RosterFitsRules", "a team is too large");
         for (final Player other : present)
         {
-            MatchWorld.check(Math.abs(skillOf(other) - skillOf(player)) <= MatchWorld.SKILL_SPREAD_MAX,
+            check(Math.abs(skillOf(other) - skillOf(player)) <= MatchFeature.SKILL_SPREAD_MAX,
                 "RosterFitsRules", player.name() + " meets " + other.name() + ", whose skill is too far");
         }
     }
 
     private int skillOf(final Player player)
     {
-        return type.players.get(Integer.parseInt(player.name().substring(QueuedPlayer.NAME.length()))).skill;
+        return type.skills.get(player.userId());
     }
 
     @Override

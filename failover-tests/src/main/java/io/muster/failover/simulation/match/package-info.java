@@ -1,5 +1,5 @@
 /**
- * Simulates matchmaking: the real master, session, game and match nodes and the SDK's tickets, in one thread from one
- * seed.
+ * Matchmaking as a feature of the simulated world: real match nodes, the tickets of the SDK, and their invariants.
+ * Owned by the one thread of the simulation.
  */
 package io.muster.failover.simulation.match;

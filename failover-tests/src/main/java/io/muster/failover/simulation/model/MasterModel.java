@@ -1,5 +1,6 @@
 package io.muster.failover.simulation.model;
 
+import io.muster.codecs.BooleanType;
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.RaiseFeatureLevelDecoder;
 import io.muster.codecs.RefusalCode;
@@ -30,6 +31,7 @@ public final class MasterModel
     final Map<Long, ModelInstance> instances = new TreeMap<>();
     final Set<ModelUser> touched = new LinkedHashSet<>();
     final Map<Long, Map<Long, ModelUser.UserFacts>> facts = new TreeMap<>();
+    final ForeignMessages foreign;
     final ModelEventSender events;
     final ModelOperations operations;
     long nextUserId = 1;
@@ -42,12 +44,16 @@ public final class MasterModel
     int overflows;
     private final ModelBatches batches;
     private final ModelDeadlines deadlines;
-    private long position;
+
+    private record EntryTime(long timestampMs, long position)
+    {
+    }
 
     public MasterModel(final EngineSettings settings)
     {
         this.settings = settings;
-        events = new ModelEventSender(settings.outboxBytesMax());
+        foreign = new ForeignMessages(this);
+        events = new ModelEventSender(settings.outboxBytesMax(), foreign);
         final ModelUsers modelUsers = new ModelUsers(this);
         operations = new ModelOperations(this, modelUsers);
         final ModelNodes modelNodes = new ModelNodes(this, modelUsers, operations.drains());
@@ -58,31 +64,50 @@ public final class MasterModel
     /** Applies an entry. @return the expected outcome of a batch, or null. */
     public ApplyResult apply(final LogEntry entry)
     {
-        ApplyResult outcome = null;
         commands = 0;
         overflows = 0;
-        switch (entry.kind())
+        if (entry.kind() == LogEntry.LogEntryKind.TICK)
         {
-            case BATCH -> outcome = applyBatch(entry);
-            case TICK ->
-            {
-                enter(entry);
-                deadlines.enforce();
-            }
-            default ->
-            {
-            }
+            tick(entry.timestampMs(), entry.position());
         }
-        recordFacts(entry.position());
+
+        return entry.kind() == LogEntry.LogEntryKind.BATCH ?
+            apply(entry.timestampMs(), entry.position(), entry.payload()) : null;
+    }
+
+    /** Applies a tick of the log. */
+    public void tick(final long entryTimestampMs, final long position)
+    {
+        final EntryTime entry = begin(entryTimestampMs, position, null);
+        enter(entry);
+        deadlines.enforce();
+        recordFacts(position);
+    }
+
+    /** Applies a batch or a message of an operator, which fills the buffer. @return the expected outcome. */
+    public ApplyResult apply(final long entryTimestampMs, final long position, final DirectBuffer payload)
+    {
+        final ApplyResult outcome = applyBatch(begin(entryTimestampMs, position, payload), payload);
+        recordFacts(position);
+
         return outcome;
     }
 
-    private ApplyResult applyBatch(final LogEntry entry)
+    private EntryTime begin(final long entryTimestampMs, final long position, final DirectBuffer payload)
     {
-        final DirectBuffer payload = entry.payload();
+        commands = 0;
+        overflows = 0;
+        foreign.record(entryTimestampMs, position, payload);
+
+        return new EntryTime(entryTimestampMs, position);
+    }
+
+    private ApplyResult applyBatch(final EntryTime entry, final DirectBuffer payload)
+    {
         if (FrameSchema.templateId(payload, 0) == RevokeKeysDecoder.TEMPLATE_ID)
         {
-            return revokeKeys(entry, payload.getLong(MessageHeaderDecoder.ENCODED_LENGTH));
+            return revokeKeys(
+                entry, new RevokeKeysDecoder().wrapAndApplyHeader(payload, 0, new MessageHeaderDecoder()));
         }
         if (FrameSchema.templateId(payload, 0) == RaiseFeatureLevelDecoder.TEMPLATE_ID)
         {
@@ -104,7 +129,7 @@ public final class MasterModel
         return batches.apply(payload);
     }
 
-    private ApplyResult raise(final LogEntry entry, final int level)
+    private ApplyResult raise(final EntryTime entry, final int level)
     {
         if (level > lowestNodeLevel())
         {
@@ -122,9 +147,10 @@ public final class MasterModel
             .orElse(Integer.MAX_VALUE);
     }
 
-    /** @param userId 0 for all users. */
-    private ApplyResult revokeKeys(final LogEntry entry, final long userId)
+    /** User 0 stands for all users. */
+    private ApplyResult revokeKeys(final EntryTime entry, final RevokeKeysDecoder command)
     {
+        final long userId = command.userId();
         if (userId != 0 && !users.containsKey(userId))
         {
             return ApplyResult.USER_UNKNOWN;
@@ -136,18 +162,19 @@ public final class MasterModel
         }
         else
         {
-            batches.revokeKeys(users.get(userId));
+            final ModelUser user = users.get(userId);
+            user.clientId = command.isClientIdRevoked() == BooleanType.TRUE ? 0 : user.clientId;
+            batches.revokeKeys(user);
         }
         return ApplyResult.APPLIED;
     }
 
-    private void enter(final LogEntry entry)
+    private void enter(final EntryTime entry)
     {
         final long differenceMs = entry.timestampMs() - timestampMs;
         nowMs += differenceMs >= 0 && differenceMs <= settings.silenceMaxMs() ? differenceMs : 100;
         timestampMs = entry.timestampMs();
-        position = entry.position();
-        events.at(position);
+        events.at(entry.position());
     }
 
     private void recordFacts(final long atPosition)
@@ -168,6 +195,12 @@ public final class MasterModel
         final TreeMap<Long, ModelUser.UserFacts> ofUser = (TreeMap<Long, ModelUser.UserFacts>)facts.get(userId);
         final Map.Entry<Long, ModelUser.UserFacts> last = ofUser == null ? null : ofUser.floorEntry(atPosition);
         return last == null ? null : last.getValue();
+    }
+
+    /** Returns the time of the log, by which deadlines expire. */
+    public long nowMs()
+    {
+        return nowMs;
     }
 
     /** The settings of all replicas. */

@@ -86,13 +86,13 @@ final class ModelBatches
     void revokeKeys(final ModelUser user)
     {
         users.revokeKeys(user);
-        nodes.declareOverflowedDown();
+        nodes.finish();
     }
 
     /** Declares the nodes down whose outboxes are full after a message of an operator. */
     void finishEntry()
     {
-        nodes.declareOverflowedDown();
+        nodes.finish();
     }
 
     /** Applies a batch that is not refused. */
@@ -130,7 +130,7 @@ final class ModelBatches
         {
             node.isGapReported = true;
             model.events.send(node, EventFields.of(CommandsWantedEncoder.TEMPLATE_ID, node.commandSeq + 1));
-            nodes.declareOverflowedDown();
+            nodes.finish();
         }
     }
 
@@ -150,13 +150,13 @@ final class ModelBatches
             {
                 model.commands++;
                 commands.apply(node, batch.buffer(), at);
-                nodes.declareOverflowedDown();
+                nodes.finish();
             }
         }
         if (node.isUp && node.lastSeq() == previousSeq)
         {
             model.events.send(node, EventFields.of(CommandsAppliedEncoder.TEMPLATE_ID, node.commandSeq));
-            nodes.declareOverflowedDown();
+            nodes.finish();
         }
     }
 }

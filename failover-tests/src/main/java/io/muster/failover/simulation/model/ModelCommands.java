@@ -1,5 +1,6 @@
 package io.muster.failover.simulation.model;
 
+import io.muster.codecs.CommandPartDecoder;
 import io.muster.codecs.CreateDecoder;
 import io.muster.codecs.DeregisterNodeDecoder;
 import io.muster.codecs.DescribeInstanceDecoder;
@@ -10,6 +11,7 @@ import io.muster.codecs.InstanceStartedDecoder;
 import io.muster.codecs.JoinDecoder;
 import io.muster.codecs.LeaveDecoder;
 import io.muster.codecs.MessageHeaderDecoder;
+import io.muster.codecs.PlaceMatchDecoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.RegisterNodeDecoder;
 import io.muster.codecs.ReportDrainDecoder;
@@ -31,6 +33,7 @@ final class ModelCommands
     private final ModelNodes nodes;
     private final ModelUsers users;
     private final ModelRequests requests;
+    private final ModelMatches matches;
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final UserEnterDecoder userEnter = new UserEnterDecoder();
     private final UserLeaveDecoder userLeave = new UserLeaveDecoder();
@@ -45,6 +48,7 @@ final class ModelCommands
         this.nodes = nodes;
         this.users = users;
         requests = new ModelRequests(model, users);
+        matches = new ModelMatches(model, requests);
     }
 
     void apply(final ModelNode from, final DirectBuffer buffer, final int offset)
@@ -72,10 +76,11 @@ final class ModelCommands
             case DescribeInstanceDecoder.TEMPLATE_ID ->
                 describe(from, describe.wrapAndApplyHeader(buffer, offset, header));
             case ReportDrainDecoder.TEMPLATE_ID -> from.drainLeft = buffer.getInt(at);
-            default ->
-            {
-                // A declaration, which is the same for all game nodes here.
-            }
+            case PlaceMatchDecoder.TEMPLATE_ID ->
+                matches.on(new PlaceMatchDecoder().wrapAndApplyHeader(buffer, offset, header));
+            case CommandPartDecoder.TEMPLATE_ID ->
+                matches.on(from, new CommandPartDecoder().wrapAndApplyHeader(buffer, offset, header));
+            default -> model.foreign.passOver();
         }
     }
 
@@ -145,7 +150,7 @@ final class ModelCommands
                 message.getByte(MessageHeaderDecoder.ENCODED_LENGTH + CreateDecoder.seatsMaxEncodingOffset()) & 0xFF);
             case JoinDecoder.TEMPLATE_ID -> requests.join(user, message.getLong(instanceId));
             case LeaveDecoder.TEMPLATE_ID -> requests.leave(user, message.getLong(instanceId));
-            default -> throw new IllegalStateException("no simulated player sends a request with template " + template);
+            default -> model.foreign.passOver();
         }
     }
 

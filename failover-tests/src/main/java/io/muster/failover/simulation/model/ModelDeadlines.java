@@ -47,7 +47,7 @@ final class ModelDeadlines
         }
         nodes.declareOverflowedDown();
         model.operations.enforceDeadlines();
-        nodes.declareOverflowedDown();
+        nodes.finish();
     }
 
     private void enforce(final ModelNode node)

@@ -20,6 +20,7 @@ import io.muster.codecs.UserSeatedEncoder;
 import io.muster.codecs.UserUnseatedEncoder;
 import io.muster.codecs.VacateSeatEncoder;
 import io.muster.failover.simulation.event.EventFields;
+import org.agrona.BitUtil;
 
 /** Sends events to the nodes of the model, and computes their size in the outbox. */
 final class ModelEventSender
@@ -30,11 +31,13 @@ final class ModelEventSender
 
     private final int[] blocks = new int[TEMPLATES];
     private final int bytesMax;
+    private final ForeignMessages foreign;
     private long position;
     private boolean isAnyOverflowed;
 
-    ModelEventSender(final int bytesMax)
+    ModelEventSender(final int bytesMax, final ForeignMessages foreign)
     {
+        this.foreign = foreign;
         this.bytesMax = bytesMax;
         blocks[NodeRegisteredEncoder.TEMPLATE_ID] = NodeRegisteredEncoder.BLOCK_LENGTH;
         blocks[CommandsAppliedEncoder.TEMPLATE_ID] = CommandsAppliedEncoder.BLOCK_LENGTH;
@@ -69,31 +72,50 @@ final class ModelEventSender
     /** @param textBytes length of the variable data after the block, with the two bytes of each length field. */
     void send(final ModelNode node, final EventFields event, final int textBytes)
     {
+        foreign.catchUp();
         if (node.isUp && !node.isOverflowed)
         {
+            foreign.onPredicted();
             isAnyOverflowed |= !node.append(event, position, recordBytes(event, textBytes), bytesMax);
+        }
+    }
+
+    /** Adds an event that the model does not predict. @param length of the event with its header. */
+    void addForeign(final ModelNode node, final EventFields event, final int length)
+    {
+        if (node != null && node.isUp && !node.isOverflowed)
+        {
+            isAnyOverflowed |= !node.append(event, position, recordBytes(length), bytesMax);
         }
     }
 
     /** Sends an event that frees a seat or an instance, even if the outbox is full. */
     void sendRequired(final ModelNode node, final EventFields event)
     {
+        foreign.catchUp();
         if (node.isUp && !node.isOverflowed)
         {
+            foreign.onPredicted();
             node.append(event, position, recordBytes(event, 0), Integer.MAX_VALUE);
         }
     }
 
     void sendLast(final ModelNode node, final EventFields event)
     {
+        foreign.catchUp();
+        foreign.onPredicted();
         node.discardEvents();
         node.append(event, position, recordBytes(event, 0), bytesMax);
     }
 
     private int recordBytes(final EventFields event, final int textBytes)
     {
-        final int bytes = RECORD_BYTES + MessageHeaderEncoder.ENCODED_LENGTH + blocks[event.template()] + textBytes;
-        return bytes + ALIGNMENT - 1 & -ALIGNMENT;
+        return recordBytes(MessageHeaderEncoder.ENCODED_LENGTH + blocks[event.template()] + textBytes);
+    }
+
+    private static int recordBytes(final int length)
+    {
+        return BitUtil.align(RECORD_BYTES + length, ALIGNMENT);
     }
 
     boolean takeOverflow()

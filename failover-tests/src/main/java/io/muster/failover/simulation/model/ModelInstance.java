@@ -19,6 +19,8 @@ public final class ModelInstance
     final Map<Long, Long> attributes = new TreeMap<>();
     final Set<Long> tags = new TreeSet<>();
     boolean isRunning;
+    /** True if only a match may seat players here. */
+    boolean isReserved;
 
     ModelInstance(final long id, final ModelNode node, final long type, final int seatsMax, final long createdMs)
     {

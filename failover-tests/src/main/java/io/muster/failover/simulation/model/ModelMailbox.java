@@ -10,6 +10,7 @@ import io.muster.codecs.SeatReason;
 import io.muster.codecs.UserMessageEncoder;
 import io.muster.codecs.frame.RefusalSentences;
 import io.muster.failover.simulation.event.EventFields;
+import io.muster.failover.simulation.runtime.InvariantViolation;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -22,10 +23,18 @@ final class ModelMailbox
     /** Records that a user may have while more than half of the records of all users are taken. */
     private static final int RECORDS_GUARANTEED = 4;
     private static final int RECORD_BYTES = 64;
+    private static final int NO_TOPIC = 0;
+    private static final int SEAT_LOST_TOPIC = 1;
     private static final int HEADER_BYTES = MessageHeaderEncoder.ENCODED_LENGTH;
 
-    private record MailboxMessage(EventFields event, long eventSeq, long requestSeq, boolean isTopic, int bytes)
+    /** @param topic a later message of the same topic replaces this message; {@link #NO_TOPIC} for most messages. */
+    record StoredMessage(EventFields event, long eventSeq, long requestSeq, int topic, int bytes)
     {
+        boolean isTopic()
+        {
+            return topic != NO_TOPIC;
+        }
+
         int records()
         {
             return (bytes + RECORD_BYTES - 1) / RECORD_BYTES;
@@ -35,8 +44,8 @@ final class ModelMailbox
     private final ModelUser user;
     private final MasterModel model;
     private final ModelEventSender events;
-    private final List<MailboxMessage> messages = new ArrayList<>();
-    private MailboxMessage resync;
+    private final List<StoredMessage> messages = new ArrayList<>();
+    private StoredMessage resync;
     private boolean acknowledges;
 
     ModelMailbox(final ModelUser user, final MasterModel model)
@@ -48,8 +57,9 @@ final class ModelMailbox
 
     void granted(final long requestSeq)
     {
+        model.foreign.catchUp();
         final ModelInstance instance = user.instance;
-        deliver(message(
+        predict(message(
             SeatGrantedEncoder.TEMPLATE_ID,
             requestSeq,
             HEADER_BYTES + SeatGrantedEncoder.BLOCK_LENGTH,
@@ -59,7 +69,8 @@ final class ModelMailbox
     /** @param requestSeq the request that caused it, or 0: then a later loss of a seat replaces this message. */
     void closed(final long requestSeq, final long instanceId, final SeatReason reason)
     {
-        deliver(message(
+        model.foreign.catchUp();
+        predict(message(
             SeatClosedEncoder.TEMPLATE_ID,
             requestSeq,
             HEADER_BYTES + SeatClosedEncoder.BLOCK_LENGTH,
@@ -68,7 +79,8 @@ final class ModelMailbox
 
     void refused(final long requestSeq, final RefusalCode code)
     {
-        deliver(message(RefusedEncoder.TEMPLATE_ID, requestSeq, refusedBytes(code), code.value()));
+        model.foreign.catchUp();
+        predict(message(RefusedEncoder.TEMPLATE_ID, requestSeq, refusedBytes(code), code.value()));
     }
 
     /** Sends a refusal that is not stored. */
@@ -88,7 +100,7 @@ final class ModelMailbox
     }
 
     /** Creates a message with the user's next event number. */
-    private MailboxMessage message(final int template, final long requestSeq, final int bytes, final long... fields)
+    private StoredMessage message(final int template, final long requestSeq, final int bytes, final long... fields)
     {
         final long[] all = new long[4 + fields.length];
         all[0] = user.id;
@@ -96,18 +108,41 @@ final class ModelMailbox
         all[2] = requestSeq;
         all[3] = template;
         System.arraycopy(fields, 0, all, 4, fields.length);
-        final boolean isTopic = template == SeatClosedEncoder.TEMPLATE_ID && requestSeq == 0;
-        return new MailboxMessage(
-            EventFields.of(UserMessageEncoder.TEMPLATE_ID, all), user.eventSeq, requestSeq, isTopic, bytes);
+        final int topic = template == SeatClosedEncoder.TEMPLATE_ID && requestSeq == 0 ? SEAT_LOST_TOPIC : NO_TOPIC;
+
+        return new StoredMessage(
+            EventFields.of(UserMessageEncoder.TEMPLATE_ID, all), user.eventSeq, requestSeq, topic, bytes);
     }
 
-    private void deliver(final MailboxMessage message)
+    /** Returns the number of the next message that the model predicts. */
+    long nextEventSeq()
     {
-        messages.removeIf((it) -> message.isTopic && it.isTopic);
+        model.foreign.catchUp();
+        return user.eventSeq + 1;
+    }
+
+    private void predict(final StoredMessage message)
+    {
+        model.foreign.onPredicted();
+        deliver(message);
+    }
+
+    /** Adds a message that the model does not predict. It must have the next number like any other message. */
+    void addForeign(final StoredMessage message)
+    {
+        InvariantViolation.check(message.eventSeq == ++user.eventSeq, "EventsDeliveredOnceInOrder",
+            message.event + " does not have the next number of its user");
+        model.touched.add(user);
+        deliver(message);
+    }
+
+    private void deliver(final StoredMessage message)
+    {
+        messages.removeIf((it) -> message.isTopic() && it.topic == message.topic);
         send(message);
         if (!hasRoomFor(message))
         {
-            messages.removeIf(MailboxMessage::isTopic);
+            messages.removeIf(StoredMessage::isTopic);
             if (!hasRoomFor(message))
             {
                 messages.clear();
@@ -122,7 +157,7 @@ final class ModelMailbox
         }
     }
 
-    private boolean hasRoomFor(final MailboxMessage message)
+    private boolean hasRoomFor(final StoredMessage message)
     {
         final int userRecords = records() + message.records();
         final int allRecords = model.mailboxRecords() + message.records();
@@ -133,10 +168,10 @@ final class ModelMailbox
 
     int records()
     {
-        return messages.stream().mapToInt(MailboxMessage::records).sum();
+        return messages.stream().mapToInt(StoredMessage::records).sum();
     }
 
-    private void send(final MailboxMessage message)
+    private void send(final StoredMessage message)
     {
         if (user.session != null)
         {
@@ -160,7 +195,7 @@ final class ModelMailbox
     /** Acknowledges for a player that never does: it cannot have more unanswered requests than the maximum. */
     void acknowledgeByRequest(final int unansweredMax)
     {
-        final List<MailboxMessage> answers = messages.stream().filter((it) -> it.requestSeq != 0).toList();
+        final List<StoredMessage> answers = messages.stream().filter((it) -> it.requestSeq != 0).toList();
         if (!acknowledges && answers.size() >= unansweredMax)
         {
             acknowledge(answers.get(answers.size() - unansweredMax).eventSeq);
@@ -170,19 +205,19 @@ final class ModelMailbox
     /** Sends the messages that the user has not received, in the order of their event numbers. */
     void sendMissed()
     {
-        final List<MailboxMessage> missed = new ArrayList<>(messages);
+        final List<StoredMessage> missed = new ArrayList<>(messages);
         if (resync != null)
         {
             missed.add(resync);
         }
-        missed.sort(Comparator.comparingLong(MailboxMessage::eventSeq));
+        missed.sort(Comparator.comparingLong(StoredMessage::eventSeq));
         missed.forEach(this::send);
     }
 
     /** Sends the answer to a request again. @return false if the user has received it, or there is none yet. */
     boolean sendAnswer(final long requestSeq)
     {
-        final MailboxMessage answer = messages.stream()
+        final StoredMessage answer = messages.stream()
             .filter((it) -> requestSeq > 0 && it.requestSeq == requestSeq).findFirst().orElse(null);
         if (answer != null)
         {

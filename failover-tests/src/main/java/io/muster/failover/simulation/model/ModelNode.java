@@ -33,6 +33,8 @@ public final class ModelNode
     int featureLevel;
     int tcpPort;
     int addressBytes;
+    /** The endpoint for packets and the host for players, as other nodes learn them. */
+    List<String> addresses;
     String eventEndpoint;
     final Map<Long, GameTypeLimits> games = new TreeMap<>();
     /** In the order of their attachment. */
@@ -162,6 +164,11 @@ public final class ModelNode
         return isUp;
     }
 
+    public long lastContactMs()
+    {
+        return lastContactMs;
+    }
+
     public long incarnation()
     {
         return incarnation;
@@ -172,10 +179,10 @@ public final class ModelNode
         return carried.size() + instances.size();
     }
 
-    /** True if this node receives events about the other one: game nodes do not need each other. */
+    /** True if this node receives events about the other one: only session nodes talk to other nodes. */
     boolean isNotifiedOf(final ModelNode other)
     {
-        return kind != other.kind || kind == NodeKind.SESSION;
+        return kind == NodeKind.SESSION || other.kind == NodeKind.SESSION;
     }
 
     @Override

@@ -11,6 +11,7 @@ import io.muster.codecs.SeatReason;
 import io.muster.failover.simulation.event.EventFields;
 
 import java.util.ArrayList;
+import java.util.List;
 
 /** Registers nodes in the model, and declares them down. */
 final class ModelNodes
@@ -46,8 +47,8 @@ final class ModelNodes
                 new ModelNode.GameTypeLimits(game.seatsMin(), game.seatsMax()));
         }
         node.eventEndpoint = command.eventEndpoint();
-        node.addressBytes =
-            3 * Short.BYTES + command.skipPlayEndpoint() + command.skipPlayerHost() + command.skipWebSocketUrl();
+        node.addresses = List.of(command.playEndpoint(), command.playerHost(), command.webSocketUrl());
+        node.addressBytes = node.addresses.stream().mapToInt((address) -> Short.BYTES + address.length()).sum();
         node.begin(incarnation, model.nowMs);
         return node;
     }
@@ -70,8 +71,9 @@ final class ModelNodes
     {
         if (receiver.isNotifiedOf(node))
         {
-            model.events.send(receiver,
-                EventFields.of(NodeUpEncoder.TEMPLATE_ID, node.id, node.kind.value(), node.tcpPort), node.addressBytes);
+            model.events.send(receiver, EventFields.of(
+                NodeUpEncoder.TEMPLATE_ID, node.id, node.kind.value(), node.tcpPort, node.addresses.hashCode()),
+                node.addressBytes);
         }
     }
 
@@ -95,6 +97,13 @@ final class ModelNodes
                 model.events.send(other, EventFields.of(NodeGoneEncoder.TEMPLATE_ID, node.id));
             }
         }
+    }
+
+    /** Ends a command or an entry: adds its last foreign messages, and declares nodes with full outboxes down. */
+    void finish()
+    {
+        model.foreign.catchUp();
+        declareOverflowedDown();
     }
 
     void declareOverflowedDown()

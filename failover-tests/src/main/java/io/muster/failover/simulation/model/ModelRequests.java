@@ -20,6 +20,11 @@ final class ModelRequests
     private final MasterModel model;
     private final ModelUsers users;
 
+    /** The node and the seats for a new instance, unless there is a refusal. */
+    record Placement(RefusalCode refusal, ModelNode node, long type, int seats)
+    {
+    }
+
     ModelRequests(final MasterModel model, final ModelUsers users)
     {
         this.model = model;
@@ -70,6 +75,19 @@ final class ModelRequests
             users.refuse(user, RefusalCode.RATE_LIMITED);
             return;
         }
+        final Placement placement = place(type, seats);
+        if (placement.refusal != RefusalCode.NONE)
+        {
+            users.refuse(user, placement.refusal);
+            return;
+        }
+        user.createsUntilMs = Math.max(user.createsUntilMs, model.nowMs) + model.settings.createIntervalMs();
+        offer(user, open(placement, 0), user.requestSeq);
+    }
+
+    /** Selects the game node for an instance. @param seats 0 for the default of the game. */
+    Placement place(final long type, final int seats)
+    {
         RefusalCode refusal = RefusalCode.GAME_TYPE_UNKNOWN;
         ModelNode best = null;
         for (final ModelNode node : model.nodes.values())
@@ -89,13 +107,7 @@ final class ModelRequests
         {
             refusal = RefusalCode.INSTANCES_FULL;
         }
-        if (refusal != RefusalCode.NONE)
-        {
-            users.refuse(user, refusal);
-            return;
-        }
-        user.createsUntilMs = Math.max(user.createsUntilMs, model.nowMs) + model.settings.createIntervalMs();
-        open(user, best, type, best.games.get(type).seatsFor(seats));
+        return new Placement(refusal, best, type, best == null ? 0 : best.games.get(type).seatsFor(seats));
     }
 
     private boolean isResponsive(final ModelNode node)
@@ -113,27 +125,33 @@ final class ModelRequests
         return node.load() < other.load() || node.load() == other.load() && node.id < other.id;
     }
 
-    private void open(final ModelUser user, final ModelNode node, final long type, final int seatsMax)
+    ModelInstance open(final Placement placement, final int parametersBytes)
     {
+        final ModelNode node = placement.node;
         final ModelInstance instance =
-            new ModelInstance(model.nextInstanceId++, node, type, seatsMax, model.nowMs);
+            new ModelInstance(model.nextInstanceId++, node, placement.type, placement.seats, model.nowMs);
         model.instances.put(instance.id, instance);
         node.instances.put(instance.id, instance);
-        model.events.send(node, EventFields.of(StartInstanceEncoder.TEMPLATE_ID, instance.id, type, seatsMax),
-            StartInstanceEncoder.AttributesEncoder.HEADER_SIZE + StartInstanceEncoder.parametersHeaderLength());
-        offer(user, instance);
+        model.events.send(node,
+            EventFields.of(StartInstanceEncoder.TEMPLATE_ID, instance.id, placement.type, placement.seats),
+            StartInstanceEncoder.AttributesEncoder.HEADER_SIZE + StartInstanceEncoder.parametersHeaderLength() +
+            parametersBytes);
+
+        return instance;
     }
 
-    private void offer(final ModelUser user, final ModelInstance instance)
+    /** @param requestSeq the request that waits for the seat, or 0. */
+    void offer(final ModelUser user, final ModelInstance instance, final long requestSeq)
     {
         user.instance = instance;
         user.seat = instance.freeSeat();
         user.isAccepted = false;
-        user.seatRequestSeq = user.requestSeq;
+        user.seatRequestSeq = requestSeq;
         instance.seats[user.seat] = user;
         instance.users.add(user);
         model.touched.add(user);
-        model.events.send(instance.node, EventFields.of(OfferSeatEncoder.TEMPLATE_ID, instance.id, user.id, user.seat),
+        model.events.send(instance.node,
+            EventFields.of(OfferSeatEncoder.TEMPLATE_ID, instance.id, user.id, user.seat, user.name.hashCode()),
             OfferSeatEncoder.nameHeaderLength() + user.name.getBytes(StandardCharsets.UTF_8).length +
                 OfferSeatEncoder.joinDataHeaderLength());
     }
@@ -145,7 +163,8 @@ final class ModelRequests
         final RefusalCode refusal = user.instance != null ? refusalOfSeat(user) :
             instance == null && hasExisted ? RefusalCode.INSTANCE_ENDED :
                 instance == null ? RefusalCode.INSTANCE_UNKNOWN :
-                    instance.freeSeat() < 0 ? RefusalCode.INSTANCE_FULL :
+                    instance.isReserved ? RefusalCode.INSTANCE_MATCHED :
+            instance.freeSeat() < 0 ? RefusalCode.INSTANCE_FULL :
                         !instance.node.isOpen() ? RefusalCode.NODE_DRAINING :
                             isResponsive(instance.node) ? RefusalCode.NONE : RefusalCode.GAME_NODES_FULL;
         if (refusal != RefusalCode.NONE)
@@ -154,7 +173,7 @@ final class ModelRequests
         }
         else
         {
-            offer(user, instance);
+            offer(user, instance, user.requestSeq);
         }
     }
 
@@ -168,7 +187,8 @@ final class ModelRequests
         {
             users.vacate(user, SeatReason.LEFT);
             users.send(user, EventFields.of(UserUnseatedEncoder.TEMPLATE_ID,
-                user.id, user.requestSeq, user.eventSeq + 1, instanceId, SeatReason.LEFT.value()));
+                user.id, user.requestSeq, user.mailbox.nextEventSeq(),
+                instanceId, SeatReason.LEFT.value()));
             user.mailbox.closed(user.requestSeq, instanceId, SeatReason.LEFT);
         }
     }
@@ -199,8 +219,8 @@ final class ModelRequests
     private void seated(final ModelUser user)
     {
         final ModelInstance in = user.instance;
-        users.send(user, EventFields.of(UserSeatedEncoder.TEMPLATE_ID, user.id, user.seatRequestSeq, user.eventSeq + 1,
-            in.id, in.node.id, in.type, user.seat, in.seats.length));
+        users.send(user, EventFields.of(UserSeatedEncoder.TEMPLATE_ID, user.id, user.seatRequestSeq,
+            user.mailbox.nextEventSeq(), in.id, in.node.id, in.type, user.seat, in.seats.length));
         user.mailbox.granted(user.seatRequestSeq);
         user.seatRequestSeq = 0;
         model.touched.add(user);
@@ -211,7 +231,8 @@ final class ModelRequests
         final ModelInstance instance = hosted(from, instanceId);
         if (instance != null && !instance.isRunning)
         {
-            users.close(instance, SeatReason.INSTANCE_ENDED, code);
+            users.close(instance, SeatReason.INSTANCE_ENDED,
+                code == RefusalCode.NONE ? RefusalCode.INSTANCE_NOT_STARTED : code);
         }
     }
 

@@ -12,9 +12,9 @@ public final class ModelUser
     }
 
     final long id;
-    final long clientId;
     final String name;
     final Map<Long, UserFacts> facts = new TreeMap<>();
+    long clientId;
     ModelNode session;
     long connectionId;
     long detachedMs;
@@ -49,6 +49,21 @@ public final class ModelUser
     boolean isPending()
     {
         return instance != null && !isSeated();
+    }
+
+    public long connectionId()
+    {
+        return connectionId;
+    }
+
+    public int attachment()
+    {
+        return attachment;
+    }
+
+    public long keyGeneration()
+    {
+        return keyGeneration;
     }
 
     public long id()

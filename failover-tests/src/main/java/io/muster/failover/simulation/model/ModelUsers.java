@@ -48,7 +48,11 @@ final class ModelUsers
         final ModelNode from, final long connection, final long client, final long receivedSeq, final String name)
     {
         final ModelUser existing = model.usersByName.get(name);
-        if (existing != null && existing.clientId != client)
+        if (name.isEmpty())
+        {
+            refuse(from, connection, RefusalCode.NAME_EMPTY);
+        }
+        else if (existing != null && existing.clientId != client)
         {
             refuse(from, connection, RefusalCode.NAME_TAKEN);
         }
@@ -230,15 +234,18 @@ final class ModelUsers
             return;
         }
         send(user, EventFields.of(UserUnseatedEncoder.TEMPLATE_ID,
-            user.id, 0, user.eventSeq + 1, user.instance.id, reason.value()));
+            user.id, 0, user.mailbox.nextEventSeq(), user.instance.id, reason.value()));
         user.mailbox.closed(0, user.instance.id, reason);
         model.touched.add(user);
     }
 
-    /** Refuses the request that waits for a game node. */
+    /** Refuses the request that waits for a game node. A seat of a match has no request. */
     private void refuseSeat(final ModelUser user, final RefusalCode code)
     {
-        user.mailbox.refused(user.seatRequestSeq, code);
+        if (user.seatRequestSeq != 0)
+        {
+            user.mailbox.refused(user.seatRequestSeq, code);
+        }
         user.seatRequestSeq = 0;
         model.touched.add(user);
     }

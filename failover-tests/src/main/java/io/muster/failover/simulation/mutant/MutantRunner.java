@@ -53,10 +53,10 @@ public final class MutantRunner
     /**
      * Runs a main class with a defect. It must print {@code found INVARIANT SEED STEPS SENTENCE} if it finds it.
      *
-     * @param seeds the argument of the main class.
+     * @param main the name of the class, and its arguments.
      * @throws IllegalStateException if the defect cannot be inserted.
      */
-    public MutantResult run(final Mutant mutant, final String mainClass, final int seeds)
+    public MutantResult run(final Mutant mutant, final List<String> main)
     {
         try
         {
@@ -64,7 +64,7 @@ public final class MutantRunner
             try
             {
                 compile(mutant, folder);
-                return run(mutant, mainClass, folder, seeds);
+                return run(mutant, main, folder);
             }
             finally
             {
@@ -108,12 +108,12 @@ public final class MutantRunner
         }
     }
 
-    private MutantResult run(final Mutant mutant, final String mainClass, final Path folder, final int seeds)
+    private MutantResult run(final Mutant mutant, final List<String> main, final Path folder)
         throws IOException, InterruptedException
     {
         final List<String> command = new ArrayList<>(jvm);
-        command.addAll(List.of("-cp", folder + java.io.File.pathSeparator + classPath, mainClass,
-            Integer.toString(seeds)));
+        command.addAll(List.of("-cp", folder + java.io.File.pathSeparator + classPath));
+        command.addAll(main);
         final Path output = folder.resolve("output");
         final long startNs = System.nanoTime();
         final Process process = new ProcessBuilder(command)

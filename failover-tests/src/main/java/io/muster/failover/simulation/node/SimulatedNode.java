@@ -52,6 +52,7 @@ public abstract class SimulatedNode extends NodeEndpoint
     private boolean isStopping;
     private int installedLevel = FeatureLevel.NEWEST;
     private int runningLevel;
+    private int backPressurePerMille = BACK_PRESSURE_PER_MILLE;
 
     SimulatedNode(
         final int nodeId, final SimulationContext context, final SeededRandom random,
@@ -124,6 +125,12 @@ public abstract class SimulatedNode extends NodeEndpoint
     {
         installedLevel = featureLevel;
         stop();
+    }
+
+    /** Sets the share of packets to other nodes that cannot be sent. */
+    public final void backPressure(final int perMille)
+    {
+        backPressurePerMille = perMille;
     }
 
     /** Starts the stopped process after a delay. */
@@ -212,7 +219,7 @@ public abstract class SimulatedNode extends NodeEndpoint
     final boolean offer(final int toNodeId, final DirectBuffer buffer, final int offset, final int length)
     {
         final NodeEndpoint to = context.cluster().node(toNodeId);
-        if (to == null || random.perMille(BACK_PRESSURE_PER_MILLE))
+        if (to == null || random.perMille(backPressurePerMille))
         {
             return false;
         }

@@ -24,8 +24,6 @@ public final class OperatorMessages
     private static final OperationState[] STATES = {
         OperationState.RUNNING, OperationState.RUNNING, OperationState.DONE, OperationState.FAILED,
         OperationState.PAUSED, OperationState.CANCELLED };
-    /** Session nodes and game nodes; some seeds have fewer. */
-    private static final int[] NODES = { 1, 2, 3, 11, 12, 13 };
     private static final int DRAINS_ONE_IN = 2;
     private static final int KEYS = 1_000;
     /** Other operators use lower keys. */
@@ -36,7 +34,15 @@ public final class OperatorMessages
 
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
     private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[512]);
+    private final int[] nodeIds;
+
     private long begun;
+
+    /** @param nodeIds targets of operations. */
+    public OperatorMessages(final int[] nodeIds)
+    {
+        this.nodeIds = nodeIds.clone();
+    }
 
     /** Returns the next message. */
     public DirectBuffer next(final SeededRandom random)
@@ -62,7 +68,7 @@ public final class OperatorMessages
         final boolean isDrain = random.below(DRAINS_ONE_IN) == 0;
         return new BeginOperationEncoder().wrapAndApplyHeader(buffer, 0, header)
             .operationKey(FIRST_KEY + random.below(KEYS))
-            .target(NODES[random.below(NODES.length)])
+            .target(nodeIds[random.below(nodeIds.length)])
             .timeoutMs(500 + random.below(8_000))
             .kind(isDrain ? OperationKind.DRAIN : KINDS[random.below(KINDS.length)])
             .targetKind(isDrain || random.below(2) == 0 ? TargetKind.NODE : TargetKind.MASTER)

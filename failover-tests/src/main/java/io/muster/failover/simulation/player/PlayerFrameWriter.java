@@ -14,6 +14,7 @@ import io.muster.codecs.OutputAckEncoder;
 import io.muster.codecs.ResumeEncoder;
 import io.muster.failover.simulation.node.SimulatedConnection;
 import io.muster.session.ring.InboundRing;
+import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** Encodes and sends the frames of players. Each method returns false if the session node has no room for the frame. */
@@ -110,6 +111,13 @@ final class PlayerFrameWriter
             .ackedStateSeq(seat.stateSeq())
             .eventSeq(eventSeq)
             .encodedLength());
+    }
+
+    /** Sends a message of a feature, which begins at index 0. */
+    boolean copy(final SimulatedConnection to, final DirectBuffer message, final int length)
+    {
+        buffer.putBytes(AT, message, 0, length);
+        return to.send(buffer, length);
     }
 
     private boolean send(final SimulatedConnection to, final int encodedLength)

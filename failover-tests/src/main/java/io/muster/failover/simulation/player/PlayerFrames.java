@@ -9,6 +9,7 @@ import io.muster.codecs.SeatClosedDecoder;
 import io.muster.codecs.SeatGrantedDecoder;
 import io.muster.codecs.UserDescribedDecoder;
 import io.muster.codecs.WelcomeDecoder;
+import io.muster.codecs.match.TextHash;
 import io.muster.failover.simulation.runtime.SimulationScheduler;
 import org.agrona.DirectBuffer;
 
@@ -26,6 +27,8 @@ final class PlayerFrames
     private final UserDescribedDecoder userDescribed = new UserDescribedDecoder();
     private final SimulationScheduler schedule;
 
+    private long hash;
+
     PlayerFrames(final SimulationScheduler schedule)
     {
         this.schedule = schedule;
@@ -36,6 +39,11 @@ final class PlayerFrames
         return schedule.nowNs();
     }
 
+    long hash()
+    {
+        return hash;
+    }
+
     PlayerFrameWriter writer()
     {
         return writer;
@@ -44,6 +52,7 @@ final class PlayerFrames
     /** Passes a frame to the player that has received it. */
     void read(final SimulatedPlayer player, final DirectBuffer frame)
     {
+        hash = TextHash.mix(hash + nowNs()) + TextHash.of(frame);
         switch (header.wrap(frame, 0).templateId())
         {
             case WelcomeDecoder.TEMPLATE_ID -> on(player, welcome.wrapAndApplyHeader(frame, 0, header));
@@ -59,10 +68,7 @@ final class PlayerFrames
                 userDescribed.wrapAndApplyHeader(frame, 0, header);
                 player.onUserDescribed(userDescribed.queryId(), userDescribed.userId(), userDescribed.eventSeq());
             }
-            default ->
-            {
-                // No ledger needs the other messages.
-            }
+            default -> player.onOtherFrame(header.templateId(), frame);
         }
     }
 

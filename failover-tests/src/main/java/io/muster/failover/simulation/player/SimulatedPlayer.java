@@ -12,6 +12,8 @@ import io.muster.failover.simulation.node.SimulatedSessionNode;
 import org.agrona.DirectBuffer;
 
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
  * A simulated player: a state machine that logs in, sends requests to the master and plays, over one connection after
@@ -29,6 +31,7 @@ public final class SimulatedPlayer implements ConnectionListener
     private final PlayLedger play;
     private final SentRequests requests;
     private final EventAcks acks;
+    private final List<PlayerFacet> facets = new ArrayList<>();
     private PlayerState state = PlayerState.AWAY;
     private SimulatedConnection connection;
     private int nodeId;
@@ -50,7 +53,7 @@ public final class SimulatedPlayer implements ConnectionListener
     }
 
     /** Connects to a session node, and logs in by its key, or by its name if it has none. */
-    void connect(final SimulatedSessionNode node)
+    public void connect(final SimulatedSessionNode node)
     {
         isRejected = false;
         sinceNs = frames.nowNs();
@@ -75,7 +78,7 @@ public final class SimulatedPlayer implements ConnectionListener
     }
 
     /** Closes its connection; the session node notices at once. */
-    void disconnect()
+    public void disconnect()
     {
         connection.close();
         onDisconnected();
@@ -89,7 +92,7 @@ public final class SimulatedPlayer implements ConnectionListener
     }
 
     /** Makes this the last connection of the player. */
-    void quit()
+    public void quit()
     {
         hasQuit = true;
     }
@@ -111,6 +114,7 @@ public final class SimulatedPlayer implements ConnectionListener
     void onResync()
     {
         isOutOfSync = true;
+        facets.forEach(PlayerFacet::onResync);
         logOut();
     }
 
@@ -125,6 +129,24 @@ public final class SimulatedPlayer implements ConnectionListener
     {
         sinceNs = requests.isEmpty() ? frames.nowNs() : sinceNs;
         requests.send(connection, request, frames.nowNs());
+    }
+
+    /** Requests to leave its seat. */
+    public void leave()
+    {
+        if (!requests.isFull())
+        {
+            send(PlayerRequest.leave(requests.nextSeq(), instanceId()));
+        }
+    }
+
+    /** Sends a message of a facet, if the player is logged in and there is room. */
+    public void send(final DirectBuffer message, final int length)
+    {
+        if (state == PlayerState.IN)
+        {
+            frames.writer().copy(connection, message, length);
+        }
     }
 
     /** Repeats every request that has no answer. */
@@ -176,6 +198,7 @@ public final class SimulatedPlayer implements ConnectionListener
         else if (state == PlayerState.IN)
         {
             requests.poll(connection, nowNs);
+            facets.forEach(PlayerFacet::poll);
             acks.send(connection, ledger.eventSeq(), nowNs);
             if (isOutOfSync)
             {
@@ -220,6 +243,7 @@ public final class SimulatedPlayer implements ConnectionListener
         requests.onWelcome(appliedSeq);
         play.resume(frames.nowNs());
         requests.resend(connection, appliedSeq, frames.nowNs());
+        facets.forEach((facet) -> facet.onWelcome(newEventSeq));
     }
 
     void on(final SeatGrantedDecoder message)
@@ -227,6 +251,7 @@ public final class SimulatedPlayer implements ConnectionListener
         if (ledger.onEvent(message.eventSeq(), message.requestSeq()))
         {
             play.take(message.instanceId(), message.seat(), message.seatsMax(), frames.nowNs());
+            facets.forEach((facet) -> facet.onSeatGranted(message.eventSeq(), message.requestSeq() != 0));
             onAnswered(message.requestSeq());
         }
     }
@@ -259,10 +284,7 @@ public final class SimulatedPlayer implements ConnectionListener
     {
         if (newEventSeq != 0)
         {
-            if (ledger.onEvent(newEventSeq, answeredSeq))
-            {
-                onAnswered(answeredSeq);
-            }
+            onEvent(newEventSeq, answeredSeq);
         }
         else if (code == RefusalCode.USER_UNKNOWN)
         {
@@ -277,6 +299,28 @@ public final class SimulatedPlayer implements ConnectionListener
         {
             requests.onRefused(answeredSeq, code, isOutOfSync);
         }
+    }
+
+    void onOtherFrame(final int templateId, final DirectBuffer frame)
+    {
+        facets.forEach((facet) -> facet.onFrame(templateId, frame));
+    }
+
+    /**
+     * Records and acknowledges a message of the mailbox.
+     *
+     * @param answeredSeq the request that the message answers, or 0.
+     * @return false if the player has received the message before.
+     */
+    public boolean onEvent(final long newEventSeq, final long answeredSeq)
+    {
+        final boolean isNew = ledger.onEvent(newEventSeq, answeredSeq);
+        if (isNew)
+        {
+            onAnswered(answeredSeq);
+        }
+
+        return isNew;
     }
 
     private void onAnswered(final long answeredSeq)
@@ -329,6 +373,30 @@ public final class SimulatedPlayer implements ConnectionListener
         key = null;
         userId = 0;
         play.release();
+        facets.forEach(PlayerFacet::onUserRemoved);
+    }
+
+    List<PlayerFacet> facets()
+    {
+        return facets;
+    }
+
+    /** Returns the number of the player, from 0 on. */
+    public int index()
+    {
+        return index;
+    }
+
+    /** Returns the last message of its mailbox that it has received. */
+    public long eventSeq()
+    {
+        return ledger.eventSeq();
+    }
+
+    /** True if it is logged in, and has no seat and no unanswered request. */
+    public boolean isFree()
+    {
+        return state == PlayerState.IN && !isOutOfSync && !isWaiting() && instanceId() == 0;
     }
 
     PlayerState state()
@@ -361,7 +429,7 @@ public final class SimulatedPlayer implements ConnectionListener
     }
 
     /** Returns the instance in which it has a seat, or 0. */
-    long instanceId()
+    public long instanceId()
     {
         return play.instanceId();
     }

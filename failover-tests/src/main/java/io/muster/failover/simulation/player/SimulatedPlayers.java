@@ -8,6 +8,7 @@ import io.muster.failover.simulation.runtime.SimulationScheduler;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 
 /** All simulated players. A random number selects the next step of one, so that a plan can be shortened. */
 public final class SimulatedPlayers
@@ -26,22 +27,48 @@ public final class SimulatedPlayers
     private final SeededRandom random;
     private final List<SimulatedSessionNode> nodes;
     private final List<SimulatedPlayer> players = new ArrayList<>();
+    private final List<Function<SimulatedPlayer, PlayerFacet>> facets = new ArrayList<>();
+    private final PlayerFrames frames;
+    private final int featurePercent;
     private int quitting;
 
-    /** @param nodes session nodes that players connect to. */
+    /**
+     * @param nodes          session nodes that players connect to.
+     * @param featurePercent share of the steps that go to facets, if there are any.
+     */
     public SimulatedPlayers(
         final SimulationScheduler schedule, final SeededRandom random, final List<SimulatedSessionNode> nodes,
-            final int count)
+            final int count,
+        final int featurePercent)
     {
+        this.featurePercent = featurePercent;
         this.schedule = schedule;
         this.random = random;
         this.nodes = nodes;
-        final PlayerFrames frames = new PlayerFrames(schedule);
+        frames = new PlayerFrames(schedule);
         for (int i = 0; i < count; i++)
         {
             final int name = i % 10 == 9 ? i - 1 : i; // Some players log in with the name of another.
             players.add(new SimulatedPlayer(i, "player-" + name, frames));
         }
+    }
+
+    /** Gives every player the facet of a feature, also the players that are added later. */
+    public void addFacet(final Function<SimulatedPlayer, PlayerFacet> facet)
+    {
+        facets.add(facet);
+        players.forEach((player) -> player.facets().add(facet.apply(player)));
+    }
+
+    /** Adds a player for a script, and connects it. */
+    public SimulatedPlayer add()
+    {
+        final SimulatedPlayer player = new SimulatedPlayer(players.size(), "player-" + players.size(), frames);
+        players.add(player);
+        facets.forEach((facet) -> player.facets().add(facet.apply(player)));
+        player.connect(nodes.get(random.below(nodes.size())));
+
+        return player;
     }
 
     /** Executes the next step of a player. */
@@ -54,7 +81,15 @@ public final class SimulatedPlayers
         }
         else if (player.state() == PlayerState.IN)
         {
-            act(player, roll);
+            final SeededRandom step = new SeededRandom(roll);
+            if (!facets.isEmpty() && step.below(CHOICES) < featurePercent)
+            {
+                player.facets().get(step.below(facets.size())).act(step);
+            }
+            else
+            {
+                act(player, roll);
+            }
         }
     }
 
@@ -151,8 +186,8 @@ public final class SimulatedPlayers
             {
                 player.forget(); // A login by name finds the user while it exists, so it does not exist any more.
             }
-            final boolean isReconnecting =
-                !player.hasQuit() && (player.isWaiting() || isHealed && !player.isRejected());
+            final boolean isWaiting = player.isWaiting() || player.facets().stream().anyMatch(PlayerFacet::isWaiting);
+            final boolean isReconnecting = !player.hasQuit() && (isWaiting || isHealed && !player.isRejected());
             if (player.state() == PlayerState.AWAY && isReconnecting && schedule.nowNs() - player.sinceNs() > RETURN_NS)
             {
                 player.connect(nodes.get(random.below(nodes.size())));
@@ -245,6 +280,12 @@ public final class SimulatedPlayers
     public boolean isAnyQuitting()
     {
         return quitting > 0;
+    }
+
+    /** Returns a hash of all frames that players have received, with their times. */
+    public long hash()
+    {
+        return frames.hash();
     }
 
     public List<SimulatedPlayer> players()

@@ -13,6 +13,15 @@ public final class InvariantViolation extends RuntimeException
         this.invariant = invariant;
     }
 
+    /** Throws a violation unless a condition holds. */
+    public static void check(final boolean holds, final String invariant, final String otherwise)
+    {
+        if (!holds)
+        {
+            throw new InvariantViolation(invariant, otherwise);
+        }
+    }
+
     /** Name of the invariant. */
     public String invariant()
     {

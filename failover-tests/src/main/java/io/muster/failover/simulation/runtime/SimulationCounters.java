@@ -11,6 +11,7 @@ public final class SimulationCounters
     private long replicaCommands;
     private long checks;
     private long inputs;
+    private long matchedSeats;
 
     public void count(final SimulatedFault fault)
     {
@@ -41,6 +42,12 @@ public final class SimulationCounters
         inputs++;
     }
 
+    /** Counts a seat that a match has given to a player. */
+    public void matchedSeat()
+    {
+        matchedSeats++;
+    }
+
     public void add(final SimulationCounters other)
     {
         other.faults.forEach((fault, times) -> faults.merge(fault, times, Long::sum));
@@ -48,6 +55,7 @@ public final class SimulationCounters
         replicaCommands += other.replicaCommands;
         checks += other.checks;
         inputs += other.inputs;
+        matchedSeats += other.matchedSeats;
     }
 
     public long of(final SimulatedFault fault)
@@ -69,6 +77,11 @@ public final class SimulationCounters
     public long inputs()
     {
         return inputs;
+    }
+
+    public long matchedSeats()
+    {
+        return matchedSeats;
     }
 
     public long checks()

@@ -9,6 +9,7 @@ import io.muster.codecs.match.PlayerAttributes;
 import io.muster.codecs.match.QueueRoute;
 import io.muster.failover.simulation.node.SimulatedGameNode;
 import io.muster.failover.simulation.node.SimulatedNode;
+import io.muster.failover.simulation.world.SimulatedWorld;
 import io.muster.match.json.JsonDocument;
 import io.muster.match.language.QueueDefinition;
 import io.muster.match.queue.QueueInspector;
@@ -25,30 +26,31 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 /** The refusals and outcomes of tickets in the simulated cluster, whose match nodes have room for four players. */
 class TicketOutcomeTest
 {
-    private final MatchWorld world = new MatchWorld(1, 4);
+    private final MatchFeature match = new MatchFeature(4);
+    private final SimulatedWorld world = SimulatedWorld.scripted(1, match);
 
     @BeforeEach
     void putQueue()
     {
-        world.game.ticks = 1_000;
-        world.put("duel", 1, "");
+        match.game.ticks = 1_000;
+        match.put("duel", 1, "");
     }
 
-    private QueuedPlayer waiting(final int skill, final String... queues)
+    private TicketFacet waiting(final int skill, final String... queues)
     {
         return waiting(new PlayerAttributes().number("skill", skill), queues);
     }
 
-    private QueuedPlayer waiting(final PlayerAttributes attributes, final String... queues)
+    private TicketFacet waiting(final PlayerAttributes attributes, final String... queues)
     {
-        final QueuedPlayer player = world.login(0).submit(List.of(queues), List.of(), attributes);
+        final TicketFacet player = match.login(0).submit(List.of(queues), List.of(), attributes);
         world.run(200);
         return player;
     }
 
     private QueueRoute route(final String queue)
     {
-        return world.agent().queues.get(Keyword.of(queue)).route;
+        return match.agent().queues.get(Keyword.of(queue)).route;
     }
 
     private int ownerOf(final String queue)
@@ -58,8 +60,8 @@ class TicketOutcomeTest
 
     private void putOtherQueueOn(final int nodeId)
     {
-        world.put("other", 1, "");
-        world.agent().host.commands.replace(route("other"), ownerOf("other"), nodeId, (code) -> {});
+        match.put("other", 1, "");
+        match.agent().host.commands.replace(route("other"), ownerOf("other"), nodeId, (code) -> {});
         world.run(5_000);
     }
 
@@ -68,7 +70,7 @@ class TicketOutcomeTest
         final String text = "{'game':'roster','ruleSet':{'ruleLanguageVersion':'1.0'," +
             "'teams':[{'name':'t','quantity':2,'minPlayers':1,'maxPlayers':1}]," +
             "'rules':[{'name':'Fast','type':'latency','maxLatency':50}]}}";
-        world.agent().host.commands.putQueue(Keyword.of(name), 0,
+        match.agent().host.commands.putQueue(Keyword.of(name), 0,
             new QueueDefinition(JsonDocument.of(name, text.replace('\'', '"'))), (code) -> {});
         world.run(100);
     }
@@ -77,29 +79,29 @@ class TicketOutcomeTest
     void shouldReportTheMatchWithItsQueueTeamAndRegion()
     {
         putQueueWithRegions("near");
-        final QueuedPlayer one = waiting(new PlayerAttributes().latency("us", 10).latency("eu", 30), "near");
-        final QueuedPlayer two = waiting(new PlayerAttributes().latency("us", 90).latency("eu", 30), "near");
+        final TicketFacet one = waiting(new PlayerAttributes().latency("us", 10).latency("eu", 30), "near");
+        final TicketFacet two = waiting(new PlayerAttributes().latency("us", 90).latency("eu", 30), "near");
         assertNotEquals(0, one.matchId);
-        assertEquals(new QueuedPlayer.FoundMatch(one.matchId, "near", 1, "eu"), one.found);
-        assertEquals(new QueuedPlayer.FoundMatch(one.matchId, "near", 2, "eu"), two.found);
+        assertEquals(new TicketFacet.FoundMatch(one.matchId, "near", 1, "eu"), one.found);
+        assertEquals(new TicketFacet.FoundMatch(one.matchId, "near", 2, "eu"), two.found);
     }
 
     @Test
     void shouldTimeATicketOutAndTellTheNextOfItsSkill()
     {
-        final QueuedPlayer first = waiting(3_000, "duel");
+        final TicketFacet first = waiting(3_000, "duel");
         assertEquals(-1, first.expectedWaitMs);
-        world.run(MatchWorld.TIMEOUT_MS - 1_000);
+        world.run(MatchFeature.TIMEOUT_MS - 1_000);
         assertNull(first.outcome);
         world.run(2_000);
         assertEquals(RefusalCode.TICKET_TIMED_OUT, first.outcome);
-        assertEquals(MatchWorld.TIMEOUT_MS, waiting(3_000, "duel").expectedWaitMs);
+        assertEquals(MatchFeature.TIMEOUT_MS, waiting(3_000, "duel").expectedWaitMs);
     }
 
     @Test
     void shouldRefuseASecondTicketAndKeepTheFirst()
     {
-        final QueuedPlayer player = waiting(0, "duel");
+        final TicketFacet player = waiting(0, "duel");
         new TicketSession(player).submit(new TicketRequest(9, "duel", player.request.attributes()), player);
         world.run(200);
         assertEquals(RefusalCode.TICKET_OPEN, player.refusal);
@@ -113,7 +115,7 @@ class TicketOutcomeTest
         putOtherQueueOn(ownerOf("duel") == 31 ? 32 : 31);
         List.of(1_000, 2_000, 3_000, 4_000).forEach((skill) -> waiting(skill, "duel"));
         assertEquals(RefusalCode.QUEUE_FULL, waiting(0, "duel").outcome);
-        final QueuedPlayer both = waiting(0, "duel", "other");
+        final TicketFacet both = waiting(0, "duel", "other");
         waiting(0, "other");
         assertEquals(1, both.seats);
     }
@@ -122,18 +124,18 @@ class TicketOutcomeTest
     void shouldEndATicketThatIsInvalidInOneOfItsQueuesAndNameIt()
     {
         putQueueWithRegions("near");
-        final QueuedPlayer player = waiting(0, "duel", "near");
+        final TicketFacet player = waiting(0, "duel", "near");
         assertEquals(RefusalCode.TICKET_INVALID, player.outcome);
         assertEquals("near: the latency by region is missing", player.detail);
-        assertEquals(0, world.waiting("duel"));
+        assertEquals(0, match.waiting("duel"));
     }
 
     @Test
     void shouldKeepABlockedUserOutOfTheMatch()
     {
-        final QueuedPlayer blocked = waiting(0, "duel");
-        final QueuedPlayer blocking =
-            waiting(new PlayerAttributes().number("skill", 0).block(String.valueOf(blocked.userId)), "duel");
+        final TicketFacet blocked = waiting(0, "duel");
+        final TicketFacet blocking =
+            waiting(new PlayerAttributes().number("skill", 0).block(String.valueOf(blocked.userId())), "duel");
         assertEquals(TicketState.WAITING, blocking.state);
         assertEquals(waiting(0, "duel").matchId, blocked.matchId);
         assertEquals(List.of(1, 0), List.of(blocked.seats, blocking.seats));
@@ -142,36 +144,37 @@ class TicketOutcomeTest
     @Test
     void shouldKeepTheAgeOfTicketsWhileNoGameNodeCanStartTheirMatch()
     {
-        final List<SimulatedNode> gameNodes = world.nodes.stream().filter(SimulatedGameNode.class::isInstance).toList();
+        final List<SimulatedNode> gameNodes =
+            world.nodes().stream().filter(SimulatedGameNode.class::isInstance).toList();
         gameNodes.forEach(SimulatedNode::kill);
         world.run(5_000);
-        final QueuedPlayer first = waiting(0, "duel");
+        final TicketFacet first = waiting(0, "duel");
         waiting(200, "duel");
         world.run(6_000);
         assertEquals(TicketState.WAITING, first.state);
         assertTrue(explanationOf(first).contains("the master refused the last match with GAME_TYPE_UNKNOWN"));
         gameNodes.forEach((node) -> node.start(0));
-        world.await("test", MatchWorld.LAST_STEP_MS - 500, () -> first.seats == 1, "the tickets have lost their age");
+        world.await("test", MatchFeature.LAST_STEP_MS - 500, () -> first.seats == 1, "the tickets have lost their age");
     }
 
     @Test
     void shouldRefuseAMatchWithAUserSeatedElsewhereAndKeepTheAgeOfTheOther()
     {
         putOtherQueueOn(ownerOf("duel"));
-        final QueuedPlayer old = waiting(0, "duel");
-        final QueuedPlayer rival = waiting(0, "other");
+        final TicketFacet old = waiting(0, "duel");
+        final TicketFacet rival = waiting(0, "other");
         world.run(3_000);
         waiting(0, "duel", "other");
-        assertEquals(1, world.matchNodes.stream().mapToLong((node) -> node.agent().host.refused.get()).sum());
-        final QueuedPlayer left = old.seats == 0 ? old : rival;
+        assertEquals(1, match.nodes.stream().mapToLong((node) -> node.agent().host.refused.get()).sum());
+        final TicketFacet left = old.seats == 0 ? old : rival;
         assertEquals(TicketState.WAITING, left.state);
         assertTrue(explanationOf(left).matches(".* has waited 3\\.\\d s .*too few players: 1 of 2.*"),
             explanationOf(left));
     }
 
-    private String explanationOf(final QueuedPlayer player)
+    private String explanationOf(final TicketFacet player)
     {
-        return world.matchNodes.stream().flatMap((node) -> node.agent().queues.all().stream())
-            .flatMap((queue) -> new QueueInspector(queue).explain(player.userId).stream()).toList().toString();
+        return match.nodes.stream().flatMap((node) -> node.agent().queues.all().stream())
+            .flatMap((queue) -> new QueueInspector(queue).explain(player.userId()).stream()).toList().toString();
     }
 }

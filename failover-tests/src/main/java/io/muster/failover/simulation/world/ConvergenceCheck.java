@@ -1,8 +1,8 @@
-package io.muster.failover.simulation;
+package io.muster.failover.simulation.world;
 
 import io.muster.failover.simulation.invariant.InvariantChecker;
-import io.muster.failover.simulation.log.SimulatedCluster;
 import io.muster.failover.simulation.log.LogEntry;
+import io.muster.failover.simulation.log.SimulatedCluster;
 import io.muster.failover.simulation.log.SimulatedMember;
 import io.muster.failover.simulation.model.MasterModel;
 import io.muster.failover.simulation.model.ModelInstance;
@@ -10,8 +10,8 @@ import io.muster.failover.simulation.model.ModelUser;
 import io.muster.failover.simulation.node.LoadNode;
 import io.muster.failover.simulation.node.SimulatedGameNode;
 import io.muster.failover.simulation.node.SimulatedNode;
-import io.muster.failover.simulation.player.SimulatedPlayers;
 import io.muster.failover.simulation.player.SimulatedPlayer;
+import io.muster.failover.simulation.player.SimulatedPlayers;
 
 import java.util.List;
 import java.util.Map;

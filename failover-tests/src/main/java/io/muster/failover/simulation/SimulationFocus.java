@@ -1,0 +1,77 @@
+package io.muster.failover.simulation;
+
+import io.muster.failover.simulation.fault.SimulationShape;
+import io.muster.failover.simulation.invariant.InvariantChecker;
+import io.muster.failover.simulation.match.MatchFeature;
+import io.muster.failover.simulation.mutant.Mutant;
+import io.muster.failover.simulation.runtime.SeededRandom;
+import io.muster.failover.simulation.world.SimulatedFeature;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Supplier;
+
+/** Selects the worlds that seeds draw. */
+public enum SimulationFocus
+{
+    /** Any world. Each feature is in a third of them. */
+    ALL("", SimulateOptions.STEPS),
+    /** Worlds in which players mostly submit tickets. */
+    MATCH(" --match", 1_200);
+
+    private static final List<Supplier<SimulatedFeature>> FEATURES = List.of(MatchFeature::new);
+    private static final int FEATURE_ONE_IN = 3;
+
+    private final String option;
+    private final int steps;
+
+    SimulationFocus(final String option, final int steps)
+    {
+        this.option = option;
+        this.steps = steps;
+    }
+
+    /** Returns the focus that searches for a defect, by the prefix of its name. */
+    static SimulationFocus of(final Mutant mutant)
+    {
+        return mutant.name().startsWith("match: ") ? MATCH : ALL;
+    }
+
+    /** Returns the names of all invariants, with those of the features. */
+    static List<String> invariantNames()
+    {
+        final List<String> names = new ArrayList<>(InvariantChecker.names());
+        FEATURES.forEach((feature) -> names.addAll(feature.get().invariantNames()));
+
+        return names;
+    }
+
+    SimulationShape drawShape(final SeededRandom random)
+    {
+        return this == ALL ? SimulationShape.draw(random) : SimulationShape.drawForFeatures(random);
+    }
+
+    /** The snapshots of an older build cannot hold the state of a feature. */
+    List<SimulatedFeature> drawFeatures(final SimulationShape shape, final SeededRandom random)
+    {
+        return switch (this)
+        {
+            case ALL -> FEATURES.stream()
+                .filter((feature) -> random.below(FEATURE_ONE_IN) == 0 && !shape.log().isOlderBuild())
+                .map(Supplier::get).toList();
+            case MATCH -> List.of(new MatchFeature());
+        };
+    }
+
+    /** Returns the option of {@code simulate} with a space before it, or nothing. */
+    String option()
+    {
+        return option;
+    }
+
+    /** Returns the default number of players' steps in a seed. */
+    int steps()
+    {
+        return steps;
+    }
+}

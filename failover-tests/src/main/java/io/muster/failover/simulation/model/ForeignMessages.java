@@ -1,0 +1,161 @@
+package io.muster.failover.simulation.model;
+
+import io.muster.codecs.frame.FrameSchema;
+import io.muster.failover.simulation.event.EventFields;
+import io.muster.failover.simulation.event.EventFieldsReader;
+import io.muster.failover.simulation.log.SimulatedCluster;
+import io.muster.master.engine.Engine;
+import io.muster.master.engine.event.EventObserver;
+import io.muster.master.engine.mailbox.MailboxMessage;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.function.Predicate;
+
+/**
+ * Accounts for the messages that the model does not predict, so that a feature needs no second copy of its rules.
+ * <p>
+ * Such a message still takes an event number, and room in an outbox or a mailbox, and later results of the model depend
+ * on both. So a further engine applies each entry first, and its output is recorded in order. While the model applies
+ * the same entry, each message that it predicts skips one recorded message, and the foreign messages in between are
+ * added to its outboxes and mailboxes. The content of a predicted message is never taken from the record.
+ */
+final class ForeignMessages implements EventObserver
+{
+    private final EventFieldsReader reader = new EventFieldsReader();
+    private final Deque<Output> outputs = new ArrayDeque<>();
+    private final MasterModel model;
+    private final Engine engine;
+
+    private long commandsBefore;
+    private boolean isAdding;
+
+    /** A recorded message. */
+    private sealed interface Output
+    {
+        /** Returns the number of its command in the entry, from 1 on; 0 before the first command. */
+        long command();
+
+        boolean isForeign();
+    }
+
+    /** @param foreign a copy of the event, or null if the model predicts such events. */
+    private record NodeOutput(long command, int nodeId, DirectBuffer foreign) implements Output
+    {
+        @Override
+        public boolean isForeign()
+        {
+            return foreign != null;
+        }
+    }
+
+    private record UserOutput(long command, boolean isForeign, long userId, ModelMailbox.StoredMessage message)
+        implements Output
+    {
+    }
+
+    ForeignMessages(final MasterModel model)
+    {
+        this.model = model;
+        engine = new Engine(model.settings, 0, SimulatedCluster.NEXT_LEVEL);
+        engine.observe(this);
+    }
+
+    /** Records the output of an entry. @param payload null for a tick. */
+    void record(final long timestampMs, final long position, final DirectBuffer payload)
+    {
+        outputs.clear();
+        commandsBefore = engine.commandsApplied();
+        if (payload == null)
+        {
+            engine.tick(timestampMs, position);
+        }
+        else
+        {
+            engine.apply(timestampMs, position, payload, 0, payload.capacity());
+        }
+    }
+
+    @Override
+    public void onEvent(final int nodeId, final DirectBuffer event, final int length)
+    {
+        UnsafeBuffer copy = null;
+        if (!EventFieldsReader.isKnownEvent(FrameSchema.templateId(event, 0)))
+        {
+            copy = new UnsafeBuffer(new byte[length]);
+            copy.putBytes(0, event, 0, length);
+        }
+        outputs.add(new NodeOutput(engine.commandsApplied() - commandsBefore, nodeId, copy));
+    }
+
+    @Override
+    public void onUserMessage(final long userId, final MailboxMessage message)
+    {
+        final boolean isForeign = !EventFieldsReader.isKnownUserMessage(FrameSchema.templateId(message.buffer(), 0));
+        final EventFields event = reader.read(userId, message.eventSeq(), message.requestSeq(), message.buffer());
+        outputs.add(new UserOutput(engine.commandsApplied() - commandsBefore, isForeign, userId,
+            new ModelMailbox.StoredMessage(
+                event, message.eventSeq(), message.requestSeq(), message.topic(), message.length())));
+    }
+
+    /** Skips the recorded message that the model has just predicted. */
+    void onPredicted()
+    {
+        outputs.poll();
+    }
+
+    /** Adds the foreign messages that come before the next predicted message of the present command. */
+    void catchUp()
+    {
+        addWhile(Output::isForeign);
+    }
+
+    /** Adds the messages of a command or request that the model does not know, also refusals of the request. */
+    void passOver()
+    {
+        addWhile((output) -> output.isForeign() || output instanceof UserOutput);
+    }
+
+    private void addWhile(final Predicate<Output> condition)
+    {
+        // A mailbox sends the message that is added to it, and sending catches up.
+        if (!isAdding)
+        {
+            isAdding = true;
+            while (!outputs.isEmpty() && outputs.peek().command() <= model.commands && condition.test(outputs.peek()))
+            {
+                add(outputs.poll());
+            }
+            isAdding = false;
+        }
+    }
+
+    private void add(final Output output)
+    {
+        if (output instanceof NodeOutput event)
+        {
+            model.events.addForeign(
+                model.nodes.get(event.nodeId), reader.read(event.foreign, 0), event.foreign.capacity());
+        }
+        else if (output instanceof UserOutput message && model.users.containsKey(message.userId))
+        {
+            model.users.get(message.userId).mailbox.addForeign(message.message);
+        }
+    }
+
+    /** Returns the next foreign event of the present command that has a template, or null. */
+    DirectBuffer find(final int templateId)
+    {
+        for (final Output output : outputs)
+        {
+            if (output.command() == model.commands && output instanceof NodeOutput event && event.isForeign() &&
+                FrameSchema.templateId(event.foreign, 0) == templateId)
+            {
+                return event.foreign;
+            }
+        }
+        return null;
+    }
+}
