@@ -29,7 +29,8 @@ class FailedSeedsIT
                 .filter((line) -> !line.startsWith("#")).toList();
             assertFalse(lines.isEmpty());
             lines.parallelStream().map((line) -> line.split(" "))
-                .forEach((words) -> SimulationTest.run(Long.parseLong(words[0]), Integer.parseInt(words[1])));
+                .forEach((words) -> SimulationTest.run(
+                    SimulationFocus.valueOf(words[0]), Long.parseLong(words[1]), Integer.parseInt(words[2])));
         }
     }
 }

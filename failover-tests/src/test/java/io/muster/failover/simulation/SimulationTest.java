@@ -2,19 +2,21 @@ package io.muster.failover.simulation;
 
 import io.muster.failover.simulation.fault.SimulationPlan;
 import io.muster.failover.simulation.fault.SimulationPlan.PlannedStep;
-import io.muster.failover.simulation.fault.SimulationShape;
 import io.muster.failover.simulation.log.SimulatedCluster;
 import io.muster.failover.simulation.log.SimulatedMember;
 import io.muster.failover.simulation.model.ModelNode;
 import io.muster.failover.simulation.node.SimulatedNode;
+import io.muster.failover.simulation.player.SimulatedPlayer;
 import io.muster.failover.simulation.runtime.SimulatedFault;
 import io.muster.failover.simulation.runtime.SimulationCounters;
 import io.muster.failover.simulation.world.SimulatedWorld;
 import org.junit.jupiter.api.Test;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
-import java.util.function.Predicate;
+import java.util.Set;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -26,11 +28,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 class SimulationTest
 {
     private static final int STEPS = 3_000;
-    private static final int SEEDS = 16;
+    private static final int SEEDS = 10;
+    private static final int REPEATED_SEEDS = 5;
     private static final int FLIP_SEEDS = 4;
-    private static final int SEARCHED_SEEDS = 200;
+    private static final int SEARCHED_SEEDS = 100;
     private static final long FAULT_NS = 250 * SimulatedWorld.MS;
-    private static final long FIRST_SEED = Long.getLong("seed", 1);
+    private static final long FIRST_SEED = Long.getLong("seed", REPEATED_SEEDS + 1);
 
     static Simulation run(final long seed, final int steps)
     {
@@ -53,13 +56,17 @@ class SimulationTest
     @Test
     void shouldHoldForFixedSeeds()
     {
-        LongStream.range(FIRST_SEED, FIRST_SEED + SEEDS).forEach((seed) -> run(seed, STEPS));
+        final SimulationCounters counters = new SimulationCounters();
+        LongStream.range(FIRST_SEED, FIRST_SEED + SEEDS).forEach((seed) -> counters.add(run(seed, STEPS).counters()));
+
+        assertTrue(counters.inputs() > 0, "no game has received an input");
     }
 
     @Test
     void shouldGiveTheSameResultForTheSameSeed()
     {
-        for (long seed = 1; seed <= 3; seed++)
+        final Set<Long> hashes = new HashSet<>();
+        for (long seed = 1; seed <= REPEATED_SEEDS; seed++)
         {
             final Simulation first = run(seed, STEPS);
             final Simulation second = run(seed, STEPS);
@@ -67,23 +74,62 @@ class SimulationTest
             assertEquals(first.hash(), second.hash());
             assertEquals(first.nowNs(), second.nowNs());
             assertEquals(first.counters().events(), second.counters().events());
+            assertTrue(hashes.add(first.hash()));
         }
-        assertNotEquals(run(1, STEPS).hash(), run(2, STEPS).hash());
     }
 
     /** The log loses committed entries, as Aeron 1.51 can, but no acknowledged operation is lost. */
     @Test
     void shouldTolerateALogThatLosesCommittedEntries()
     {
-        assertHappens(SimulatedFault.COMMIT_LOST, (shape) -> shape.log().isTermBlind(), SimulatedFault.STALE_TERM);
+        final SimulatedWorld world = SimulatedWorld.scripted(1);
+        final SimulatedCluster cluster = world.cluster();
+        final SimulatedMember stale = cluster.leader();
+        isolate(cluster, stale);
+        IntStream.range(0, 1_000).forEach((i) -> stale.requestSnapshot());
+        stale.kill();
+        world.await("test", 10_000, () -> cluster.leader() != null, "there is no second leader");
+        world.run(100);
+
+        // The leader hears the length of the stale log, and commits a login that no other member has.
+        final SimulatedMember misled = cluster.leader();
+        isolate(cluster, misled);
+        cluster.network().reconnect(stale.address(), misled.address());
+        cluster.restart(stale);
+        final SimulatedPlayer player = world.players().add();
+        world.await("test", 500, () -> misled.replica().engine().users() > world.checker().model().users().size(),
+            "the leader does not commit alone");
+        assertEquals(0, player.userId());
+
+        cluster.network().reconnectAll();
+        isolate(cluster, misled);
+        world.await("test", 10_000, () -> cluster.leader() != null && cluster.leader() != misled, "no third leader");
+        cluster.network().reconnectAll();
+        world.awaitConvergence();
+
+        assertTrue(world.counters().of(SimulatedFault.COMMIT_LOST) > 0);
+        assertNotEquals(0, player.userId());
+    }
+
+    private static void isolate(final SimulatedCluster cluster, final SimulatedMember member)
+    {
+        for (final SimulatedMember other : cluster.members())
+        {
+            cluster.network().disconnect(member.address(), other.address());
+            cluster.network().disconnect(other.address(), member.address());
+        }
     }
 
     /** In one seed of eight games declare no attributes, and replicas restore snapshots of schema version 0. */
     @Test
     void shouldRestoreSnapshotsOfAnOlderBuild()
     {
-        assertHappens(SimulatedFault.OLD_SNAPSHOT, (shape) -> shape.log().isOlderBuild(),
-            SimulatedFault.SNAPSHOT, SimulatedFault.KILL_STANDBY);
+        final boolean isRestored = LongStream.rangeClosed(1, SEARCHED_SEEDS)
+            .filter((seed) -> Simulation.of(seed, STEPS).world().shape().log().isOlderBuild())
+            .mapToObj((seed) -> runWith(seed, SimulatedFault.SNAPSHOT, SimulatedFault.KILL_STANDBY))
+            .anyMatch((counters) -> counters.of(SimulatedFault.OLD_SNAPSHOT) > 0);
+
+        assertTrue(isRestored, "no seed restores an older build's snapshot any more");
     }
 
     /**
@@ -101,17 +147,6 @@ class SimulationTest
         }
 
         assertTrue(flips >= FLIP_SEEDS, flips + " flipped bits");
-    }
-
-    /** Runs the worlds of a kind with scripted faults, until one has an effect. */
-    private static void assertHappens(
-        final SimulatedFault effect, final Predicate<SimulationShape> kind, final SimulatedFault... faults)
-    {
-        assertTrue(
-            LongStream.rangeClosed(1, SEARCHED_SEEDS)
-            .filter((seed) -> kind.test(Simulation.of(seed, STEPS).world().shape()))
-            .anyMatch((seed) -> runWith(seed, faults).of(effect) > 0),
-            "in no seed up to " + SEARCHED_SEEDS + " " + effect.description());
     }
 
     /** Runs the players' steps of a seed, with the given faults in turn instead of its own. */

@@ -96,7 +96,7 @@ public record SimulationShape(
     /** Returns the shape for scripts, which add their own players. */
     public static SimulationShape forScripts()
     {
-        final LogSettings log = new LogSettings(ROOMY, false, DATAGRAM_BYTES[0], 4_096, 3 * MS, false);
+        final LogSettings log = new LogSettings(ROOMY, true, DATAGRAM_BYTES[0], 4_096, 3 * MS, false);
         return new SimulationShape(log, NetworkConditions.RELIABLE, 0, 2, 2, CAPACITY, 0, 0, 0);
     }
 

@@ -76,7 +76,7 @@ public final class MasterModel
     }
 
     /** Applies a tick of the log. */
-    public void tick(final long entryTimestampMs, final long position)
+    void tick(final long entryTimestampMs, final long position)
     {
         final EntryTime entry = begin(entryTimestampMs, position, null);
         enter(entry);
@@ -85,7 +85,7 @@ public final class MasterModel
     }
 
     /** Applies a batch or a message of an operator, which fills the buffer. @return the expected outcome. */
-    public ApplyResult apply(final long entryTimestampMs, final long position, final DirectBuffer payload)
+    ApplyResult apply(final long entryTimestampMs, final long position, final DirectBuffer payload)
     {
         final ApplyResult outcome = applyBatch(begin(entryTimestampMs, position, payload), payload);
         recordFacts(position);
@@ -195,12 +195,6 @@ public final class MasterModel
         final TreeMap<Long, ModelUser.UserFacts> ofUser = (TreeMap<Long, ModelUser.UserFacts>)facts.get(userId);
         final Map.Entry<Long, ModelUser.UserFacts> last = ofUser == null ? null : ofUser.floorEntry(atPosition);
         return last == null ? null : last.getValue();
-    }
-
-    /** Returns the time of the log, by which deadlines expire. */
-    public long nowMs()
-    {
-        return nowMs;
     }
 
     /** The settings of all replicas. */

@@ -164,11 +164,6 @@ public final class ModelNode
         return isUp;
     }
 
-    public long lastContactMs()
-    {
-        return lastContactMs;
-    }
-
     public long incarnation()
     {
         return incarnation;

@@ -51,21 +51,6 @@ public final class ModelUser
         return instance != null && !isSeated();
     }
 
-    public long connectionId()
-    {
-        return connectionId;
-    }
-
-    public int attachment()
-    {
-        return attachment;
-    }
-
-    public long keyGeneration()
-    {
-        return keyGeneration;
-    }
-
     public long id()
     {
         return id;

@@ -1,6 +1,5 @@
 package io.muster.master.engine.index;
 
-import io.muster.master.engine.model.Shrinker;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 

@@ -1,4 +1,4 @@
-package io.muster.master.engine.model;
+package io.muster.failover.simulation.model;
 
 import io.muster.codecs.ClusterSetting;
 import io.muster.master.engine.settings.EngineSettings;

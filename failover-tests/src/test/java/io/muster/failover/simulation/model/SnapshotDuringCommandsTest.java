@@ -1,7 +1,6 @@
-package io.muster.master.engine.model;
+package io.muster.failover.simulation.model;
 
 import io.muster.master.engine.Engine;
-import io.muster.master.engine.TestLog;
 import io.muster.master.engine.snapshot.SnapshotWriter;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -35,9 +34,10 @@ class SnapshotDuringCommandsTest
             steps(run, WARM_UP_STEPS);
             for (int i = 0; i < SNAPSHOTS; i++)
             {
-                final List<DirectBuffer> expected = TestLog.snapshotOf(run.engine());
-                final Engine restored = TestLog.restore(RandomEngineRun.SETTINGS, writeDuring(run, random));
-                assertEquals(expected, TestLog.snapshotOf(restored), "seed " + seed + ", snapshot " + i);
+                final List<DirectBuffer> expected = RandomEngineRun.snapshotOf(run.engine());
+                final Engine restored =
+                    RandomEngineRun.restore(RandomEngineRun.SETTINGS, writeDuring(run, random));
+                assertEquals(expected, RandomEngineRun.snapshotOf(restored), "seed " + seed + ", snapshot " + i);
             }
         }
         assertTrue(writtenByCommands > RUNS * SNAPSHOTS, writtenByCommands + " records written by commands");
@@ -46,7 +46,7 @@ class SnapshotDuringCommandsTest
     @Test
     void shouldRefuseASecondSnapshotMeanwhile()
     {
-        final Engine engine = new TestLog().engine();
+        final Engine engine = new Engine(RandomEngineRun.SETTINGS);
         final SnapshotWriter writer = engine.beginSnapshot((buffer, offset, length) -> {});
         assertThrows(IllegalStateException.class, () -> engine.beginSnapshot((buffer, offset, length) -> {}));
         while (writer.writeNext())

@@ -1,4 +1,4 @@
-package io.muster.master.engine.model;
+package io.muster.master.engine.index;
 
 import org.junit.jupiter.api.Test;
 

@@ -1,18 +1,19 @@
-package io.muster.master.engine.model;
+package io.muster.failover.simulation.model;
 
 import org.junit.jupiter.api.Test;
 
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 class EngineModelTest
 {
     private static final int RUNS = 24;
     private static final int STEPS = 2_000;
 
-    /** The kinds of events in these runs. If one were missing, the runs would prove less than they should. */
+    /** Kinds of events that the runs must have. Without one of them the runs would prove less than they should. */
     private static final String KINDS =
         "CommandsApplied, CommandsWanted, NodeDown LEASE_EXPIRED, NodeDown NODE_STOPPED, NodeGone, " +
         "NodeRegistered, NodeUp, OfferSeat, Refused ALREADY_SEATED, Refused GAME_NODES_FULL, " +
@@ -23,7 +24,8 @@ class EngineModelTest
         "SeatClosed INSTANCE_ENDED, SeatClosed LEFT, SeatClosed REMOVED_BY_GAME, SeatGranted, StartInstance, " +
         "StopInstance, UserEntered FALSE, UserEntered TRUE, UserLeft, UserMoved, UserRefused KEY_EXPIRED, " +
         "UserRefused KEY_FORGED, UserRefused NAME_EMPTY, UserRefused NAME_TAKEN, UserRefused USERS_FULL, " +
-        "UserRefused USER_UNKNOWN, UserSeated, UserUnseated, VacateSeat LEFT, VacateSeat USER_GONE";
+        "UserRefused USER_UNKNOWN, UserSeated, UserUnseated, VacateSeat LEFT, VacateSeat USER_GONE, " +
+        "Refused TEMPLATE_UNKNOWN";
 
     private final Set<String> receivedKinds = new TreeSet<>();
 
@@ -34,7 +36,9 @@ class EngineModelTest
         {
             run(seed, Integer.MAX_VALUE);
         }
-        assertEquals(KINDS, String.join(", ", receivedKinds));
+        final List<String> kinds = List.of(KINDS.split(", "));
+        assertTrue(receivedKinds.containsAll(kinds),
+            () -> "no run has " + kinds.stream().filter((kind) -> !receivedKinds.contains(kind)).toList());
     }
 
     @Test

@@ -1,11 +1,11 @@
-package io.muster.master.engine.model;
+package io.muster.master.engine.index;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 
 /** Reduces a failing list of commands to a short one that still fails. */
-public final class Shrinker
+final class Shrinker
 {
     private Shrinker()
     {
@@ -17,7 +17,7 @@ public final class Shrinker
      *
      * @param fails tests a list. Each element must be valid after any others.
      */
-    public static <T> List<T> shrink(final List<T> failing, final Predicate<List<T>> fails)
+    static <T> List<T> shrink(final List<T> failing, final Predicate<List<T>> fails)
     {
         List<T> shortest = failing;
         int part = Math.max(1, failing.size() / 2);
