@@ -5,7 +5,6 @@ import io.muster.codecs.LoginDecoder;
 import io.muster.codecs.ResumeDecoder;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -15,7 +14,6 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 /** An application that stores the identity of its player, and starts again. */
-@Timeout(20)
 class IdentityTest
 {
     private final PlayerFixture fixture = new PlayerFixture();

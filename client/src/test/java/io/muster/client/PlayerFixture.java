@@ -2,14 +2,13 @@ package io.muster.client;
 
 import io.muster.client.fake.FakeServers;
 import io.muster.client.fake.FakeSessionNode;
+import io.muster.client.fake.SimulatedClock;
 
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
-import static org.junit.jupiter.api.Assertions.assertTrue;
-
-/** A player that knows the first of two fake session nodes, with a clock that the test can advance. */
+/** A player that knows the first of two fake session nodes, on a simulated clock. */
 final class PlayerFixture implements AutoCloseable
 {
     final FakeServers servers = new FakeServers(2);
@@ -18,12 +17,13 @@ final class PlayerFixture implements AutoCloseable
     final RecordingListener listener = new RecordingListener();
     final Client client = clientOf(first);
     final Player player = client.player(listener);
-    private long skewNs;
+    private final SimulatedClock clock = new SimulatedClock();
 
     static Client clientOf(final FakeSessionNode... nodes)
     {
         final ClientSettings settings = new ClientSettings();
         settings.sessionNodes = List.of(nodes).stream().map(FakeSessionNode::address).toList();
+        settings.seed = SimulatedClock.SEED;
         return new Client(settings);
     }
 
@@ -40,12 +40,11 @@ final class PlayerFixture implements AutoCloseable
         await(() -> listener.calls.contains("attached"));
     }
 
-    /** Advances the clock of the player at once, and gives everybody time to react. */
+    /** Advances the clock at once, and runs ten more cycles in which everybody can react. */
     void advance(final long ms)
     {
-        skewNs += TimeUnit.MILLISECONDS.toNanos(ms);
-        final long untilNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(10);
-        await(() -> System.nanoTime() - untilNs >= 0);
+        final long untilNs = clock.advance(ms) + TimeUnit.MILLISECONDS.toNanos(10);
+        await(() -> clock.nowNs() - untilNs >= 0);
     }
 
     void await(final BooleanSupplier condition)
@@ -55,13 +54,10 @@ final class PlayerFixture implements AutoCloseable
 
     void await(final Client polled, final BooleanSupplier condition)
     {
-        final long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(10);
         while (!condition.getAsBoolean())
         {
-            assertTrue(System.nanoTime() - deadlineNs < 0, () -> "timed out after " + listener.calls);
-            servers.poll(System.nanoTime());
-            polled.poll(System.nanoTime() + skewNs);
-            Thread.onSpinWait();
+            servers.poll(clock.cycle());
+            polled.poll(clock.nowNs());
         }
     }
 

@@ -15,7 +15,6 @@ import io.muster.codecs.samples.MessageHeaderEncoder;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 import java.util.List;
 import java.util.stream.LongStream;
@@ -24,7 +23,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 /** Requests, inputs and outputs of a player: each is handled once, even if connections are lost. */
-@Timeout(20)
 class PlayerSeatTest
 {
     private final PlayerFixture fixture = new PlayerFixture();

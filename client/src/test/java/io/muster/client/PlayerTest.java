@@ -11,7 +11,6 @@ import io.muster.codecs.RefusalCode;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -22,7 +21,6 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Login, heartbeats and resume of a player. */
-@Timeout(20)
 class PlayerTest
 {
     private final PlayerFixture fixture = new PlayerFixture();

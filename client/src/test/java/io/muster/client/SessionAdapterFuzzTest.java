@@ -1,5 +1,6 @@
 package io.muster.client;
 
+import io.muster.client.fake.SimulatedClock;
 import io.muster.client.ticket.TicketListener;
 import io.muster.client.ticket.TicketRequest;
 import io.muster.codecs.AttachedEncoder;
@@ -42,7 +43,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 /** A player never throws for a mutated frame of its session node, and disconnects after an invalid one. */
 class SessionAdapterFuzzTest implements PlayerListener
 {
-    private static final Flow RECEIVED = Flow.of("session,master>player");
+    private static final Flow RECEIVED = Flow.of("session,master,replica>player");
     private static final int CONNECTIONS = 1_000;
     private static final int FRAMES_MAX = 100;
     private static final long INSTANCE = 70;
@@ -64,6 +65,7 @@ class SessionAdapterFuzzTest implements PlayerListener
         {
             final ClientSettings settings = new ClientSettings();
             settings.sessionNodes = List.of(new SessionNode(0, "127.0.0.1", node.getLocalPort()));
+            settings.seed = SimulatedClock.SEED;
             for (int i = 0; i < CONNECTIONS; i++)
             {
                 assertDoesNotThrow(() -> runConnection(settings, node), mutator::toString);

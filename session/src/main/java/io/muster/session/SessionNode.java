@@ -97,7 +97,7 @@ public final class SessionNode implements Node
     private Gateway startGateway(
         final CertificateWatcher certificate, final NodeThreads threads, final ErrorHandler onFailure)
     {
-        final Gateway gateway = resources.add(new Gateway(session.gateway, certificate,
+        final Gateway gateway = resources.add(new Gateway(session.gateway, certificate, SystemNanoClock.INSTANCE,
             counters, capture, onFailure, (bug) -> warn("closed one connection because of a bug: " + bug)));
         gateway.rings().inbound().onWritten(threads::wake);
         gateway.start();

@@ -1,6 +1,5 @@
 package io.muster.session;
 
-import io.muster.node.link.NodeRegistration.SessionPart;
 import com.sun.management.ThreadMXBean;
 import io.muster.codecs.BooleanType;
 import io.muster.codecs.MessageHeaderDecoder;
@@ -12,6 +11,7 @@ import io.muster.codecs.UserEnteredEncoder;
 import io.muster.codecs.UserMessageEncoder;
 import io.muster.codecs.UserRequestDecoder;
 import io.muster.codecs.UserSeatedEncoder;
+import io.muster.node.link.NodeRegistration.SessionPart;
 import io.muster.node.settings.Settings;
 import io.muster.node.status.Counters;
 import io.muster.session.backend.Backend;
@@ -25,7 +25,6 @@ import io.muster.session.ring.InboundRing;
 import io.muster.session.ring.OutboundListener;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.SystemEpochClock;
-import org.agrona.concurrent.SystemNanoClock;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 
@@ -44,6 +43,7 @@ class AgentAllocationTest implements OutboundListener
     private static final long USER_ID = 500;
     private static final long INSTANCE_ID = 70;
     private static final long CONNECTION_ID = ConnectionIds.of(1, 0, 0);
+    private static final long CYCLE_NS = 10_000;
 
     private final UnsafeBuffer scratch = new UnsafeBuffer(new byte[4_096]);
     private final byte[] input = PlayerFrameEncoder.input(INSTANCE_ID, 1, 0, 40);
@@ -56,6 +56,7 @@ class AgentAllocationTest implements OutboundListener
     private final UnsafeBuffer eventAckBuffer = new UnsafeBuffer(eventAck);
     private long playerMessages;
     private long requestSeq;
+    private long nowNs;
 
     @Test
     void shouldNotAllocatePerInputAndOutput()
@@ -114,7 +115,7 @@ class AgentAllocationTest implements OutboundListener
         final Counters counters = new Counters();
         return new SessionAgent(
             new SessionSettings(all),
-            new CycleClock(SystemNanoClock.INSTANCE, SystemEpochClock.INSTANCE),
+            new CycleClock(() -> nowNs += CYCLE_NS, SystemEpochClock.INSTANCE),
             rings,
             backend,
             new SessionNodeList(3, new SessionPart(1, 1, "localhost", "")),

@@ -32,13 +32,16 @@ class EventAckCollectorTest
         send(player, 1, 3);
         player.sendMessage(PlayerFrameEncoder.eventAck(1)).sendMessage(
             PlayerFrameEncoder.eventAck(2)).sendMessage(PlayerFrameEncoder.eventAck(3));
-        fixture.await(() -> fixture.count("frames_received_total") == 4);
+        awaitAck(3);
+        fixture.advance(1_980);
         fixture.step();
         assertTrue(fixture.backend.commands.isEmpty(), "the acknowledgement is delayed");
 
+        fixture.advance(30);
         final UserAckDecoder ack = userAck();
         assertEquals(500, ack.userId());
         assertEquals(3, ack.eventSeq());
+        fixture.advance(2_010);
         fixture.step();
         assertTrue(fixture.backend.commands.isEmpty());
     }
@@ -49,10 +52,10 @@ class EventAckCollectorTest
         final RawPlayer player = fixture.loggedIn(500);
         send(player, 1, 16);
         player.sendMessage(PlayerFrameEncoder.eventAck(16));
-        final long sentNs = System.nanoTime();
+        awaitAck(16);
+        fixture.advance(10); // One sweep, which is far less than the delay.
 
         assertEquals(16, userAck().eventSeq());
-        assertTrue(System.nanoTime() - sentNs < 1_900_000_000L, "it was not delayed");
     }
 
     @Test
@@ -101,6 +104,11 @@ class EventAckCollectorTest
             fixture.master.requestRefused(500, eventSeq, eventSeq, RefusalCode.INSTANCE_FULL);
             fixture.expectMessage(player, RefusedDecoder.TEMPLATE_ID);
         }
+    }
+
+    private void awaitAck(final long eventSeq)
+    {
+        fixture.await(() -> fixture.agent.features().players.byUser(500).ack.eventSeq() == eventSeq);
     }
 
     private UserAckDecoder userAck()

@@ -39,7 +39,7 @@ class LinkDownTest
         fixture.await(() -> fixture.count("frames_received_total") == 3);
         assertTrue(fixture.backend.commands.isEmpty());
 
-        fixture.backend.isRegistered = true;
+        sweepRegistered();
         final UserEnterDecoder command = fixture.awaitUserEnter();
         assertEquals(500, command.userId());
         assertEquals(0, command.eventSeq(), "the player has acknowledged nothing");
@@ -59,7 +59,7 @@ class LinkDownTest
         player.sendMessage(PlayerFrameEncoder.create(3, "arena", 0));
         fixture.command();
         linkDown();
-        fixture.backend.isRegistered = true;
+        sweepRegistered();
         fixture.master.entered(fixture.awaitUserEnter().connectionId(), 500, 3, 2);
         fixture.master.seated(500, 3, 2, 70);
 
@@ -80,7 +80,7 @@ class LinkDownTest
         fixture.await(() -> fixture.backend.commands.size() == 4);
         fixture.backend.commands.clear();
         linkDown();
-        fixture.backend.isRegistered = true;
+        sweepRegistered();
         fixture.master.entered(fixture.awaitUserEnter().connectionId(), 500, 2, 0);
 
         assertEquals(3, requestSeqOf(fixture.command()));
@@ -104,7 +104,7 @@ class LinkDownTest
             Long.MAX_VALUE);
         final RawPlayer second = fixture.connect().sendMessage(PlayerFrameEncoder.resume(0, key));
         fixture.expectClosing(first, RefusalCode.USER_MOVED);
-        fixture.backend.isRegistered = true;
+        sweepRegistered();
         fixture.master.entered(fixture.awaitUserEnter().connectionId(), 500, 0, 0);
 
         fixture.expectMessage(second, WelcomeDecoder.TEMPLATE_ID);
@@ -116,7 +116,7 @@ class LinkDownTest
     {
         final RawPlayer player = fixture.loggedIn(500);
         linkDown();
-        fixture.backend.isRegistered = true;
+        sweepRegistered();
         fixture.master.refusedUser(fixture.awaitUserEnter().connectionId(), RefusalCode.USER_UNKNOWN);
 
         fixture.expectClosing(player, RefusalCode.USER_UNKNOWN);
@@ -130,7 +130,7 @@ class LinkDownTest
         linkDown();
         player.sendMessage(PlayerFrameEncoder.logout());
         fixture.await(() -> fixture.count("frames_received_total") == 2);
-        fixture.backend.isRegistered = true;
+        sweepRegistered();
         fixture.master.entered(fixture.awaitUserEnter().connectionId(), 500, 0, 0);
 
         assertEquals(UserLeaveDecoder.TEMPLATE_ID, fixture.command().templateId());
@@ -145,7 +145,7 @@ class LinkDownTest
         linkDown();
         player.sendMessage(PlayerFrameEncoder.logout()).endOutput();
         assertEquals(DetachSeatDecoder.TEMPLATE_ID, fixture.packet().templateId());
-        fixture.await(() -> fixture.count("connections") == 0);
+        fixture.await(() -> fixture.agent.features().players.connections() == 0);
         linkUp();
         assertLeave(500, 1);
 
@@ -165,7 +165,7 @@ class LinkDownTest
     {
         fixture.loggedIn(500).sendMessage(PlayerFrameEncoder.logout()).endOutput();
         assertLeave(500, 1);
-        fixture.await(() -> fixture.count("connections") == 0);
+        fixture.await(() -> fixture.agent.features().players.connections() == 0);
         fixture.step();
         linkDown();
         linkUp();
@@ -181,6 +181,13 @@ class LinkDownTest
             new UserLeaveDecoder().wrapAndApplyHeader(command.buffer(), 0, new MessageHeaderDecoder());
         assertEquals(userId, leave.userId());
         assertEquals(attachment, leave.attachment());
+    }
+
+    /** The sweep attaches the users again. */
+    private void sweepRegistered()
+    {
+        fixture.backend.isRegistered = true;
+        fixture.advance(10);
     }
 
     private void linkUp()

@@ -194,7 +194,10 @@ class LoginHandlerTest
     void shouldCloseAConnectionThatDoesNotLogIn()
     {
         restart("session.loginMax", "200ms");
-        rig.expectClosing(rig.connect(), RefusalCode.LOGIN_TOO_LATE);
+        final RawPlayer player = rig.connect().sendMessage(PlayerFrameEncoder.checkIn(1));
+        rig.expectMessage(player, SessionNodesDecoder.TEMPLATE_ID);
+        rig.advance(201);
+        rig.expectClosing(player, RefusalCode.LOGIN_TOO_LATE);
     }
 
     @Test
@@ -203,6 +206,7 @@ class LoginHandlerTest
         restart("session.enterMax", "200ms");
         final RawPlayer player = rig.connect().sendMessage(PlayerFrameEncoder.login(1, "ada"));
         final long connectionId = rig.awaitUserEnter().connectionId();
+        rig.advance(201);
         rig.expectClosing(player, RefusalCode.MASTER_UNAVAILABLE);
 
         // The reply arrives late: the master must be notified that the connection is closed.
@@ -229,9 +233,9 @@ class LoginHandlerTest
         final long secondId = rig.logIn(second, 501);
         rig.backend.isWindowFull = true;
         first.close();
-        rig.await(() -> count("users") == 1);
+        awaitUsers(1);
         second.close();
-        rig.await(() -> count("users") == 0);
+        awaitUsers(0);
         assertTrue(rig.backend.commands.isEmpty());
 
         rig.backend.isWindowFull = false;
@@ -373,5 +377,13 @@ class LoginHandlerTest
         rig.await(() -> rig.count("connections") == 0);
         rig.step();
         assertTrue(rig.backend.commands.isEmpty(), "a user that has left is not detached");
+    }
+
+    private void awaitUsers(final int users)
+    {
+        rig.await(() -> rig.agent.features().players.users() == users);
+        rig.advance(10);
+        rig.step();
+        assertEquals(users, count("users"));
     }
 }

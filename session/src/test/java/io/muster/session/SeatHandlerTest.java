@@ -52,6 +52,7 @@ class SeatHandlerTest
             assertEquals(0, attach.outputSeq());
             assertEquals(SessionFixture.NODE_ID, attach.nodeId());
             assertEquals(1, attach.attachment());
+            rig.advance(i < 2 ? 50 : 0);
         }
 
         rig.master.seatAttached(70, 500, 4);
@@ -118,6 +119,7 @@ class SeatHandlerTest
         final RawPlayer player = rig.seated(500, 70).sendMessage(PlayerFrameEncoder.outputAck(70, 33));
         rig.packet();
         rig.backend.enqueue((listener) -> listener.onDown(RefusalCode.LEASE_EXPIRED));
+        rig.advance(10);
         rig.master.entered(rig.awaitUserEnter().connectionId(), 500, 0, 1, 70, 2);
 
         final AttachSeatDecoder attach = nextAttach();

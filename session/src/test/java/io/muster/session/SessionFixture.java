@@ -1,19 +1,19 @@
 package io.muster.session;
 
-import io.muster.node.link.NodeRegistration.SessionPart;
 import io.muster.codecs.ClosingDecoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.RefusedDecoder;
 import io.muster.codecs.UserEnterDecoder;
 import io.muster.codecs.WelcomeDecoder;
+import io.muster.node.WaitTimeoutException;
 import io.muster.node.capture.Capture;
+import io.muster.node.link.NodeRegistration.SessionPart;
 import io.muster.node.settings.Settings;
 import io.muster.node.status.Counters;
 import io.muster.session.gateway.Gateway;
 import io.muster.session.key.UserKeys;
 import io.muster.session.player.SessionNodeList;
 import org.agrona.concurrent.SystemEpochClock;
-import org.agrona.concurrent.SystemNanoClock;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -22,24 +22,26 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /**
  * A session node on free ports with a real gateway and a real agent. The thread of the test runs the agent step by
- * step, and controls a fake master and fake game nodes.
+ * step, and controls a fake master and fake game nodes. The node's time stands still until the test advances it, so a
+ * slow machine neither reaches a deadline nor refills a rate limit. The wall clock only ends a test that hangs.
  */
 public final class SessionFixture implements AutoCloseable
 {
     public static final byte[] SECRET = "0123456789abcdef0123456789abcdef".getBytes();
     public static final int NODE_ID = 3;
 
-    private static final long DEADLINE_NS = TimeUnit.SECONDS.toNanos(10);
+    /** Ends a wait that would never end. */
+    public static final int HANG_MS = 120_000;
 
     public final Gateway gateway;
     public final SessionAgent agent;
@@ -47,6 +49,7 @@ public final class SessionFixture implements AutoCloseable
     public final FakeBackend backend = new FakeBackend();
     public final ScriptedMaster master = new ScriptedMaster(backend);
 
+    private final AtomicLong nowNs = new AtomicLong(System.nanoTime());
     private final List<RawPlayer> players = new ArrayList<>();
     private final Queue<Throwable> failures = new ConcurrentLinkedQueue<>();
     private boolean isStopped;
@@ -64,12 +67,12 @@ public final class SessionFixture implements AutoCloseable
         final SessionSettings settings = new SessionSettings(all);
         all.validate();
 
-        gateway = new Gateway(settings.gateway, settings.gateway.certificate((warning) -> {}), counters,
+        gateway = new Gateway(settings.gateway, settings.gateway.certificate((warning) -> {}), nowNs::get, counters,
             Capture.DISABLED, failures::add, failures::add);
         gateway.start();
         agent = new SessionAgent(
             settings,
-            new CycleClock(SystemNanoClock.INSTANCE, SystemEpochClock.INSTANCE),
+            new CycleClock(nowNs::get, SystemEpochClock.INSTANCE),
             gateway.rings(),
             backend,
             new SessionNodeList(NODE_ID, new SessionPart(gateway.tcpPort(), gateway.webSocketPort(), "127.0.0.1", "")),
@@ -171,14 +174,17 @@ public final class SessionFixture implements AutoCloseable
     /** Runs the agent until a value is available. */
     public <T> T await(final Supplier<T> something)
     {
-        final long deadlineNs = System.nanoTime() + DEADLINE_NS;
+        final long startNs = System.nanoTime();
         T found = something.get();
-        while (found == null && System.nanoTime() - deadlineNs < 0)
+        while (found == null)
         {
+            if (TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNs) > HANG_MS)
+            {
+                throw new WaitTimeoutException("the test hangs; failures: " + failures);
+            }
             step();
             found = something.get();
         }
-        assertNotNull(found, () -> "timed out; failures: " + failures);
         return found;
     }
 
@@ -186,6 +192,22 @@ public final class SessionFixture implements AutoCloseable
     public void await(final BooleanSupplier condition)
     {
         await(() -> condition.getAsBoolean() ? Boolean.TRUE : null);
+    }
+
+    /** Runs the agent until a condition holds, while a millisecond passes in each step. */
+    public void awaitInTime(final BooleanSupplier condition)
+    {
+        await(() ->
+        {
+            advance(1);
+            return condition.getAsBoolean();
+        });
+    }
+
+    /** Lets time pass at once. The agent sees the time in its next step, and the event loops in their next sweep. */
+    public void advance(final long ms)
+    {
+        nowNs.addAndGet(TimeUnit.MILLISECONDS.toNanos(ms));
     }
 
     /** Runs the agent once, and gives the event loops time to work. */

@@ -2,6 +2,7 @@ package io.muster.session;
 
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.SessionNodesDecoder;
+import io.muster.node.Await;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.settings.Settings;
@@ -21,9 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -125,6 +124,10 @@ class SessionNodeTest
         final Map<String, String> values = new HashMap<>(more);
         values.put("session.keyFile", keyFile.toString());
         values.put("node.aeronDir", aeronDir.toString());
+        values.put("session.heartbeat", "60s");
+        values.put("session.handshakeMax", "60s");
+        values.put("session.loginMax", "600s");
+        values.put("session.linger", "10s");
         values.put("link.closeTimeout", "100ms");
         values.put("master.members", "0=127.0.0.1:1024,1=127.0.0.1:1034,2=127.0.0.1:1044");
         return Settings.of(null, values);
@@ -143,11 +146,6 @@ class SessionNodeTest
 
     private static void await(final BooleanSupplier condition)
     {
-        final long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(20);
-        while (!condition.getAsBoolean())
-        {
-            assertTrue(System.nanoTime() - deadlineNs < 0, "timed out");
-            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(1));
-        }
+        Await.until(60, () -> "the node replies", condition);
     }
 }

@@ -13,7 +13,6 @@ public final class SimulatedClock
     /** The seed of clients and simulated players. */
     public static final long SEED = Long.getLong("seed", 1);
 
-    private static final long CYCLE_NS = TimeUnit.MILLISECONDS.toNanos(1);
     private static final long HANG_NS = TimeUnit.MINUTES.toNanos(2);
 
     private final long createdNs = System.nanoTime();
@@ -25,15 +24,21 @@ public final class SimulatedClock
         return nowNs;
     }
 
-    /** Lets a millisecond pass, gives the kernel a moment for the sockets, and returns the time. */
+    /** Lets a millisecond pass; see {@link #advance}. */
     public long cycle()
+    {
+        return advance(1);
+    }
+
+    /** Lets time pass at once, gives the kernel a moment for the sockets, and returns the time. */
+    public long advance(final long ms)
     {
         if (System.nanoTime() - createdNs > HANG_NS)
         {
             throw new IllegalStateException(new TimeoutException("the test hangs; seed " + SEED));
         }
         LockSupport.parkNanos(1);
-        nowNs += CYCLE_NS;
+        nowNs += TimeUnit.MILLISECONDS.toNanos(ms);
         return nowNs;
     }
 }

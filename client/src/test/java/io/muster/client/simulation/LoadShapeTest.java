@@ -3,6 +3,7 @@ package io.muster.client.simulation;
 import io.muster.client.fake.FakeServers;
 import io.muster.client.fake.FakeSessionNode;
 import io.muster.client.fake.FakeUser;
+import io.muster.client.fake.SimulatedClock;
 import io.muster.client.request.InstanceOptions;
 import io.muster.client.simulation.load.LoadCount;
 import io.muster.client.simulation.load.LoadInterval;
@@ -17,7 +18,6 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -28,13 +28,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Profiles, rates and scripts against fake servers. The clock is simulated, so the machine's speed does not matter. */
-@Timeout(120)
 class LoadShapeTest
 {
     private static final long MS = TimeUnit.MILLISECONDS.toNanos(1);
@@ -42,8 +40,8 @@ class LoadShapeTest
     private final FakeServers servers = new FakeServers(2);
     private final PlayerSimulationSettings settings = new PlayerSimulationSettings();
     private final List<LoadInterval> intervals = new ArrayList<>();
+    private final SimulatedClock clock = new SimulatedClock();
     private PlayerSimulation simulation;
-    private long nowNs;
 
     @BeforeEach
     void prepare()
@@ -127,8 +125,7 @@ class LoadShapeTest
         }
         for (int i = 0; i < 2_000; i++)
         {
-            nowNs += MS;
-            simulation.poll(nowNs);
+            simulation.poll(clock.cycle());
         }
     }
 
@@ -164,17 +161,14 @@ class LoadShapeTest
     private void start()
     {
         simulation = new PlayerSimulation(settings);
-        nowNs = System.nanoTime();
     }
 
     private int usersAfter(final int ms)
     {
         for (int i = 0; i < ms; i += 2)
         {
-            nowNs += 2 * MS;
-            servers.poll(nowNs);
-            simulation.poll(nowNs);
-            LockSupport.parkNanos(1);
+            servers.poll(clock.advance(2));
+            simulation.poll(clock.nowNs());
         }
         return servers.users.size();
     }

@@ -4,16 +4,15 @@ import io.muster.client.fake.FakeServers;
 import io.muster.client.fake.FakeSessionNode;
 import io.muster.client.fake.FakeUser;
 import io.muster.client.fake.FrameFault;
+import io.muster.client.fake.SimulatedClock;
 import io.muster.codecs.CreateDecoder;
 import io.muster.codecs.InputDecoder;
 import io.muster.codecs.SeatReason;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.ToLongFunction;
 
@@ -22,10 +21,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Simulated players with correct fake servers, and with servers that make each error that a verdict must detect. */
-@Timeout(60)
 class PlayerSimulationTest
 {
     private final FakeServers servers = new FakeServers(2);
+    private final SimulatedClock clock = new SimulatedClock();
     private PlayerSimulation simulation;
 
     @AfterEach
@@ -197,23 +196,22 @@ class PlayerSimulationTest
     {
         simulation = simulationOf(2, "arena");
         await(() -> inputsGiven() > 0);
-        simulation.onProcessKilled(System.nanoTime());
-        final long untilNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(400);
-        while (System.nanoTime() - untilNs < 0)
+        simulation.onProcessKilled(clock.nowNs());
+        for (int ms = 0; ms < 400; ms++)
         {
-            simulation.poll(System.nanoTime());
+            simulation.poll(clock.cycle());
         }
         awaitGames(1);
         final PlayerSimulationResult result = finish();
 
-        assertTrue(result.playGapMs() >= 350 && result.playGapMs() < 2_000, result.toString());
+        assertTrue(result.playGapMs() >= 350 && result.playGapMs() < 500, result.toString());
     }
 
     @Test
     void shouldDeclareARunWithoutGamesVoid()
     {
         simulation = simulationOf(2, "arena");
-        simulation.poll(System.nanoTime());
+        simulation.poll(clock.cycle());
 
         final PlayerSimulationResult result = finish();
 
@@ -273,18 +271,16 @@ class PlayerSimulationTest
         settings.thinkMaxNs = TimeUnit.MILLISECONDS.toNanos(20);
         settings.moveNs = TimeUnit.MILLISECONDS.toNanos(20);
         settings.finishMaxNs = TimeUnit.SECONDS.toNanos(2);
+        settings.seed = SimulatedClock.SEED;
         return new PlayerSimulation(settings);
     }
 
     private void await(final BooleanSupplier condition)
     {
-        final long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(40);
         while (!condition.getAsBoolean())
         {
-            assertTrue(System.nanoTime() - deadlineNs < 0, () -> "timed out after " + simulation.result());
-            servers.poll(System.nanoTime());
-            simulation.poll(System.nanoTime());
-            LockSupport.parkNanos(100_000);
+            servers.poll(clock.cycle());
+            simulation.poll(clock.nowNs());
         }
     }
 }

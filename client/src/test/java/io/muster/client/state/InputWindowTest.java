@@ -55,7 +55,7 @@ class InputWindowTest
     @Test
     void shouldStoreAllPayloadsUnchanged()
     {
-        final long seed = 42;
+        final long seed = Long.getLong("seed", 42);
         final Random random = new Random(seed);
         final Deque<Integer> lengths = new ArrayDeque<>();
         for (int step = 0; step < 100_000; step++)

@@ -18,7 +18,7 @@ class KnownNodesTest
         new SessionNode(2, "10.0.0.2", 7_000),
         new SessionNode(3, "10.0.0.3", 7_000),
         new SessionNode(4, "10.0.0.3", 7_001));
-    private final Random random = new Random(7);
+    private final Random random = new Random(Long.getLong("seed", 7));
 
     /** Otherwise the next node would receive all players of a stopped one at the same time, and fail too. */
     @Test

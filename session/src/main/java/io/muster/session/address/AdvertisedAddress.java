@@ -32,7 +32,8 @@ public final class AdvertisedAddress
         tcpPort = settings.count(
             "session.playerTcpPort", 0, 0, 65_535, "TCP port that players receive; 0: the one of this machine");
         webSocketPort = settings.count(
-            "session.playerWebSocketPort", 0, 0, 65_535, "WebSocket port that players receive; 0: as above");
+            "session.playerWebSocketPort", 0, 0, 65_535,
+            "WebSocket port that players receive; 0: the one of this machine");
         webSocketUrl = settings.text(
             "session.playerWebSocketUrl", "", "wss://host/path that players receive instead of host and port");
 

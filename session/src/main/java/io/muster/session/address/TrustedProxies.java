@@ -39,7 +39,7 @@ public final class TrustedProxies
         final String text = settings.text("session.trustedProxies", "",
             "address ranges of load balancers, such as 10.0.0.0/8, separated by commas");
         final String form = settings.text("session.webSocketProxyHeader", "x-forwarded-for",
-            "how they name a player over WebSocket: x-forwarded-for, forwarded or proxy-protocol");
+            "how trusted proxies name a player over WebSocket: x-forwarded-for, forwarded or proxy-protocol");
         for (final String range : text.isEmpty() ? new String[0] : text.split(",", -1))
         {
             ranges.add(ruleOf(settings, range.trim()));

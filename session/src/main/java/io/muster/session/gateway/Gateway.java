@@ -10,11 +10,11 @@ import io.muster.session.frame.FrameCapture;
 import io.muster.session.frame.RefusalCounters;
 import io.muster.session.frame.RefusalPublisher;
 import io.muster.session.limit.ConnectionLimits;
+import io.muster.session.ring.EventLoopWaker;
 import io.muster.session.ring.FrameRings;
 import io.muster.session.ring.InboundRing;
-import io.muster.session.ring.OutboundRings;
 import io.muster.session.ring.OutboundRing;
-import io.muster.session.ring.EventLoopWaker;
+import io.muster.session.ring.OutboundRings;
 import io.muster.session.tls.CertificateWatcher;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.buffer.PooledByteBufAllocator;
@@ -30,7 +30,7 @@ import io.netty.util.concurrent.DefaultThreadFactory;
 import io.netty.util.concurrent.EventExecutor;
 import org.agrona.CloseHelper;
 import org.agrona.ErrorHandler;
-import org.agrona.concurrent.SystemNanoClock;
+import org.agrona.concurrent.NanoClock;
 
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
@@ -67,6 +67,7 @@ public final class Gateway implements AutoCloseable
 
     /**
      * @param certificate closed with this object.
+     * @param nanoClock   the time of all deadlines and rates; every event loop reads it.
      * @param capture     records the frames of players.
      * @param onFailure   ends the process because an event loop cannot continue. Any event loop may call it, as the
      *                    next.
@@ -76,6 +77,7 @@ public final class Gateway implements AutoCloseable
     public Gateway(
         final GatewaySettings settings,
         final CertificateWatcher certificate,
+        final NanoClock nanoClock,
         final Counters counters,
         final Capture capture,
         final ErrorHandler onFailure,
@@ -97,7 +99,7 @@ public final class Gateway implements AutoCloseable
             final int index = loops.size();
             rings[index] = new OutboundRing(settings.outboundRingBytes);
             final FrameCapture frameCapture = new FrameCapture(capture.createRing());
-            final BatchClock clock = new BatchClock(SystemNanoClock.INSTANCE, frameCapture);
+            final BatchClock clock = new BatchClock(nanoClock, frameCapture);
             final ConnectionWriter writer = new ConnectionWriter(
                 clock, settings.lingerNs, gatewayCounters, new RefusalPublisher(refusals), inbound);
             final GatewayEventLoop loop = new GatewayEventLoop(

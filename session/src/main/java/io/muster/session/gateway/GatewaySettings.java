@@ -71,7 +71,8 @@ public final class GatewaySettings
             "session.heartbeat", "2s", "100ms", "60s", "heartbeat interval; three without a frame disconnect"));
         heartbeatIntervalNs = TimeUnit.MILLISECONDS.toNanos(heartbeatMs) / 2; // A late sweep is still in time then.
         silenceMaxNs = 3 * TimeUnit.MILLISECONDS.toNanos(heartbeatMs);
-        handshakeMaxNs = settings.durationNs("session.handshakeMax", "5s", "100ms", "60s", "of TLS and WebSocket");
+        handshakeMaxNs = settings.durationNs(
+            "session.handshakeMax", "5s", "100ms", "60s", "time limit of the PROXY, TLS and WebSocket handshakes");
         lingerNs = settings.durationNs("session.linger", "1s", "10ms", "10s", "time to read the reason for closing");
 
         check(settings, plainAllowed);

@@ -35,7 +35,8 @@ public final class LimitSettings
         outboundBytesMax = (int)settings.bytes(
             "session.outboundMax", "256k", "16k", "64m", "memory for data that a player has not read; more disconnect");
         bufferBytesMax = settings.bytes(
-            "session.bufferMax", "64m", "1m", "64g", "the same for all players; the slowest are disconnected first");
+            "session.bufferMax", "64m", "1m", "64g",
+            "memory for data that all players together have not read; the slowest are disconnected first");
 
         rates = rates(settings);
         badFrames = RateLimit.perSecond(settings.count(
@@ -49,19 +50,19 @@ public final class LimitSettings
     private static Map<FrameKind, RateLimit> rates(final Settings settings)
     {
         final Map<FrameKind, RateLimit> rates = new EnumMap<>(FrameKind.class);
-        rates.put(FrameKind.CHECK_IN, rate(settings, "session.checkInRate", 2));
-        rates.put(FrameKind.LOGIN, rate(settings, "session.entranceRate", 3));
-        rates.put(FrameKind.HEARTBEAT, rate(settings, "session.heartbeatRate", 20));
-        rates.put(FrameKind.REQUEST, rate(settings, "session.requestRate", 20));
-        rates.put(FrameKind.QUERY, rate(settings, "session.queryRate", 20));
+        rates.put(FrameKind.CHECK_IN, rate(settings, "session.checkInRate", 2, "check-ins"));
+        rates.put(FrameKind.LOGIN, rate(settings, "session.entranceRate", 3, "logins, resumes and logouts"));
+        rates.put(FrameKind.HEARTBEAT, rate(settings, "session.heartbeatRate", 20, "heartbeats"));
+        rates.put(FrameKind.REQUEST, rate(settings, "session.requestRate", 20, "requests (and ticket messages)"));
+        rates.put(FrameKind.QUERY, rate(settings, "session.queryRate", 20, "queries"));
         rates.put(FrameKind.TICKET, rates.get(FrameKind.REQUEST));
-        rates.put(FrameKind.PLAY, rate(settings, "session.playRate", 200));
+        rates.put(FrameKind.PLAY, rate(settings, "session.playRate", 200, "inputs and acknowledgements"));
         return rates;
     }
 
-    private static RateLimit rate(final Settings settings, final String name, final int perSecond)
+    private static RateLimit rate(final Settings settings, final String name, final int perSecond, final String frames)
     {
         return RateLimit.perSecond(settings.count(
-            name, perSecond, 1, 100_000, "frames a second for a connection; bursts may have twice as many"));
+            name, perSecond, 1, 100_000, frames + " a second for a connection; bursts may have twice as many"));
     }
 }

@@ -17,7 +17,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 /** The drain of a session node. */
 class NodeDrainTest
 {
-    private final SessionFixture fixture = new SessionFixture("session.drainSettle", "0s");
+    private final SessionFixture fixture = new SessionFixture(
+        "session.drainSettle", "0s", "session.heartbeat", "60s", "session.loginMax", "600s");
 
     @AfterEach
     void close()
@@ -33,6 +34,7 @@ class NodeDrainTest
         final RawPlayer idle = fixture.loggedIn(500);
         fixture.master.nodeUp(5, NodeKind.SESSION);
         fixture.master.draining(SessionFixture.NODE_ID, true, 1);
+        fixture.advance(10);
 
         assertEquals(5, fixture.expectMessage(idle, SessionNodesDecoder.TEMPLATE_ID).sessionNodes().nodes().next()
             .nodeId(), "this node is not listed any more");
@@ -48,7 +50,9 @@ class NodeDrainTest
         fixture.master.draining(SessionFixture.NODE_ID, true, 1);
         awaitReport(0);
 
-        fixture.expectClosing(fixture.connect(), RefusalCode.NODE_STOPPING);
+        final RawPlayer late = fixture.connect();
+        fixture.awaitInTime(() -> fixture.gateway.refusals().total(RefusalCode.NODE_STOPPING) == 1);
+        fixture.expectClosing(late, RefusalCode.NODE_STOPPING);
     }
 
     @Test
@@ -57,7 +61,7 @@ class NodeDrainTest
         final RawPlayer player = fixture.loggedIn(500);
         fixture.master.draining(SessionFixture.NODE_ID, true, 1);
         fixture.master.draining(SessionFixture.NODE_ID, false, 0);
-        fixture.step();
+        fixture.advance(1_000);
         fixture.step();
 
         player.sendMessage(PlayerFrameEncoder.create(3, "arena", 0));
@@ -66,7 +70,7 @@ class NodeDrainTest
 
     private void awaitReport(final int left)
     {
-        fixture.await(() -> fixture.backend.commands.stream().anyMatch((command) ->
+        fixture.awaitInTime(() -> fixture.backend.commands.stream().anyMatch((command) ->
             command.templateId() == ReportDrainDecoder.TEMPLATE_ID && new ReportDrainDecoder()
                 .wrapAndApplyHeader(command.buffer(), 0, new MessageHeaderDecoder()).left() == left));
     }

@@ -195,7 +195,7 @@ class AbuseTest
     @Test
     void shouldSurviveRandomBytes()
     {
-        final SplittableRandom random = new SplittableRandom(20_261_121);
+        final SplittableRandom random = new SplittableRandom(Long.getLong("seed", 20_261_121));
         for (int i = 0; i < 60; i++)
         {
             final byte[] garbage = new byte[1 + random.nextInt(3_000)];
@@ -218,7 +218,9 @@ class AbuseTest
         {
             final RawPlayer player = quick.connect().sendMessage(PlayerFrameEncoder.heartbeat(4_711));
             assertEquals(4_711, quick.await(player::receiveAny).heartbeat().clientNs());
+            quick.advance(401);
             assertEquals(SessionHeartbeatDecoder.TEMPLATE_ID, quick.await(player::receiveAny).templateId());
+            quick.advance(800);
             quick.expectClosing(player, RefusalCode.HEARTBEAT_MISSED);
         }
         finally

@@ -16,6 +16,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Floods of frames and bytes that are not messages: each is charged, so that the connection is read more slowly. */
 class FrameFloodTest
@@ -71,9 +72,12 @@ class FrameFloodTest
             final RawPlayer player = quick.connect();
             final byte[] frame = PlayerFrameEncoder.framed(PlayerFrameEncoder.checkIn(1));
             final int slowBytes = 8;
+            player.sendMessage(PlayerFrameEncoder.heartbeat(1));
+            quick.await(player::receiveAny);
             for (int i = 0; i < slowBytes; i++)
             {
-                quick.await(() -> player.receiveAny() != null);
+                quick.advance(501);
+                assertTrue(quick.await(player::receiveAny).isHeartbeat());
                 player.send(new byte[]{ frame[i] });
             }
             player.send(Arrays.copyOfRange(frame, slowBytes, frame.length));

@@ -32,6 +32,7 @@ class FullNodeTest
         fixture.loggedIn(501);
         fixture.expectClosing(fixture.connect().sendMessage(PlayerFrameEncoder.login(7, "ada")),
             RefusalCode.CONNECTIONS_FULL);
+        fixture.advance(1_001); // The refused connection lingers.
         fixture.await(() -> fixture.count("connections") == 2);
 
         final byte[] key = new UserKeys(List.of(SessionFixture.SECRET), 1_000).sign(502, 1, 2, Long.MAX_VALUE);

@@ -3,17 +3,15 @@ package io.muster.session.gateway;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.RefusedDecoder;
 import io.muster.codecs.SessionNodesDecoder;
+import io.muster.node.Await;
 import io.muster.session.PlayerFrameEncoder;
-import io.muster.session.ReceivedMessage;
 import io.muster.session.RawPlayer;
+import io.muster.session.ReceivedMessage;
 import io.muster.session.SessionFixture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -67,6 +65,7 @@ class LimitsTest
         final RawPlayer first = fixture.loggedIn(500);
         fixture.loggedIn(501);
         fixture.expectClosing(fixture.connect(), RefusalCode.CONNECTIONS_FULL);
+        fixture.advance(1_001); // The refused connection lingers.
 
         first.close();
         fixture.command();
@@ -116,6 +115,7 @@ class LimitsTest
 
         // The user is detached at once, and the connection closed soon, although the player never reads.
         fixture.command();
+        fixture.advance(101);
         fixture.await(() -> fixture.count("connections") == 0);
         slow.close();
     }
@@ -162,42 +162,44 @@ class LimitsTest
         final RawPlayer flooder = fixture.connect();
         final ByteBuffer flood = floodOf(20_000);
         final RawPlayer other = fixture.connect();
-        final List<Long> waits = new ArrayList<>();
-        int refused = 0;
+        flooder.trySend(flood);
+        fixture.await(() -> fixture.count("connection_pauses_total") > 0);
         for (int i = 0; i < 50; i++)
         {
             flooder.trySend(flood);
-            final long startNs = System.nanoTime();
             other.sendMessage(PlayerFrameEncoder.checkIn(1));
             fixture.expectMessage(other, SessionNodesDecoder.TEMPLATE_ID);
-            waits.add(System.nanoTime() - startNs);
-            for (ReceivedMessage received = flooder.receive(); received != null; received = flooder.receive())
-            {
-                refused += received.templateId() == RefusedDecoder.TEMPLATE_ID ? 1 : 0;
-            }
         }
-        waits.sort(null);
-        assertTrue(refused > 0, "the flooding player is refused");
-        assertTrue(fixture.count("connection_pauses_total") > 0, "the flooding player is read more slowly");
-        assertTrue(waits.get(25) < TimeUnit.MILLISECONDS.toNanos(50), () -> "other players waited " + waits);
+
+        // No time has passed. The event loop has read the flooder's burst, and at most one more buffer of 16 KiB.
+        final long framesMax = 2_000 + 16 * 1_024 / (flood.limit() / 20_000) + 1;
+        final long flooded = fixture.count("frames_received_total") - 50;
+        assertTrue(flooded <= framesMax, () -> "other players waited behind " + flooded + " frames");
+        fixture.await(() ->
+        {
+            final ReceivedMessage received = flooder.receive();
+            return received != null && received.templateId() == RefusedDecoder.TEMPLATE_ID;
+        });
     }
 
     @Test
     void shouldResumeReadingAfterAPause()
     {
-        fixture = new SessionFixture("session.frameRate", "200", "session.heartbeatRate", "100000");
+        fixture = new SessionFixture(
+            "session.frameRate", "200", "session.heartbeatRate", "100000", "session.heartbeat", "60s");
         final RawPlayer player = fixture.connect();
         for (int i = 1; i <= 600; i++)
         {
             player.sendMessage(PlayerFrameEncoder.heartbeat(i));
         }
+        fixture.await(() -> fixture.count("connection_pauses_total") > 0);
+        fixture.advance(2_000);
         final ReceivedMessage last = fixture.await(() ->
         {
             final ReceivedMessage received = player.receiveAny();
             return received != null && received.heartbeat().clientNs() == 600 ? received : null;
         });
         assertEquals(600, last.heartbeat().clientNs());
-        assertTrue(fixture.count("connection_pauses_total") > 0);
     }
 
     @Test
@@ -207,11 +209,11 @@ class LimitsTest
         final RawPlayer player = fixture.connect();
         for (int i = 0; i < 300; i++)
         {
-            player.sendMessage(PlayerFrameEncoder.heartbeat(
-                i)); // Overdraws the bucket by a second; the idle limit is 300 ms.
+            player.sendMessage(PlayerFrameEncoder.heartbeat(i));
         }
         fixture.await(() -> fixture.count("connection_pauses_total") > 0);
         player.sendMessage(PlayerFrameEncoder.checkIn(1));
+        fixture.advance(2_000); // Ends the pause. The idle limit is 300 ms.
 
         ReceivedMessage received = fixture.await(player::receive);
         while (received.templateId() == RefusedDecoder.TEMPLATE_ID)
@@ -257,12 +259,7 @@ class LimitsTest
 
     private static void awaitWithoutAgent(final BooleanSupplier condition)
     {
-        final long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(10);
-        while (!condition.getAsBoolean() && System.nanoTime() - deadlineNs < 0)
-        {
-            Thread.onSpinWait();
-        }
-        assertTrue(condition.getAsBoolean());
+        Await.until(60, () -> "the event loop has acted without the agent", condition);
     }
 
     @Test

@@ -39,6 +39,7 @@ class ProxiedPlayersTest
         fixture.logIn(first, 500);
         fixture.logIn(fixture.connect().send(header("192.0.2.2")), 501);
         fixture.expectClosing(fixture.connect().send(header("192.0.2.1")), RefusalCode.CONNECTIONS_FULL);
+        fixture.advance(1_001); // The refused connection lingers.
 
         first.close();
         fixture.command(); // UserDetach.
@@ -65,9 +66,9 @@ class ProxiedPlayersTest
     void shouldCloseAConnectionOfAProxyWithoutAHeader()
     {
         final RawPlayer player = fixture.connect().sendMessage(PlayerFrameEncoder.login(1, "ada"));
-        fixture.await(player::isEnded);
+        fixture.awaitInTime(player::isEnded);
         final RawPlayer silent = fixture.connect();
-        fixture.await(silent::isEnded);
+        fixture.awaitInTime(silent::isEnded);
         fixture.await(() -> fixture.count("handshakes_failed_total") == 2 && fixture.count("connections") == 0);
     }
 
@@ -81,6 +82,7 @@ class ProxiedPlayersTest
         }
         fixture.await(() -> fixture.count("connections") == 4);
         fixture.expectClosing(fixture.connect().send(header("192.0.2.1")), RefusalCode.CONNECTIONS_FULL);
+        fixture.advance(2_001);
         fixture.await(() -> fixture.count("connections") == 0);
         fixture.logIn(fixture.connect().send(header("192.0.2.1")), 500);
     }

@@ -47,7 +47,7 @@ class SlowReaderTest
     {
         final SessionFixture fixture = new SessionFixture(
             "session.bufferMax", "1m", "session.playRate", "100000", "session.frameRate", "100000",
-            "session.byteRate", "256m", "session.linger", "100ms");
+            "session.byteRate", "256m", "session.linger", "100ms", "session.heartbeat", "60s");
         final List<RawPlayer> slow = new ArrayList<>();
         try
         {
@@ -69,7 +69,7 @@ class SlowReaderTest
             assertTrue(maxBytes[0] < 2 * BUFFER_BYTES, () -> maxBytes[0] + " bytes");
 
             // The agent has read what the slow players sent, so its ring has space for the reader.
-            fixture.await(() -> fixture.count("connections") == 1 && fixture.count("users") == 1);
+            fixture.awaitInTime(() -> fixture.count("connections") == 1 && fixture.count("users") == 1);
             assertEquals(0, fixture.count("buffered_bytes"));
             reader.sendMessage(checkIn);
             fixture.expectMessage(reader, SessionNodesDecoder.TEMPLATE_ID);
@@ -88,7 +88,7 @@ class SlowReaderTest
         final GatewayCounters gatewayCounters = new GatewayCounters(counters);
         final ConnectionLimits limits = new ConnectionLimits(
             new LimitSettings(Settings.of(null, Map.of()), 2), gatewayCounters.bufferedBytes);
-        final ConnectionWriter writer = new ConnectionWriter(System::nanoTime, 1, gatewayCounters,
+        final ConnectionWriter writer = new ConnectionWriter(() -> 0, 1, gatewayCounters,
             new RefusalPublisher(new RefusalCounters(counters)), new InboundRing(1 << 16));
         final ConnectionTable connections = new ConnectionTable(
             0, 2, limits, gatewayCounters, new FrameCapture(Capture.DISABLED.createRing()), writer);

@@ -106,6 +106,7 @@ class TlsTest
             socket.getOutputStream().write(PlayerFrameEncoder.framed(PlayerFrameEncoder.checkIn(1)));
             final DataInputStream in = new DataInputStream(socket.getInputStream());
             final int templateId = next(in).templateId();
+            fixture.advance(301);
             final int code = next(in).closing().code().value();
             assertEquals(-1, in.read());
             return new int[]{ templateId, code };

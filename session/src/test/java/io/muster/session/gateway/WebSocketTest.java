@@ -7,6 +7,7 @@ import io.muster.codecs.SeatGrantedDecoder;
 import io.muster.codecs.SessionNodesDecoder;
 import io.muster.codecs.WelcomeDecoder;
 import io.muster.session.PlayerFrameEncoder;
+import io.muster.session.RawPlayer;
 import io.muster.session.ReceivedMessage;
 import io.muster.session.SessionFixture;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -30,6 +31,7 @@ import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicInteger;
 
 import static io.muster.codecs.frame.MusterFrames.FRAMES;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -45,6 +47,7 @@ class WebSocketTest
     private final Queue<ReceivedMessage> received = new ConcurrentLinkedQueue<>();
     private final CompletableFuture<Integer> closed = new CompletableFuture<>();
     private final CompletableFuture<String> ponged = new CompletableFuture<>();
+    private final AtomicInteger pings = new AtomicInteger();
 
     @AfterEach
     void close()
@@ -149,12 +152,19 @@ class WebSocketTest
     @Test
     void shouldKeepAPlayerThatOnlyRepliesToPings()
     {
-        final SessionFixture quick = new SessionFixture("session.heartbeat", "500ms");
+        final SessionFixture quick = new SessionFixture("session.heartbeat", "500ms", "session.checkInRate", "100");
         try
         {
             final WebSocket socket = connect(quick);
-            quick.await(() -> quick.count("frames_sent_total") >= HEARTBEATS);
-            assertEquals(1, quick.count("connections"));
+            final RawPlayer other = quick.connect();
+            for (int i = 1; i <= HEARTBEATS; i++)
+            {
+                awaitReads(quick, other);
+                final int expected = i;
+                quick.advance(501);
+                quick.await(() -> pings.get() == expected);
+            }
+            assertEquals(2, quick.count("connections"));
             assertEquals(0, quick.gateway.refusals().total(RefusalCode.HEARTBEAT_MISSED));
             socket.abort();
         }
@@ -242,6 +252,8 @@ class WebSocketTest
         try (Socket socket = new Socket("127.0.0.1", quick.gateway.webSocketPort()))
         {
             socket.getOutputStream().write("GET / HTTP".getBytes(StandardCharsets.US_ASCII));
+            quick.await(() -> quick.count("connections") == 1);
+            quick.awaitInTime(() -> quick.count("connections") == 0);
             assertEquals(-1, socket.getInputStream().read());
         }
         finally
@@ -250,11 +262,21 @@ class WebSocketTest
         }
     }
 
+    /** Two round trips of another player contain a whole pass of the event loop over its sockets. */
+    private static void awaitReads(final SessionFixture node, final RawPlayer other)
+    {
+        for (int i = 0; i < 2; i++)
+        {
+            other.sendMessage(PlayerFrameEncoder.checkIn(1));
+            node.expectMessage(other, SessionNodesDecoder.TEMPLATE_ID);
+        }
+    }
+
     private String answerTo(final String request) throws IOException
     {
         try (Socket socket = new Socket("127.0.0.1", fixture.gateway.webSocketPort()))
         {
-            socket.setSoTimeout(10_000);
+            socket.setSoTimeout(SessionFixture.HANG_MS);
             socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
             final InputStream in = socket.getInputStream();
             return new String(in.readAllBytes(), StandardCharsets.US_ASCII);
@@ -313,6 +335,15 @@ class WebSocketTest
                     received.add(message);
                 }
             }
+            socket.request(1);
+            return null;
+        }
+
+        /** The client has replied already. */
+        @Override
+        public CompletionStage<?> onPing(final WebSocket socket, final ByteBuffer data)
+        {
+            pings.incrementAndGet();
             socket.request(1);
             return null;
         }

@@ -93,7 +93,7 @@ class PlayersTest
     void shouldNotAllocateOnceEachSlotWasUsed()
     {
         openAndClose(new Random(1), 200_000); // Warms up the JIT compiler and the class loader.
-        final Random random = new Random(2);
+        final Random random = new Random(Long.getLong("seed", 2));
         final ThreadMXBean threads = (ThreadMXBean)ManagementFactory.getThreadMXBean();
         final long before = threads.getCurrentThreadAllocatedBytes();
         openAndClose(random, 100_000);

@@ -33,7 +33,7 @@ public record TestCertificate(String cert, String key, SSLContext trusting)
             Path.of(System.getProperty("java.home"), "bin", "keytool").toString(), "-genkeypair", "-alias", "node",
             "-keyalg", algorithm, "-dname", "CN=localhost", "-ext", "san=ip:127.0.0.1", "-storetype", "PKCS12",
             "-keystore", storeFile.toString(), "-storepass", new String(PASSWORD)).inheritIO().start();
-        assertTrue(keytool.waitFor(60, TimeUnit.SECONDS));
+        assertTrue(keytool.waitFor(5, TimeUnit.MINUTES), "keytool hangs");
 
         final KeyStore store = KeyStore.getInstance("PKCS12");
         try (InputStream in = Files.newInputStream(storeFile))
