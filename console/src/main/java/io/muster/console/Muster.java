@@ -90,6 +90,7 @@ public final class Muster implements Runnable
     public static CommandLine commandLine(final boolean isOwnJvm, final String... arguments)
     {
         return CommandRegistry.addTo(new CommandLine(new Muster()), arguments)
+            .setResourceBundle(new KindHelp())
             .setExecutionStrategy((parsed) -> execute(parsed, isOwnJvm))
             .setParameterExceptionHandler(Muster::refuse)
             .setExecutionExceptionHandler((ex, failed, parsed) -> fail(ex, failed));

@@ -41,7 +41,6 @@ public final class CommandRegistry
         found.stream().filter((command) -> !command.parent().isEmpty())
             .forEach((command) -> main.getSubcommands().get(command.parent()).addSubcommand(command));
         main.addSubcommand(new HelpCommand());
-        main.setResourceBundle(new KindHelp());
         complete(main);
         OptionRangeValidator.acceptSeparators(main);
         return main.setUsageHelpWidth(WIDTH);

@@ -1,4 +1,4 @@
-package io.muster.console.command;
+package io.muster.console;
 
 import io.muster.console.local.ClusterPlan;
 import io.muster.console.local.ProcessKind;
