@@ -48,6 +48,9 @@ final class MessageFlow
     /** Sends a command of the masters that changes nothing, to measure how long commands take. */
     private static final String PROBE = "ProbeCommands";
 
+    /** Converts the commands in logs of schema 1, and so encodes what nodes would send today. */
+    private static final String CONVERTER = "Schema1Batch";
+
     private static final Pattern USE = Pattern.compile(
         "^ +io\\.muster\\.(\\w+)\\.(\\S+) +-> (io\\.muster\\.codecs\\.(?:\\w+\\.)*\\w+(?:En|De)coder)\\b.*");
 
@@ -65,7 +68,7 @@ final class MessageFlow
         readSchema(schemas.resolve("samples.xml"));
         Stream.concat(usesInClasses(tree), usesInSources(tree))
             .filter((use) -> !EXEMPT.contains(use.module) && owners.containsKey(use.codec))
-            .filter((use) -> !use.className.contains(PROBE))
+            .filter((use) -> !use.className.contains(PROBE) && !use.className.contains(CONVERTER))
             .forEach(uses::add);
     }
 

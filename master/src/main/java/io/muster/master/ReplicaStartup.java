@@ -2,13 +2,13 @@ package io.muster.master;
 
 import io.aeron.archive.client.AeronArchive;
 import io.muster.master.engine.Engine;
-import io.muster.master.engine.settings.EngineSettings;
 import io.muster.master.recovery.InvalidatedSnapshots;
 import io.muster.master.recovery.Recovery;
 import io.muster.master.recovery.RestoredState;
 import io.muster.master.recovery.TornFrameRepair;
 import io.muster.master.seed.ReplicaSeeder;
 import io.muster.master.seed.SeedSettings;
+import io.muster.master.settings.EngineSettingsParser;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 import org.agrona.concurrent.status.AtomicCounter;
@@ -173,7 +173,7 @@ final class ReplicaStartup
                 settings.clusterDir(),
                 settings.archiveDir(),
                 settings.checksum(),
-                () -> new Engine(EngineSettings.DEFAULT, new SecureRandom().nextLong()),
+                () -> new Engine(EngineSettingsParser.initialOf(settings.dir), new SecureRandom().nextLong()),
                 (refusal) ->
                 {
                     snapshotsRefused.increment();

@@ -21,7 +21,6 @@ import io.muster.master.engine.command.UserCommands;
 import io.muster.master.engine.directory.Directories;
 import io.muster.master.engine.event.EventObserver;
 import io.muster.master.engine.event.Events;
-import io.muster.master.engine.event.LegacyReplyConverter;
 import io.muster.master.engine.feature.Features;
 import io.muster.master.engine.log.LogClock;
 import io.muster.master.engine.match.Matchmaking;
@@ -35,6 +34,7 @@ import io.muster.master.engine.role.GameRole;
 import io.muster.master.engine.role.MatchRole;
 import io.muster.master.engine.role.NodeRoles;
 import io.muster.master.engine.role.SessionRole;
+import io.muster.master.engine.schema1.Schema1Log;
 import io.muster.master.engine.seat.Placement;
 import io.muster.master.engine.seat.SeatAssigner;
 import io.muster.master.engine.seat.SeatRequests;
@@ -71,7 +71,6 @@ public final class Engine
     public static final int RESULT_BYTES_MAX = 2048;
 
     private static final long IDS_SKIPPED = 1_000_000;
-    private static final int FIRST_VERSION_WITH_MAILBOXES = 2;
     private static final Flow OF_OPERATORS = Flow.of("master>master");
     private static final int NO_TEMPLATE = -1;
 
@@ -93,6 +92,7 @@ public final class Engine
     private final LeaderChange leaderChange;
     private final QueryHandler answers;
     private final NodeView nodes;
+    private final Schema1Log schema1;
     private SnapshotReader snapshot;
 
     /** @param settings in force until the log has its own; equal on all replicas. */
@@ -135,6 +135,7 @@ public final class Engine
         leaderChange = new LeaderChange(operations);
         answers = new QueryHandler(directories, clock);
         nodes = new NodeView(directories.nodes(), clock);
+        schema1 = new Schema1Log(directories, events.mailboxes(), clock, this::applyAtLevel);
         directories.tables().restoreLevel(FeatureLevel.FIRST);
 
         // This order is the order of events, so it is part of the digest. Append a new feature, and never reorder.
@@ -182,15 +183,23 @@ public final class Engine
     public ApplyResult apply(
         final long timestampMs, final long position, final DirectBuffer buffer, final int offset, final int length)
     {
-        final FeatureLevel level = directories.settings().level();
-        final ApplyResult outcome = level.isOlder() ?
-            applyConverted(timestampMs, position, level.entry(), 0, level.convertEntry(buffer, offset, length)) :
-            applyConverted(timestampMs, position, buffer, offset, length);
+        final ApplyResult outcome = schema1.takes(buffer, offset, length) ?
+            schema1.apply(timestampMs, position, buffer, offset) :
+            applyAtLevel(timestampMs, position, buffer, offset, length);
         if (outcome.isRefused())
         {
             events.refusals().count(outcome.code());
         }
         return outcome;
+    }
+
+    private ApplyResult applyAtLevel(
+        final long timestampMs, final long position, final DirectBuffer buffer, final int offset, final int length)
+    {
+        final FeatureLevel level = directories.settings().level();
+        return level.isOlder() ?
+            applyConverted(timestampMs, position, level.entry(), 0, level.convertEntry(buffer, offset, length)) :
+            applyConverted(timestampMs, position, buffer, offset, length);
     }
 
     private ApplyResult applyConverted(
@@ -300,7 +309,10 @@ public final class Engine
     /** Advances the clock and the position to an entry of the log that is not refused. */
     private void beginEntry(final long timestampMs, final long position)
     {
-        clock.advance(timestampMs);
+        if (!schema1.beginEntry(timestampMs, position))
+        {
+            clock.advance(timestampMs);
+        }
         events.outboxes().at(position);
     }
 
@@ -326,6 +338,7 @@ public final class Engine
      */
     public void beginHistory(final long timestampMs, final long position, final long historyId)
     {
+        schema1.end();
         beginEntry(timestampMs, position);
         directories.settings().beginHistory(historyId);
         for (final Table table : List.of(directories.users().table(), directories.instances().table()))
@@ -387,6 +400,11 @@ public final class Engine
     /** Returns the digest of the whole state: tables, pending events and the clock. */
     public long digest()
     {
+        return schema1.isActive() ? schema1.digest() : stateDigest();
+    }
+
+    private long stateDigest()
+    {
         return Hash64.of(Hash64.of(clock.timestampMs(), clock.nowMs()), directories.digest());
     }
 
@@ -433,7 +451,7 @@ public final class Engine
      */
     public SnapshotWriter beginSnapshot(final SnapshotSink sink)
     {
-        final SnapshotWriter writer = new SnapshotWriter(directories, clock, digest(), sink);
+        final SnapshotWriter writer = new SnapshotWriter(directories, clock, stateDigest(), sink);
         writer.allowChanges();
         return writer;
     }
@@ -441,7 +459,7 @@ public final class Engine
     /** Writes a snapshot of the whole state, record by record. */
     public void writeSnapshot(final SnapshotSink sink)
     {
-        final SnapshotWriter writer = new SnapshotWriter(directories, clock, digest(), sink);
+        final SnapshotWriter writer = new SnapshotWriter(directories, clock, stateDigest(), sink);
         while (writer.writeNext())
         {
             // Each step writes one record.
@@ -475,16 +493,19 @@ public final class Engine
         }
         final long expected = snapshot.finish();
         settingsCommands.enforce();
-        if (expected != digest())
+        if (expected != stateDigest())
         {
             throw new SnapshotException("the restored state has another digest than the snapshot");
         }
-        if (snapshot.version() < FIRST_VERSION_WITH_MAILBOXES)
-        {
-            new LegacyReplyConverter(directories, events.mailboxes()).convert();
-        }
+        schema1.finishRestore(snapshot.version());
         events.mailboxes().countReplies();
         snapshot = null;
+    }
+
+    /** Returns the bridge to logs of schema 1. */
+    public Schema1Log schema1()
+    {
+        return schema1;
     }
 
     /** Returns a read-only view of the nodes and their outboxes. */

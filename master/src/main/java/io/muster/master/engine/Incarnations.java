@@ -52,7 +52,7 @@ final class Incarnations
      */
     boolean isInUse(final Node known, final Registration registration)
     {
-        return known.isUp() && silentMs(known) < settings.inForce().leaseMs() / 2 &&
+        return known.isUp() && !known.isOfSchema1() && silentMs(known) < settings.inForce().leaseMs() / 2 &&
             !known.registration().eventEndpoint().equals(registration.eventEndpoint());
     }
 

@@ -5,6 +5,8 @@ import io.muster.master.engine.settings.EngineSettings;
 import io.muster.node.settings.SettingDescription;
 import io.muster.node.settings.Settings;
 
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -53,6 +55,18 @@ public final class EngineSettingsParser
             .with(ClusterSetting.CREATE_INTERVAL_MS, ms(settings.durationNs(
                 "master.createInterval", text(base.createIntervalMs()), "0s", "1h",
                 "mean time between two instances of one creator; ten may follow at once; 0s: no limit")));
+    }
+
+    /**
+     * Returns the limits and times that are in force until the log of a replica has its own. A log of schema 1 has
+     * none: its master wrote them to the file {@code engine.conf}. All other logs begin with the defaults.
+     *
+     * @throws io.muster.node.error.CodedException if that file is malformed.
+     */
+    public static EngineSettings initialOf(final Path replicaDir)
+    {
+        final Path file = replicaDir.resolve("engine.conf");
+        return Files.exists(file) ? parse(Settings.of(file, Map.of()), EngineSettings.DEFAULT) : EngineSettings.DEFAULT;
     }
 
     private static long ms(final long durationNs)

@@ -1,5 +1,7 @@
 package io.muster.master.witness;
 
+import io.muster.master.engine.schema1.Schema1Log;
+import io.muster.node.error.ErrorCode;
 import org.agrona.collections.Hashing;
 import org.agrona.collections.Int2IntHashMap;
 
@@ -26,6 +28,7 @@ public final class Witness
     private final boolean required;
     private long witnessed;
     private long disagreements;
+    private boolean hasAgreed;
 
     /**
      * @param peerIds  member ids of the other replicas.
@@ -85,6 +88,22 @@ public final class Witness
             peers[index].claims.add(position, digest);
             compare(peers[index]);
         }
+    }
+
+    /**
+     * True if the digests of another replica can be compared with those of this one. Those of schema 1 cannot. Such a
+     * replica is ignored if this one already has another witness, so that a forgotten process stops no cluster.
+     *
+     * @throws io.muster.node.error.CodedException OTHER_MASTER_TOO_OLD, if this replica has no witness yet.
+     */
+    public boolean isComparable(final int memberId, final int schemaVersion)
+    {
+        if (schemaVersion <= Schema1Log.VERSION && !hasAgreed)
+        {
+            throw ErrorCode.OTHER_MASTER_TOO_OLD.exception("master " + memberId + " runs release 022749e, which " +
+                "cannot be upgraded one master at a time; stop all processes, then start them with this version");
+        }
+        return schemaVersion > Schema1Log.VERSION;
     }
 
     /** Returns the highest position that this replica and another one have applied with the same result. */
@@ -158,6 +177,7 @@ public final class Witness
             if (digest == own.digest(peer.nextOwn))
             {
                 witnessed = Math.max(witnessed, position);
+                hasAgreed = true;
             }
             else
             {

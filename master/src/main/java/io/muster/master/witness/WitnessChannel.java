@@ -179,7 +179,10 @@ public final class WitnessChannel implements FragmentHandler, AutoCloseable
             case AppliedDecoder.TEMPLATE_ID ->
             {
                 applied.wrapAndApplyHeader(buffer, offset, header);
-                witness.onPeerApplied(applied.memberId(), applied.position(), applied.digest());
+                if (witness.isComparable(applied.memberId(), header.version()))
+                {
+                    witness.onPeerApplied(applied.memberId(), applied.position(), applied.digest());
+                }
             }
             case RecordedDecoder.TEMPLATE_ID ->
             {

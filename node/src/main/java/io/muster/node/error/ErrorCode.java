@@ -97,6 +97,9 @@ public enum ErrorCode
     NODE_TOO_OLD(361, ErrorCode.SYSTEM,
         "the cluster was raised to a feature level that this node does not support",
         "start the version of Muster to which the cluster was upgraded, or a later one"),
+    OTHER_MASTER_TOO_OLD(711, ErrorCode.SYSTEM,
+        "another master runs release 022749e, which cannot work together with later versions",
+        "stop all processes of the cluster, then start them all with the new version and the same directories"),
     BUG(199, ErrorCode.DEFECT, "an unexpected error occurred in a node; this is a bug of Muster",
         "please report it with the stack trace"),
 

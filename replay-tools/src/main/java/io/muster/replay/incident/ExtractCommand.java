@@ -115,7 +115,8 @@ public final class ExtractCommand implements Callable<Integer>
             behind++;
             add(entries, master.entry());
         }
-        return new Incident(from, state, entries, master.engine().digest());
+        return new Incident(
+            from, state, entries, master.engine().digest(), EngineSettingsParser.initialOf(master.files().dir()), true);
     }
 
     private static void add(final List<IncidentEntry> entries, final LogEntry entry)

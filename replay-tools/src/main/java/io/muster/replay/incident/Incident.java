@@ -1,5 +1,6 @@
 package io.muster.replay.incident;
 
+import io.muster.codecs.ClusterSetting;
 import io.muster.console.find.Records;
 import io.muster.master.engine.Engine;
 import io.muster.master.engine.settings.EngineSettings;
@@ -31,19 +32,38 @@ import java.util.zip.GZIPOutputStream;
  *     assertEquals("seated", end.records().user("alice").orElseThrow().path("state").asText());
  * }</pre>
  *
- * @param from    position before the first entry.
- * @param state   records of a snapshot at that position; none at the beginning of the log.
- * @param entries in order.
- * @param digest  after the last entry, as the build that extracted the incident computed it.
+ * @param from               position before the first entry.
+ * @param state              records of a snapshot at that position; none at the beginning of the log.
+ * @param entries            in order.
+ * @param digest             after the last entry, as the build that extracted the incident computed it.
+ * @param settings           in force until the log has its own. Only a log of schema 1 has others than the defaults.
+ * @param isDigestComparable false if release 022749e extracted the incident. A replay then has the same users,
+ *                           instances and seats, but another digest.
  */
-public record Incident(long from, List<byte[]> state, List<IncidentEntry> entries, long digest)
+public record Incident(
+    long from,
+    List<byte[]> state,
+    List<IncidentEntry> entries,
+    long digest,
+    EngineSettings settings,
+    boolean isDigestComparable)
 {
     private static final long MAGIC = 0x6D75_7374_6572_2D69L;
+    /** The format of release 022749e. It begins with the settings. */
+    private static final int VERSION_OF_SCHEMA_1 = 1;
     private static final int VERSION = 2;
+    /** The layout of version 1 with a digest of a later build. Written only if the settings are not the defaults. */
+    private static final int VERSION_WITH_SETTINGS = 3;
     /** The kinds of entries by their numbers in a file. */
     private static final List<LogEntryKind> KINDS =
         List.of(LogEntryKind.BATCH, LogEntryKind.TICK, LogEntryKind.TERM);
     private static final int BYTES_MAX = 1 << 24;
+
+    /** Creates an incident of a log that has its own settings. */
+    public Incident(final long from, final List<byte[]> state, final List<IncidentEntry> entries, final long digest)
+    {
+        this(from, state, entries, digest, EngineSettings.DEFAULT, true);
+    }
 
     /**
      * An entry.
@@ -87,7 +107,7 @@ public record Incident(long from, List<byte[]> state, List<IncidentEntry> entrie
     /** Applies the entries that end at or before a position. */
     public ReplayResult replayTo(final long position)
     {
-        final Engine engine = new Engine(EngineSettings.DEFAULT);
+        final Engine engine = new Engine(settings);
         state.forEach((record) -> engine.restore(new UnsafeBuffer(record), 0, record.length));
         if (!state.isEmpty())
         {
@@ -123,7 +143,13 @@ public record Incident(long from, List<byte[]> state, List<IncidentEntry> entrie
             DataOutputStream out = new DataOutputStream(new GZIPOutputStream(stream)))
         {
             out.writeLong(MAGIC);
-            out.writeInt(VERSION);
+            final int version = !isDigestComparable ? VERSION_OF_SCHEMA_1 :
+                settings.equals(EngineSettings.DEFAULT) ? VERSION : VERSION_WITH_SETTINGS;
+            out.writeInt(version);
+            if (version != VERSION)
+            {
+                writeSettings(out);
+            }
             out.writeLong(from);
             out.writeInt(state.size());
             for (final byte[] record : state)
@@ -144,6 +170,18 @@ public record Incident(long from, List<byte[]> state, List<IncidentEntry> entrie
         {
             throw ErrorCode.FILE_UNWRITABLE.exception("cannot write " + file + ": " + ex);
         }
+    }
+
+    private void writeSettings(final DataOutputStream out) throws IOException
+    {
+        out.writeInt(settings.nodesMax());
+        out.writeInt(settings.usersMax());
+        out.writeInt(settings.instancesMax());
+        out.writeInt(settings.outboxBytesMax());
+        out.writeLong(settings.leaseMs());
+        out.writeLong(settings.graceMs());
+        out.writeLong(settings.startTimeoutMs());
+        out.writeLong(settings.silenceMaxMs());
     }
 
     private static void write(final DataOutputStream out, final byte[] bytes) throws IOException
@@ -181,7 +219,9 @@ public record Incident(long from, List<byte[]> state, List<IncidentEntry> entrie
         {
             require(in.readLong() == MAGIC, name + " is not an incident");
             final int version = in.readInt();
-            require(version == VERSION, name + " has version " + version + ", and this build supports " + VERSION);
+            require(version >= VERSION_OF_SCHEMA_1 && version <= VERSION_WITH_SETTINGS,
+                name + " has version " + version + ", and this build supports 1 to " + VERSION_WITH_SETTINGS);
+            final EngineSettings settings = version == VERSION ? EngineSettings.DEFAULT : readSettings(in);
             final long from = in.readLong();
             final List<byte[]> state = new ArrayList<>();
             for (int left = in.readInt(); left > 0; left--)
@@ -198,12 +238,26 @@ public record Incident(long from, List<byte[]> state, List<IncidentEntry> entrie
             final long digest = in.readLong();
             // Reading up to the end also verifies gzip's checksum.
             require(in.read() < 0, name + " has data after its end");
-            return new Incident(from, state, entries, digest);
+            return new Incident(from, state, entries, digest, settings, version != VERSION_OF_SCHEMA_1);
         }
         catch (final IOException | IllegalArgumentException ex)
         {
             throw ErrorCode.INCIDENT_CORRUPT.exception(name + " is not an incident, or is corrupt: " + ex);
         }
+    }
+
+    private static EngineSettings readSettings(final DataInputStream in) throws IOException
+    {
+        final long[] values = EngineSettings.DEFAULT.values();
+        values[ClusterSetting.NODES_MAX.value()] = in.readInt();
+        values[ClusterSetting.USERS_MAX.value()] = in.readInt();
+        values[ClusterSetting.INSTANCES_MAX.value()] = in.readInt();
+        values[ClusterSetting.OUTBOX_BYTES_MAX.value()] = in.readInt();
+        values[ClusterSetting.LEASE_MS.value()] = in.readLong();
+        values[ClusterSetting.GRACE_MS.value()] = in.readLong();
+        values[ClusterSetting.START_TIMEOUT_MS.value()] = in.readLong();
+        values[ClusterSetting.SILENCE_MAX_MS.value()] = in.readLong();
+        return EngineSettings.of(values);
     }
 
     private static byte[] bytes(final DataInputStream in, final String name) throws IOException

@@ -164,6 +164,7 @@ public final class InstanceCommand implements Callable<Integer>
             .put("lastTick", rerun.tick())
             .put("calls", rerun.calls())
             .put("outputs", rerun.outputsCompared())
+            .put("words", rerun.outputsCompared()) // Deprecated: the name of "outputs" in release 022749e.
             .put("states", rerun.states())
             .put("same", replay.difference() == null);
         if (rerun.difference() != null)

@@ -117,6 +117,10 @@ public final class ReplayCommand implements MusterCommand
                 isJson));
             begin(master, prompt);
             master.warnings().forEach((warning) -> err.println("muster: " + warning));
+            if (master.hasMetSchema1())
+            {
+                err.println("muster: " + ReplayedMaster.SCHEMA_1_NOTE);
+            }
             if (!commands.isEmpty())
             {
                 execute(prompt);

@@ -4,6 +4,7 @@ import io.muster.replay.log.LogEntry;
 import io.muster.replay.log.LogEntryKind;
 import io.muster.replay.log.LogReader;
 import io.muster.replay.text.BatchedMessages;
+import io.muster.replay.text.MessageNames;
 import org.agrona.collections.Int2ObjectHashMap;
 
 import java.util.ArrayList;
@@ -11,8 +12,6 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-
-import static io.muster.codecs.frame.MusterFrames.FRAMES;
 
 /** Counts the entries and commands of a log, by kind, message and term. */
 public final class LogStatistics
@@ -159,7 +158,7 @@ public final class LogStatistics
     {
         final Map<String, Long> named = new TreeMap<>();
         templates.forEach((id, count) ->
-            named.put(FRAMES.nameOf(id) == null ? "template " + id : FRAMES.nameOf(id), count[0]));
+            named.put(MessageNames.of(id) == null ? "template " + id : MessageNames.of(id), count[0]));
         return named;
     }
 

@@ -9,6 +9,7 @@ import io.muster.master.engine.snapshot.SnapshotException;
 import io.muster.master.recording.CorruptionException;
 import io.muster.master.recording.ReplicaFiles;
 import io.muster.master.recording.ValidSnapshots.SnapshotPair;
+import io.muster.master.settings.EngineSettingsParser;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 import io.muster.replay.log.LogEntry;
@@ -29,6 +30,10 @@ import java.util.function.UnaryOperator;
  */
 public final class ReplayedMaster implements AutoCloseable
 {
+    /** Explains the digests in a log of release 022749e. */
+    public static final String SCHEMA_1_NOTE = "the log has schema 1 (release 022749e): users, instances and seats " +
+        "are as that release had them; its digests are not compared, and those shown here differ from them";
+
     private static final long PROGRESS_ENTRIES = 1 << 12;
 
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
@@ -39,6 +44,7 @@ public final class ReplayedMaster implements AutoCloseable
     private final List<SnapshotPair> snapshots;
     private final List<String> warnings = new ArrayList<>();
     private boolean hasCheckpoints;
+    private boolean hasMetSchema1;
     private LongConsumer onProgress = (position) -> {};
     private Engine engine;
     private long position;
@@ -141,6 +147,7 @@ public final class ReplayedMaster implements AutoCloseable
             engine.onLeader(entry.timestampMs(), entry.position(), entry.leaderId());
         }
         position = entry.position();
+        hasMetSchema1 |= engine.schema1().isActive();
         if (++entries % PROGRESS_ENTRIES == 0)
         {
             onProgress.accept(position);
@@ -225,6 +232,7 @@ public final class ReplayedMaster implements AutoCloseable
             checkpoints.restore(start, engine);
         }
         position = start;
+        hasMetSchema1 |= engine.schema1().isActive();
         outcome = null;
         reader.seekEnd(start);
     }
@@ -243,6 +251,12 @@ public final class ReplayedMaster implements AutoCloseable
             warnings.add("the snapshot at position " + snapshot.position() + " cannot be restored: " + ex.getMessage());
             return false;
         }
+    }
+
+    /** True if a state of this replay was one of schema 1. Then the user must see {@link #SCHEMA_1_NOTE}. */
+    public boolean hasMetSchema1()
+    {
+        return hasMetSchema1;
     }
 
     /** Returns a warning for each snapshot that could not be restored. */
@@ -315,7 +329,7 @@ public final class ReplayedMaster implements AutoCloseable
     /** Returns an empty engine, to restore a snapshot or a copy of this one. */
     public Engine newEngine()
     {
-        final Engine newEngine = new Engine(EngineSettings.DEFAULT);
+        final Engine newEngine = new Engine(EngineSettingsParser.initialOf(files.dir()));
         newEngine.override(override);
         return newEngine;
     }

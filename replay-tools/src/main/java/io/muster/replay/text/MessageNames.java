@@ -1,5 +1,7 @@
 package io.muster.replay.text;
 
+import io.muster.master.engine.schema1.RetiredMessage;
+
 import java.util.Optional;
 import java.util.stream.IntStream;
 
@@ -14,10 +16,17 @@ public final class MessageNames
     {
     }
 
+    /** Returns the name of a message, also of one that only schema 1 had; or null. */
+    public static String of(final int templateId)
+    {
+        final String name = FRAMES.nameOf(templateId);
+        return name != null ? name : RetiredMessage.nameOf(templateId);
+    }
+
     /** Returns the name as the schema spells it; case does not matter. */
     public static Optional<String> find(final String name)
     {
-        return IntStream.rangeClosed(0, TEMPLATE_ID_MAX).mapToObj(FRAMES::nameOf)
+        return IntStream.rangeClosed(0, TEMPLATE_ID_MAX).mapToObj(MessageNames::of)
             .filter(name::equalsIgnoreCase).findFirst();
     }
 }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import io.muster.codecs.Keyword;
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.frame.MessageVisitor;
+import io.muster.master.engine.schema1.RetiredMessage;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.LongHashSet;
 
@@ -57,10 +58,21 @@ public final class MessagePrinter implements MessageVisitor
     public void print(final DirectBuffer buffer, final int offset, final int length)
     {
         reset();
-        if (!FRAMES.visit(buffer, offset, length, this))
+        if (!visit(buffer, offset, length))
         {
             writeBytes(buffer, offset, length);
         }
+    }
+
+    /** Visits a message of the schema, or one that only schema 1 had. @return false if the bytes are neither. */
+    private boolean visit(final DirectBuffer buffer, final int offset, final int length)
+    {
+        final RetiredMessage retired = RetiredMessage.of(buffer, offset, length);
+        if (retired != null)
+        {
+            retired.visit(buffer, offset, this);
+        }
+        return retired != null || FRAMES.visit(buffer, offset, length, this);
     }
 
     /** Clears the type and the recorded ids. */
@@ -249,7 +261,8 @@ public final class MessagePrinter implements MessageVisitor
     @Override
     public void onNested(final String field, final DirectBuffer buffer, final int index, final int length)
     {
-        if (depth == DEPTH_MAX || !FRAMES.isWhole(buffer, index, length))
+        if (depth == DEPTH_MAX ||
+            !FRAMES.isWhole(buffer, index, length) && RetiredMessage.of(buffer, index, length) == null)
         {
             onBytes(field, buffer, index, length);
             return;
@@ -257,7 +270,7 @@ public final class MessagePrinter implements MessageVisitor
         begin(field);
         text.append(isJson ? "" : "(");
         depth++;
-        FRAMES.visit(buffer, index, length, this);
+        visit(buffer, index, length);
         depth--;
         text.append(isJson ? "" : ")");
         isFirst = false;

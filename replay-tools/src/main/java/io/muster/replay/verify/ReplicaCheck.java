@@ -33,6 +33,7 @@ final class ReplicaCheck
     private long beganAt;
     private long commands;
     private int snapshotsRight;
+    private boolean hasSchema1;
 
     ReplicaCheck(final ReplicaFiles files, final Map<String, String> overrides)
     {
@@ -57,6 +58,7 @@ final class ReplicaCheck
                 OptionalLong.of(master.engine().digest()) : OptionalLong.empty();
             check((taken) -> taken.position() > to, master);
             commands = master.commandsApplied();
+            hasSchema1 = master.hasMetSchema1();
             if (master.corruption() != null && hashes.corruption() == null)
             {
                 damages.add(master.corruption());
@@ -112,13 +114,29 @@ final class ReplicaCheck
         {
             return;
         }
-        if (restored.digest() == master.engine().digest())
+        final Engine replayed = comparable(master);
+        restored.schema1().end();
+        if (restored.digest() == replayed.digest())
         {
             snapshotsRight++;
             return;
         }
         mismatches.add("the snapshot at position " + taken.position() + " differs from the state after the log: " +
-            String.join("; ", restored.differencesFrom(master.engine(), 5)));
+            String.join("; ", restored.differencesFrom(replayed, 5)));
+    }
+
+    /** In a log of schema 1, returns a copy of the engine without the events, which that release wrote differently. */
+    private static Engine comparable(final ReplayedMaster master)
+    {
+        if (!master.engine().schema1().isActive())
+        {
+            return master.engine();
+        }
+        final Engine copy = master.newEngine();
+        master.engine().writeSnapshot(copy::restore);
+        copy.finishRestore();
+        copy.schema1().end();
+        return copy;
     }
 
     ReplicaFiles files()
@@ -135,6 +153,12 @@ final class ReplicaCheck
     OptionalLong digest()
     {
         return digest;
+    }
+
+    /** True if the log, or a part of it, has schema 1. */
+    boolean hasSchema1()
+    {
+        return hasSchema1;
     }
 
     boolean isCorrupt()

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.master.recording.ReplicaFiles;
 import io.muster.node.error.ErrorCode;
 import io.muster.replay.log.LogDirectory;
+import io.muster.replay.state.ReplayedMaster;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -68,6 +69,10 @@ public final class VerifyCommand implements Callable<Integer>
             checks.add(new ReplicaCheck(member, overrides).run(from, to));
         }
         comparison.compare(checks);
+        if (checks.stream().anyMatch(ReplicaCheck::hasSchema1))
+        {
+            comparison.notes().add(ReplayedMaster.SCHEMA_1_NOTE);
+        }
         print(spec.commandLine().getOut(), checks, comparison, from, to);
         return checks.stream().anyMatch(ReplicaCheck::isCorrupt) ? 3 : comparison.differences().isEmpty() ? 0 : 1;
     }

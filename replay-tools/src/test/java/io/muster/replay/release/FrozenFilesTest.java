@@ -16,6 +16,8 @@ class FrozenFilesTest
     private static final Path RELEASES = Path.of("src", "test", "resources", "releases");
     /** The SHA-256 of each file, in the order of the paths. A new release adds lines; no line ever changes. */
     private static final String CHECKSUMS = """
+        706d1193d1b2a092f68e2bd0d15b182043923776db6c2ee6fdfad9ec69893938 022749e/expected.zip
+        eb143d70d0ad534f125e4e6026efd787eded8f4691bc1c582e133fad432ca6e0 022749e/stored.zip
         9fad4a97d4d2a396787f42889fdd1c4988e2c3e92d4e591b383d606ec596e0b7 85d26fa/expected.zip
         9678b95f2a5ad24a515161a6559a6d863bf76506d95928504caea66bad01a40f 85d26fa/full-instance.muster
         bbf272bb41ac88a7e50b4181c067f1e9ced9457e0f1c5c4834413ef71e072cb8 85d26fa/stored.zip

@@ -105,7 +105,7 @@ final class Release
     }
 
     /** Checks that this build prints all that the release printed. An object may have further fields. */
-    static void assertContains(final String place, final List<JsonNode> expected, final List<JsonNode> actual)
+    static void assertContains(final String place, final List<JsonNode> expected, final List<? extends JsonNode> actual)
     {
         assertContains(place, MAPPER.createArrayNode().addAll(expected), MAPPER.createArrayNode().addAll(actual));
     }
@@ -125,7 +125,7 @@ final class Release
             }
             assertEquals(expected.size(), actual.size(), place + " has another length than in the release. " + ADVICE);
         }
-        else if (!expected.equals(actual))
+        else if (!expected.toString().equals(actual.toString()))
         {
             fail(place + " is " + actual + ", and was " + expected + " in the release. " + ADVICE);
         }

@@ -37,13 +37,19 @@ public final class Node
     void begin(final long incarnation, final Registration newRegistration, final long nowMs)
     {
         register(newRegistration);
-        isOverflowed = false;
-        outbox.startAfter(0);
+        resetEvents();
         put(NodeFields.INCARNATION, incarnation);
         table.put(slot, NodeFields.KIND, newRegistration.role().kind().value());
         put(NodeFields.UP, 1);
         put(NodeFields.LAST_CONTACT_MS, nowMs);
         put(NodeFields.COMMAND_SEQ, 0);
+    }
+
+    /** Forgets all events, so that the next one has the number 1. */
+    public void resetEvents()
+    {
+        isOverflowed = false;
+        outbox.startAfter(0);
         put(NodeFields.EVENT_SEQ, 0);
         put(NodeFields.ACKED_SEQ, 0);
         put(NodeFields.EVENTS_HASH, 0);
@@ -66,6 +72,12 @@ public final class Node
     public int featureLevel()
     {
         return (int)get(NodeFields.FEATURE_LEVEL);
+    }
+
+    /** True while a log of schema 1 is replayed, whose master had fewer limits: see the package {@code schema1}. */
+    public boolean isOfSchema1()
+    {
+        return featureLevel() == 1;
     }
 
     /** Changes how many instances the node accepts. Existing ones stay. */
@@ -198,7 +210,7 @@ public final class Node
     /** True if the node has reported most of its new instances as started or failed. */
     public boolean mayStartMore()
     {
-        return startingCount < STARTING_MAX;
+        return startingCount < STARTING_MAX || isOfSchema1();
     }
 
     void addStarting(final int change)

@@ -15,6 +15,8 @@ import io.muster.master.engine.mailbox.MailboxMessage;
 import io.muster.master.engine.mailbox.Mailboxes;
 import io.muster.master.engine.slab.Slab;
 
+import java.util.function.Consumer;
+
 /**
  * Delivers messages to users. Each message stays in the user's mailbox until the user has received it, and is sent to
  * the session node that forwards it.
@@ -170,12 +172,28 @@ public final class MailboxEvents implements Feature
     }
 
     /** Stores a message of an earlier build's snapshot, if there is room. */
-    void restore(final int user, final MailboxMessage message)
+    public void restore(final int user, final MailboxMessage message)
     {
         if (hasRoomFor(user, Mailboxes.recordsOf(message)))
         {
             add(user, message);
         }
+    }
+
+    /** Removes all messages of a user, and passes each to a consumer, oldest first. */
+    public void takeAll(final int user, final Consumer<MailboxMessage> consumer)
+    {
+        for (int it = mailboxes.first(users.id(user)); it != Mailboxes.NONE; it = mailboxes.next(it))
+        {
+            mailboxes.read(it, copy);
+            consumer.accept(copy);
+        }
+        if (latestReply.isStored(user))
+        {
+            readReply(user);
+            consumer.accept(copy);
+        }
+        removeAll(user);
     }
 
     /** Sends a message without storing it. */

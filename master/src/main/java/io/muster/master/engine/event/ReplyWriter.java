@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  * Encodes replies and lost seats into a {@link MailboxMessage}, whose numbers are set before. The sentence of a refusal
  * is part of the message and therefore replicated state: a build with another sentence has another result.
  */
-final class ReplyWriter
+public final class ReplyWriter
 {
     private static final int HEADER_BYTES = MessageHeaderEncoder.ENCODED_LENGTH;
     private static final byte[][] SENTENCES = Stream.of(RefusalCode.values())
@@ -34,14 +34,14 @@ final class ReplyWriter
     private final GameTypeDirectory gameTypes;
     private final FeatureLevel level;
 
-    ReplyWriter(final Directories directories)
+    public ReplyWriter(final Directories directories)
     {
         gameTypes = directories.gameTypes();
         level = directories.settings().level();
     }
 
     /** Encodes the grant of a seat. @param type the number of the game type. */
-    void seatGranted(
+    public void seatGranted(
         final MailboxMessage message, final long instanceId, final int type, final int seat, final int seatsMax)
     {
         seatGranted.wrapAndApplyHeader(message.buffer(), 0, header)
@@ -56,7 +56,7 @@ final class ReplyWriter
     }
 
     /** Encodes the end of a seat. Without a request it is a lost seat. */
-    void seatClosed(final MailboxMessage message, final long instanceId, final SeatReason reason)
+    public void seatClosed(final MailboxMessage message, final long instanceId, final SeatReason reason)
     {
         seatClosed.wrapAndApplyHeader(message.buffer(), 0, header)
             .requestSeq(message.requestSeq())
@@ -68,7 +68,7 @@ final class ReplyWriter
     }
 
     /** Encodes a refusal. */
-    void refused(final MailboxMessage message, final RefusalCode code)
+    public void refused(final MailboxMessage message, final RefusalCode code)
     {
         final byte[] sentence = SENTENCES[code.ordinal()];
         refused.wrapAndApplyHeader(message.buffer(), 0, header)

@@ -1,0 +1,123 @@
+package io.muster.replay.release;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.muster.console.find.Records;
+import io.muster.console.find.Replicas;
+import io.muster.console.local.ClusterPlan;
+import io.muster.console.local.LocalCluster;
+import io.muster.console.local.LocalNode;
+import io.muster.console.local.NodeSpec;
+import io.muster.console.local.ProcessKind;
+import io.muster.master.recovery.InvalidatedSnapshots;
+import io.muster.node.Await;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+/** Real masters of this build start on the directories and the backup of the releases. */
+@Tag("upgrades")
+class StartFromReleaseIT
+{
+    /** The size of the log's files is that of the recordings. The times keep users and instances without nodes. */
+    private static final Map<String, String> SETTINGS = Map.of(
+        "master.logTerm", "256k", "master.segment", "256k", "master.keepSnapshots", "0",
+        "master.lease", "600s", "master.grace", "1h",
+        "master.leaderTimeout", "5s", "master.electionTimeout", "2s", "master.canvassTimeout", "20s",
+        "master.diskStall", "60s");
+    private static final List<String> USER_FIELDS = List.of("id", "name", "instance", "seat", "state");
+    private static final List<String> INSTANCE_FIELDS = List.of("id", "type", "node", "seatsTaken", "seatsMax");
+
+    private final ClusterPlan plan = ClusterPlan.temporary().mastersOnly();
+
+    @TempDir
+    private Path dir;
+
+    /** Master 0 was stopped, and the others were killed. Master 2 replays the whole log instead of a snapshot. */
+    @Test
+    void shouldContinueTheLogOf022749e() throws IOException
+    {
+        final Release release = new Release("022749e", dir);
+        moveDirectories(release);
+        new InvalidatedSnapshots(plan.data().resolve("master-2")).invalidateAfter(0);
+
+        startAndExpect(release, release.expected("state-killed"), 2);
+    }
+
+    @Test
+    void shouldContinueTheLogOf85d26fa() throws IOException
+    {
+        final Release release = new Release("85d26fa", dir);
+        moveDirectories(release);
+
+        startAndExpect(release, release.expected("state-end"), 3);
+    }
+
+    @Test
+    void shouldStartFromTheBackupOf85d26fa() throws IOException
+    {
+        final Release release = new Release("85d26fa", dir);
+        release.run("restore", "backups/2026-12-26T154503Z", "--into", plan.data().toString(), "--members",
+            plan.nodes().stream().map((it) -> it.number() + "=" + it.host() + ":" + it.firstPort())
+                .collect(Collectors.joining(",")));
+
+        startAndExpect(release, release.expected("state-backup"), 3);
+    }
+
+    private void moveDirectories(final Release release) throws IOException
+    {
+        Files.createDirectories(plan.data());
+        for (final NodeSpec master : plan.nodes())
+        {
+            Files.move(release.path("data/" + master.name()), plan.data().resolve(master.name()));
+        }
+    }
+
+    /** @param state as the release printed it. The users are at an index, and the instances follow them. */
+    private void startAndExpect(final Release release, final List<JsonNode> state, final int usersIndex)
+    {
+        assertFalse(state.get(usersIndex).isEmpty());
+        SETTINGS.forEach((name, value) -> plan.with(ProcessKind.MASTER, name, value));
+        try (LocalCluster cluster = new LocalCluster(plan, true))
+        {
+            cluster.start();
+            for (final LocalNode master : cluster.nodes())
+            {
+                final Records records = new Records(new Replicas(cluster, List.of(master)));
+                Await.until(60, () -> "settings in the log", () -> !records.all("settings", "").isEmpty());
+
+                assertRows(state.get(usersIndex), records, "users", USER_FIELDS);
+                assertRows(state.get(usersIndex + 1), records, "instances", INSTANCE_FIELDS);
+            }
+            cluster.stopAll();
+            release.run(Stream.concat(Stream.of("replay", "verify"),
+                plan.nodes().stream().map((it) -> plan.data().resolve(it.name()).toString())).toArray(String[]::new));
+        }
+    }
+
+    private static void assertRows(
+        final JsonNode expected, final Records records, final String table, final List<String> fields)
+    {
+        final List<String> rows = new ArrayList<>();
+        expected.forEach((row) -> rows.add(textOf((ObjectNode)row, fields)));
+        assertEquals(
+            rows, records.find(table, "", "id", 1_000).stream().map((row) -> textOf(row, fields)).toList(), table);
+    }
+
+    private static String textOf(final ObjectNode row, final List<String> fields)
+    {
+        return fields.stream().map((field) -> field + "=" + row.get(field)).collect(Collectors.joining(" "));
+    }
+}
