@@ -9,12 +9,14 @@ import io.fabric8.kubernetes.api.model.VolumeMount;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
-import io.muster.node.MasterMembers;
+import io.muster.console.local.ProcessKind;
 import io.muster.node.MasterMembers.ReplicaPort;
+import io.muster.node.MasterMembers;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
@@ -55,7 +57,8 @@ class KubernetesIT
     }
 
     @ParameterizedTest
-    @ValueSource(strings = { "master", "session", "game", "match", "admin" })
+    @MethodSource("kinds")
+    @ValueSource(strings = "admin")
     void shouldHavePodsThatTheProgramsAccept(final String kind) throws IOException
     {
         final StatefulSet set = manifests.get(StatefulSet.class, kind);
@@ -105,7 +108,7 @@ class KubernetesIT
     }
 
     @ParameterizedTest
-    @ValueSource(strings = { "master", "session", "game", "match" })
+    @MethodSource("kinds")
     void shouldSelectAndProbeThePodsOfEachKind(final String kind)
     {
         final StatefulSet set = manifests.get(StatefulSet.class, kind);
@@ -143,5 +146,10 @@ class KubernetesIT
     {
         return String.join(".", set.getMetadata().getName() + "-" + index, set.getSpec().getServiceName(),
             set.getMetadata().getNamespace(), "svc.cluster.local");
+    }
+
+    static Stream<String> kinds()
+    {
+        return Stream.of(ProcessKind.values()).map(ProcessKind::word);
     }
 }

@@ -1,9 +1,10 @@
 package io.muster.deploy;
 
+import io.muster.console.local.ProcessKind;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -29,7 +30,7 @@ class SystemdIT
     private Path folder;
 
     @ParameterizedTest
-    @ValueSource(strings = { "master@", "session@", "game@", "match@", "admin" })
+    @MethodSource("units")
     void shouldHaveAValidAndRestrictedUnit(final String name) throws IOException
     {
         Execution.assumeInstalled("systemd-analyze");
@@ -51,7 +52,7 @@ class SystemdIT
     }
 
     @ParameterizedTest
-    @ValueSource(strings = { "master@", "session@", "game@", "match@", "admin" })
+    @MethodSource("units")
     void shouldHaveCommandsThatTheProgramsAccept(final String name) throws IOException
     {
         Execution.assumeInstalled("openssl");
@@ -81,5 +82,10 @@ class SystemdIT
     {
         return unit.lines().filter((line) -> line.startsWith(key + "="))
             .flatMap((line) -> Stream.of(line.substring(key.length() + 1).split(" "))).toList();
+    }
+
+    static Stream<String> units()
+    {
+        return Stream.concat(Stream.of(ProcessKind.values()).map((kind) -> kind.word() + "@"), Stream.of("admin"));
     }
 }

@@ -1,10 +1,11 @@
 package io.muster.failover;
 
+import io.muster.console.local.ProcessKind;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 import java.io.IOException;
 import java.net.InetAddress;
@@ -15,6 +16,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -40,7 +42,7 @@ class NodeStartTest
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"master", "session", "game"})
+    @MethodSource("kinds")
     void shouldReportAMissingConfigFile(final String kind)
     {
         assertRefused(MusterProcess.run(folder, ENDS_S, "node", kind, "--config", "nowhere.conf"), 2, "M0101",
@@ -67,7 +69,7 @@ class NodeStartTest
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"master", "session", "game"})
+    @MethodSource("kinds")
     void shouldExplainEverySetting(final String kind)
     {
         final MusterProcess run = MusterProcess.run(folder, ENDS_S, "node", kind, "--print-settings");
@@ -115,5 +117,10 @@ class NodeStartTest
             MusterProcess.run(folder, ENDS_S, "node", "master", "--set", "node.diskMin=1024g", "--set",
                 "master.dir=data"),
             3, "M0111", "data");
+    }
+
+    static Stream<String> kinds()
+    {
+        return Stream.of(ProcessKind.values()).map(ProcessKind::word);
     }
 }

@@ -65,7 +65,8 @@ class MonitoringIT
     void shouldScrapeEveryNamedMetricAndAlertWhileMastersAreDown() throws IOException
     {
         MusterProcess.assumeInstalled("prometheus");
-        final ClusterPlan plan = ClusterPlan.temporary().matching().with(ProcessKind.SESSION, "node.log", "json");
+        final ClusterPlan plan =
+            ClusterPlan.temporary().withAllKinds().with(ProcessKind.SESSION, "node.log", "json");
         try (LocalCluster cluster = new LocalCluster(plan, true))
         {
             cluster.start();
