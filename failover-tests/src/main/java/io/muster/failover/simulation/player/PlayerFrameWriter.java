@@ -1,12 +1,9 @@
 package io.muster.failover.simulation.player;
 
 import io.muster.client.state.Seat;
-import io.muster.codecs.CreateEncoder;
 import io.muster.codecs.DescribeUserEncoder;
 import io.muster.codecs.EventAckEncoder;
 import io.muster.codecs.InputEncoder;
-import io.muster.codecs.JoinEncoder;
-import io.muster.codecs.LeaveEncoder;
 import io.muster.codecs.LoginEncoder;
 import io.muster.codecs.LogoutEncoder;
 import io.muster.codecs.MessageHeaderEncoder;
@@ -27,9 +24,6 @@ final class PlayerFrameWriter
     private final LoginEncoder login = new LoginEncoder();
     private final ResumeEncoder resume = new ResumeEncoder();
     private final LogoutEncoder logout = new LogoutEncoder();
-    private final CreateEncoder create = new CreateEncoder();
-    private final JoinEncoder join = new JoinEncoder();
-    private final LeaveEncoder leave = new LeaveEncoder();
     private final DescribeUserEncoder describeUser = new DescribeUserEncoder();
     private final InputEncoder input = new InputEncoder();
     private final OutputAckEncoder outputAck = new OutputAckEncoder();
@@ -64,29 +58,7 @@ final class PlayerFrameWriter
 
     boolean request(final SimulatedConnection to, final PlayerRequest request)
     {
-        return send(to, switch (request.kind())
-        {
-            case CREATE -> create(request);
-            case JOIN ->
-            {
-                join.wrapAndApplyHeader(buffer, AT, header)
-                    .requestSeq(request.requestSeq()).instanceId(request.instanceId()).putJoinData(buffer, 0, 0);
-                yield join.encodedLength();
-            }
-            case LEAVE -> leave.wrapAndApplyHeader(buffer, AT, header)
-                .requestSeq(request.requestSeq()).instanceId(request.instanceId()).encodedLength();
-        });
-    }
-
-    private int create(final PlayerRequest request)
-    {
-        create.wrapAndApplyHeader(buffer, AT, header)
-            .requestSeq(request.requestSeq())
-            .putGameType(request.gameType(), 0)
-            .seatsMax((short)request.seatsMax())
-            .attributesCount(0);
-        create.putParameters(buffer, 0, 0).putJoinData(buffer, 0, 0);
-        return create.encodedLength();
+        return copy(to, request.frame(), request.frame().capacity());
     }
 
     /** Sends the next input of a seat. */
@@ -113,7 +85,7 @@ final class PlayerFrameWriter
             .encodedLength());
     }
 
-    /** Sends a message of a feature, which begins at index 0. */
+    /** Sends a message that begins at index 0. */
     boolean copy(final SimulatedConnection to, final DirectBuffer message, final int length)
     {
         buffer.putBytes(AT, message, 0, length);

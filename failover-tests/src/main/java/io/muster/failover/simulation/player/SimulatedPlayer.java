@@ -14,6 +14,7 @@ import org.agrona.DirectBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.LongFunction;
 
 /**
  * A simulated player: a state machine that logs in, sends requests to the master and plays, over one connection after
@@ -124,20 +125,26 @@ public final class SimulatedPlayer implements ConnectionListener
         frames.writer().describeUser(connection, ledger.onDescribeUser());
     }
 
-    /** Sends a new request. */
-    void send(final PlayerRequest request)
+    /**
+     * Sends a new request, and repeats it until it has an answer. Does nothing if the player is not logged in or has
+     * too many unanswered requests.
+     *
+     * @param frame returns the whole request for its number, header first.
+     */
+    public void request(final LongFunction<DirectBuffer> frame)
     {
-        sinceNs = requests.isEmpty() ? frames.nowNs() : sinceNs;
-        requests.send(connection, request, frames.nowNs());
+        if (state == PlayerState.IN && !requests.isFull())
+        {
+            final long requestSeq = requests.nextSeq();
+            sinceNs = requests.isEmpty() ? frames.nowNs() : sinceNs;
+            requests.send(connection, new PlayerRequest(requestSeq, frame.apply(requestSeq)), frames.nowNs());
+        }
     }
 
     /** Requests to leave its seat. */
     public void leave()
     {
-        if (!requests.isFull())
-        {
-            send(PlayerRequest.leave(requests.nextSeq(), instanceId()));
-        }
+        request((requestSeq) -> PlayerRequest.leave(requestSeq, instanceId()));
     }
 
     /** Sends a message of a facet, if the player is logged in and there is room. */

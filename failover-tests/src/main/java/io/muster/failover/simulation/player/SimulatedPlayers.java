@@ -146,20 +146,20 @@ public final class SimulatedPlayers
     {
         final int choice = roll % CHOICES;
         final SimulatedPlayer other = players.get(roll / CHOICES % players.size());
-        final long requestSeq = player.requests().nextSeq();
         if (player.instanceId() != 0 && choice < 70 || choice < 3)
         {
-            player.send(PlayerRequest.leave(
+            player.request((requestSeq) -> PlayerRequest.leave(
                 requestSeq, player.instanceId() != 0 ? player.instanceId() : other.instanceId()));
         }
         else if (other.instanceId() != 0 && choice < 60)
         {
-            player.send(PlayerRequest.join(requestSeq, other.instanceId()));
+            player.request((requestSeq) -> PlayerRequest.join(requestSeq, other.instanceId()));
         }
         else
         {
             final int game = choice == 99 ? SimulatedGames.count() - 1 : roll % 2;
-            player.send(PlayerRequest.create(requestSeq, SimulatedGames.typeOf(game), roll / 7 % 6));
+            player.request(
+                (requestSeq) -> PlayerRequest.create(requestSeq, SimulatedGames.typeOf(game), roll / 7 % 6));
         }
     }
 
