@@ -1,12 +1,9 @@
 package io.muster.failover.simulation.fault;
 
-import io.muster.codecs.MessageHeaderEncoder;
-import io.muster.codecs.RaiseFeatureLevelEncoder;
 import io.muster.failover.simulation.log.SimulatedCluster;
 import io.muster.failover.simulation.node.SimulatedNode;
 import io.muster.failover.simulation.runtime.SimulationScheduler;
 import io.muster.master.engine.settings.FeatureLevel;
-import org.agrona.concurrent.UnsafeBuffer;
 
 import java.util.List;
 
@@ -44,11 +41,7 @@ public record UpgradeScenario(SimulationScheduler schedule, SimulatedCluster clu
     {
         if (cluster.leader() != null)
         {
-            final UnsafeBuffer command = new UnsafeBuffer(
-                new byte[MessageHeaderEncoder.ENCODED_LENGTH + RaiseFeatureLevelEncoder.BLOCK_LENGTH]);
-            new RaiseFeatureLevelEncoder().wrapAndApplyHeader(command, 0, new MessageHeaderEncoder())
-                .featureLevel(SimulatedCluster.NEXT_LEVEL);
-            cluster.leader().onIngress(command);
+            cluster.leader().onIngress(SimulatedCluster.raiseFeatureLevel(SimulatedCluster.NEXT_LEVEL));
         }
     }
 }

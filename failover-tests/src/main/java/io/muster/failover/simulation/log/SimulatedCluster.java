@@ -1,5 +1,7 @@
 package io.muster.failover.simulation.log;
 
+import io.muster.codecs.MessageHeaderEncoder;
+import io.muster.codecs.RaiseFeatureLevelEncoder;
 import io.muster.failover.simulation.runtime.SeededRandom;
 import io.muster.failover.simulation.runtime.SimulatedNetwork;
 import io.muster.failover.simulation.runtime.SimulationCounters;
@@ -63,12 +65,24 @@ public final class SimulatedCluster
         this.simulationCounters = simulationCounters;
         this.random = random;
         this.observer = observer;
-        final LogEntry begin = LogEntry.begin();
+        // A new cluster begins at the newest level, so that the features of this build are in force.
+        final LogEntry head =
+            LogEntry.begin().next(0, EPOCH_MS, LogEntry.LogEntryKind.BATCH, raiseFeatureLevel(FeatureLevel.NEWEST));
         for (int id = 0; id < MEMBERS; id++)
         {
             clockOffsetsMs[id] = random.between(-300, 300);
-            members.add(new SimulatedMember(id, this, random.split(), begin));
+            members.add(new SimulatedMember(id, this, random.split(), head));
         }
+    }
+
+    /** Returns the message of an operator that raises the feature level. */
+    public static DirectBuffer raiseFeatureLevel(final int level)
+    {
+        final UnsafeBuffer command =
+            new UnsafeBuffer(new byte[MessageHeaderEncoder.ENCODED_LENGTH + RaiseFeatureLevelEncoder.BLOCK_LENGTH]);
+        new RaiseFeatureLevelEncoder().wrapAndApplyHeader(command, 0, new MessageHeaderEncoder()).featureLevel(level);
+
+        return command;
     }
 
     /** Starts all members. */

@@ -41,13 +41,13 @@ public final class SimulatedMember extends SimulatedProcess
     private LogEntry sentHead;
     private LogEntry sentCommitted;
 
-    SimulatedMember(final int id, final SimulatedCluster cluster, final SeededRandom random, final LogEntry begin)
+    SimulatedMember(final int id, final SimulatedCluster cluster, final SeededRandom random, final LogEntry head)
     {
         super(id);
         this.cluster = cluster;
         this.random = random;
-        this.begin = begin;
-        head = begin;
+        this.head = head;
+        begin = head.at(0);
     }
 
     /** Starts the process from its newest snapshot, or from the beginning of the log. */
