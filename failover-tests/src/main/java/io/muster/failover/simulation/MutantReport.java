@@ -69,16 +69,20 @@ final class MutantReport
     {
         // Most defects are found before the optimizing compiler would save time.
         final List<String> jvm = JvmCommandLine.java(JvmCommandLine.QUICK_START);
-        final String classPath =
-            System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"));
         try
         {
-            return new MutantRunner(root, jvm, classPath)
+            return new MutantRunner(root, jvm, classPath())
                 .run(mutant, List.of(MutantSearch.class.getName(), SimulationFocus.of(mutant).name(), "" + seeds));
         }
         catch (final IllegalStateException ex)
         {
             throw ErrorCode.SOURCES_DIFFER.exception(ex.getMessage());
         }
+    }
+
+    /** Returns the class path of this project, which a test runner may keep in a property of its own. */
+    static String classPath()
+    {
+        return System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"));
     }
 }
