@@ -90,6 +90,8 @@ final class JoinDiagnosis
         final Engine copy = master.newEngine();
         master.engine().writeSnapshot(copy::restore);
         copy.finishRestore();
+        // The request would end a log of schema 1, and with it the numbering of events.
+        copy.schema1().end();
         final OutboxPoller outboxes = new OutboxPoller();
         outboxes.reset(copy);
 

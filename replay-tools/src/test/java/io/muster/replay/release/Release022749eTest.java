@@ -79,6 +79,14 @@ class Release022749eTest
     }
 
     @Test
+    void shouldExplainAJoin()
+    {
+        final String reason = release.run("replay", "data/master-1", "--command", "why not join 30 9");
+
+        assertTrue(reason.contains("ALREADY_SEATED"), reason);
+    }
+
+    @Test
     void shouldCountRetiredCommandsByName()
     {
         final String statistics = release.run("log", "stat", "data/master-0");
