@@ -5,6 +5,7 @@ import io.muster.master.engine.Engine;
 import io.muster.master.engine.TestLog;
 import io.muster.master.engine.TestNode;
 import io.muster.master.engine.directory.AllocationMeter;
+import io.muster.master.engine.settings.FeatureLevel;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.BeforeEach;
@@ -76,10 +77,11 @@ class FindRecordsHandlerTest
     @Test
     void shouldFindNodes()
     {
-        final String first = "1 kind=session up=1 load=3 level=4 build=test draining=0 capacity=1000 " +
+        final String level = "level=" + FeatureLevel.NEWEST;
+        final String first = "1 kind=session up=1 load=3 " + level + " build=test draining=0 capacity=1000 " +
             "tcp-port=40001 web-socket-port=0 event-endpoint=localhost:20001 play-endpoint=localhost:30001 " +
             "player-host=localhost web-socket-url=";
-        final String second = "2 kind=game up=1 load=2 level=4 build=test draining=0 capacity=5 " +
+        final String second = "2 kind=game up=1 load=2 " + level + " build=test draining=0 capacity=5 " +
             "tcp-port=0 web-socket-port=0 event-endpoint=localhost:20002 play-endpoint=localhost:30002 " +
             "player-host= web-socket-url=";
 

@@ -165,10 +165,13 @@ class AddedTableTest
 
     private static Directories newDirectories()
     {
-        return new Directories(EngineSettings.DEFAULT
+        final Directories created = new Directories(EngineSettings.DEFAULT
             .with(ClusterSetting.NODES_MAX, 4)
             .with(ClusterSetting.USERS_MAX, 4)
             .with(ClusterSetting.INSTANCES_MAX, 4)
             .with(ClusterSetting.OUTBOX_BYTES_MAX, 64 * 1024));
+        // The schema lacks the record of this table, so it cannot convert the record to an earlier level.
+        created.settings().raise(FeatureLevel.NEWEST);
+        return created;
     }
 }
