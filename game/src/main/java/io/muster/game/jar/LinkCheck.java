@@ -66,7 +66,8 @@ final class LinkCheck
         {
             zip.stream().map(ZipEntry::getName)
                 .filter((name) -> name.endsWith(".class") && !NOT_OF_THE_GAME.matcher(name).matches())
-                .forEach((name) -> check.find(name.substring(0, name.lastIndexOf('.'))).ifPresent(check::check));
+                .flatMap((name) -> check.read(name.substring(0, name.lastIndexOf('.'))).stream())
+                .filter(check::usesApi).forEach(check::check);
         }
         catch (final IOException | UncheckedIOException ex)
         {
@@ -78,6 +79,13 @@ final class LinkCheck
                 check.problems.stream().limit(PROBLEMS_SHOWN_MAX).collect(Collectors.joining("; ")) +
                 ". Build the game against this version");
         }
+    }
+
+    /** Most classes of a jar with libraries do not, and are neither checked nor kept in memory. */
+    private boolean usesApi(final ClassFile file)
+    {
+        return file.classes().stream().anyMatch(LinkCheck::isApi) || file.supertypes().stream()
+            .flatMap((name) -> hierarchy(name).orElse(List.of()).stream()).anyMatch((type) -> isApi(type.name()));
     }
 
     private void check(final ClassFile file)
@@ -144,17 +152,19 @@ final class LinkCheck
 
     private Optional<ClassFile> find(final String name)
     {
-        return files.computeIfAbsent(name, (key) ->
+        return files.computeIfAbsent(name, this::read);
+    }
+
+    private Optional<ClassFile> read(final String name)
+    {
+        try (InputStream in = loader.getResourceAsStream(name + ".class"))
         {
-            try (InputStream in = loader.getResourceAsStream(name + ".class"))
-            {
-                return in == null ? Optional.empty() : Optional.of(ClassFile.read(new BufferedInputStream(in)));
-            }
-            catch (final IOException ex)
-            {
-                throw new UncheckedIOException(name + ".class cannot be read", ex);
-            }
-        });
+            return in == null ? Optional.empty() : Optional.of(ClassFile.read(new BufferedInputStream(in)));
+        }
+        catch (final IOException ex)
+        {
+            throw new UncheckedIOException(name + ".class cannot be read", ex);
+        }
     }
 
     private static boolean isApi(final String name)
