@@ -1,11 +1,14 @@
 package io.muster.failover.operate;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.muster.client.simulation.PlayerSimulation;
 import io.muster.console.local.LocalCluster;
 import io.muster.console.local.LocalNode;
 import io.muster.console.local.PortBlock;
 import io.muster.console.local.ProcessKind;
+import io.muster.failover.MusterProcess;
 import io.muster.failover.upgrade.MusterBuilds;
+import io.muster.node.Await;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -15,17 +18,19 @@ import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 
+import static io.muster.failover.operate.Operator.COMMAND_S;
 import static io.muster.failover.operate.Operator.QUICKLY;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** A cluster that a release has started, with the settings files and JVM flags of that release, gets this build. */
 @Tag("upgrades")
 class UpgradeFromReleaseIT
 {
     private static final String RELEASE = "85d26fa";
+    private static final String LEASE = "47s";
     private static final int MATCHED_PLAYERS = 8;
 
     private final PortBlock ports = PortBlock.claim();
@@ -52,7 +57,10 @@ class UpgradeFromReleaseIT
     {
         final Path release = MusterBuilds.released(RELEASE);
         operator.runWith(release, "up --first-port " + ports.port(0));
-        operator.runWith(release, "settings set master.grace 47s");
+        // That release cannot start with patient timeouts, so on a busy machine its masters may reply too late.
+        Await.until(COMMAND_S, () -> "the change of a setting", () -> MusterProcess
+            .start(operator.folder(), List.of(release.toString(), "settings", "set", "master.lease", LEASE))
+            .awaitEnd(COMMAND_S).exitStatus() == 0);
         MusterBuilds.installPresent(operator.data().resolve("builds/present"));
         final LocalCluster cluster = operator.cluster();
         assertEquals(List.of(), ofThisBuild(cluster));
@@ -65,16 +73,27 @@ class UpgradeFromReleaseIT
         }));
 
         operator.awaitReady();
-        assertEquals(cluster.nodes(), ofThisBuild(cluster));
+        Await.until(COMMAND_S, () -> "this build on all nodes", () -> ofThisBuild(cluster).equals(cluster.nodes()));
         // A replica whose digest differs from that of the others would stop, and its host would count a restart.
         cluster.nodes().forEach((node) -> assertEquals(0, operator.restarts(node.name()), node::name));
-        final String settings = operator.run("settings list");
-        assertTrue(settings.lines().anyMatch((line) -> line.matches(".*master\\.grace +47s.*")), settings);
+        cluster.nodes(ProcessKind.MASTER).forEach((master) -> assertEquals(LEASE, leaseOf(cluster, master)));
 
         final List<String> masters =
             cluster.nodes(ProcessKind.MASTER).stream().map((master) -> "data/" + master.name()).toList();
         operator.run("down");
         operator.run("replay verify " + String.join(" ", masters));
+    }
+
+    private static String leaseOf(final LocalCluster cluster, final LocalNode master)
+    {
+        final List<JsonNode> settings = new ArrayList<>();
+        Await.until(COMMAND_S, () -> "the settings of " + master, () ->
+        {
+            cluster.page(master, "/settings").ifPresent((page) -> page.forEach(settings::add));
+            return !settings.isEmpty();
+        });
+        return settings.stream().filter((setting) -> setting.path("name").asText().equals("master.lease"))
+            .findFirst().orElseThrow().path("value").asText();
     }
 
     /** The builds may have the same version, but the release does not serve this page. */
