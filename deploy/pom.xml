@@ -99,9 +99,11 @@
                         <configuration>
                             <target>
                                 <java classname="io.muster.master.MasterMemory" classpathref="maven.runtime.classpath"
-                                      fork="true" failonerror="true" logError="true" outputproperty="memoryFlag">
+                                      fork="true" failonerror="true">
                                     <jvmarg line="${jvm.options} ${jvm.options.here} ${jvm.options.quick}"/>
+                                    <arg file="${project.build.directory}/memory-flag"/>
                                 </java>
+                                <loadfile property="memoryFlag" srcFile="${project.build.directory}/memory-flag"/>
                                 <copy todir="${project.build.directory}/conf" overwrite="true" encoding="UTF-8">
                                     <fileset dir="${project.basedir}/conf" includes="*.jvm"/>
                                     <filterset>

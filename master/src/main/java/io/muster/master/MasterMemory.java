@@ -9,7 +9,10 @@ import io.muster.node.Preflight;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 
+import java.io.IOException;
 import java.lang.management.ManagementFactory;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Optional;
 
 /**
@@ -52,10 +55,10 @@ public final class MasterMemory
         return "-XX:MaxDirectMemorySize=" + (neededMb / FLAG_STEP_MB + 1) * FLAG_STEP_MB + "m";
     }
 
-    /** Prints {@link #jvmFlag}, for the build of the packages. */
-    public static void main(final String[] args)
+    /** Writes {@link #jvmFlag} into the file that the argument names, for the build of the packages. */
+    public static void main(final String[] args) throws IOException
     {
-        System.out.println(jvmFlag());
+        Files.writeString(Path.of(args[0]), jvmFlag());
     }
 
     long bytesMax(final EngineSettings settings, final int featureLevel)
