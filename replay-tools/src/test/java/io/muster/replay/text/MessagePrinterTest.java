@@ -209,6 +209,25 @@ class MessagePrinterTest
     }
 
     @Test
+    void shouldPrintARetiredMessageOnlyIfItIsWholeAndOfSchema1() throws IOException
+    {
+        header.wrap(buffer, 0).blockLength(24).templateId(54).schemaId(MessageHeaderEncoder.SCHEMA_ID).version(1);
+        buffer.putByte(8, (byte)7);
+
+        assertEquals("JoinInstance userId=7 requestSeq=0 instanceId=0", text(32, false));
+        assertEquals("malformed", json(31).path("type").asText());
+        assertEquals("malformed", json(33).path("type").asText());
+        header.version(2);
+        assertEquals("malformed", json(32).path("type").asText());
+
+        // InstancesFound, whose group claims more entries than the frame has.
+        header.blockLength(16).templateId(121).version(1);
+        buffer.putBytes(24, new byte[]{10, 0, 2, 0});
+        assertEquals("malformed", json(38).path("type").asText());
+        assertEquals(2, json(48).path("instances").size());
+    }
+
+    @Test
     void shouldPrintAMessageOfALaterBuildAsUnknown() throws IOException
     {
         header.wrap(buffer, 0).blockLength(1).templateId(999).schemaId(MessageHeaderEncoder.SCHEMA_ID)
