@@ -66,4 +66,19 @@
             </plugin>
         </plugins>
     </build>
+
+    <profiles>
+        <profile>
+            <!-- Tests of names that do not resolve must not wait for a name server. -->
+            <id>no-name-server</id>
+            <activation>
+                <file>
+                    <exists>/etc/hosts</exists>
+                </file>
+            </activation>
+            <properties>
+                <test.jvm.options>${jvm.options.quick} -Djdk.net.hosts.file=/etc/hosts</test.jvm.options>
+            </properties>
+        </profile>
+    </profiles>
 </project>

@@ -76,25 +76,23 @@ final class PlainLanguage
         return errors;
     }
 
-    /** A simple name has one meaning within a module, tests included. */
+    /** A simple name has one meaning within a module, tests included. A deprecated type keeps its released name. */
     List<String> ambiguousTypeNames()
     {
         final List<String> errors = new ArrayList<>();
         for (final String module : tree.modules())
         {
             final Map<String, String> places = new HashMap<>();
-            Stream.concat(tree.mainSources(module).stream(), tree.testSources(module).stream()).forEach((file) ->
-            {
-                typeNames(file).filter((name) -> !GAME_TYPE.equals(name))
-                    .forEach((name) ->
+            Stream.concat(tree.mainSources(module).stream(), tree.testSources(module).stream())
+                .filter((file) -> !SourceTree.text(file).contains("\n@Deprecated"))
+                .forEach((file) -> typeNames(file).filter((name) -> !GAME_TYPE.equals(name)).forEach((name) ->
+                {
+                    final String other = places.put(name, tree.name(file));
+                    if (other != null)
                     {
-                        final String other = places.put(name, tree.name(file));
-                        if (other != null)
-                        {
-                            errors.add(tree.name(file) + ": " + name + " is a type of " + other + " too");
-                        }
-                    });
-            });
+                        errors.add(tree.name(file) + ": " + name + " is a type of " + other + " too");
+                    }
+                }));
         }
         return errors;
     }
