@@ -133,6 +133,9 @@
                         <configuration>
                             <groups>shared-cluster</groups>
                             <forkCount>1</forkCount>
+                            <systemPropertyVariables>
+                                <muster.replyTimeoutMs>60000</muster.replyTimeoutMs>
+                            </systemPropertyVariables>
                         </configuration>
                     </execution>
                 </executions>

@@ -27,7 +27,8 @@ import java.util.Optional;
 final class StatusClient
 {
     private static final int CONNECT_TIMEOUT_MS = 500;
-    private static final int REPLY_TIMEOUT_MS = 2_000;
+    /** The property is for tests, which must not mistake a busy machine for a node that is down. */
+    private static final int REPLY_TIMEOUT_MS = Integer.getInteger("muster.replyTimeoutMs", 2_000);
     /** A command passes through the log, and the master waits for its leader. */
     private static final int COMMAND_TIMEOUT_MS = 15_000;
 

@@ -31,6 +31,8 @@ public abstract class Version1PlayerTest
             Version1Player bob = new Version1Player(endpoints.get(1)))
         {
             play(ann, bob, endpoints.get(0));
+            ann.logout();
+            next(ann, Version1Player.CLOSING);
         }
     }
 

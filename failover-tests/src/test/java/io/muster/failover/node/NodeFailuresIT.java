@@ -1,9 +1,11 @@
 package io.muster.failover.node;
 
 import io.muster.console.local.ClusterPlan;
+import io.muster.console.local.LocalCluster;
 import io.muster.console.local.ProcessKind;
 import io.muster.failover.FailoverTest;
 import io.muster.failover.JavaScriptPlayerTest;
+import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -21,6 +23,7 @@ import org.junit.jupiter.api.TestClassOrder;
 @Tag("nodes")
 class NodeFailuresIT
 {
+    private static LocalCluster processes;
     private static TestCluster cluster;
 
     @BeforeAll
@@ -31,20 +34,23 @@ class NodeFailuresIT
             .with(ProcessKind.MASTER, "master.leaderTimeout", "2s")
             .with(ProcessKind.MASTER, "master.canvassTimeout", "4s");
         JavaScriptPlayerTest.prepare(plan);
-        cluster = new TestCluster(plan);
-        cluster.start();
+        processes = new LocalCluster(plan, true);
+        processes.start();
+        cluster = new TestCluster(processes);
     }
 
     @AfterEach
     void repair()
     {
-        cluster.repair();
+        processes.nodes().stream().filter((node) -> !node.isAlive()).forEach(processes::restart);
+        processes.nodes().forEach(processes::awaitHealthy);
+        cluster.logOut();
     }
 
     @AfterAll
     static void stop()
     {
-        cluster.close();
+        CloseHelper.closeAll(cluster, processes);
     }
 
     @Nested
@@ -53,7 +59,7 @@ class NodeFailuresIT
     {
         JavaScriptPlayer()
         {
-            super(cluster.processes);
+            super(processes);
         }
     }
 
@@ -93,7 +99,7 @@ class NodeFailuresIT
     {
         Failover()
         {
-            super(cluster.processes);
+            super(processes);
         }
     }
 }

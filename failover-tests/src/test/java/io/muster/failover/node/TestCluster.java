@@ -4,7 +4,6 @@ import io.muster.client.Client;
 import io.muster.client.ClientSettings;
 import io.muster.client.PlayerState;
 import io.muster.client.SessionNode;
-import io.muster.console.local.ClusterPlan;
 import io.muster.console.local.LocalCluster;
 import io.muster.console.local.LocalNode;
 import io.muster.console.local.ProcessKind;
@@ -21,16 +20,12 @@ public final class TestCluster implements AutoCloseable
     public final LocalCluster processes;
 
     private final List<TestPlayer> players = new ArrayList<>();
-    private Client client;
+    private final Client client;
 
-    TestCluster(final ClusterPlan plan)
+    /** @param processes a running cluster, which the caller stops. */
+    public TestCluster(final LocalCluster processes)
     {
-        processes = new LocalCluster(plan, true);
-    }
-
-    void start()
-    {
-        processes.start();
+        this.processes = processes;
         client = newClient();
     }
 
@@ -63,7 +58,7 @@ public final class TestCluster implements AutoCloseable
     }
 
     /** Returns the session node that a player is connected to. */
-    LocalNode sessionNodeOf(final TestPlayer player)
+    public LocalNode sessionNodeOf(final TestPlayer player)
     {
         return processes.nodes(ProcessKind.SESSION).stream()
             .filter((node) -> node.spec().tcpPort() == player.player().sessionNode().tcpPort())
@@ -72,31 +67,36 @@ public final class TestCluster implements AutoCloseable
 
     public void await(final BooleanSupplier condition, final TestPlayer... waiting)
     {
-        Await.until(20, () -> Arrays.toString(waiting), () ->
+        Await.until(60, () -> Arrays.toString(waiting), () ->
         {
             client.poll(System.nanoTime());
             return condition.getAsBoolean();
         });
     }
 
-    /** Logs the players of a test out, which ends their instances, and starts the nodes that it has stopped. */
-    void repair()
+    /** Logs the players of a test out, which ends their instances. */
+    public void logOut()
     {
-        processes.nodes().stream().filter((node) -> !node.isAlive()).forEach(processes::restart);
-        processes.nodes().forEach(processes::awaitHealthy);
-        players.forEach((player) -> await(() -> player.player().state() == PlayerState.ATTACHED, player));
-        players.forEach((player) -> player.player().logout());
-        players.forEach((player) -> await(() -> player.player().state() == PlayerState.CLOSED, player));
+        for (final TestPlayer player : players)
+        {
+            await(() -> player.player().state() == PlayerState.ATTACHED || isClosed(player), player);
+            if (!isClosed(player))
+            {
+                player.player().logout();
+            }
+        }
+        players.forEach((player) -> await(() -> isClosed(player), player));
         players.clear();
+    }
+
+    private static boolean isClosed(final TestPlayer player)
+    {
+        return player.player().state() == PlayerState.CLOSED;
     }
 
     @Override
     public void close()
     {
-        if (client != null)
-        {
-            client.close();
-        }
-        processes.close();
+        client.close();
     }
 }

@@ -40,9 +40,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
  *
  * @param folder in which it was started, and against which relative paths are resolved.
  */
-record Operator(Path folder)
+public record Operator(Path folder)
 {
-    static final int COMMAND_S = 240;
+    public static final int COMMAND_S = 240;
 
     /** Options of the commands that stop nodes, so that they do not wait for games to end. */
     static final String QUICKLY = " --settle 0s --grace 3s --yes";
@@ -65,17 +65,23 @@ record Operator(Path folder)
     /** Starts the cluster with {@link #PATIENT} timeouts. Returns the output. */
     String up(final PortBlock ports)
     {
-        return run("up --first-port " + ports.port(0) + " --set " + String.join(" --set ", PATIENT));
+        return up(ports, PATIENT);
+    }
+
+    /** Starts the cluster with settings of the form NAME=VALUE. Returns the output. */
+    public String up(final PortBlock ports, final List<String> settings)
+    {
+        return run("up --first-port " + ports.port(0) + " --set " + String.join(" --set ", settings));
     }
 
     /** Stops whatever runs of the cluster. */
-    void downIfUp()
+    public void downIfUp()
     {
         start("down").awaitEnd(COMMAND_S);
     }
 
     /** Waits until a master leads, and every node runs and accepts work. */
-    void awaitReady()
+    public void awaitReady()
     {
         final LocalCluster cluster = cluster();
         cluster.nodes().forEach((node) ->
@@ -84,7 +90,7 @@ record Operator(Path folder)
     }
 
     /** Returns a client of the admin API, as soon as the API replies. */
-    AdminClient awaitApi()
+    public AdminClient awaitApi()
     {
         final AdminClient api = new AdminClient(LocalAdminApi.url(data()), LocalAdminApi.tokenFile(data()), null);
         Await.until(COMMAND_S, () -> "a reply of the admin API", () ->
@@ -106,13 +112,13 @@ record Operator(Path folder)
         return folder.resolve("data");
     }
 
-    LocalCluster cluster()
+    public LocalCluster cluster()
     {
         return BackgroundCluster.find(data());
     }
 
     /** Returns a master that does not lead. */
-    LocalNode follower()
+    public LocalNode follower()
     {
         final LocalNode leader = cluster().awaitLeader();
         return cluster().nodes(ProcessKind.MASTER).stream()
@@ -129,7 +135,7 @@ record Operator(Path folder)
     }
 
     /** Returns how often the host agent has restarted a process that had stopped by itself. */
-    int restarts(final String name)
+    public int restarts(final String name)
     {
         return BackgroundCluster.file(data()).node(name).restarts();
     }
@@ -143,7 +149,7 @@ record Operator(Path folder)
      * Runs a command that promotes a follower, and returns its output. Another master may win the election by right.
      * The command must then say so, and is repeated.
      */
-    String promote(final LocalNode target, final String command)
+    public String promote(final LocalNode target, final String command)
     {
         for (int attempt = 0; attempt < PROMOTIONS_MAX; attempt++)
         {
@@ -162,7 +168,7 @@ record Operator(Path folder)
     }
 
     /** Runs a command that must succeed, and returns its output. @param command words, separated by spaces. */
-    String run(final String command)
+    public String run(final String command)
     {
         return expect(0, command).out();
     }
@@ -184,7 +190,7 @@ record Operator(Path folder)
     }
 
     /** Runs a command as on another machine. */
-    String runRemote(final String command)
+    public String runRemote(final String command)
     {
         return run(remote(command));
     }
@@ -196,7 +202,7 @@ record Operator(Path folder)
             " --token-file " + folder.relativize(LocalAdminApi.tokenFile(data()));
     }
 
-    MusterProcess start(final String command)
+    public MusterProcess start(final String command)
     {
         return MusterProcess.start(folder, command.split(" "));
     }
@@ -257,27 +263,38 @@ record Operator(Path folder)
     }
 
     /** Carries out steps while simulated players play. They must lose nothing, and receive nothing twice. */
-    void whilePlayersPlay(final Runnable steps)
+    public void whilePlayersPlay(final Runnable steps)
     {
         whilePlayersPlay(PLAYERS, List.of(), steps);
     }
 
     /** @param queues of the games that the players enter by tickets. */
-    void whilePlayersPlay(final int count, final List<String> queues, final Runnable steps)
+    public void whilePlayersPlay(final int count, final List<String> queues, final Runnable steps)
     {
         final PlayerSimulationSettings settings = new PlayerSimulationSettings();
         settings.sessionNodes = cluster().playerEndpoints().stream().map(SessionNode::of).toList();
         settings.players = count;
         settings.queues = queues;
+        settings.thinkMinNs = TimeUnit.MILLISECONDS.toNanos(20);
+        settings.thinkMaxNs = TimeUnit.MILLISECONDS.toNanos(100);
         settings.seed = SEEDS.getAndIncrement();
         settings.finishMaxNs = TimeUnit.SECONDS.toNanos(2);
         try (PlayerSimulationThread players = new PlayerSimulationThread(settings))
         {
             players.start();
+            awaitAFinishedGame(players);
             steps.run();
+            awaitAFinishedGame(players);
             players.stopPlaying();
             Await.until(COMMAND_S, () -> "the players' end: " + players.live(), players::isDone);
             assertTrue(players.result().passed(), () -> "seed " + settings.seed + ": " + players.result().verdict());
         }
+    }
+
+    private static void awaitAFinishedGame(final PlayerSimulationThread players)
+    {
+        final long before = players.live().gamesFinished();
+        Await.until(COMMAND_S, () -> "a finished game: " + players.live(),
+            () -> players.isDone() || players.live().gamesFinished() > before);
     }
 }

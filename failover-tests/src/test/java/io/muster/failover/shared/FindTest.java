@@ -1,4 +1,4 @@
-package io.muster.failover;
+package io.muster.failover.shared;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.client.FoundInstance;
@@ -20,13 +20,14 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Players and operators find instances by the attributes and tags that their game sets, on any replica. */
-public abstract class FindTest
+@OnSharedCluster
+class FindTest
 {
     private final TestCluster cluster;
 
-    protected FindTest(final TestCluster cluster)
+    FindTest(final SharedCluster shared)
     {
-        this.cluster = cluster;
+        cluster = shared.players;
     }
 
     @Test

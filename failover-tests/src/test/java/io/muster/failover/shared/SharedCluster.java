@@ -1,0 +1,62 @@
+package io.muster.failover.shared;
+
+import io.muster.console.local.FileTrees;
+import io.muster.console.local.PortBlock;
+import io.muster.failover.node.TestCluster;
+import io.muster.failover.operate.Operator;
+import io.muster.node.Await;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
+/**
+ * A cluster of {@code muster up}, with an operator and players. Its timeouts are so long that a busy machine trips none
+ * of them. Only the leader's timeout is ever waited for.
+ */
+final class SharedCluster implements AutoCloseable
+{
+    private static final List<String> SETTINGS = List.of(
+        "master.leaderTimeout=5s", "master.canvassTimeout=10s", "master.diskStall=60s", "master.lease=600s",
+        "master.grace=600s", "master.sessionTimeout=600s", "master.startTimeout=600s", "master.usersMax=10000",
+        "master.createInterval=0s", "link.messageTimeout=60s", "link.newLeaderTimeout=15s", "queries.timeout=60s",
+        "session.heartbeat=60s", "session.loginMax=600s", "session.enterMax=600s", "session.drainSettle=0s");
+
+    final Operator operator;
+    final TestCluster players;
+
+    private final PortBlock ports = PortBlock.claim();
+
+    SharedCluster() throws IOException
+    {
+        operator = new Operator(Files.createTempDirectory("muster-shared-"));
+        operator.up(ports, SETTINGS);
+        players = new TestCluster(operator.cluster());
+    }
+
+    /** Logs the players of a test out, and waits until the cluster is as the next test expects it. */
+    void tidy()
+    {
+        operator.awaitReady();
+        players.logOut();
+        Await.until(Operator.COMMAND_S, () -> "the end of all instances:\n" + operator.run("find instances"),
+            () -> operator.awaitApi().get("/v1/instances").path("items").isEmpty());
+    }
+
+    /** Stops the cluster. Returns the folder with its data and logs. */
+    Path stop()
+    {
+        try (ports; players)
+        {
+            operator.downIfUp();
+        }
+        return operator.folder();
+    }
+
+    @Override
+    public void close()
+    {
+        FileTrees.delete(stop());
+    }
+}
