@@ -2,17 +2,19 @@ package io.muster.failover.simulation;
 
 import org.junit.jupiter.api.Test;
 
+import java.util.stream.LongStream;
+
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** Simulates fixed seeds in which players mostly submit tickets. */
+/** Simulates fixed seeds in which players mostly submit tickets. {@link MatchSimulationIT} runs more. */
 class MatchSimulationTest
 {
-    private static final int SEEDS = 20;
+    static final int SEEDS = 8;
     private static final long FIRST_SEED = Long.getLong("seed", 1);
 
-    static Simulation run(final long seed)
+    private static Simulation run(final long seed)
     {
         return SimulationTest.run(SimulationFocus.MATCH, seed, SimulationFocus.MATCH.steps());
     }
@@ -20,10 +22,12 @@ class MatchSimulationTest
     @Test
     void shouldKeepEveryPromiseUnderFaults()
     {
-        for (long seed = FIRST_SEED; seed < FIRST_SEED + SEEDS; seed++)
-        {
-            assertTrue(run(seed).counters().matchedSeats() > 0, "seed " + seed + " seated nobody");
-        }
+        LongStream.range(FIRST_SEED, FIRST_SEED + SEEDS).forEach(MatchSimulationTest::assertSeatsPlayers);
+    }
+
+    static void assertSeatsPlayers(final long seed)
+    {
+        assertTrue(run(seed).counters().matchedSeats() > 0, "seed " + seed + " seated nobody");
     }
 
     @Test

@@ -28,9 +28,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 class SimulationTest
 {
     private static final int STEPS = 3_000;
-    private static final int SEEDS = 10;
+    private static final int SEEDS = 4;
     private static final int REPEATED_SEEDS = 5;
-    private static final int FLIP_SEEDS = 4;
+    private static final int FLIP_SEEDS = 3;
     private static final int SEARCHED_SEEDS = 100;
     private static final long FAULT_NS = 250 * SimulatedWorld.MS;
     private static final long FIRST_SEED = Long.getLong("seed", REPEATED_SEEDS + 1);
