@@ -268,7 +268,7 @@ final class MasterService implements ClusteredService
                 queries.poll(appliedPosition, witness.witnessed(), nowNs) +
                 (snapshot.isActive() ? snapshot.poll() : pollSchedule(isLeader, nowNs)) +
                 handover.poll(isLeader, !snapshot.isActive(), engine.leaderChange(), nowNs) +
-                settingsPublisher.poll(isLeader, appliedPosition > 0, engine.settings(), nowNs) +
+                settingsPublisher.poll(isLeader && mayPublish(), appliedPosition > 0, engine.settings(), nowNs) +
                 clockWatch.poll(isLeader, nowNs) +
                 status.poll(appliedPosition, nowNs);
         }
@@ -300,6 +300,12 @@ final class MasterService implements ClusteredService
     public void onTerminate(final Cluster terminatedCluster)
     {
         CloseHelper.quietCloseAll(snapshot, queries, channels, witnessChannel, handover);
+    }
+
+    /** The settings end a log of schema 1. They wait for a witness, since old masters would continue that log. */
+    private boolean mayPublish()
+    {
+        return !engine.schema1().isActive() || witness.witnessed() > 0;
     }
 
     /** A scheduled snapshot waits while the leader changes. */

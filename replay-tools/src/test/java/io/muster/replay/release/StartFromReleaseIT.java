@@ -2,6 +2,7 @@ package io.muster.replay.release;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.muster.codecs.ClusterSetting;
 import io.muster.console.find.Records;
 import io.muster.console.find.Replicas;
 import io.muster.console.local.ClusterPlan;
@@ -21,20 +22,25 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** Real masters of this build start on the directories and the backup of the releases. */
+/**
+ * Real masters of this build start on the directories and the backup of the releases. The expected records are lines of
+ * a release's output, in the order of the commands in {@code state-*.args}.
+ */
 @Tag("upgrades")
 class StartFromReleaseIT
 {
     /** The size of the log's files is that of the recordings. The times keep users and instances without nodes. */
     private static final Map<String, String> SETTINGS = Map.of(
         "master.logTerm", "256k", "master.segment", "256k", "master.keepSnapshots", "0",
-        "master.lease", "600s", "master.grace", "1h",
+        "master.lease", "600s", "master.grace", "2h",
         "master.leaderTimeout", "5s", "master.electionTimeout", "2s", "master.canvassTimeout", "20s",
         "master.diskStall", "60s");
     private static final List<String> USER_FIELDS = List.of("id", "name", "instance", "seat", "state");
@@ -52,28 +58,49 @@ class StartFromReleaseIT
         final Release release = new Release("022749e", dir);
         moveDirectories(release);
         new InvalidatedSnapshots(plan.data().resolve("master-2")).invalidateAfter(0);
+        final List<JsonNode> state = release.expected("state-killed");
 
-        startAndExpect(release, release.expected("state-killed"), 2);
+        startAndCheck(release, (records) ->
+        {
+            assertRows(state.get(2), records, "users", USER_FIELDS);
+            assertRows(state.get(3), records, "instances", INSTANCE_FIELDS);
+        });
     }
 
+    /** The game nodes were stopped before the masters, so no instance is left. */
     @Test
     void shouldContinueTheLogOf85d26fa() throws IOException
     {
         final Release release = new Release("85d26fa", dir);
         moveDirectories(release);
+        final List<JsonNode> state = release.expected("state-end");
 
-        startAndExpect(release, release.expected("state-end"), 3);
+        startAndCheck(release, (records) ->
+        {
+            assertRows(state.get(3), records, "users", USER_FIELDS);
+            assertRows(state.get(6), records, "queues", List.of("id", "name"));
+            assertRows(state.get(9), records, "settings", List.of("id", "value"));
+        });
     }
 
+    /** A restore logs all users out and ends all instances. */
     @Test
     void shouldStartFromTheBackupOf85d26fa() throws IOException
     {
         final Release release = new Release("85d26fa", dir);
-        release.run("restore", "backups/2026-12-26T154503Z", "--into", plan.data().toString(), "--members",
-            plan.nodes().stream().map((it) -> it.number() + "=" + it.host() + ":" + it.firstPort())
-                .collect(Collectors.joining(",")));
+        final String members = plan.nodes().stream().map((it) -> it.number() + "=" + it.host() + ":" + it.firstPort())
+            .collect(Collectors.joining(","));
+        final String restored = release.run(
+            "restore", "backups/2026-12-26T154503Z", "--into", plan.data().toString(), "--members", members);
+        final List<JsonNode> state = release.expected("state-backup");
 
-        startAndExpect(release, release.expected("state-backup"), 3);
+        assertTrue(restored.contains("21 users were signed in, and 3 instances ran"), restored);
+        startAndCheck(release, (records) ->
+        {
+            assertRows(state.get(6), records, "queues", List.of("id", "name"));
+            assertEquals(3_600_000,
+                records.byId("settings", ClusterSetting.GRACE_MS.value()).orElseThrow().path("value").asLong());
+        });
     }
 
     private void moveDirectories(final Release release) throws IOException
@@ -85,10 +112,9 @@ class StartFromReleaseIT
         }
     }
 
-    /** @param state as the release printed it. The users are at an index, and the instances follow them. */
-    private void startAndExpect(final Release release, final List<JsonNode> state, final int usersIndex)
+    /** Starts the masters, checks the records of each, stops them, and compares their logs and snapshots. */
+    private void startAndCheck(final Release release, final Consumer<Records> check)
     {
-        assertFalse(state.get(usersIndex).isEmpty());
         SETTINGS.forEach((name, value) -> plan.with(ProcessKind.MASTER, name, value));
         try (LocalCluster cluster = new LocalCluster(plan, true))
         {
@@ -97,9 +123,7 @@ class StartFromReleaseIT
             {
                 final Records records = new Records(new Replicas(cluster, List.of(master)));
                 Await.until(60, () -> "settings in the log", () -> !records.all("settings", "").isEmpty());
-
-                assertRows(state.get(usersIndex), records, "users", USER_FIELDS);
-                assertRows(state.get(usersIndex + 1), records, "instances", INSTANCE_FIELDS);
+                check.accept(records);
             }
             cluster.stopAll();
             release.run(Stream.concat(Stream.of("replay", "verify"),
@@ -110,6 +134,7 @@ class StartFromReleaseIT
     private static void assertRows(
         final JsonNode expected, final Records records, final String table, final List<String> fields)
     {
+        assertFalse(expected.isEmpty(), table);
         final List<String> rows = new ArrayList<>();
         expected.forEach((row) -> rows.add(textOf((ObjectNode)row, fields)));
         assertEquals(
