@@ -136,8 +136,8 @@ class ClusterCommandsIT
 
         for (int replica = 0; replica < masterCount(); replica++)
         {
-            final JsonNode json = new ObjectMapper().readTree(MusterProcess.run(
-                folder, ENDS_S, "find", "nodes", "--master", String.valueOf(replica), "--limit", "3", "--json").out());
+            final JsonNode json =
+                new ObjectMapper().readTree(operator.run("find nodes --master " + replica + " --limit 3 --json"));
             assertEquals("master-" + replica, json.path("answeredBy").asText(), json::toPrettyString);
             assertTrue(json.path("found").size() == 3 && json.path("hasMore").asBoolean(), json::toPrettyString);
         }

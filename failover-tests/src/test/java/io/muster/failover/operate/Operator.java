@@ -54,7 +54,8 @@ public record Operator(Path folder)
         "session.heartbeat=10s");
     /** Errors of a command whose own wait has run out, or whose candidate stood too late to win an election. */
     private static final Pattern LATE = Pattern.compile(String.join("|", ErrorCode.NODE_START_TIMEOUT.code(),
-        ErrorCode.LEADER_MISSING.code(), ErrorCode.RESULT_UNKNOWN.code(), "did not become the leader"));
+        ErrorCode.LEADER_MISSING.code(), ErrorCode.RESULT_UNKNOWN.code(), ErrorCode.REPLICAS_UNREACHABLE.code(),
+        "did not become the leader"));
     /** The names of simulated players follow from their seed, so each group of them needs another seed. */
     private static final AtomicLong SEEDS = new AtomicLong(Long.getLong("seed", 1));
     private static final int PROMOTIONS_MAX = 5;
