@@ -1,5 +1,5 @@
 /**
- * The session nodes and game nodes of a simulation: their real agents and links, on simulated connections. Owned by the
- * one thread of the simulation.
+ * The nodes of a simulation: their real agents and links, on simulated connections. Owned by the one thread of the
+ * simulation.
  */
 package io.muster.failover.simulation.node;
