@@ -55,7 +55,7 @@ public record Operator(Path folder)
     /** Errors of a command whose own wait has run out, or whose candidate stood too late to win an election. */
     private static final Pattern LATE = Pattern.compile(String.join("|", ErrorCode.NODE_START_TIMEOUT.code(),
         ErrorCode.LEADER_MISSING.code(), ErrorCode.RESULT_UNKNOWN.code(), ErrorCode.REPLICAS_UNREACHABLE.code(),
-        "did not become the leader"));
+        ErrorCode.NOBODY_LEADS.code(), "did not become the leader"));
     /** The names of simulated players follow from their seed, so each group of them needs another seed. */
     private static final AtomicLong SEEDS = new AtomicLong(Long.getLong("seed", 1));
     private static final int PROMOTIONS_MAX = 5;
@@ -150,10 +150,11 @@ public record Operator(Path folder)
      * Runs a command that promotes a follower, and returns its output. Another master may win the election by right.
      * The command must then say so, and is repeated.
      */
-    public String promote(final LocalNode target, final String command)
+    String promote(final LocalNode target, final String command)
     {
         for (int attempt = 0; attempt < PROMOTIONS_MAX; attempt++)
         {
+            awaitReady();
             run("promote " + target + " --dry-run --wait 2m");
             final CommandOutput output = execute(command);
             if (output.exitStatus() == 0)
@@ -208,9 +209,9 @@ public record Operator(Path folder)
         return MusterProcess.start(folder, command.split(" "));
     }
 
-    private record CommandOutput(int exitStatus, String out, String err)
+    public record CommandOutput(int exitStatus, String out, String err)
     {
-        boolean hasError(final ErrorCode error)
+        public boolean hasError(final ErrorCode error)
         {
             return err.startsWith("muster: " + error.code());
         }
@@ -231,7 +232,8 @@ public record Operator(Path folder)
         return output;
     }
 
-    private CommandOutput execute(final String command)
+    /** Runs a command that may fail. */
+    public CommandOutput execute(final String command)
     {
         if (AS_PROCESS.matcher(command).matches())
         {

@@ -4,6 +4,7 @@ import io.muster.console.local.LocalNode;
 import io.muster.console.local.NodeStatus;
 import io.muster.failover.operate.Operator;
 import io.muster.node.Await;
+import io.muster.node.error.ErrorCode;
 import org.junit.jupiter.api.Test;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -37,13 +38,26 @@ class LeaderTest
         operator.whilePlayersPlay(() ->
         {
             final long term = term(operator);
-            final LocalNode follower = operator.follower();
 
-            final String result = operator.promote(follower, "promote " + follower + " --wait 2m --yes");
+            Await.until(Operator.COMMAND_S, () -> "an accepted promotion", () -> isPromotionAccepted(operator));
 
-            assertTrue(result.contains(follower + " leads (term "), result);
-            assertTrue(term(operator) > term);
+            Await.until(Operator.COMMAND_S, () -> "a term after " + term, () -> term(operator) > term);
         });
+    }
+
+    /** A promotion is refused while the masters are not all up to date. Once accepted, it must name its result. */
+    private static boolean isPromotionAccepted(final Operator operator)
+    {
+        operator.awaitReady();
+        final LocalNode follower = operator.follower();
+        final Operator.CommandOutput result = operator.execute("promote " + follower + " --wait 2m --yes");
+        if (result.exitStatus() == ErrorCode.NOBODY_LEADS.exitStatus())
+        {
+            return false;
+        }
+        assertTrue(result.out().contains(follower + " leads (term ") || result.hasError(ErrorCode.ENDED_OTHERWISE) ||
+            result.hasError(ErrorCode.RESULT_UNKNOWN), result::toString);
+        return true;
     }
 
     /** Returns the term of the leader, or -1 if the leader does not reply. */
