@@ -107,6 +107,8 @@ public final class MatchFeature implements SimulatedFeature
             players.get(i).answer = () -> random.perMille(50) ? null : (Boolean)random.perMille(900);
         }
         game.failingPercent = 10;
+        // Only a long game has the time to lose a player and to get another one by backfill.
+        game.ticks = 15 + random.below(60);
         nodes.forEach((node) -> node.packetFaults(random.below(200)));
         createQueues();
     }
