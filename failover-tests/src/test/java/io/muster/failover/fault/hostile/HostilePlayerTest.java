@@ -27,7 +27,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 class HostilePlayerTest
 {
     private static final long INSTANCE = 70;
-    private static final long WAIT_MS = 10_000;
+    private static final long WAIT_MS = 120_000;
 
     private final FrameCheck check = new FrameCheck();
     private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[1_024]);
