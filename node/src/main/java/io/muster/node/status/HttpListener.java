@@ -22,12 +22,14 @@ import java.util.function.Predicate;
 final class HttpListener implements AutoCloseable
 {
     private static final int CHECK_INTERVAL_MS = 100;
+    private static final int CLOSE_MS_MAX = 10_000;
 
     private final List<HttpConnection> connections = new ArrayList<>();
     private final ExecutorService threads = Executors.newCachedThreadPool(HttpListener::daemon);
     private final ServerSocket server;
     private final int connectionsMax;
     private final long limitMs;
+    private volatile boolean isAccepting;
 
     /**
      * Binds the port.
@@ -68,6 +70,7 @@ final class HttpListener implements AutoCloseable
     /** @param onUnfinished called for each connection that is closed because it has not finished its request. */
     void start(final RequestHandler handler, final Runnable onUnfinished)
     {
+        isAccepting = true;
         threads.execute(() ->
         {
             while (!server.isClosed())
@@ -75,6 +78,7 @@ final class HttpListener implements AutoCloseable
                 acceptOne(handler, onUnfinished);
                 closeLate(onUnfinished);
             }
+            isAccepting = false;
         });
     }
 
@@ -92,7 +96,7 @@ final class HttpListener implements AutoCloseable
         catch (final IOException ex)
         {
             // The listener is closed, or the process has no free file descriptor at present.
-            Await.delay(CHECK_INTERVAL_MS);
+            Await.within(CHECK_INTERVAL_MS, server::isClosed);
         }
     }
 
@@ -159,8 +163,15 @@ final class HttpListener implements AutoCloseable
         connections.remove(connection);
     }
 
+    /** Returns when the port is free: the operating system keeps the port until the thread has left its accept. */
     @Override
-    public synchronized void close()
+    public void close()
+    {
+        closeSockets();
+        Await.within(CLOSE_MS_MAX, () -> !isAccepting);
+    }
+
+    private synchronized void closeSockets()
     {
         try
         {

@@ -191,6 +191,18 @@ class StatusPageTest
     }
 
     @Test
+    void shouldFreeItsPortBeforeCloseReturns() throws Exception
+    {
+        for (int i = 0; i < 20; i++)
+        {
+            page.close();
+            page = new StatusPage(new StatusSettings(HOST, port, ""), new Counters(), isHealthy::get).start();
+
+            assertEquals(200, get("/health").statusCode());
+        }
+    }
+
+    @Test
     void shouldReportThatItsPortIsInUse()
     {
         final StatusPage second = new StatusPage(new StatusSettings(HOST, port, ""), counters, isHealthy::get);
