@@ -26,6 +26,7 @@
         <module>session</module>
         <module>game</module>
         <module>match</module>
+        <module>world</module>
         <module>client</module>
         <module>console</module>
         <module>admin</module>
@@ -70,6 +71,18 @@
         <disruptor.version>4.0.0</disruptor.version>
         <!-- JSON reports and the nodes' status pages. -->
         <jackson.version>2.22.4</jackson.version>
+        <!-- The default store. SQLite before 3.51.3 can lose commits when two processes checkpoint one file. -->
+        <sqlite.version>3.54.1.0</sqlite.version>
+        <!-- The store on PostgreSQL: its own driver, and the usual pool, which replaces broken connections. -->
+        <postgresql.version>42.7.15</postgresql.version>
+        <hikari.version>7.1.0</hikari.version>
+        <!-- The store on Couchbase: its own SDK, and for tests its own mock of a server. -->
+        <couchbase.version>3.12.1</couchbase.version>
+        <couchbase-mock.version>1.5.27</couchbase-mock.version>
+        <!-- Argon2id for passwords, without native code. -->
+        <bouncycastle.version>1.87</bouncycastle.version>
+        <!-- Checks JWTs, and fetches, caches and rotates the keys of their issuers. -->
+        <nimbus.version>10.10</nimbus.version>
         <!-- The next three are compared with the master by benchmarks, and not part of any node. An indexed Java collection. -->
         <cqengine.version>3.6.0</cqengine.version>
         <!-- An SQL database in memory: indexes, a query planner, prepared statements. -->
@@ -374,6 +387,46 @@
             <dependency>
                 <groupId>io.muster</groupId>
                 <artifactId>muster-replay-tools</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>org.xerial</groupId>
+                <artifactId>sqlite-jdbc</artifactId>
+                <version>${sqlite.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>org.postgresql</groupId>
+                <artifactId>postgresql</artifactId>
+                <version>${postgresql.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>com.zaxxer</groupId>
+                <artifactId>HikariCP</artifactId>
+                <version>${hikari.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>com.couchbase.client</groupId>
+                <artifactId>java-client</artifactId>
+                <version>${couchbase.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>com.couchbase.mock</groupId>
+                <artifactId>CouchbaseMock</artifactId>
+                <version>${couchbase-mock.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>org.bouncycastle</groupId>
+                <artifactId>bcprov-jdk18on</artifactId>
+                <version>${bouncycastle.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>com.nimbusds</groupId>
+                <artifactId>nimbus-jose-jwt</artifactId>
+                <version>${nimbus.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.muster</groupId>
+                <artifactId>muster-world</artifactId>
                 <version>${project.version}</version>
             </dependency>
         </dependencies>

@@ -14,6 +14,10 @@
     <dependencies>
         <dependency>
             <groupId>io.muster</groupId>
+            <artifactId>muster-world</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.muster</groupId>
             <artifactId>muster-codecs</artifactId>
         </dependency>
         <dependency>

@@ -51,6 +51,11 @@
             <artifactId>muster-game</artifactId>
             <scope>runtime</scope>
         </dependency>
+        <dependency>
+            <groupId>io.muster</groupId>
+            <artifactId>muster-world</artifactId>
+            <scope>runtime</scope>
+        </dependency>
     </dependencies>
 
     <build>

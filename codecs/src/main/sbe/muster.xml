@@ -3,13 +3,15 @@
     The messages between Muster's processes. The `semanticType` of a message names its senders and its receivers as
     `sender>receiver`; several are separated by commas:
       player   a client of a session node
-      session  a session node; `game` a game node; `match` a match node; `node` any of them
+      session  a session node; `game` a game node; `match` a match node; `world` a world node; `node` any of them
       master   the replicated state machine, which receives commands through the log
       replica  one copy of the master, which answers queries outside the log
       client   a process that sends queries to the replicas: a session node or the operator's console
       capture  a file of captured messages, which no process receives
     A session node forwards `player>master` messages inside UserRequest and `master>player` messages inside UserMessage,
     without decoding them. Every `player>master` message begins with requestSeq.
+    It forwards `player>world` messages inside PlayerCall and `world>player` messages inside PlayerReply. Every
+    `player>world` message begins with callId and attempt, and every `world>player` message with callId.
     Frame checks, printers and the sentences of refusals are generated from this file. Limits are part of the types: the
     `maxValue` of a length or of `numInGroup`. The `semanticType` of such a type names the refusal code; the default is
     PAYLOAD_TOO_LARGE or ENTRIES_TOO_MANY. Data whose type ends in `Message` is printed as a message, and data whose type
@@ -21,7 +23,7 @@
 <sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe"
                    package="io.muster.codecs"
                    id="901"
-                   version="4"
+                   version="5"
                    semanticVersion="0.1"
                    description="Players, session nodes, game nodes and the master"
                    byteOrder="littleEndian">
@@ -125,6 +127,7 @@
             <validValue name="SESSION" description="Accepts connections of players">1</validValue>
             <validValue name="GAME" description="Runs instances">2</validValue>
             <validValue name="MATCH" description="Makes matches">3</validValue>
+            <validValue name="WORLD" description="Serves accounts and the store">4</validValue>
         </enum>
         <enum name="InstanceState" encodingType="uint8" description="The state of an instance">
             <validValue name="STARTING" description="Assigned to a game node that has not replied yet">1</validValue>
@@ -211,6 +214,7 @@
             <validValue name="CHANGE_TOKEN" description="A token of an operator is created or revoked">15</validValue>
             <validValue name="RESTORE" description="A cluster starts from a backup">16</validValue>
             <validValue name="DRILL" description="A node is killed while simulated players play">17</validValue>
+            <validValue name="ADD_SHARD" description="The store gets another database, and slots move to it">18</validValue>
         </enum>
         <enum name="DeadlineAction" encodingType="uint8" description="What happens at the deadline of a drain if players are left">
             <validValue name="KEEP" description="They stay; the node still takes no others">0</validValue>
@@ -297,6 +301,43 @@
             <validValue name="AGREE_TO_MERGE" description="The sender is idle; two neighbours that agree are merged">2</validValue>
             <validValue name="REFUSE_TO_MERGE" description="The sender is not idle any more">3</validValue>
             <validValue name="REPLACE" description="Another node takes all ranges of a node">4</validValue>
+        </enum>
+        <composite name="keyString" description="The name of a document, a currency or an item: at most 48 bytes of UTF-8">
+            <type name="length" primitiveType="uint16" maxValue="48"/>
+            <type name="varData" length="0" primitiveType="uint8" characterEncoding="UTF-8"/>
+        </composite>
+        <composite name="documentBytes" semanticType="DOCUMENT_TOO_LARGE" description="The contents of a document; at most 65,536 bytes">
+            <type name="length" primitiveType="uint32" maxValue="65536"/>
+            <type name="varData" length="0" primitiveType="uint8"/>
+        </composite>
+        <composite name="subjectString" semanticType="CREDENTIAL_MALFORMED" description="An e-mail address, or the name of an issuer: at most 254 bytes of UTF-8">
+            <type name="length" primitiveType="uint16" maxValue="254"/>
+            <type name="varData" length="0" primitiveType="uint8" characterEncoding="UTF-8"/>
+        </composite>
+        <composite name="credentialSecret" semanticType="CREDENTIAL_MALFORMED" description="A password, a token or the secret of a device; at most 8,192 bytes, which no tool prints or captures">
+            <type name="length" primitiveType="uint16" maxValue="8192"/>
+            <type name="varData" length="0" primitiveType="uint8"/>
+        </composite>
+        <enum name="ChangeKind" encodingType="uint8" description="A part of a write">
+            <validValue name="PUT" description="Stores a document">1</validValue>
+            <validValue name="DELETE" description="Deletes a document">2</validValue>
+            <validValue name="ADD" description="Adds to a balance, or takes from it">3</validValue>
+        </enum>
+        <enum name="WriteResult" encodingType="uint8" description="The result of a write">
+            <validValue name="STORED" description="All changes were applied">1</validValue>
+            <validValue name="DUPLICATE" description="The write had been stored before">2</validValue>
+            <validValue name="CONFLICT" description="A document has another version than the expected one; nothing was changed">3</validValue>
+            <validValue name="FENCED" description="A later seat owns the documents; nothing was changed">4</validValue>
+            <validValue name="REFUSED" description="Nothing was changed; the code names the reason">5</validValue>
+            <validValue name="UNKNOWN" description="The database did not reply. The sender repeats the write with the same id">6</validValue>
+        </enum>
+        <enum name="CredentialKind" encodingType="uint8" description="A proof of an account">
+            <validValue name="DEVICE" description="A random secret of 16 to 64 bytes that a device has drawn">1</validValue>
+            <validValue name="EMAIL" description="An e-mail address and a password">2</validValue>
+            <validValue name="NAME" description="The account's name and a password">3</validValue>
+            <validValue name="JWT" description="A signed token of a configured issuer">4</validValue>
+            <validValue name="STEAM" description="A Steam ticket for a web API, in hexadecimal">5</validValue>
+            <validValue name="TOKEN" description="The timed token of an earlier login">6</validValue>
         </enum>
         <enum name="RefusalCode" encodingType="uint16" description="The reason for which a request was refused or a connection closed. No code ever gets a second meaning">
             <validValue name="NONE" description="Nothing was refused">0</validValue>
@@ -400,6 +441,40 @@
             <validValue name="BACKFILL_STALE" description="The players of the instance have changed">123</validValue>
             <validValue name="INSTANCE_MATCHED" description="Only matchmaking fills the seats of this instance">124</validValue>
             <validValue name="USER_DETACHED" description="The user has no connection">125</validValue>
+            <validValue name="STORE_AWAY" description="The store cannot be reached; retry later">130</validValue>
+            <validValue name="STORE_BEHIND" description="Too many writes wait for the store, so the game accepts no new players">131</validValue>
+            <validValue name="STORE_FOREIGN" description="The database of the world node is not the cluster's own">132</validValue>
+            <validValue name="STORE_REJECTED" description="The database has rejected the write, and would do so again">133</validValue>
+            <validValue name="NO_WORLD_NODE" description="No world node is up">134</validValue>
+            <validValue name="SAVE_PENDING" description="The player's previous game has not stored everything yet; retry">135</validValue>
+            <validValue name="SEAT_FENCED" description="The player has taken a later seat, whose game now owns the documents">136</validValue>
+            <validValue name="VERSION_CONFLICT" description="The document has another version than the expected one">137</validValue>
+            <validValue name="BALANCE_TOO_LOW" description="The balance would fall below zero">138</validValue>
+            <validValue name="BALANCE_TOO_HIGH" description="The balance would exceed its limit">139</validValue>
+            <validValue name="DOCUMENT_TOO_LARGE" description="The document is longer than its collection allows">140</validValue>
+            <validValue name="DOCUMENT_UNKNOWN" description="There is no such document">141</validValue>
+            <validValue name="COLLECTION_UNKNOWN" description="No game has declared this collection">142</validValue>
+            <validValue name="COLLECTION_READ_ONLY" description="Only games write this collection">143</validValue>
+            <validValue name="OWNER_FOREIGN" description="The documents belong to another account">144</validValue>
+            <validValue name="OWNER_FULL" description="The account has reached its limit of documents, bytes or balances">145</validValue>
+            <validValue name="OWNER_DELETED" description="The account was deleted">146</validValue>
+            <validValue name="WRITE_DIVERGED" description="A write with the same id and other contents was applied before">147</validValue>
+            <validValue name="WRITE_MALFORMED" description="A name, a kind or an amount of the write is not valid">148</validValue>
+            <validValue name="ACCOUNT_REQUIRED" description="This needs an account, and the player is a visitor">160</validValue>
+            <validValue name="ACCOUNTS_AWAY" description="The database of accounts cannot be reached; retry later">161</validValue>
+            <validValue name="ACCOUNT_UNKNOWN" description="There is no such account">162</validValue>
+            <validValue name="ACCOUNT_BANNED" description="The account is banned">163</validValue>
+            <validValue name="CREDENTIAL_WRONG" description="The name, the e-mail address or the password is wrong">164</validValue>
+            <validValue name="CREDENTIAL_MALFORMED" description="The credential has the wrong form">165</validValue>
+            <validValue name="CREDENTIAL_TAKEN" description="The credential belongs to another account">166</validValue>
+            <validValue name="CREDENTIAL_LAST" description="The last credential of an account cannot be unlinked">167</validValue>
+            <validValue name="PASSWORD_WEAK" description="A password has 8 to 128 characters, and is not a common one">168</validValue>
+            <validValue name="TOKEN_EXPIRED" description="The token has expired or was revoked; log in with a credential">169</validValue>
+            <validValue name="TOKEN_FOREIGN" description="The token is from an unknown issuer, for another audience, or not signed by its issuer">170</validValue>
+            <validValue name="ISSUER_AWAY" description="The service that checks the token cannot be reached; retry later">171</validValue>
+            <validValue name="AUTH_BUSY" description="Too many logins are waiting; retry later">172</validValue>
+            <validValue name="GUESSES_TOO_MANY" description="Too many logins have failed; wait before the next one">173</validValue>
+            <validValue name="ACCOUNT_LOGGED_OUT" description="The account was logged out everywhere">174</validValue>
         </enum>
     </types>
 
@@ -438,6 +513,7 @@
         <field name="seat" id="8" type="uint8"/>
         <field name="seatsMax" id="9" type="uint8"/>
         <field name="resumed" id="10" type="BooleanType"/>
+        <field name="accountId" id="12" type="int64" sinceVersion="5" description="The account of the user; 0 for a visitor"/>
         <data name="key" id="11" type="varSecret" description="Signed and with an expiry time; every session node accepts it"/>
     </sbe:message>
     <sbe:message name="Refused" id="6" semanticType="session,master>player" description="A request, a query or a frame was refused, and nothing was changed">
@@ -671,6 +747,8 @@
         <field name="nameKeyLow" id="7" type="int64" sinceVersion="3" description="The next 8 bytes"/>
         <field name="clusterId" id="8" type="int64" sinceVersion="3" description="From the key; refused with KEY_FORGED if it is another cluster's. 0 for a login by name"/>
         <field name="keyGeneration" id="9" type="int64" sinceVersion="3" description="From the key; refused with KEY_FORGED unless it is the user's. For a login by name: the random number for a new user"/>
+        <field name="accountId" id="10" type="int64" sinceVersion="5" description="The account that a world node has authenticated, or 0"/>
+        <field name="keyEpoch" id="11" type="int32" sinceVersion="5" description="From Authenticated. Refused if RevokeAccount has named a higher one"/>
         <data name="name" id="5" type="varString" description="Empty if a key proves the user"/>
     </sbe:message>
     <sbe:message name="UserDetach" id="51" semanticType="session>master" description="The user's connection is closed; the master keeps the user for the grace time. Ignored if the user is attached to another connection">
@@ -706,6 +784,7 @@
     <sbe:message name="SeatDeclined" id="63" semanticType="game>master" description="The game did not accept the player">
         <field name="instanceId" id="1" type="int64"/>
         <field name="userId" id="2" type="int64"/>
+        <field name="code" id="3" type="RefusalCode" sinceVersion="5" description="The reason if the host declined the player, or NONE if the game did"/>
     </sbe:message>
     <sbe:message name="SeatReleased" id="64" semanticType="game>master" description="The game removed the player">
         <field name="instanceId" id="1" type="int64"/>
@@ -814,6 +893,7 @@
         <field name="ticketEpoch" id="14" type="int64" sinceVersion="4" description="Tickets with a lower eventSeq have ended"/>
         <field name="ratingKey" id="15" type="int64" sinceVersion="4" description="Identifies the ratings of the player"/>
         <field name="matchId" id="16" type="int64" sinceVersion="4" description="The match whose seat the user waits for, or 0"/>
+        <field name="accountId" id="17" type="int64" sinceVersion="5" description="The account of the user; 0 for a visitor"/>
     </sbe:message>
     <sbe:message name="UserRefused" id="81" semanticType="master>session" description="The login or resume was refused">
         <field name="connectionId" id="1" type="int64"/>
@@ -872,6 +952,8 @@
         <field name="team" id="5" type="uint8" sinceVersion="2" description="The player's team, from 1; 0 for none"/>
         <field name="partyId" id="6" type="int64" sinceVersion="2" description="The player's party; 0 for none"/>
         <field name="eventSeq" id="8" type="int64" sinceVersion="2" description="The last mailbox message of the user before this offer. Packets with a lower eventSeq belong to an earlier seat of the player"/>
+        <field name="accountId" id="9" type="int64" sinceVersion="5" description="The account of the user; 0 for a visitor"/>
+        <field name="fence" id="10" type="int64" sinceVersion="5" description="Higher than that of every earlier seat of the account; 0 for a visitor"/>
         <data name="name" id="4" type="nameString"/>
         <data name="joinData" id="7" type="joinBytes" sinceVersion="2" description="Opaque data of the player, from the Create or Join message; at most 256 bytes"/>
     </sbe:message>
@@ -1156,6 +1238,7 @@
         <field name="createsUntilMs" id="28" type="int64" sinceVersion="4" description="The time up to which the user has used its rate of Creates, or 0"/>
         <field name="movedBy" id="29" type="int64" sinceVersion="4" description="While the user is detached: the id of the operation that drained its session node, or 0"/>
         <field name="ticketEpoch" id="30" type="int64" sinceVersion="4" description="The event that ended its last ticket. Tickets with a lower eventSeq are never placed"/>
+        <field name="accountId" id="31" type="int64" sinceVersion="5" description="The account of the user; 0 for a visitor"/>
     </sbe:message>
     <sbe:message name="AttributeRecord" id="154" semanticType="master>master" sinceVersion="1" description="An attribute or a tag that a game type has declared">
         <field name="number" id="1" type="int64" description="128 times the number of the GameTypeRecord, plus 1 to 8 for attributes and 9 and higher for tags"/>
@@ -1472,6 +1555,7 @@
         <field name="queueVersion" id="9" type="int32"/>
         <field name="isRouted" id="10" type="BooleanType" description="The receiver was chosen by a point from TicketUpdate, not by a guess"/>
         <field name="isGuest" id="11" type="BooleanType" description="A copy for a range other than its own"/>
+        <field name="accountId" id="15" type="int64" sinceVersion="5" description="The account of the user; 0 for a visitor"/>
         <group name="party" id="12" dimensionType="partyGroup">
             <field name="userId" id="13" type="int64"/>
         </group>
@@ -1697,4 +1781,227 @@
             <field name="ruleTeam" id="7" type="uint8"/>
         </group>
     </sbe:message>
+
+    <!-- World nodes and the master -->
+    <sbe:message name="OfferStore" id="300" semanticType="world>master" sinceVersion="5" description="Names the databases of a world node; follows the registration. The first ones become those of the cluster. A node with others is declared down with STORE_FOREIGN; otherwise it gets slots">
+        <field name="storeId" id="1" type="int64" description="A random number that the store got when it was created"/>
+        <field name="accountsId" id="2" type="int64" description="The same for the database of accounts; 0 while that is away, and the command is repeated later"/>
+        <field name="locationId" id="3" type="int64" description="Identifies the machine and the files of SQLite, so that a copy does not pass for the store; 0 for a database server. Equal for all world nodes that are up"/>
+        <field name="replacedStoreId" id="4" type="int64" description="The cluster's present store if an operator replaces it by this one, or 0"/>
+    </sbe:message>
+    <sbe:message name="SlotsChanged" id="301" semanticType="master>node" sinceVersion="5" description="The world nodes that serve the 4,096 slots. Each slot belongs to the node with the highest hash of slot and node id. Sent after each change, and after the registration once the cluster has a store">
+        <field name="epoch" id="1" type="int64" description="Rises with each change"/>
+        <field name="storeId" id="2" type="int64"/>
+        <group name="nodes" id="3" dimensionType="shortGroup" description="Up, not draining, and with the databases of the cluster">
+            <field name="nodeId" id="4" type="int32"/>
+        </group>
+    </sbe:message>
+    <sbe:message name="DeclareCollection" id="302" semanticType="game>master" sinceVersion="5" description="Declares a collection of documents; follows the first SlotsChanged of an incarnation. The latest declaration of a name counts">
+        <field name="collection" id="1" type="Keyword"/>
+        <field name="bytesMax" id="2" type="int32" description="The limit of one document"/>
+        <field name="isPublic" id="3" type="BooleanType" description="TRUE if every player may read the documents"/>
+        <field name="isWritable" id="4" type="BooleanType" description="TRUE if a player may write its own documents"/>
+    </sbe:message>
+    <sbe:message name="CollectionDeclared" id="303" semanticType="master>world" sinceVersion="5" description="A collection. A world node receives all of them before its first SlotsChanged">
+        <field name="collection" id="1" type="Keyword"/>
+        <field name="bytesMax" id="2" type="int32"/>
+        <field name="isPublic" id="3" type="BooleanType"/>
+        <field name="isWritable" id="4" type="BooleanType"/>
+    </sbe:message>
+    <sbe:message name="RevokeAccount" id="304" semanticType="world>master" sinceVersion="5" description="Logs out the user of an account, and refuses its logins that are under way. The reply is AccountRevoked">
+        <field name="commandId" id="1" type="int64"/>
+        <field name="accountId" id="2" type="int64"/>
+        <field name="keyEpoch" id="3" type="int32" description="Logins with a lower one are no longer valid"/>
+        <field name="code" id="4" type="RefusalCode" description="The reason that the player receives"/>
+    </sbe:message>
+    <sbe:message name="AccountRevoked" id="305" semanticType="master>world" sinceVersion="5" description="The reply to RevokeAccount">
+        <field name="commandId" id="1" type="int64"/>
+    </sbe:message>
+
+    <!-- The store: packets to and from world nodes, which do not pass through the master. A sender repeats a request until it has a reply -->
+    <sbe:message name="ReadOwner" id="320" semanticType="game,match>world" sinceVersion="5" description="Reads the balances and documents of one owner. The reply is OwnerRead">
+        <field name="requestId" id="1" type="int64" description="Returned in the reply"/>
+        <field name="owner" id="2" type="int64" description="The id of an account"/>
+        <field name="fence" id="3" type="int64" description="From OfferSeat: the seat becomes the holder of the owner's documents. 0 only reads"/>
+        <field name="afterCollection" id="4" type="Keyword" description="With afterName the last document of the previous page; 0 for the first page"/>
+        <field name="nodeId" id="5" type="int32" description="The sender"/>
+        <group name="collections" id="6" dimensionType="shortGroup">
+            <field name="collection" id="7" type="Keyword"/>
+        </group>
+        <data name="afterName" id="8" type="keyString"/>
+    </sbe:message>
+    <sbe:message name="OwnerRead" id="321" semanticType="world>game,match" sinceVersion="5" description="A page of the documents of an owner. The first page also has all balances">
+        <field name="requestId" id="1" type="int64"/>
+        <field name="owner" id="2" type="int64"/>
+        <field name="code" id="3" type="RefusalCode" description="NONE, STORE_AWAY, SAVE_PENDING, SEAT_FENCED or OWNER_DELETED"/>
+        <field name="hasMore" id="4" type="BooleanType"/>
+        <group name="balances" id="5" dimensionType="groupSizeEncoding">
+            <field name="amount" id="6" type="int64"/>
+            <data name="asset" id="7" type="keyString" description="A currency or an item"/>
+        </group>
+        <group name="documents" id="8" dimensionType="groupSizeEncoding">
+            <field name="collection" id="9" type="Keyword"/>
+            <field name="version" id="10" type="int64"/>
+            <data name="name" id="11" type="keyString"/>
+            <data name="contents" id="12" type="documentBytes"/>
+        </group>
+    </sbe:message>
+    <sbe:message name="WriteOwner" id="322" semanticType="game,match>world" sinceVersion="5" description="Applies all changes to one owner or none, once. A writer has one write of an owner without a reply at a time. The reply is OwnerWritten">
+        <field name="requestId" id="1" type="int64" description="Returned in the reply"/>
+        <field name="owner" id="2" type="int64"/>
+        <field name="writer" id="3" type="int64" description="With number the id of the write. A seat uses its fence"/>
+        <field name="number" id="4" type="int64" description="Rises for each writer and owner"/>
+        <field name="fence" id="5" type="int64" description="PUT and DELETE are fenced unless this seat is the holder. 0 for a write that no seat makes"/>
+        <field name="instanceId" id="6" type="int64" description="For the ledger, or 0"/>
+        <field name="nodeId" id="7" type="int32" description="The sender"/>
+        <field name="isRelease" id="8" type="BooleanType" description="TRUE if the seat gives up the documents after this write"/>
+        <group name="changes" id="9" dimensionType="shortGroup">
+            <field name="collection" id="10" type="Keyword" description="0 for ADD"/>
+            <field name="expectedVersion" id="11" type="int64" description="-1 for any version, 0 if the document must not exist"/>
+            <field name="delta" id="12" type="int64" description="For ADD"/>
+            <field name="kind" id="13" type="ChangeKind"/>
+            <data name="name" id="14" type="keyString" description="The document, the currency or the item"/>
+            <data name="contents" id="15" type="documentBytes" description="For ADD: the reason in the ledger, at most 48 bytes of UTF-8"/>
+        </group>
+    </sbe:message>
+    <sbe:message name="OwnerWritten" id="323" semanticType="world>game,match" sinceVersion="5" description="The result of a write. A repeated write that was not stored has its first result again">
+        <field name="requestId" id="1" type="int64"/>
+        <field name="owner" id="2" type="int64"/>
+        <field name="writer" id="3" type="int64"/>
+        <field name="number" id="4" type="int64"/>
+        <field name="version" id="5" type="int64" description="Of every document that the write has stored"/>
+        <field name="code" id="6" type="RefusalCode"/>
+        <field name="result" id="7" type="WriteResult"/>
+        <group name="balances" id="8" dimensionType="shortGroup" description="The present amounts of the assets that the write names">
+            <field name="amount" id="9" type="int64"/>
+            <data name="asset" id="10" type="keyString" description="A currency or an item"/>
+        </group>
+    </sbe:message>
+
+    <!-- Accounts: logins -->
+    <sbe:message name="LoginAccount" id="330" semanticType="player>session" sinceVersion="5" description="Logs in to an account. The reply is AccountAccepted and Welcome, or CallRefused. Repeat it like a call">
+        <field name="callId" id="1" type="int64" description="Chosen by the player, above 0"/>
+        <field name="attempt" id="2" type="uint8" description="0 at first. The player repeats a call that has no reply after a second, with the next number"/>
+        <field name="kind" id="3" type="CredentialKind"/>
+        <field name="mayCreate" id="4" type="BooleanType" description="TRUE to create the account if the credential is unknown"/>
+        <data name="name" id="5" type="givenNameString" description="The name of a new account, or empty for a generated one. With the kind NAME: the account to log in to"/>
+        <data name="subject" id="6" type="subjectString" description="EMAIL: the address. Otherwise empty"/>
+        <data name="secret" id="7" type="credentialSecret"/>
+    </sbe:message>
+    <sbe:message name="AccountAccepted" id="331" semanticType="session>player" sinceVersion="5" description="The credential is valid. Welcome follows">
+        <field name="callId" id="1" type="int64"/>
+        <field name="accountId" id="2" type="int64" description="Permanent, from 1 to 2^53 - 1"/>
+        <field name="tokenExpiresMs" id="3" type="int64" description="Epoch time"/>
+        <field name="isCreated" id="4" type="BooleanType"/>
+        <data name="name" id="5" type="nameString"/>
+        <data name="token" id="6" type="credentialSecret" description="Logs in again with the kind TOKEN; store it like a password"/>
+    </sbe:message>
+    <sbe:message name="Authenticate" id="332" semanticType="session>world" sinceVersion="5" description="Checks the credential of a LoginAccount. The reply is Authenticated">
+        <field name="connectionId" id="1" type="int64"/>
+        <field name="callId" id="2" type="int64"/>
+        <field name="nameKeyHigh" id="3" type="int64" description="As in UserEnter"/>
+        <field name="nameKeyLow" id="4" type="int64"/>
+        <field name="networkHigh" id="5" type="int64" description="The player's IPv4 address or IPv6 network, for the limits on guessing"/>
+        <field name="networkLow" id="6" type="int64"/>
+        <field name="nodeId" id="7" type="int32" description="The sender"/>
+        <field name="kind" id="8" type="CredentialKind"/>
+        <field name="mayCreate" id="9" type="BooleanType"/>
+        <data name="name" id="10" type="nameString" description="Cleaned by the session node, or empty"/>
+        <data name="subject" id="11" type="subjectString"/>
+        <data name="secret" id="12" type="credentialSecret"/>
+    </sbe:message>
+    <sbe:message name="Authenticated" id="333" semanticType="world>session" sinceVersion="5" description="The result of Authenticate">
+        <field name="connectionId" id="1" type="int64"/>
+        <field name="callId" id="2" type="int64"/>
+        <field name="accountId" id="3" type="int64"/>
+        <field name="nameKeyHigh" id="4" type="int64" description="As in UserEnter"/>
+        <field name="nameKeyLow" id="5" type="int64"/>
+        <field name="tokenExpiresMs" id="6" type="int64"/>
+        <field name="untilMs" id="7" type="int64" description="As in CallRefused"/>
+        <field name="keyEpoch" id="8" type="int32" description="Rises when the account is logged out everywhere"/>
+        <field name="code" id="9" type="RefusalCode"/>
+        <field name="isCreated" id="10" type="BooleanType"/>
+        <data name="name" id="11" type="nameString"/>
+        <data name="token" id="12" type="credentialSecret"/>
+        <data name="detail" id="13" type="reasonString" description="As in CallRefused"/>
+    </sbe:message>
+    <sbe:message name="CheckName" id="334" semanticType="session>world" sinceVersion="5" description="Asks if a visitor may use a name. The reply is NameChecked">
+        <field name="connectionId" id="1" type="int64"/>
+        <field name="nameKeyHigh" id="2" type="int64" description="As in UserEnter"/>
+        <field name="nameKeyLow" id="3" type="int64"/>
+        <field name="nodeId" id="4" type="int32" description="The sender"/>
+    </sbe:message>
+    <sbe:message name="NameChecked" id="335" semanticType="world>session" sinceVersion="5" description="The result of CheckName">
+        <field name="connectionId" id="1" type="int64"/>
+        <field name="nameKeyHigh" id="2" type="int64" description="As in UserEnter"/>
+        <field name="nameKeyLow" id="3" type="int64"/>
+        <field name="code" id="4" type="RefusalCode" description="NONE, NAME_TAKEN or ACCOUNTS_AWAY"/>
+    </sbe:message>
+
+    <!-- Calls of players to world nodes. A repeated call has the effect of one -->
+    <sbe:message name="PlayerCall" id="340" semanticType="session>world" sinceVersion="5" description="A player's call, forwarded without decoding it">
+        <field name="connectionId" id="1" type="int64"/>
+        <field name="accountId" id="2" type="int64" description="The account of the user; 0 for a visitor"/>
+        <field name="networkHigh" id="3" type="int64" description="The player's IPv4 address or IPv6 network, for the limits on guessing"/>
+        <field name="networkLow" id="4" type="int64"/>
+        <field name="nodeId" id="5" type="int32" description="The sender"/>
+        <data name="message" id="6" type="varMessage" description="A whole player>world message"/>
+    </sbe:message>
+    <sbe:message name="PlayerReply" id="341" semanticType="world>session" sinceVersion="5" description="The reply to a call, forwarded to the player without decoding it">
+        <field name="connectionId" id="1" type="int64"/>
+        <data name="message" id="2" type="varMessage" description="A whole world>player message"/>
+    </sbe:message>
+    <sbe:message name="CallRefused" id="342" semanticType="session,world>player" sinceVersion="5" description="A call or a LoginAccount was refused, and nothing was changed">
+        <field name="callId" id="1" type="int64"/>
+        <field name="untilMs" id="2" type="int64" description="Epoch time at which a ban or a delay ends; 0 if there is no end"/>
+        <field name="code" id="3" type="RefusalCode"/>
+        <data name="detail" id="4" type="reasonString" description="The reason of a ban, or empty"/>
+    </sbe:message>
+
+    <!-- Accounts: calls. The reply to each is AccountDescribed or CallRefused -->
+    <sbe:message name="DescribeAccount" id="350" semanticType="player>world" sinceVersion="5" description="Reads the player's own account">
+        <field name="callId" id="1" type="int64" description="Chosen by the player, above 0"/>
+        <field name="attempt" id="2" type="uint8" description="0 at first. The player repeats a call that has no reply after a second, with the next number"/>
+    </sbe:message>
+    <sbe:message name="LinkCredential" id="351" semanticType="player>world" sinceVersion="5" description="Adds a credential to the account">
+        <field name="callId" id="1" type="int64"/>
+        <field name="attempt" id="2" type="uint8"/>
+        <field name="kind" id="3" type="CredentialKind"/>
+        <data name="subject" id="4" type="subjectString" description="As in LoginAccount"/>
+        <data name="secret" id="5" type="credentialSecret"/>
+    </sbe:message>
+    <sbe:message name="UnlinkCredential" id="352" semanticType="player>world" sinceVersion="5" description="Removes a credential from the account">
+        <field name="callId" id="1" type="int64"/>
+        <field name="attempt" id="2" type="uint8"/>
+        <field name="credentialId" id="3" type="int64" description="From AccountDescribed"/>
+    </sbe:message>
+    <sbe:message name="ChangePassword" id="353" semanticType="player>world" sinceVersion="5" description="Replaces the password, and logs the account out everywhere">
+        <field name="callId" id="1" type="int64"/>
+        <field name="attempt" id="2" type="uint8"/>
+        <data name="oldPassword" id="3" type="credentialSecret"/>
+        <data name="newPassword" id="4" type="credentialSecret"/>
+    </sbe:message>
+    <sbe:message name="LogOutEverywhere" id="354" semanticType="player>world" sinceVersion="5" description="Makes all tokens and keys of the account invalid. Closing with ACCOUNT_LOGGED_OUT may come instead of the reply">
+        <field name="callId" id="1" type="int64"/>
+        <field name="attempt" id="2" type="uint8"/>
+    </sbe:message>
+    <sbe:message name="DeleteAccount" id="355" semanticType="player>world" sinceVersion="5" description="Deletes the account with its documents, balances and ledger. Closing with OWNER_DELETED may come instead of the reply">
+        <field name="callId" id="1" type="int64"/>
+        <field name="attempt" id="2" type="uint8"/>
+    </sbe:message>
+    <sbe:message name="AccountDescribed" id="356" semanticType="world>player" sinceVersion="5" description="The account after the call">
+        <field name="callId" id="1" type="int64"/>
+        <field name="accountId" id="2" type="int64"/>
+        <field name="createdMs" id="3" type="int64" description="Epoch time"/>
+        <group name="credentials" id="4" dimensionType="shortGroup">
+            <field name="credentialId" id="5" type="int64"/>
+            <field name="kind" id="6" type="CredentialKind"/>
+            <data name="label" id="7" type="subjectString" description="The e-mail address, the issuer, or empty"/>
+        </group>
+        <data name="name" id="8" type="nameString"/>
+    </sbe:message>
+
+    <!-- The store: calls of players -->
+
+    <!-- The store: the journal of an instance -->
 </sbe:messageSchema>

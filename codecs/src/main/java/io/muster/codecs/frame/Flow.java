@@ -17,6 +17,7 @@ public record Flow(int senders, int receivers)
     private static final int GAME = 4;
     private static final int CONSOLE = 32;
     private static final int MATCH = 128;
+    private static final int WORLD = 256;
 
     /**
      * Parses a flow.
@@ -61,7 +62,8 @@ public record Flow(int senders, int receivers)
             case "console" -> CONSOLE;
             case "capture" -> 64;
             case "match" -> MATCH;
-            case "node" -> SESSION | GAME | MATCH;
+            case "world" -> WORLD;
+            case "node" -> SESSION | GAME | MATCH | WORLD;
             case "client" -> SESSION | CONSOLE;
             default -> throw new IllegalArgumentException("unknown process '" + name + "'");
         };

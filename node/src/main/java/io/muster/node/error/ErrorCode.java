@@ -97,6 +97,8 @@ public enum ErrorCode
     NODE_TOO_OLD(361, ErrorCode.SYSTEM,
         "the cluster was raised to a feature level that this node does not support",
         "start the version of Muster to which the cluster was upgraded, or a later one"),
+    STORE_FOREIGN(500, ErrorCode.SYSTEM, "the database of a world node is not the cluster's own",
+        "give all world nodes the same store.url and accounts.url; SQLite serves the world nodes of one machine"),
     OTHER_MASTER_TOO_OLD(711, ErrorCode.SYSTEM,
         "another master runs release 022749e, which cannot work together with later versions",
         "stop all processes of the cluster, then start them all with the new version and the same directories"),

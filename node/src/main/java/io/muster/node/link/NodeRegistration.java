@@ -116,6 +116,16 @@ public record NodeRegistration(int capacity, String eventEndpoint, String playEn
         }
     }
 
+    /** The part of a world node, which has no fields. */
+    public record WorldPart() implements RolePart
+    {
+        @Override
+        public NodeKind kind()
+        {
+            return NodeKind.WORLD;
+        }
+    }
+
     /**
      * A game that the node runs.
      *

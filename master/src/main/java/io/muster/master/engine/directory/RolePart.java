@@ -92,7 +92,7 @@ public sealed interface RolePart
             case SESSION -> games.isEmpty() ? address : null;
             case GAME -> address.isEmpty() ? new GamePart(games) : null;
             case MATCH -> address.isEmpty() && games.isEmpty() ? new MatchPart() : null;
-            case SBE_UNKNOWN, NULL_VAL -> null;
+            case WORLD, SBE_UNKNOWN, NULL_VAL -> null;
         };
     }
 }

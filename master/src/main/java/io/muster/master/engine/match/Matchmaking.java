@@ -101,7 +101,7 @@ public final class Matchmaking implements Feature
         return switch (node.kind())
         {
             case SESSION, MATCH -> true;
-            case GAME, SBE_UNKNOWN, NULL_VAL -> false;
+            case GAME, WORLD, SBE_UNKNOWN, NULL_VAL -> false;
         };
     }
 

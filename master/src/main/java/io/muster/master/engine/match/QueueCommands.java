@@ -227,7 +227,7 @@ final class QueueCommands
         return switch (node.kind())
         {
             case MATCH -> true;
-            case SESSION, GAME, SBE_UNKNOWN, NULL_VAL -> false;
+            case SESSION, GAME, WORLD, SBE_UNKNOWN, NULL_VAL -> false;
         };
     }
 }

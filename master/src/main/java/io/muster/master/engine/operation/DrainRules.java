@@ -31,7 +31,7 @@ final class DrainRules
         return switch (node.kind())
         {
             case GAME -> refusalByGames(node, isForced);
-            case SESSION, MATCH, SBE_UNKNOWN, NULL_VAL -> refusalByRoom(node, isForced);
+            case SESSION, MATCH, WORLD, SBE_UNKNOWN, NULL_VAL -> refusalByRoom(node, isForced);
         };
     }
 

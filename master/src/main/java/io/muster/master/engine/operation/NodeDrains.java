@@ -240,7 +240,7 @@ public final class NodeDrains
         return switch (node.kind())
         {
             case SESSION -> true;
-            case GAME, MATCH, SBE_UNKNOWN, NULL_VAL -> false;
+            case GAME, MATCH, WORLD, SBE_UNKNOWN, NULL_VAL -> false;
         };
     }
 

@@ -62,7 +62,8 @@ final class OperationLocks
             case PROMOTE, DEMOTE, ROLL, FINALIZE, RESTORE, DRILL -> -1;
             case DRAIN, REPLACE, START, STOP, RESTART ->
                 targetKind == TargetKind.MASTER ? -1 : targetKind == TargetKind.NODE ? target : 0;
-            case SNAPSHOT, BACKUP, KICK, CLOSE_INSTANCE, CHANGE_SETTING, CHANGE_TOKEN, SBE_UNKNOWN, NULL_VAL -> 0;
+            case SNAPSHOT, BACKUP, KICK, CLOSE_INSTANCE, CHANGE_SETTING, CHANGE_TOKEN, ADD_SHARD, SBE_UNKNOWN,
+                NULL_VAL -> 0;
         };
     }
 }

@@ -39,7 +39,7 @@ public final class GameRole implements NodeRole
         return switch (kind)
         {
             case SESSION -> true;
-            case GAME, MATCH, SBE_UNKNOWN, NULL_VAL -> false;
+            case GAME, MATCH, WORLD, SBE_UNKNOWN, NULL_VAL -> false;
         };
     }
 

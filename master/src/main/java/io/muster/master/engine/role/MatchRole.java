@@ -27,7 +27,7 @@ public final class MatchRole implements NodeRole
         return switch (kind)
         {
             case SESSION -> true;
-            case GAME, MATCH, SBE_UNKNOWN, NULL_VAL -> false;
+            case GAME, MATCH, WORLD, SBE_UNKNOWN, NULL_VAL -> false;
         };
     }
 }

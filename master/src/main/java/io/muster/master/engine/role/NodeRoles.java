@@ -27,7 +27,7 @@ public final class NodeRoles
             case SESSION -> session;
             case GAME -> game;
             case MATCH -> match;
-            case SBE_UNKNOWN, NULL_VAL -> null;
+            case WORLD, SBE_UNKNOWN, NULL_VAL -> null;
         };
     }
 

@@ -45,7 +45,7 @@ public final class SessionRole implements NodeRole
     {
         return switch (kind)
         {
-            case SESSION, GAME, MATCH -> true;
+            case SESSION, GAME, MATCH, WORLD -> true;
             case SBE_UNKNOWN, NULL_VAL -> false;
         };
     }

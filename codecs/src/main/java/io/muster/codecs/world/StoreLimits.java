@@ -1,0 +1,34 @@
+package io.muster.codecs.world;
+
+import io.muster.codecs.Keyword;
+
+/** The limits of the store, and the numbers with a fixed meaning in its messages. */
+public final class StoreLimits
+{
+    /** Bytes of a document. A longer one is refused with DOCUMENT_TOO_LARGE. */
+    public static final int DOCUMENT_BYTES_MAX = 65_536;
+    /** Bytes of the name of a document or an asset, and of a reason. A longer one is refused with WRITE_MALFORMED. */
+    public static final int NAME_BYTES_MAX = 48;
+    /** Changes of one write. */
+    public static final int CHANGES_MAX = 32;
+    /** Bytes of a message to or from a world node. It fits into a publication with a term of 1 MiB. */
+    public static final int MESSAGE_BYTES_MAX = 120 * 1024;
+    /** Documents of one owner. A write beyond this limit or the next two is refused with OWNER_FULL. */
+    public static final int OWNER_DOCUMENTS_MAX = 1_024;
+    /** Bytes of all documents of one owner. */
+    public static final int OWNER_BYTES_MAX = 1 << 20;
+    /** Balances of one owner that are not zero. */
+    public static final int OWNER_BALANCES_MAX = 512;
+    /** A balance, which JavaScript must hold exactly. A higher one is refused with BALANCE_TOO_HIGH. */
+    public static final long BALANCE_MAX = (1L << 53) - 1;
+    /** The expected version of a change that applies to any version. */
+    public static final long ANY_VERSION = -1;
+    /** The version of a document that does not exist. */
+    public static final long ABSENT = 0;
+    /** The collection with the ratings of an account, one document for each queue. Only match nodes write it. */
+    public static final long RATINGS = Keyword.of("ratings");
+
+    private StoreLimits()
+    {
+    }
+}

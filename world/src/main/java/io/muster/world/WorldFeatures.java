@@ -1,0 +1,99 @@
+package io.muster.world;
+
+import io.muster.codecs.CollectionDeclaredDecoder;
+import io.muster.codecs.MessageHeaderDecoder;
+import io.muster.codecs.PlayerCallDecoder;
+import io.muster.codecs.ReadOwnerDecoder;
+import io.muster.codecs.RefusalCode;
+import io.muster.codecs.WriteOwnerDecoder;
+import io.muster.codecs.frame.Flow;
+import io.muster.codecs.frame.FrameSchema;
+import io.muster.world.document.DeclaredCollections;
+import io.muster.world.document.NodeRequests;
+import io.muster.world.link.Caller;
+import io.muster.world.link.Outbox;
+import io.muster.world.store.Store;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+
+import java.nio.ByteOrder;
+
+import static io.muster.codecs.frame.MusterFrames.FRAMES;
+
+/**
+ * The features of a world node, and the switches that call them. Owned by the agent's thread. A world node may
+ * allocate, so each message gets a decoder of its own.
+ */
+public final class WorldFeatures
+{
+    private static final Flow CALLS = Flow.of("player>world");
+
+    private final MessageHeaderDecoder header = new MessageHeaderDecoder();
+    private final DeclaredCollections collections = new DeclaredCollections();
+    private final Outbox outbox;
+    private final NodeRequests nodeRequests;
+
+    public WorldFeatures(final Outbox outbox, final Store store)
+    {
+        this.outbox = outbox;
+        nodeRequests = new NodeRequests(store, outbox);
+    }
+
+    /** Handles an event of the master. @return false if no feature knows it. */
+    boolean onEvent(final DirectBuffer buffer, final int offset)
+    {
+        switch (FrameSchema.templateId(buffer, offset))
+        {
+            case CollectionDeclaredDecoder.TEMPLATE_ID ->
+                collections.on(new CollectionDeclaredDecoder().wrapAndApplyHeader(buffer, offset, header));
+            default ->
+            {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** Handles a well-formed packet of another node. @return false if no feature knows it. */
+    boolean onPacket(final DirectBuffer buffer, final int offset)
+    {
+        switch (FrameSchema.templateId(buffer, offset))
+        {
+            case WriteOwnerDecoder.TEMPLATE_ID ->
+                nodeRequests.on(new WriteOwnerDecoder().wrapAndApplyHeader(buffer, offset, header));
+            case ReadOwnerDecoder.TEMPLATE_ID ->
+                nodeRequests.on(new ReadOwnerDecoder().wrapAndApplyHeader(buffer, offset, header));
+            case PlayerCallDecoder.TEMPLATE_ID ->
+            {
+                return on(new PlayerCallDecoder().wrapAndApplyHeader(buffer, offset, header));
+            }
+            default ->
+            {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private boolean on(final PlayerCallDecoder packet)
+    {
+        final DirectBuffer call = new UnsafeBuffer(0, 0);
+        packet.wrapMessage(call);
+        if (FRAMES.check(CALLS, call, 0, call.capacity()) != RefusalCode.NONE)
+        {
+            return false;
+        }
+        final long callId = call.getLong(MessageHeaderDecoder.ENCODED_LENGTH, ByteOrder.LITTLE_ENDIAN);
+        onCall(new Caller(packet.nodeId(), packet.connectionId(), callId, packet.accountId(), packet.networkHigh(),
+            packet.networkLow()), call);
+        return true;
+    }
+
+    private void onCall(final Caller caller, final DirectBuffer call)
+    {
+        switch (FrameSchema.templateId(call, 0))
+        {
+            default -> outbox.refuse(caller, RefusalCode.TEMPLATE_UNKNOWN);
+        }
+    }
+}

@@ -1,0 +1,119 @@
+package io.muster.world.document;
+
+import io.muster.codecs.BooleanType;
+import io.muster.codecs.Keyword;
+import io.muster.codecs.OwnerReadEncoder;
+import io.muster.codecs.OwnerWrittenEncoder;
+import io.muster.codecs.ReadOwnerDecoder;
+import io.muster.codecs.WriteOwnerDecoder;
+import io.muster.codecs.world.StoreLimits;
+import io.muster.world.link.Outbox;
+import io.muster.world.store.Change;
+import io.muster.world.store.Document;
+import io.muster.world.store.OwnerState;
+import io.muster.world.store.Store;
+import io.muster.world.store.Write;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * Handles the reads and writes of game nodes and match nodes. A game node has checked its writes against the
+ * collections of the game, and a spooled write must not fail because a declaration has changed since.
+ */
+public final class NodeRequests
+{
+    /** More than the bytes of a group entry beside its name and contents, and than those of the fixed fields. */
+    private static final int OVERHEAD_BYTES = 64;
+
+    private final Store store;
+    private final Outbox outbox;
+
+    public NodeRequests(final Store store, final Outbox outbox)
+    {
+        this.store = store;
+        this.outbox = outbox;
+    }
+
+    public void on(final WriteOwnerDecoder packet)
+    {
+        final long requestId = packet.requestId();
+        final int nodeId = packet.nodeId();
+        final Write write = new Write(packet.owner(), packet.writer(), packet.number(), packet.fence(),
+            packet.instanceId(), packet.isRelease() == BooleanType.TRUE, changesOf(packet));
+        store.write(write).thenAccept((outcome) -> outbox.send(nodeId, (buffer, header) ->
+        {
+            final OwnerWrittenEncoder reply = new OwnerWrittenEncoder().wrapAndApplyHeader(buffer, 0, header)
+                .requestId(requestId).owner(write.owner()).writer(write.writer()).number(write.number())
+                .version(outcome.version()).code(outcome.code()).result(outcome.result());
+            final OwnerWrittenEncoder.BalancesEncoder balances = reply.balancesCount(outcome.balances().size());
+            new TreeMap<>(outcome.balances()).forEach((asset, amount) -> balances.next().amount(amount).asset(asset));
+            return reply.limit();
+        }));
+    }
+
+    private static List<Change> changesOf(final WriteOwnerDecoder packet)
+    {
+        final List<Change> changes = new ArrayList<>();
+        for (final WriteOwnerDecoder.ChangesDecoder change : packet.changes())
+        {
+            final String name = change.name();
+            final byte[] contents = new byte[change.contentsLength()];
+            change.getContents(contents, 0, contents.length);
+            changes.add(new Change(
+                change.kind(), change.collection(), name, change.expectedVersion(), change.delta(), contents));
+        }
+        return changes;
+    }
+
+    public void on(final ReadOwnerDecoder packet)
+    {
+        final long requestId = packet.requestId();
+        final long owner = packet.owner();
+        final int nodeId = packet.nodeId();
+        final Set<Long> collections = new TreeSet<>();
+        packet.collections().forEach((entry) -> collections.add(entry.collection()));
+        final Document after = new Document(packet.afterCollection(), packet.afterName(), 0, null);
+        store.read(owner, packet.fence(), collections).thenAccept((state) -> outbox.send(nodeId, (buffer, header) ->
+            encodePage(new OwnerReadEncoder().wrapAndApplyHeader(buffer, 0, header).requestId(requestId).owner(owner),
+            state, after)));
+    }
+
+    private static int encodePage(final OwnerReadEncoder reply, final OwnerState state, final Document after)
+    {
+        final boolean isFirst = after.collection() == Keyword.NONE;
+        final Map<String, Long> amounts = isFirst ? new TreeMap<>(state.balances()) : Map.of();
+        final OwnerReadEncoder.BalancesEncoder balances = reply.code(state.code()).balancesCount(amounts.size());
+        amounts.forEach((asset, amount) -> balances.next().amount(amount).asset(asset));
+
+        final List<Document> left = state.documents().stream()
+            .filter((document) -> isFirst || Document.ORDER.compare(document, after) > 0).toList();
+        final int count = countWithin(left, StoreLimits.MESSAGE_BYTES_MAX - reply.limit() - OVERHEAD_BYTES);
+        final OwnerReadEncoder.DocumentsEncoder documents =
+            reply.hasMore(count < left.size() ? BooleanType.TRUE : BooleanType.FALSE).documentsCount(count);
+        for (final Document document : left.subList(0, count))
+        {
+            documents.next().collection(document.collection()).version(document.version()).name(document.name())
+                .putContents(document.contents(), 0, document.contents().length);
+        }
+        return reply.limit();
+    }
+
+    private static int countWithin(final List<Document> documents, final int bytesMax)
+    {
+        int bytes = 0;
+        for (int i = 0; i < documents.size(); i++)
+        {
+            bytes += OVERHEAD_BYTES + StoreLimits.NAME_BYTES_MAX + documents.get(i).contents().length;
+            if (bytes > bytesMax)
+            {
+                return i;
+            }
+        }
+        return documents.size();
+    }
+}

@@ -1,0 +1,100 @@
+package io.muster.world.link;
+
+import io.muster.codecs.CallRefusedEncoder;
+import io.muster.codecs.MessageHeaderEncoder;
+import io.muster.codecs.PlayerReplyEncoder;
+import io.muster.codecs.RefusalCode;
+import org.agrona.ExpandableArrayBuffer;
+import org.agrona.MutableDirectBuffer;
+
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+
+/**
+ * Carries packets and commands from any thread to the agent, which encodes and sends them. Its length is bounded by the
+ * number of requests that the features accept.
+ */
+public final class Outbox
+{
+    private static final int PACKETS_PER_CYCLE = 256;
+
+    private final Queue<Packet> packets = new ConcurrentLinkedQueue<>();
+    private final Queue<Encoding> commands = new ConcurrentLinkedQueue<>();
+    private final MutableDirectBuffer buffer = new ExpandableArrayBuffer();
+    private final MutableDirectBuffer inner = new ExpandableArrayBuffer();
+    private final MessageHeaderEncoder header = new MessageHeaderEncoder();
+    private final Runnable wake;
+
+    /** A message that is written on the agent's thread. */
+    @FunctionalInterface
+    public interface Encoding
+    {
+        /** Writes the message at offset 0, header first. @return its length, which is the encoder's limit. */
+        int encode(MutableDirectBuffer buffer, MessageHeaderEncoder header);
+    }
+
+    private record Packet(int nodeId, Encoding message)
+    {
+    }
+
+    /** @param wake wakes the agent's thread. */
+    public Outbox(final Runnable wake)
+    {
+        this.wake = wake;
+    }
+
+    /** Sends a packet to a node. The packet may be lost; then the node repeats its request. */
+    public void send(final int nodeId, final Encoding message)
+    {
+        packets.add(new Packet(nodeId, message));
+        wake.run();
+    }
+
+    /** Sends a {@code world>player} message to the sender of a call. */
+    public void reply(final Caller caller, final Encoding message)
+    {
+        send(caller.nodeId(), (outer, ignored) ->
+        {
+            final int length = message.encode(inner, header);
+            return new PlayerReplyEncoder().wrapAndApplyHeader(outer, 0, header).connectionId(caller.connectionId())
+                .putMessage(inner, 0, length).limit();
+        });
+    }
+
+    /** Refuses a call. */
+    public void refuse(final Caller caller, final RefusalCode code)
+    {
+        refuse(caller, code, 0);
+    }
+
+    /** Refuses a call. @param untilMs the epoch time at which the refusal ends, or 0. */
+    public void refuse(final Caller caller, final RefusalCode code, final long untilMs)
+    {
+        reply(caller, (into, ignored) -> new CallRefusedEncoder().wrapAndApplyHeader(into, 0, header)
+            .callId(caller.callId()).untilMs(untilMs).code(code).detail("").limit());
+    }
+
+    /** Sends a command to the master. The command is lost if the incarnation ends before the master applies it. */
+    public void command(final Encoding message)
+    {
+        commands.add(message);
+        wake.run();
+    }
+
+    /** Sends what waits. Only the agent calls this method. @return work done. */
+    public int flush(final WorldBackend backend)
+    {
+        int sent = 0;
+        while (!commands.isEmpty() && backend.sendCommand(buffer, 0, commands.peek().encode(buffer, header)))
+        {
+            commands.remove();
+            sent++;
+        }
+        for (; sent < PACKETS_PER_CYCLE && !packets.isEmpty(); sent++)
+        {
+            final Packet packet = packets.remove();
+            backend.sendPacket(packet.nodeId, buffer, packet.message.encode(buffer, header));
+        }
+        return sent;
+    }
+}

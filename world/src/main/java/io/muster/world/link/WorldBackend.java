@@ -1,0 +1,28 @@
+package io.muster.world.link;
+
+import io.aeron.logbuffer.FragmentHandler;
+import org.agrona.DirectBuffer;
+
+/** The processes around a world node: Aeron in a node, a simulated network in tests. */
+public interface WorldBackend extends AutoCloseable
+{
+    /** Receives events for the link's listener, and packets of other nodes. */
+    int poll(long nowNs, FragmentHandler packets);
+
+    /**
+     * Sends a command.
+     *
+     * @return false if the link has no room or is not registered.
+     */
+    boolean sendCommand(DirectBuffer buffer, int offset, int length);
+
+    /** Sends a packet, or drops it. */
+    void sendPacket(int nodeId, DirectBuffer buffer, int length);
+
+    void onPeerUp(int nodeId, String playEndpoint);
+
+    void onPeerGone(int nodeId);
+
+    @Override
+    void close();
+}

@@ -1,0 +1,48 @@
+package io.muster.world.store;
+
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Documents and balances by owner. Operations of one owner run in the order of their calls, and those of different
+ * owners in parallel. No method blocks. Futures complete on a thread of the store, so their callbacks must not block.
+ */
+public interface Store extends AutoCloseable
+{
+    /**
+     * Applies all changes of a write or none, once. The store keeps the last number of each writer and owner with its
+     * result, also if that was a refusal, so a repeated write has the same outcome. The future never fails.
+     *
+     * @return UNKNOWN with STORE_AWAY if the database did not reply. REFUSED with STORE_REJECTED or WRITE_DIVERGED
+     *     leaves the number unused, and needs an operator; every other result is final.
+     */
+    CompletableFuture<WriteOutcome> write(Write write);
+
+    /**
+     * Reads all balances of an owner and its documents of some collections, from one snapshot. The future never fails.
+     *
+     * @param fence       0 to read only. Otherwise this seat becomes the holder of the documents. That is refused with
+     *                    SEAT_FENCED if a later seat has been the holder, or if this seat has written without being
+     *                    the holder. It is refused with SAVE_PENDING while an earlier holder has neither released the
+     *                    documents nor been given up.
+     * @param collections keywords; null for all.
+     */
+    CompletableFuture<OwnerState> read(long owner, long fence, Set<Long> collections);
+
+    /**
+     * Reads entries of an owner's ledger, the newest first. The future fails if the database is away.
+     *
+     * @param beforeEntry the lowest entry number of the previous page, or {@link Long#MAX_VALUE}.
+     */
+    CompletableFuture<List<LedgerEntry>> ledger(long owner, long beforeEntry, int entriesMax);
+
+    /**
+     * Deletes all data of an owner, and refuses its later reads and writes with OWNER_DELETED. It may be repeated. The
+     * future fails if the database is away.
+     */
+    CompletableFuture<Void> erase(long owner);
+
+    @Override
+    void close();
+}
