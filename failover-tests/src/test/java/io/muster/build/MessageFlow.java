@@ -39,7 +39,8 @@ final class MessageFlow
         "replica", Set.of("master"),
         "capture", Set.of("node"),
         "match", Set.of("match"),
-        "node", Set.of("node", "session", "game", "match"),
+        "world", Set.of("world"),
+        "node", Set.of("node", "session", "game", "match", "world"),
         "client", Set.of("node", "session", "console"));
 
     private static final Set<String> EXEMPT = Set.of(

@@ -6,9 +6,11 @@ import io.aeron.Subscription;
 import io.aeron.logbuffer.FragmentHandler;
 import io.aeron.logbuffer.Header;
 import io.muster.codecs.StreamIds;
+import io.muster.codecs.world.StoreLimits;
 import io.muster.node.NodeSettings;
 import io.muster.node.peer.RetriedPublication;
 import io.muster.node.status.Counters;
+import org.agrona.BitUtil;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.Int2ObjectHashMap;
@@ -25,6 +27,10 @@ import java.util.List;
  */
 public final class PlayPeers implements AutoCloseable
 {
+    /** Aeron limits a message to an eighth of a term. */
+    private static final int DOCUMENT_TERM_BYTES =
+        BitUtil.findNextPositivePowerOfTwo(8 * StoreLimits.MESSAGE_BYTES_MAX);
+
     private final NodeSettings settings;
     private final Aeron aeron;
     private final Subscription subscription;
@@ -53,6 +59,12 @@ public final class PlayPeers implements AutoCloseable
     /** Connects to a node, or reconnects if its endpoint has changed. */
     public void onNodeUp(final int nodeId, final String playEndpoint)
     {
+        onNodeUp(nodeId, playEndpoint, false);
+    }
+
+    /** @param carriesDocuments true if one of the two nodes is a world node, whose messages need a longer term. */
+    public void onNodeUp(final int nodeId, final String playEndpoint, final boolean carriesDocuments)
+    {
         final PeerPublication known = peers.get(nodeId);
         if (known != null && known.endpoint.equals(playEndpoint))
         {
@@ -60,8 +72,9 @@ public final class PlayPeers implements AutoCloseable
         }
 
         onNodeDown(nodeId);
+        final int termBytes = Math.max(settings.termBytes, carriesDocuments ? DOCUMENT_TERM_BYTES : 0);
         final PeerPublication peer = new PeerPublication(playEndpoint, RetriedPublication.addAsync(aeron,
-            "aeron:udp?endpoint=" + playEndpoint + "|mtu=" + settings.mtuBytes + "|term-length=" + settings.termBytes,
+            "aeron:udp?endpoint=" + playEndpoint + "|mtu=" + settings.mtuBytes + "|term-length=" + termBytes,
             StreamIds.PLAY));
         peers.put(nodeId, peer);
         unconnected.add(peer);

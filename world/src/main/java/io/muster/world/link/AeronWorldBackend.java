@@ -31,7 +31,7 @@ public record AeronWorldBackend(MasterLink link, PlayPeers peers) implements Wor
     @Override
     public void onPeerUp(final int nodeId, final String playEndpoint)
     {
-        peers.onNodeUp(nodeId, playEndpoint);
+        peers.onNodeUp(nodeId, playEndpoint, true);
     }
 
     @Override
