@@ -7,13 +7,13 @@ import org.agrona.MutableDirectBuffer;
  * The rules of one instance of a game, written by its author. The host calls one method at a time, always from the same
  * thread. Only {@link #init} must be implemented.
  * <pre>
- *   init (joinAttempt join | disconnect | reconnect | leave | input* timer* tick)* terminate
+ *   init (joinAttempt join | disconnect | reconnect | leave | written* input* timer* tick)* terminate
  *   init restore (...)*                                                       when restored from a snapshot
  * </pre>
- * <b>Deterministic.</b> A game is a function of its seed, its parameters, its players, their inputs and the ticks. It
- * reads no clock and no file, takes random numbers only from {@link Stage#random()}, starts no thread and never blocks.
- * Then the same calls give the same outputs and the same snapshot on any machine, so a captured instance can be
- * replayed. A game that must read files implements {@link LoadingGame}.
+ * <b>Deterministic.</b> A game is a function of its seed, its parameters, its players, their inputs, the outcomes of
+ * its writes and the ticks. It reads no clock and no file, takes random numbers only from {@link Stage#random()},
+ * starts no thread and never blocks. Then the same calls give the same outputs and the same snapshot on any machine, so
+ * a captured instance can be replayed. A game that must read files implements {@link LoadingGame}.
  * <p>
  * <b>Failures.</b> An exception thrown by any method ends this instance and no other. So does an
  * {@link AssertionError}, a missing class, or an infinite recursion ({@link StackOverflowError}). Other JVM errors,
@@ -28,6 +28,9 @@ public interface Game extends LegacyGame
 {
     /** Returned by {@link #snapshot} of a game that does not support snapshots. */
     int NO_SNAPSHOT = -1;
+
+    /** Passed to {@link #written} for a player that has left. */
+    int NO_SEAT = -1;
 
     /**
      * Starts the instance with every seat free. Called once, before all other methods.
@@ -91,6 +94,17 @@ public interface Game extends LegacyGame
     }
 
     /**
+     * Handles the outcome of a {@link Stage#write write}. Called once for each write, in a later tick, before the
+     * inputs. While the database is away, outcomes wait. A game that has ended receives none, but its writes are
+     * stored.
+     *
+     * @param seat the present seat of the player, or {@link #NO_SEAT}.
+     */
+    default void written(final int seat, final WriteOutcome outcome)
+    {
+    }
+
+    /**
      * Handles a timer that is due, set by {@link Stage#setTimer} or {@link Stage#repeatTimer}. Called after the inputs
      * and before {@link #tick}. If several are due, the earliest comes first, then the lowest number.
      */
@@ -116,8 +130,8 @@ public interface Game extends LegacyGame
     }
 
     /**
-     * Ends the instance, after {@link Stage#end()} or because it is no longer needed. The game may send last outputs.
-     * No method is called afterwards.
+     * Ends the instance, after {@link Stage#end()} or because it is no longer needed. The game may send last outputs,
+     * and write to the store. No method is called afterwards.
      */
     default void terminate()
     {

@@ -23,6 +23,9 @@ public interface GameType
     /** Upper limit of {@link #startTimeoutMs}: ten minutes. */
     int START_TIMEOUT_MS_MAX = 600_000;
 
+    /** Maximum number of {@link #collections}. */
+    int COLLECTIONS_MAX = 16;
+
     /** Returns the name by which players request the game: 1 to 16 of {@code a-z 0-9 -}. */
     String name();
 
@@ -79,5 +82,27 @@ public interface GameType
     default List<String> tags()
     {
         return List.of();
+    }
+
+    /** Returns the collections whose documents the game reads and writes, at most {@link #COLLECTIONS_MAX}. */
+    default List<DocumentCollection> collections()
+    {
+        return List.of();
+    }
+
+    /**
+     * True if the game reads or writes balances or documents. Then the {@link Account} of a player is loaded before
+     * {@link Game#joinAttempt}, and an account cannot join while the store is away. The default is true if the game
+     * declares collections.
+     */
+    default boolean usesStore()
+    {
+        return !collections().isEmpty();
+    }
+
+    /** True if only players with an account may join. A visitor is refused with ACCOUNT_REQUIRED. */
+    default boolean requiresAccount()
+    {
+        return false;
     }
 }

@@ -3,6 +3,8 @@ package io.muster.game;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
+import java.util.Objects;
+
 /**
  * A player in an instance. Immutable and created for each join, so a game may store it.
  *
@@ -12,8 +14,9 @@ import org.agrona.concurrent.UnsafeBuffer;
  * @param team     the player's team, from 1; 0 for none.
  * @param joinData opaque bytes from the player's request to join, at most {@link #JOIN_BYTES_MAX}. The host does not
  *                 check them, so the game must validate them.
+ * @param account  the permanent account with its balances and documents; {@link Account#NONE} for a visitor.
  */
-public record Player(long userId, String name, long partyId, int team, DirectBuffer joinData)
+public record Player(long userId, String name, long partyId, int team, DirectBuffer joinData, Account account)
 {
     /** Maximum length of {@link #joinData}. */
     public static final int JOIN_BYTES_MAX = 256;
@@ -22,11 +25,36 @@ public record Player(long userId, String name, long partyId, int team, DirectBuf
     public Player
     {
         joinData = BufferCopies.of(joinData, 0, joinData.capacity());
+        Objects.requireNonNull(account, "account");
     }
 
-    /** Creates a player without party, team and join data. */
+    /** Creates a visitor. */
+    public Player(final long userId, final String name, final long partyId, final int team, final DirectBuffer joinData)
+    {
+        this(userId, name, partyId, team, joinData, Account.NONE);
+    }
+
+    /** Creates a visitor without party, team and join data. */
     public Player(final long userId, final String name)
     {
         this(userId, name, 0, 0, new UnsafeBuffer(new byte[0]));
+    }
+
+    /** Returns the permanent id of the player's account; 0 for a visitor. */
+    public long accountId()
+    {
+        return account.id();
+    }
+
+    /** True if the player has an account, and false for a visitor. */
+    public boolean hasAccount()
+    {
+        return account.id() != 0;
+    }
+
+    /** Returns this player with another account. */
+    public Player withAccount(final Account newAccount)
+    {
+        return new Player(userId, name, partyId, team, joinData, newAccount);
     }
 }

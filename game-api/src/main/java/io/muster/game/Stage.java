@@ -22,6 +22,12 @@ public interface Stage extends LegacyStage
     /** Number of timers, numbered from 0. There are enough for one per seat. */
     int TIMERS_MAX = 256;
 
+    /** Maximum number of changes of one {@link #write}. */
+    int WRITE_CHANGES_MAX = 32;
+
+    /** Maximum length of all documents and reasons of one {@link #write} together, in bytes. */
+    int WRITE_BYTES_MAX = 116 * 1024;
+
     /** @deprecated use {@link GameType#inputBytesMax()}, whose default is this value. */
     @Deprecated
     int INPUT_BYTES_MAX = 1024;
@@ -143,4 +149,61 @@ public interface Stage extends LegacyStage
      * still receive what was sent to them.
      */
     void end();
+
+    /**
+     * Applies changes to the account of a player: all of them or none, exactly once, and in the order of the calls.
+     * The call never blocks. {@link Game#written} receives the outcome in a later tick.
+     * <pre>
+     *   stage.write(player, Change.spend("coins", 100, "shop"), Change.grant("sword", 1, "shop"));
+     * </pre>
+     * The player may have left. Its balances can still be changed, and its documents until a later seat has loaded
+     * them. Only {@link Player#accountId} identifies the account, so a snapshot need not contain more of such a player.
+     * <p>
+     * A write for a visitor, or with a name, an amount or a length that is not valid, has an outcome with that
+     * {@link WriteOutcome.Cause}.
+     *
+     * @return the number of the write, which its outcome carries. The writes of an instance count from 1.
+     * @throws IllegalArgumentException when the game type does not declare the collection of a change.
+     * @throws IllegalStateException    when the game type does not {@link GameType#usesStore use the store}.
+     */
+    default long write(final Player player, final Change... changes)
+    {
+        throw new IllegalStateException("this stage has no store");
+    }
+
+    /** Makes a {@link #write} of one {@link Change#grant}. */
+    default long grant(final Player player, final String asset, final long amount, final String reason)
+    {
+        return write(player, Change.grant(asset, amount, reason));
+    }
+
+    /** Makes a {@link #write} of one {@link Change#spend}. */
+    default long spend(final Player player, final String asset, final long amount, final String reason)
+    {
+        return write(player, Change.spend(asset, amount, reason));
+    }
+
+    /** Makes a {@link #write} that creates or replaces a document. The bytes are copied. */
+    default long store(
+        final Player player,
+        final String collection,
+        final String name,
+        final DirectBuffer contents,
+        final int offset,
+        final int length)
+    {
+        return write(player, Change.store(collection, name, contents, offset, length));
+    }
+
+    /** Makes a {@link #write} that creates or replaces a document with a text in UTF-8. */
+    default long store(final Player player, final String collection, final String name, final String text)
+    {
+        return write(player, Change.store(collection, name, text));
+    }
+
+    /** Makes a {@link #write} that deletes a document. */
+    default long delete(final Player player, final String collection, final String name)
+    {
+        return write(player, Change.delete(collection, name));
+    }
 }

@@ -1,5 +1,6 @@
 package io.muster.game.runner;
 
+import io.muster.game.WriteOutcome;
 import org.agrona.DirectBuffer;
 
 /**
@@ -34,6 +35,19 @@ public interface GameListener
 
     /** The game has reported its result; called at most once. */
     default void onResult(final int[] ranks)
+    {
+    }
+
+    /**
+     * The game has made a valid write, possibly for an account that has left or never had a seat. The host passes the
+     * outcome to {@link GameRunner#queueOutcome}.
+     */
+    default void onWrite(final GameWrite write)
+    {
+    }
+
+    /** The game has made a write that is not valid. The runner queues the outcome itself. */
+    default void onWriteRefused(final GameWrite write, final WriteOutcome.Cause cause)
     {
     }
 }

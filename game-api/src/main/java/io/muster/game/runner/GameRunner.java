@@ -1,16 +1,17 @@
 package io.muster.game.runner;
 
 import io.muster.game.Game;
-import io.muster.game.Player;
 import io.muster.game.LeaveReason;
+import io.muster.game.Player;
 import io.muster.game.Stage;
+import io.muster.game.WriteOutcome;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 
 /**
  * Calls the methods of one game in the correct order.
  * <pre>
- *   init (joinAttempt join | leave | disconnect | reconnect | advance input* runTick)* terminate
+ *   init (joinAttempt join | leave | disconnect | reconnect | advance deliverOutcomes input* runTick)* terminate
  * </pre>
  * The host calls {@link #applyEffects} after each of them, when no method of the game runs. It frees the seats that the
  * game released, and terminates a game that has ended. A replay makes the calls of the journal instead, and uses
@@ -107,6 +108,74 @@ public final class GameRunner
     public void advance(final long tick)
     {
         stage.advance(tick);
+    }
+
+    /** Queues the outcome of a write for {@link #deliverOutcomes}. May be called while a method of the game runs. */
+    public void queueOutcome(final WriteOutcome outcome)
+    {
+        if (isPlaying())
+        {
+            stage.writes.outcomes.add(new GameWrites.QueuedOutcome(outcome, 0));
+        }
+    }
+
+    /** Passes the queued outcomes to the game. Those that are queued meanwhile wait for the next tick. */
+    public void deliverOutcomes()
+    {
+        for (int count = stage.writes == null ? 0 : stage.writes.outcomes.size(); count > 0; count--)
+        {
+            final GameWrites.QueuedOutcome next = stage.writes.outcomes.remove();
+            int seat = setup.seatsMax() - 1;
+            while (seat != Game.NO_SEAT && !(stage.canReceive(seat) && next.isFor(stage.player(seat))))
+            {
+                seat--;
+            }
+            callWritten(seat, next.outcome());
+        }
+    }
+
+    /** Passes a recorded outcome to the game, and drops the queued ones, which the journal has too. For a replay. */
+    public void replayOutcome(final int seat, final WriteOutcome outcome)
+    {
+        if (stage.writes != null)
+        {
+            stage.writes.outcomes.clear();
+        }
+        callWritten(seat, outcome);
+    }
+
+    private void callWritten(final int seat, final WriteOutcome outcome)
+    {
+        if (isPlaying())
+        {
+            call(() -> game.written(seat, outcome));
+        }
+    }
+
+    /** Returns the number of the game's last write; 0 before the first. */
+    public long writeCount()
+    {
+        return stage.writes == null ? 0 : stage.writes.count;
+    }
+
+    /** Sets the number of the last write, and drops the queued outcomes: to restore a state. */
+    public void restoreWrites(final long count)
+    {
+        if (stage.writes != null)
+        {
+            stage.writes.count = count;
+            stage.writes.outcomes.clear();
+        }
+    }
+
+    /** Copies the number of the last write and the queued outcomes from another game of the same type. */
+    public void restoreWrites(final GameRunner from)
+    {
+        restoreWrites(from.writeCount());
+        if (stage.writes != null)
+        {
+            stage.writes.outcomes.addAll(from.stage.writes.outcomes);
+        }
     }
 
     /**

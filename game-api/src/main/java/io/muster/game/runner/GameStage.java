@@ -1,5 +1,6 @@
 package io.muster.game.runner;
 
+import io.muster.game.Change;
 import io.muster.game.GameParameters;
 import io.muster.game.GameRandom;
 import io.muster.game.GameType;
@@ -9,6 +10,8 @@ import io.muster.game.Stage;
 import org.agrona.DirectBuffer;
 
 import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
 
 /**
  * The stage of a game, the same for every host. It stores the state that the host keeps for the game, and validates all
@@ -23,6 +26,8 @@ final class GameStage implements Stage
     }
 
     final Timers timers = new Timers();
+    /** Null if the game does not use the store. */
+    final GameWrites writes;
     private final GameSetup setup;
     private final GameListener listener;
     private final GameRandom random;
@@ -39,6 +44,7 @@ final class GameStage implements Stage
     {
         this.setup = setup;
         this.listener = listener;
+        writes = setup.type().usesStore() ? new GameWrites(setup.type(), listener) : null;
         random = new GameRandom(setup.seed());
         description = new InstanceDescription(setup.schema());
         players = new Player[setup.seatsMax()];
@@ -238,6 +244,17 @@ final class GameStage implements Stage
     {
         isEnding = true;
         listener.onEnded();
+    }
+
+    @Override
+    public long write(final Player player, final Change... changes)
+    {
+        if (writes == null)
+        {
+            throw new IllegalStateException(
+                "the game type " + setup.type().name() + " does not use the store: see GameType.usesStore()");
+        }
+        return writes.write(Objects.requireNonNull(player, "player"), List.of(changes));
     }
 
     private void scheduleRemoval(final int seat, final Removal removal)

@@ -1,7 +1,12 @@
 package io.muster.game.runner;
 
-import io.muster.game.GameType;
 import io.muster.game.AttributeSchema;
+import io.muster.game.DocumentCollection;
+import io.muster.game.GameType;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
 
 /** Checks that a game type respects the limits of {@link GameType}. */
 public final class GameTypeValidator
@@ -24,6 +29,7 @@ public final class GameTypeValidator
             subject + " must allow inputs of 1 to " + GameType.INPUT_BYTES_MAX + " bytes");
         require(isWithin(type.startTimeoutMs(), GameType.START_TIMEOUT_MS_MAX),
             subject + " must have a start timeout of 1 to " + GameType.START_TIMEOUT_MS_MAX + " ms");
+        checkCollections(type, subject);
         try
         {
             new AttributeSchema(type);
@@ -31,6 +37,24 @@ public final class GameTypeValidator
         catch (final IllegalArgumentException ex)
         {
             throw new IllegalArgumentException(subject + ": " + ex.getMessage(), ex);
+        }
+    }
+
+    private static void checkCollections(final GameType type, final String subject)
+    {
+        final List<DocumentCollection> collections = type.collections();
+        require(collections != null && collections.size() <= GameType.COLLECTIONS_MAX,
+            subject + " must declare a list of at most " + GameType.COLLECTIONS_MAX + " collections");
+        final Set<String> names = new HashSet<>(Set.of(DocumentCollection.RATINGS));
+        for (final DocumentCollection collection : collections)
+        {
+            final String name = collection == null ? null : collection.name();
+            final String declares = subject + " declares the collection '" + name + "'";
+            require(name != null && AttributeSchema.isWord(name), declares + ", which is not 1 to 12 of a-z 0-9 - _ .");
+            require(names.add(name), declares + " twice, or the name is reserved");
+            require(isWithin(collection.bytesMax(), DocumentCollection.BYTES_MAX),
+                declares + ", which must allow documents of 1 to " + DocumentCollection.BYTES_MAX + " bytes");
+            require(type.usesStore(), declares + ", so usesStore() must be true");
         }
     }
 

@@ -1,6 +1,7 @@
 package io.muster.game.jar;
 
 import io.muster.game.Attribute;
+import io.muster.game.DocumentCollection;
 import io.muster.game.Game;
 import io.muster.game.GameType;
 
@@ -40,7 +41,9 @@ final class JarGameType implements GameType
     {
         return List.of("seatsMin " + type.seatsMin(), "seatsMax " + type.seatsMax(),
             "ticksPerSecond " + type.ticksPerSecond(), "inputBytesMax " + type.inputBytesMax(),
-            "startTimeoutMs " + type.startTimeoutMs(), "attributes " + type.attributes(), "tags " + type.tags());
+            "startTimeoutMs " + type.startTimeoutMs(), "attributes " + type.attributes(), "tags " + type.tags(),
+            "collections " + type.collections(), "usesStore " + type.usesStore(),
+            "requiresAccount " + type.requiresAccount());
     }
 
     /** Sets the version for new instances; running ones keep theirs. */
@@ -101,5 +104,23 @@ final class JarGameType implements GameType
     public List<String> tags()
     {
         return declared.tags();
+    }
+
+    @Override
+    public List<DocumentCollection> collections()
+    {
+        return declared.collections();
+    }
+
+    @Override
+    public boolean usesStore()
+    {
+        return declared.usesStore();
+    }
+
+    @Override
+    public boolean requiresAccount()
+    {
+        return declared.requiresAccount();
     }
 }

@@ -1,10 +1,12 @@
 package io.muster.game.journal;
 
 import io.muster.game.Game;
-import io.muster.game.Player;
 import io.muster.game.LeaveReason;
+import io.muster.game.Player;
 import io.muster.game.Stage;
+import io.muster.game.WriteOutcome;
 import io.muster.game.runner.GameRunner;
+import io.muster.game.runner.GameWrite;
 import io.muster.game.runner.PreparedGame;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
@@ -48,6 +50,11 @@ public final class JournaledGame implements Game
         final int seat, final int key, final DirectBuffer payload, final int offset, final int length)
     {
         journal.outputs.stateSent(cursor.forKey(key), seat, payload, offset, length);
+    }
+
+    /** Records a write of the game, with the cause for which the runner refused it, or NONE. */
+    public void recordWrite(final GameWrite write, final WriteOutcome.Cause cause)
+    {
     }
 
     /** Records that the game released a seat. */
@@ -135,6 +142,12 @@ public final class JournaledGame implements Game
     {
         journal.calls.input(cursorFor(seat), seat, payload, offset, length);
         game.input(seat, payload, offset, length);
+    }
+
+    @Override
+    public void written(final int seat, final WriteOutcome outcome)
+    {
+        game.written(seat, outcome);
     }
 
     @Override

@@ -1,14 +1,20 @@
 package io.muster.game.journal;
 
 import io.muster.codecs.AttributeKind;
+import io.muster.codecs.ChangeKind;
 import io.muster.codecs.Keyword;
 import io.muster.codecs.OfferSeatDecoder;
+import io.muster.codecs.RefusalCode;
 import io.muster.codecs.SeatReason;
+import io.muster.game.Change;
 import io.muster.game.GameParameters;
 import io.muster.game.InstanceDescription;
 import io.muster.game.LeaveReason;
 import io.muster.game.Player;
+import io.muster.game.WriteOutcome;
 import org.agrona.DirectBuffer;
+
+import java.util.Arrays;
 
 /** Converts between the types of the game API and the values in messages. */
 public final class MessageConverter
@@ -96,6 +102,36 @@ public final class MessageConverter
     public static SeatReason reason(final LeaveReason reason)
     {
         return reason == LeaveReason.LEFT ? SeatReason.LEFT : SeatReason.USER_GONE;
+    }
+
+    /** Returns the cause with the name of a code, or STORE_REJECTED if games have no such cause. */
+    public static WriteOutcome.Cause cause(final RefusalCode code)
+    {
+        return Arrays.stream(WriteOutcome.Cause.values()).filter((cause) -> cause.name().equals(code.name()))
+            .findFirst().orElse(WriteOutcome.Cause.STORE_REJECTED);
+    }
+
+    /** Returns the message value of a cause. */
+    public static RefusalCode code(final WriteOutcome.Cause cause)
+    {
+        return RefusalCode.valueOf(cause.name());
+    }
+
+    /** Returns the message kind of a change. */
+    public static ChangeKind kindOf(final Change change)
+    {
+        return switch (change.kind())
+        {
+            case STORE -> ChangeKind.PUT;
+            case DELETE -> ChangeKind.DELETE;
+            case GRANT, SPEND -> ChangeKind.ADD;
+        };
+    }
+
+    /** Returns the message value of the collection of a valid change; 0 for a balance. */
+    public static long collectionOf(final Change change)
+    {
+        return change.isOfDocument() ? Keyword.of(change.collection()) : Keyword.NONE;
     }
 
     private static boolean isWord(final InstanceDescription description, final int attribute)

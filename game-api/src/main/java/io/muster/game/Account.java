@@ -1,0 +1,71 @@
+package io.muster.game;
+
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * The account of a player, as it was loaded before {@link Game#joinAttempt}. Immutable: later writes do not change it,
+ * and their {@link WriteOutcome} has the new balances and versions. If the game type does not
+ * {@link GameType#usesStore use the store}, only the id is set.
+ *
+ * @param id        permanent, from 1 to 2^53 - 1; 0 for a visitor.
+ * @param balances  the amounts of currencies and items that are not zero, in the order of their names.
+ * @param documents those of the {@link GameType#collections declared collections} and of
+ *                  {@link DocumentCollection#RATINGS}, in the order of collection and name.
+ */
+public record Account(long id, Map<String, Long> balances, List<Document> documents)
+{
+    /** The account of a visitor. */
+    public static final Account NONE = new Account(0);
+
+    /** Copies and sorts the balances and documents, so that a game visits them in the same order on every machine. */
+    public Account
+    {
+        final Map<String, Long> sorted = new TreeMap<>(balances);
+        sorted.values().removeIf((amount) -> amount == 0);
+        balances = Collections.unmodifiableMap(sorted);
+        documents = documents.stream()
+            .sorted(Comparator.comparing(Document::collection).thenComparing(Document::name)).toList();
+    }
+
+    /** Creates an account without balances and documents. */
+    public Account(final long id)
+    {
+        this(id, Map.of(), List.of());
+    }
+
+    /** Returns the amount of a currency or an item; 0 if the account has none. */
+    public long balance(final String asset)
+    {
+        return balances.getOrDefault(asset, 0L);
+    }
+
+    /** Returns a document, or null. */
+    public Document document(final String collection, final String name)
+    {
+        for (final Document document : documents)
+        {
+            if (document.name().equals(name) && document.collection().equals(collection))
+            {
+                return document;
+            }
+        }
+        return null;
+    }
+
+    /** Returns the documents of a collection in the order of their names. */
+    public List<Document> documents(final String collection)
+    {
+        return documents.stream().filter((document) -> document.collection().equals(collection)).toList();
+    }
+
+    /** Returns the rating in a matchmaking queue, or null before the first rated match there. */
+    public Rating rating(final String queue)
+    {
+        final Document document = document(DocumentCollection.RATINGS, queue);
+        return document == null ? null : Rating.parse(document.text());
+    }
+}
