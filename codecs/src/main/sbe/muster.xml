@@ -215,6 +215,9 @@
             <validValue name="RESTORE" description="A cluster starts from a backup">16</validValue>
             <validValue name="DRILL" description="A node is killed while simulated players play">17</validValue>
             <validValue name="ADD_SHARD" description="The store gets another database, and slots move to it">18</validValue>
+            <validValue name="CHANGE_ACCOUNT" description="An account gets a grant, or is banned, unbanned, logged out or deleted">19</validValue>
+            <validValue name="EXPORT_ACCOUNT" description="All data of an account is given to an operator">20</validValue>
+            <validValue name="CHANGE_SPOOL" description="The write of a parked owner is retried or skipped">21</validValue>
         </enum>
         <enum name="DeadlineAction" encodingType="uint8" description="What happens at the deadline of a drain if players are left">
             <validValue name="KEEP" description="They stay; the node still takes no others">0</validValue>
@@ -227,6 +230,7 @@
             <validValue name="NODE" description="The id of a session or game node">2</validValue>
             <validValue name="USER" description="The id of a user">3</validValue>
             <validValue name="INSTANCE" description="The id of an instance">4</validValue>
+            <validValue name="ACCOUNT" description="The id of an account">5</validValue>
         </enum>
         <enum name="OperationState" encodingType="uint8" description="The progress of an operation">
             <validValue name="RUNNING" description="Started, without a result yet">1</validValue>

@@ -263,6 +263,16 @@ public enum ErrorCode
     CAPTURE_UNPLAYABLE(442, ErrorCode.REQUEST, "a capture cannot be replayed as load",
         "--from-capture takes the capture.dir of session nodes; ./muster log dump shows its content"),
     LIBRARY_MISSING(450, ErrorCode.SYSTEM, "an unpacked archive lacks a library", "unpack the archive again"),
+    WORLD_NODES_SILENT(590, ErrorCode.NO_RESULT, "no world node replies", "./muster status shows the nodes"),
+    WORLD_DATABASE_AWAY(591, ErrorCode.NO_RESULT, "the store or the database of accounts does not reply",
+        "./muster store status shows the databases; a grant can be repeated with the same key"),
+    ACCOUNT_NOT_FOUND(592, ErrorCode.REQUEST, "there is no such account, or a text matches several",
+        "./muster account find lists the accounts that match"),
+    ACCOUNT_CHANGE_REFUSED(593, ErrorCode.REFUSED, "a grant or another change of an account was refused", ""),
+    OWNER_NOT_PARKED(594, ErrorCode.REQUEST, "no game node that replies has parked this owner",
+        "./muster store parked lists the parked owners"),
+    SHARD_NOT_ADDED(595, ErrorCode.OTHER_RESULT, "the addition of a shard has stopped; all data remains usable",
+        "correct the cause, then continue with ./muster store add-shard --resume"),
     COMMAND_BUG(299, ErrorCode.DEFECT, "an unexpected error occurred in the muster command; this is a bug of Muster",
         "please report it with the stack trace");
 

@@ -135,6 +135,7 @@ public final class OperationDirectory
             case NODE -> "node-" + target;
             case USER -> "user-" + target;
             case INSTANCE -> "instance-" + target;
+            case ACCOUNT -> "account-" + target;
             case CLUSTER, SBE_UNKNOWN, NULL_VAL -> "";
         };
     }

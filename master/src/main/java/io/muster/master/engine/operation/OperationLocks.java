@@ -54,7 +54,7 @@ final class OperationLocks
             slab.get(operation, OperationDirectory.TARGET));
     }
 
-    /** Returns -1 for the lock of the cluster, the id of a node for its lock, or 0 for none. */
+    /** Returns -1 for the lock of the cluster, -2 for that of the shards, the id of a node for its lock, or 0. */
     private static long lockOf(final OperationKind kind, final TargetKind targetKind, final long target)
     {
         return switch (kind)
@@ -62,8 +62,9 @@ final class OperationLocks
             case PROMOTE, DEMOTE, ROLL, FINALIZE, RESTORE, DRILL -> -1;
             case DRAIN, REPLACE, START, STOP, RESTART ->
                 targetKind == TargetKind.MASTER ? -1 : targetKind == TargetKind.NODE ? target : 0;
-            case SNAPSHOT, BACKUP, KICK, CLOSE_INSTANCE, CHANGE_SETTING, CHANGE_TOKEN, ADD_SHARD, SBE_UNKNOWN,
-                NULL_VAL -> 0;
+            case ADD_SHARD -> -2;
+            case SNAPSHOT, BACKUP, KICK, CLOSE_INSTANCE, CHANGE_SETTING, CHANGE_TOKEN, CHANGE_ACCOUNT, EXPORT_ACCOUNT,
+                CHANGE_SPOOL, SBE_UNKNOWN, NULL_VAL -> 0;
         };
     }
 }
