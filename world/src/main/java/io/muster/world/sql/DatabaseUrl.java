@@ -1,0 +1,89 @@
+package io.muster.world.sql;
+
+import io.muster.node.error.ErrorCode;
+
+import java.nio.file.Path;
+
+/** The address of a database. It never contains a password, so it may be printed and stored. */
+public final class DatabaseUrl
+{
+    private static final int LENGTH_MAX = 1_024;
+    private static final String FORMS = "sqlite:PATH, postgresql://HOST:PORT/DATABASE?user=USER or " +
+        "couchbase://HOST/BUCKET?user=USER";
+
+    private final Product product;
+    private final String text;
+
+    /** A kind of database. */
+    public enum Product
+    {
+        SQLITE("sqlite:[^:?\\p{Cntrl}][^?\\p{Cntrl}]*"),
+        POSTGRESQL("postgresql://[^/?\\s]+/[^/?\\s]+(\\?\\S*)?"),
+        COUCHBASE("couchbases?://[^/?\\s]+/[^/?\\s]+(\\?\\S*)?");
+
+        private final String form;
+
+        Product(final String form)
+        {
+            this.form = form;
+        }
+    }
+
+    private DatabaseUrl(final Product product, final String text)
+    {
+        this.product = product;
+        this.text = text;
+    }
+
+    /**
+     * Parses a URL. An error does not quote the text, which may contain a password.
+     *
+     * @param source the setting or option with the text, for the message.
+     * @throws CodedException DATABASE_URL_INVALID.
+     */
+    public static DatabaseUrl parse(final String source, final String text)
+    {
+        for (final Product product : Product.values())
+        {
+            if (text.length() <= LENGTH_MAX && text.matches(product.form))
+            {
+                if (text.matches("(?i)\\w+://[^/]*@.*|.*[?&]\\w*password=.*"))
+                {
+                    throw ErrorCode.DATABASE_URL_INVALID.exception(
+                        source + " contains credentials; name the user with ?user=, and put the password into a file");
+                }
+                return new DatabaseUrl(product, text);
+            }
+        }
+        throw ErrorCode.DATABASE_URL_INVALID.exception(source + " must have the form " + FORMS);
+    }
+
+    public static DatabaseUrl ofFile(final Path file)
+    {
+        return new DatabaseUrl(Product.SQLITE, "sqlite:" + file);
+    }
+
+    public Product product()
+    {
+        return product;
+    }
+
+    /** Returns the file of an SQLite database. */
+    public Path file()
+    {
+        return Path.of(text.substring(text.indexOf(':') + 1));
+    }
+
+    /** Returns another URL, in which a relative file lies beside the file of this URL. */
+    public DatabaseUrl resolve(final DatabaseUrl other)
+    {
+        return product == Product.SQLITE && other.product == Product.SQLITE ?
+            ofFile(file().resolveSibling(other.file())) : other;
+    }
+
+    @Override
+    public String toString()
+    {
+        return text;
+    }
+}

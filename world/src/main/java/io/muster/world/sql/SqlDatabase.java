@@ -1,0 +1,254 @@
+package io.muster.world.sql;
+
+import com.zaxxer.hikari.HikariConfig;
+import com.zaxxer.hikari.HikariDataSource;
+import io.muster.node.error.ErrorCode;
+import io.muster.world.sql.DatabaseException.Failure;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
+import javax.sql.DataSource;
+
+/**
+ * The connections to one SQLite file or PostgreSQL database. Any thread may use them. The constructor does not connect:
+ * call {@link #migrate} first, and again for as long as it reports that the database is away.
+ */
+public final class SqlDatabase implements AutoCloseable
+{
+    private static final int ATTEMPTS_MAX = 3;
+    private static final int CONNECTION_WAIT_MS = 2_000;
+    private static final int VALIDATION_MS = 1_000;
+
+    private final DatabaseUrl url;
+    private final String password;
+    private final int connectionsMax;
+    private final boolean isSqlite;
+    /** Threads of this process queue here, because SQLite lets a writer wait for the file by polling. */
+    private final Lock sqliteWriter = new ReentrantLock(true);
+
+    private HikariDataSource pool;
+    private boolean isClosed;
+
+    /** The body of a transaction. It runs again after contention, so it must change nothing but the database. */
+    @FunctionalInterface
+    public interface Work<T>
+    {
+        T run(Sql sql) throws SQLException;
+    }
+
+    /**
+     * @param password       empty for none.
+     * @param connectionsMax the number of threads that use the database at the same time.
+     * @throws CodedException DATABASE_URL_INVALID if the URL is not one of an SQL database.
+     */
+    public SqlDatabase(final DatabaseUrl url, final String password, final int connectionsMax)
+    {
+        if (url.product() == DatabaseUrl.Product.COUCHBASE)
+        {
+            throw ErrorCode.DATABASE_URL_INVALID.exception(url + " is neither SQLite nor PostgreSQL");
+        }
+        this.url = url;
+        this.password = password;
+        this.connectionsMax = connectionsMax;
+        isSqlite = url.product() == DatabaseUrl.Product.SQLITE;
+    }
+
+    public DatabaseUrl url()
+    {
+        return url;
+    }
+
+    /**
+     * Creates the tables or brings them up to date, in one transaction. Several nodes may do so at the same time.
+     *
+     * @return the random id that the database got when it was created, from 1 to 2^53 - 1.
+     * @throws CodedException    DATABASE_TOO_NEW, DATABASE_UNUSABLE or DATABASE_PASSWORD_WRONG; nothing was changed.
+     * @throws DatabaseException if a later attempt may succeed.
+     */
+    public long migrate(final Schema schema)
+    {
+        if (isSqlite)
+        {
+            SqliteFile.create(url.file());
+        }
+        try (Connection connection = dataSource().getConnection())
+        {
+            connection.setAutoCommit(isSqlite);
+            if (isSqlite)
+            {
+                // The journal mode is stored in the file, so a foreign file must be refused before.
+                transact(connection, false, (sql) -> schema.versionOf(sql, url));
+                SqliteFile.useWriteAheadLog(new Sql(connection, true));
+            }
+            return transact(connection, true, (sql) -> schema.migrate(sql, url));
+        }
+        catch (final SQLException ex)
+        {
+            final DatabaseException error = SqlErrors.of(url, ex, false);
+            if (error.failure() == Failure.PASSWORD_WRONG)
+            {
+                throw ErrorCode.DATABASE_PASSWORD_WRONG.exception(error.getMessage());
+            }
+            throw SqlErrors.isUnusable(ex) ? ErrorCode.DATABASE_UNUSABLE.exception(error.getMessage()) : error;
+        }
+    }
+
+    /** Returns a number that identifies the machine and the file of SQLite, but not a copy; 0 for a server. */
+    public long locationId()
+    {
+        return isSqlite ? SqliteFile.locationOf(url.file()) : 0;
+    }
+
+    /**
+     * Runs queries on one snapshot.
+     *
+     * @throws DatabaseException if the database fails.
+     */
+    public <T> T read(final Work<T> work)
+    {
+        return attempt(false, work);
+    }
+
+    /**
+     * Runs statements in one transaction, which is on the disk when this method returns. PostgreSQL reads what is
+     * committed, so the work must lock the rows on which it relies. Any exception rolls the transaction back.
+     *
+     * @throws DatabaseException if the database fails.
+     */
+    public <T> T write(final Work<T> work)
+    {
+        if (!isSqlite)
+        {
+            return attempt(true, work);
+        }
+        sqliteWriter.lock();
+        try
+        {
+            return attempt(true, work);
+        }
+        finally
+        {
+            sqliteWriter.unlock();
+        }
+    }
+
+    private <T> T attempt(final boolean isWrite, final Work<T> work)
+    {
+        for (int attempt = 1; true; attempt++)
+        {
+            try (Connection connection = pool().getConnection())
+            {
+                return transact(connection, isWrite, work);
+            }
+            catch (final SQLException ex)
+            {
+                final DatabaseException error = SqlErrors.of(url, ex, false);
+                if (error.failure() != Failure.CONTENDED || attempt == ATTEMPTS_MAX)
+                {
+                    throw error;
+                }
+            }
+        }
+    }
+
+    private <T> T transact(final Connection connection, final boolean isWrite, final Work<T> work) throws SQLException
+    {
+        final Sql sql = new Sql(connection, isSqlite);
+        boolean isCommitted = false;
+        try
+        {
+            if (isSqlite || !isWrite)
+            {
+                sql.execute(!isSqlite ? "SET TRANSACTION ISOLATION LEVEL REPEATABLE READ, READ ONLY" :
+                    isWrite ? "BEGIN IMMEDIATE" : "BEGIN");
+            }
+            final T result = work.run(sql);
+            commit(connection, sql, isWrite);
+            isCommitted = true;
+            return result;
+        }
+        finally
+        {
+            if (!isCommitted)
+            {
+                rollBack(connection, sql);
+            }
+        }
+    }
+
+    private void commit(final Connection connection, final Sql sql, final boolean isWrite)
+    {
+        try
+        {
+            if (isSqlite)
+            {
+                sql.execute("COMMIT");
+            }
+            else
+            {
+                connection.commit();
+            }
+        }
+        catch (final SQLException ex)
+        {
+            throw SqlErrors.of(url, ex, isWrite);
+        }
+    }
+
+    private void rollBack(final Connection connection, final Sql sql)
+    {
+        try
+        {
+            if (isSqlite)
+            {
+                sql.execute("ROLLBACK");
+            }
+            else
+            {
+                connection.rollback();
+            }
+        }
+        catch (final SQLException ignored)
+        {
+            // The database has ended the transaction itself, or the connection is broken and leaves the pool.
+        }
+    }
+
+    private synchronized HikariDataSource pool() throws SQLException
+    {
+        if (isClosed)
+        {
+            throw new SQLException("the connections are closed");
+        }
+        if (pool == null)
+        {
+            final HikariConfig config = new HikariConfig();
+            config.setDataSource(dataSource());
+            config.setAutoCommit(isSqlite);
+            config.setMaximumPoolSize(connectionsMax);
+            config.setMinimumIdle(0);
+            config.setConnectionTimeout(CONNECTION_WAIT_MS);
+            config.setValidationTimeout(VALIDATION_MS);
+            config.setInitializationFailTimeout(-1);
+            pool = new HikariDataSource(config);
+        }
+        return pool;
+    }
+
+    private DataSource dataSource()
+    {
+        return isSqlite ? SqliteFile.dataSource(url.file()) : PostgresServer.dataSource(url, password);
+    }
+
+    @Override
+    public synchronized void close()
+    {
+        isClosed = true;
+        if (pool != null)
+        {
+            pool.close();
+        }
+    }
+}

@@ -1,0 +1,82 @@
+package io.muster.world.sql;
+
+import io.muster.world.sql.DatabaseException.Failure;
+import org.sqlite.SQLiteErrorCode;
+import org.sqlite.SQLiteException;
+
+import java.sql.BatchUpdateException;
+import java.sql.SQLException;
+import java.sql.SQLTransientConnectionException;
+import java.util.List;
+
+/**
+ * The meaning of the errors of both drivers. An error counts as a rejection only if the values of the request cause it.
+ * Any other error, such as a full disk or a missing table, would hit every owner, and passes when an operator repairs
+ * the database.
+ */
+final class SqlErrors
+{
+    private SqlErrors()
+    {
+    }
+
+    static DatabaseException of(final DatabaseUrl url, final SQLException error, final boolean isCommit)
+    {
+        final SQLException cause = causeOf(error);
+        final Failure failure = cause instanceof SQLiteException sqlite ? ofSqlite(sqlite) : ofPostgres(cause);
+        return new DatabaseException(isCommit && failure == Failure.AWAY ? Failure.UNKNOWN : failure,
+            url + ": " + String.valueOf(cause.getMessage()).lines().findFirst().orElse(""), cause);
+    }
+
+    /** True if waiting does not help: the file is no database, or the database or a privilege does not exist. */
+    static boolean isUnusable(final SQLException error)
+    {
+        return error instanceof SQLiteException sqlite ? List.of(SQLiteErrorCode.SQLITE_NOTADB,
+            SQLiteErrorCode.SQLITE_CORRUPT, SQLiteErrorCode.SQLITE_CANTOPEN, SQLiteErrorCode.SQLITE_READONLY)
+            .contains(primaryCodeOf(sqlite)) : String.valueOf(error.getSQLState()).matches("3D...|3F...|42...");
+    }
+
+    /** The pool wraps the error of its last attempt to connect, and the error of a batch quotes the values. */
+    private static SQLException causeOf(final SQLException error)
+    {
+        final boolean isWrapper =
+            error instanceof SQLTransientConnectionException || error instanceof BatchUpdateException;
+        return isWrapper && error.getCause() instanceof SQLException cause ? cause : error;
+    }
+
+    private static Failure ofSqlite(final SQLiteException error)
+    {
+        return switch (primaryCodeOf(error))
+        {
+            case SQLITE_BUSY, SQLITE_LOCKED -> Failure.CONTENDED;
+            case SQLITE_TOOBIG, SQLITE_MISMATCH -> Failure.REJECTED;
+            case SQLITE_CONSTRAINT -> error.getResultCode() == SQLiteErrorCode.SQLITE_CONSTRAINT_UNIQUE ||
+                error.getResultCode() == SQLiteErrorCode.SQLITE_CONSTRAINT_PRIMARYKEY ?
+                Failure.DUPLICATE_KEY : Failure.REJECTED;
+            default -> Failure.AWAY;
+        };
+    }
+
+    private static SQLiteErrorCode primaryCodeOf(final SQLiteException error)
+    {
+        return SQLiteErrorCode.getErrorCode(error.getResultCode().code & 0xFF);
+    }
+
+    private static Failure ofPostgres(final SQLException error)
+    {
+        final String state = String.valueOf(error.getSQLState());
+        if (state.startsWith("28") || "08004".equals(state) && String.valueOf(error.getMessage()).contains("password"))
+        {
+            return Failure.PASSWORD_WRONG;
+        }
+        if (state.matches("40001|40P01|55P03"))
+        {
+            return Failure.CONTENDED;
+        }
+        if (state.matches("22...|23...|54...|P0001"))
+        {
+            return "23505".equals(state) ? Failure.DUPLICATE_KEY : Failure.REJECTED;
+        }
+        return Failure.AWAY;
+    }
+}

@@ -1,0 +1,110 @@
+package io.muster.world.sql;
+
+import io.muster.node.error.ErrorCode;
+import org.sqlite.SQLiteConfig;
+import org.sqlite.SQLiteDataSource;
+import org.sqlite.SQLiteErrorCode;
+import org.sqlite.SQLiteOpenMode;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.sql.SQLException;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import javax.sql.DataSource;
+
+/** The file of an SQLite database, which the processes of one machine share. */
+final class SqliteFile
+{
+    private static final int BUSY_MS = 3_000;
+    private static final int BUSY_PAUSE_MS = 10;
+    private static final int LOG_BYTES_KEPT = 64 << 20;
+    private static final Path BOOT_ID = Path.of("/proc/sys/kernel/random/boot_id");
+
+    private SqliteFile()
+    {
+    }
+
+    /** Creates an empty file that other users cannot read, unless the file exists. */
+    static void create(final Path file)
+    {
+        try
+        {
+            final Path directory = file.toAbsolutePath().getParent();
+            if (directory != null && !Files.exists(directory))
+            {
+                Files.createDirectories(directory);
+            }
+            Files.createFile(file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-rw----")));
+        }
+        catch (final FileAlreadyExistsException ignored)
+        {
+            // An earlier start or another node has created the file.
+        }
+        catch (final IOException ex)
+        {
+            throw ErrorCode.DIRECTORY_UNWRITABLE.exception("cannot create the database " + file + ": " + ex);
+        }
+    }
+
+    /** Returns a source of connections. They never create the file, so a deleted database does not become empty. */
+    static DataSource dataSource(final Path file)
+    {
+        final SQLiteConfig config = new SQLiteConfig();
+        config.resetOpenMode(SQLiteOpenMode.CREATE);
+        config.setSynchronous(SQLiteConfig.SynchronousMode.FULL);
+        config.setBusyTimeout(BUSY_MS);
+        config.setJournalSizeLimit(LOG_BYTES_KEPT);
+        config.setGetGeneratedKeys(false);
+        config.enforceForeignKeys(true);
+        final SQLiteDataSource source = new SQLiteDataSource(config);
+        source.setUrl("jdbc:sqlite:" + file.toAbsolutePath().toUri());
+        return source;
+    }
+
+    /** Switches to the write-ahead log. SQLite does not wait if another process does so at the same time. */
+    static void useWriteAheadLog(final Sql sql) throws SQLException
+    {
+        for (int waitedMs = 0; true; waitedMs += BUSY_PAUSE_MS)
+        {
+            try
+            {
+                sql.execute("PRAGMA journal_mode = WAL");
+                return;
+            }
+            catch (final SQLException ex)
+            {
+                if (ex.getErrorCode() != SQLiteErrorCode.SQLITE_BUSY.code || waitedMs >= BUSY_MS)
+                {
+                    throw ex;
+                }
+                LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(BUSY_PAUSE_MS));
+            }
+        }
+    }
+
+    /**
+     * Returns a hash of the running kernel, the device and the inode. Containers that mount the same file agree on
+     * these, although their host names and paths differ. A copy has another inode, and a machine that mounts the file
+     * over the network, where SQLite's locks fail, has another kernel.
+     */
+    static long locationOf(final Path file)
+    {
+        try
+        {
+            final String location = (Files.isReadable(BOOT_ID) ? Files.readString(BOOT_ID) : "") +
+                Files.readAttributes(file, BasicFileAttributes.class).fileKey();
+            return UUID.nameUUIDFromBytes(location.getBytes(StandardCharsets.UTF_8)).getMostSignificantBits() >>> 1;
+        }
+        catch (final IOException ex)
+        {
+            throw new DatabaseException(DatabaseException.Failure.AWAY, "cannot read " + file, ex);
+        }
+    }
+}
