@@ -479,6 +479,10 @@
             <validValue name="AUTH_BUSY" description="Too many logins are waiting; retry later">172</validValue>
             <validValue name="GUESSES_TOO_MANY" description="Too many logins have failed; wait before the next one">173</validValue>
             <validValue name="ACCOUNT_LOGGED_OUT" description="The account was logged out everywhere">174</validValue>
+            <validValue name="CREDENTIAL_PRESENT" description="The account has another e-mail address; unlink that one first">175</validValue>
+            <validValue name="CREDENTIALS_TOO_MANY" description="The account has reached its limit of credentials">176</validValue>
+            <validValue name="ACCOUNTS_TOO_MANY" description="Too many accounts were created from this network; wait before the next one">177</validValue>
+            <validValue name="PASSWORD_NONE" description="The account has no password">178</validValue>
         </enum>
     </types>
 
@@ -1949,6 +1953,7 @@
         <field name="networkHigh" id="3" type="int64" description="The player's IPv4 address or IPv6 network, for the limits on guessing"/>
         <field name="networkLow" id="4" type="int64"/>
         <field name="nodeId" id="5" type="int32" description="The sender"/>
+        <field name="keyEpoch" id="7" type="int32" description="From Authenticated, of the login of the user"/>
         <data name="message" id="6" type="varMessage" description="A whole player>world message"/>
     </sbe:message>
     <sbe:message name="PlayerReply" id="341" semanticType="world>session" sinceVersion="5" description="The reply to a call, forwarded to the player without decoding it">

@@ -85,7 +85,7 @@ public final class WorldFeatures
         }
         final long callId = call.getLong(MessageHeaderDecoder.ENCODED_LENGTH, ByteOrder.LITTLE_ENDIAN);
         onCall(new Caller(packet.nodeId(), packet.connectionId(), callId, packet.accountId(), packet.networkHigh(),
-            packet.networkLow()), call);
+            packet.networkLow(), packet.keyEpoch()), call);
         return true;
     }
 

@@ -1,15 +1,7 @@
 package io.muster.session.name;
 
 import io.muster.codecs.RefusalCode;
-import io.muster.node.error.CodedException;
-import io.muster.node.error.ErrorCode;
-import org.agrona.concurrent.UnsafeBuffer;
-
-import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
-import java.security.MessageDigest;
-
-import static java.nio.ByteOrder.LITTLE_ENDIAN;
+import io.muster.codecs.world.NameKey;
 
 /**
  * The result of a check.
@@ -32,16 +24,7 @@ public record CheckedName(RefusalCode refusal, String text, String folded, long 
 
     static CheckedName valid(final String text, final String folded)
     {
-        try
-        {
-            final UnsafeBuffer digest = new UnsafeBuffer(
-                MessageDigest.getInstance("SHA-256").digest(folded.getBytes(StandardCharsets.UTF_8)));
-            return new CheckedName(RefusalCode.NONE, text, folded,
-                digest.getLong(0, LITTLE_ENDIAN), digest.getLong(Long.BYTES, LITTLE_ENDIAN));
-        }
-        catch (final GeneralSecurityException ex)
-        {
-            throw new CodedException(ErrorCode.BUG, "this JVM has no SHA-256: " + ex.getMessage(), ex);
-        }
+        final NameKey key = NameKey.ofFolded(folded);
+        return new CheckedName(RefusalCode.NONE, text, folded, key.high(), key.low());
     }
 }

@@ -1,6 +1,7 @@
 package io.muster.session.name;
 
 import io.muster.codecs.RefusalCode;
+import io.muster.codecs.world.NameKey;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
@@ -133,17 +134,7 @@ public final class NameRules
     /** Removes differences of case, and joiners, as NFKC_Casefold of Unicode does. */
     static String fold(final String text)
     {
-        final StringBuilder folded = new StringBuilder();
-        text.codePoints().filter((it) -> !CharacterTable.isJoiner(it)).forEach((it) -> folded.append(foldedCase(it)));
-        return Normalizer.normalize(folded, Normalizer.Form.NFKC);
-    }
-
-    /** Lower case alone would keep the sharp s apart from ss. The dotless i is no i, although its upper case is I. */
-    private static String foldedCase(final int character)
-    {
-        final String text = Character.toString(character);
-        return character == '\u0131' ? text :
-            text.toLowerCase(Locale.ROOT).toUpperCase(Locale.ROOT).toLowerCase(Locale.ROOT);
+        return NameKey.fold(text);
     }
 
     /** Returns a text that is equal for names that look alike in Latin letters. */
