@@ -87,7 +87,13 @@ final class Architecture
             only("uk.co.real_logic.."),
             only("com.googlecode.cqengine..", "benchmarks"),
             only("redis.clients..", "benchmarks"),
-            only("io.aeron..", "node", "master", "session", "game", "match", "benchmarks", "replay", "failover"),
+            only("java.sql..", "world", "benchmarks", "failover"),
+            only("com.zaxxer..", "world"),
+            only("com.couchbase..", "world"),
+            only("com.nimbusds..", "world"),
+            only("org.bouncycastle..", "world"),
+            only("io.aeron..",
+                "node", "master", "session", "game", "match", "world", "benchmarks", "replay", "failover"),
             only("io.aeron.archive..", "master", "benchmarks", "replay", "failover"))
             .flatMap((rule) -> violations(rule).stream()).toList();
     }
