@@ -1,0 +1,34 @@
+package io.muster.world.store;
+
+import java.util.List;
+
+/**
+ * A database that keeps the rows of owners. It knows none of the store's rules, which are in the subclasses of
+ * {@link Operation}. Methods block, any thread may call them, and a failure is a {@code DatabaseException}.
+ */
+interface Backend extends AutoCloseable
+{
+    /**
+     * Connects, creates or migrates what the store needs, and checks that the database accepts writes. The store calls
+     * this method at the start and after each failure, until it succeeds.
+     *
+     * @return the random id of the store.
+     * @throws io.muster.node.error.CodedException if waiting does not help.
+     */
+    long open();
+
+    /** Returns the number of threads that should write at the same time. */
+    int writers();
+
+    /**
+     * Runs operations of different owners. For each one, it loads at least the rows of {@link Operation#query}, calls
+     * {@link Operation#apply}, and stores the changes of those rows, atomically and durably. If another node has
+     * changed the owner in between, it starts again with new rows. The group need not be atomic.
+     *
+     * @param isWrite false if no operation changes anything.
+     */
+    void run(List<Operation<?>> group, boolean isWrite);
+
+    @Override
+    void close();
+}

@@ -1,0 +1,22 @@
+package io.muster.world.store;
+
+/** Replaces all rows of an owner by a tombstone, so that a write that waits in a spool cannot create them again. */
+final class EraseOperation extends Operation<Void>
+{
+    EraseOperation(final long owner)
+    {
+        super(owner, Kind.ERASE);
+    }
+
+    @Override
+    OwnerQuery query()
+    {
+        return OwnerQuery.HEAD;
+    }
+
+    @Override
+    OwnerChanges apply(final OwnerRows rows)
+    {
+        return rows.head.isErased() ? null : OwnerChanges.of(OwnerHead.ERASED, null);
+    }
+}

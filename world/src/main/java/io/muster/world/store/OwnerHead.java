@@ -1,0 +1,47 @@
+package io.muster.world.store;
+
+import io.muster.codecs.world.StoreLimits;
+
+/**
+ * The one row that each owner has.
+ *
+ * @param version  the last one that a document has got.
+ * @param entries  the number of the last entry of the ledger.
+ * @param isErased true for the tombstone of a deleted owner.
+ */
+record OwnerHead(long version, long entries, Usage usage, Holder holder, boolean isErased)
+{
+    /** The head of an owner that has no rows. */
+    static final OwnerHead NEW = new OwnerHead(0, 0, new Usage(0, 0, 0), new Holder(0, false, 0), false);
+    static final OwnerHead ERASED = new OwnerHead(0, 0, NEW.usage, NEW.holder, true);
+
+    /** The amounts that the limits of an owner apply to. They are kept so that a write need not count rows. */
+    record Usage(int documents, int bytes, int balances)
+    {
+        Usage plus(final int moreDocuments, final int moreBytes, final int moreBalances)
+        {
+            return new Usage(documents + moreDocuments, bytes + moreBytes, balances + moreBalances);
+        }
+
+        boolean isWithinLimits()
+        {
+            return documents <= StoreLimits.OWNER_DOCUMENTS_MAX && bytes <= StoreLimits.OWNER_BYTES_MAX &&
+                balances <= StoreLimits.OWNER_BALANCES_MAX;
+        }
+    }
+
+    /**
+     * The latest seat that has loaded the documents.
+     *
+     * @param isHeld         true until the seat releases them.
+     * @param waitingSinceMs the time since which a later seat waits and the holder is silent; 0 if no seat waits.
+     */
+    record Holder(long fence, boolean isHeld, long waitingSinceMs)
+    {
+    }
+
+    OwnerHead with(final Holder next)
+    {
+        return new OwnerHead(version, entries, usage, next, isErased);
+    }
+}

@@ -1,0 +1,20 @@
+package io.muster.world.store;
+
+import java.util.Set;
+
+/**
+ * The rows of an owner that an operation needs beside the {@link OwnerHead}.
+ *
+ * @param writer      the writer whose mark is needed, or null.
+ * @param documents   those whose version and length are needed.
+ * @param collections those whose documents are needed with their contents; null for all.
+ * @param assets      those whose balances are needed; null for all.
+ * @param beforeEntry the ledger is needed below this entry, the newest first.
+ * @param entriesMax  the number of those entries.
+ */
+record OwnerQuery(
+    Long writer, Set<DocumentKey> documents, Set<Long> collections, Set<String> assets, long beforeEntry,
+    int entriesMax)
+{
+    static final OwnerQuery HEAD = new OwnerQuery(null, Set.of(), Set.of(), Set.of(), 0, 0);
+}

@@ -1,0 +1,116 @@
+package io.muster.world.store;
+
+import io.muster.codecs.Keyword;
+import io.muster.codecs.RefusalCode;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** The rules of a read, and those by which a seat becomes the holder of the documents. */
+final class ReadOperation extends Operation<OwnerState>
+{
+    private final long fence;
+    private final Set<Long> collections;
+    private final long holderLostAfterMs;
+
+    private boolean isHolderLost;
+
+    ReadOperation(final long owner, final long fence, final Set<Long> collections, final long holderLostAfterMs)
+    {
+        super(owner, fence == 0 ? Kind.READ : Kind.LOAD);
+        this.fence = fence;
+        this.collections = collections == null ? null :
+            collections.stream().filter(Keyword::isKeyword).collect(Collectors.toSet());
+        this.holderLostAfterMs = holderLostAfterMs;
+    }
+
+    @Override
+    OwnerQuery query()
+    {
+        return new OwnerQuery(fence == 0 ? null : fence, Set.of(), collections, null, 0, 0);
+    }
+
+    @Override
+    OwnerChanges apply(final OwnerRows rows)
+    {
+        final OwnerHead.Holder holder = rows.head.holder();
+        isHolderLost = false;
+        if (rows.head.isErased())
+        {
+            result = OwnerState.refused(RefusalCode.OWNER_DELETED);
+            return null;
+        }
+        if (fence == 0 || fence == holder.fence())
+        {
+            result = stateOf(rows);
+            return null;
+        }
+        // A load that the seat's own release has overtaken must not make a holder, since no other release follows.
+        if (fence < holder.fence() || rows.marks.containsKey(fence))
+        {
+            result = OwnerState.refused(RefusalCode.SEAT_FENCED);
+            return null;
+        }
+        if (holder.isHeld() && !isSilentTooLong(holder))
+        {
+            result = OwnerState.refused(RefusalCode.SAVE_PENDING);
+            return holder.waitingSinceMs() != 0 ? null :
+                OwnerChanges.of(rows.head.with(new OwnerHead.Holder(holder.fence(), true, Math.max(1, nowMs))), null);
+        }
+        isHolderLost = holder.isHeld();
+        result = stateOf(rows);
+        return OwnerChanges.of(rows.head.with(new OwnerHead.Holder(fence, true, 0)), null);
+    }
+
+    /** An outage of the shard does not count, because the holder's last writes could not arrive during it. */
+    private boolean isSilentTooLong(final OwnerHead.Holder holder)
+    {
+        return holder.waitingSinceMs() != 0 &&
+            nowMs - Math.max(holder.waitingSinceMs(), reachableSinceMs) >= holderLostAfterMs;
+    }
+
+    private OwnerState stateOf(final OwnerRows rows)
+    {
+        final List<Document> documents = new ArrayList<>();
+        rows.documents.forEach((key, row) ->
+        {
+            if (collections == null || collections.contains(key.collection()))
+            {
+                documents.add(new Document(key.collection(), key.name(), row.version(), row.contents()));
+            }
+        });
+        documents.sort(Document.ORDER);
+        return new OwnerState(RefusalCode.NONE, new TreeMap<>(rows.balances), documents);
+    }
+
+    /** True if this load has taken the documents from a holder that never released them. */
+    boolean isHolderLost()
+    {
+        return isHolderLost;
+    }
+
+    @Override
+    String resultName()
+    {
+        return isHolderLost ? "holder_lost" :
+            result.code() == RefusalCode.NONE ? "done" : result.code().name().toLowerCase(Locale.ROOT);
+    }
+
+    @Override
+    boolean repeats(final Operation<?> earlier, final boolean isLastAndWaiting)
+    {
+        return isLastAndWaiting && earlier instanceof ReadOperation other && other.fence == fence &&
+            Objects.equals(other.collections, collections);
+    }
+
+    @Override
+    void fail(final RefusalCode code)
+    {
+        future.complete(OwnerState.refused(RefusalCode.STORE_AWAY));
+    }
+}

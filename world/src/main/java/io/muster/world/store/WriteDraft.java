@@ -1,0 +1,147 @@
+package io.muster.world.store;
+
+import io.muster.codecs.ChangeKind;
+import io.muster.codecs.Keyword;
+import io.muster.codecs.RefusalCode;
+import io.muster.codecs.world.StoreLimits;
+
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Applies the changes of one write in their order, beside the owner's rows, so that a refusal leaves nothing. */
+final class WriteDraft
+{
+    private final Map<DocumentKey, DocumentRow> documents = new HashMap<>();
+    private final Map<String, Long> balances = new HashMap<>();
+    private final List<LedgerEntry> entries = new ArrayList<>();
+    private final OwnerRows rows;
+    private final long instanceId;
+    private final long nowMs;
+
+    private OwnerHead.Usage usage;
+    private long storedVersion;
+
+    WriteDraft(final OwnerRows rows, final long instanceId, final long nowMs)
+    {
+        this.rows = rows;
+        this.instanceId = instanceId;
+        this.nowMs = nowMs;
+        usage = rows.head.usage();
+    }
+
+    /** Returns the refusal that does not depend on the owner's rows, or NONE. */
+    static RefusalCode checkForm(final List<Change> changes)
+    {
+        if (changes.size() > StoreLimits.CHANGES_MAX)
+        {
+            return RefusalCode.WRITE_MALFORMED;
+        }
+        for (final Change change : changes)
+        {
+            final boolean isValid = switch (change.kind())
+            {
+                case PUT, DELETE ->
+                    Keyword.isKeyword(change.collection()) && change.expectedVersion() >= StoreLimits.ANY_VERSION;
+                case ADD -> isText(reasonOf(change));
+                default -> false;
+            };
+            if (!isValid || change.name().isEmpty() || !isText(change.name()))
+            {
+                return RefusalCode.WRITE_MALFORMED;
+            }
+            if (change.contents().length > StoreLimits.DOCUMENT_BYTES_MAX)
+            {
+                return RefusalCode.DOCUMENT_TOO_LARGE;
+            }
+        }
+        return RefusalCode.NONE;
+    }
+
+    /** PostgreSQL cannot store the character 0, and no database can store half of a surrogate pair. */
+    private static boolean isText(final String text)
+    {
+        final byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
+        return bytes.length <= StoreLimits.NAME_BYTES_MAX && text.indexOf(0) < 0 &&
+            new String(bytes, StandardCharsets.UTF_8).equals(text);
+    }
+
+    private static String reasonOf(final Change change)
+    {
+        return new String(change.contents(), StandardCharsets.UTF_8);
+    }
+
+    /** Applies well-formed changes. @return the first refusal, or NONE. */
+    RefusalCode apply(final List<Change> changes)
+    {
+        for (final Change change : changes)
+        {
+            final RefusalCode code = change.kind() == ChangeKind.ADD ? add(change) : putOrDelete(change);
+            if (code != RefusalCode.NONE)
+            {
+                return code;
+            }
+        }
+        return usage.isWithinLimits() ? RefusalCode.NONE : RefusalCode.OWNER_FULL;
+    }
+
+    private RefusalCode add(final Change change)
+    {
+        final long before = balances.getOrDefault(change.name(), rows.balances.getOrDefault(change.name(), 0L));
+        if (change.delta() < -before)
+        {
+            return RefusalCode.BALANCE_TOO_LOW;
+        }
+        if (change.delta() > StoreLimits.BALANCE_MAX - before)
+        {
+            return RefusalCode.BALANCE_TOO_HIGH;
+        }
+        if (change.delta() != 0)
+        {
+            final long after = before + change.delta();
+            balances.put(change.name(), after);
+            usage = usage.plus(0, 0, Long.signum(after) - Long.signum(before));
+            entries.add(new LedgerEntry(rows.head.entries() + entries.size() + 1, nowMs, change.name(), change.delta(),
+                after, change.delta() > 0 ? "mint" : "sink", reasonOf(change), instanceId));
+        }
+        return RefusalCode.NONE;
+    }
+
+    private RefusalCode putOrDelete(final Change change)
+    {
+        final DocumentKey key = new DocumentKey(change.collection(), change.name());
+        final DocumentRow before = documents.getOrDefault(key, rows.documents.get(key));
+        if (change.expectedVersion() != StoreLimits.ANY_VERSION &&
+            change.expectedVersion() != (before == null ? StoreLimits.ABSENT : before.version()))
+        {
+            return RefusalCode.VERSION_CONFLICT;
+        }
+        if (before != null)
+        {
+            usage = usage.plus(-1, -before.length(), 0);
+            documents.put(key, null);
+        }
+        if (change.kind() == ChangeKind.PUT)
+        {
+            storedVersion = rows.head.version() + 1;
+            usage = usage.plus(1, change.contents().length, 0);
+            documents.put(key, new DocumentRow(storedVersion, change.contents().length, change.contents()));
+        }
+        return RefusalCode.NONE;
+    }
+
+    /** Returns the version of the stored documents, or 0 if the write stores none. */
+    long storedVersion()
+    {
+        return storedVersion;
+    }
+
+    OwnerChanges changes(final OwnerHead.Holder holder, final Mark mark)
+    {
+        final OwnerHead head = new OwnerHead(
+            Math.max(rows.head.version(), storedVersion), rows.head.entries() + entries.size(), usage, holder, false);
+        return new OwnerChanges(head, mark, documents, balances, entries);
+    }
+}

@@ -1,0 +1,179 @@
+package io.muster.world.store;
+
+import io.muster.codecs.ChangeKind;
+import io.muster.codecs.RefusalCode;
+import io.muster.codecs.WriteResult;
+
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.zip.CRC32;
+import java.util.zip.CRC32C;
+
+/** The rules for the id and the fence of a write. {@link WriteDraft} has those for its changes. */
+final class WriteOperation extends Operation<WriteOutcome>
+{
+    private static final int CHANGE_BYTES = 128;
+
+    private final Write write;
+    private final long digest;
+    private final RefusalCode formCode;
+    private final Set<DocumentKey> documents = new HashSet<>();
+    private final Set<String> assets = new HashSet<>();
+
+    WriteOperation(final Write write)
+    {
+        super(write.owner(), Kind.WRITE);
+        this.write = write;
+        digest = digestOf(write);
+        formCode = WriteDraft.checkForm(write.changes());
+        for (final Change change : formCode == RefusalCode.NONE ? write.changes() : List.<Change>of())
+        {
+            if (change.kind() == ChangeKind.ADD)
+            {
+                assets.add(change.name());
+            }
+            else
+            {
+                documents.add(new DocumentKey(change.collection(), change.name()));
+            }
+        }
+    }
+
+    /** Marks store the digest, so it must never change. It detects mistakes, and two checksums suffice for that. */
+    private static long digestOf(final Write write)
+    {
+        final CRC32 high = new CRC32();
+        final CRC32C low = new CRC32C();
+        for (final Change change : write.changes())
+        {
+            final byte[] name = change.name().getBytes(StandardCharsets.UTF_8);
+            final byte[] fields = ByteBuffer.allocate(5 * Long.BYTES).putLong(change.kind().value())
+                .putLong(change.collection()).putLong(change.expectedVersion()).putLong(change.delta())
+                .putInt(name.length).putInt(change.contents().length).array();
+            for (final byte[] part : List.of(fields, name, change.contents()))
+            {
+                high.update(part);
+                low.update(part);
+            }
+        }
+        return high.getValue() << Integer.SIZE | low.getValue();
+    }
+
+    @Override
+    OwnerQuery query()
+    {
+        return new OwnerQuery(write.writer(), documents, Set.of(), assets, 0, 0);
+    }
+
+    @Override
+    OwnerChanges apply(final OwnerRows rows)
+    {
+        final Mark last = rows.marks.get(write.writer());
+        if (rows.head.isErased() || write.owner() < 1 || write.number() < 1)
+        {
+            result = WriteOutcome.refused(
+                rows.head.isErased() ? RefusalCode.OWNER_DELETED : RefusalCode.WRITE_MALFORMED);
+            return null;
+        }
+        if (last != null && write.number() <= last.number())
+        {
+            return repeat(rows, last);
+        }
+
+        final WriteDraft draft = new WriteDraft(rows, write.instanceId(), nowMs);
+        final RefusalCode code = formCode != RefusalCode.NONE ? formCode :
+            isFenced(rows.head) ? RefusalCode.SEAT_FENCED : draft.apply(write.changes());
+        final long version = code == RefusalCode.NONE ? draft.storedVersion() : 0;
+        final Mark mark = new Mark(write.writer(), write.number(), digest, code, version, nowMs);
+        final OwnerHead.Holder holder = holderAfter(rows.head.holder());
+        final OwnerChanges changes =
+            code == RefusalCode.NONE ? draft.changes(holder, mark) : OwnerChanges.of(rows.head.with(holder), mark);
+        result = new WriteOutcome(resultOf(code), code, version, balancesOf(rows, changes.balances()));
+        return changes;
+    }
+
+    private OwnerChanges repeat(final OwnerRows rows, final Mark last)
+    {
+        final boolean isLast = write.number() == last.number();
+        if (isLast && digest != last.digest())
+        {
+            result = WriteOutcome.refused(RefusalCode.WRITE_DIVERGED);
+            return null;
+        }
+        final RefusalCode code = isLast ? last.code() : RefusalCode.NONE;
+        result = new WriteOutcome(code == RefusalCode.NONE ? WriteResult.DUPLICATE : resultOf(code), code,
+            isLast ? last.version() : 0, balancesOf(rows, Map.of()));
+        return write.isRelease() ? OwnerChanges.of(rows.head.with(holderAfter(rows.head.holder())), null) : null;
+    }
+
+    /** A seat that has released the documents may still write them until a later seat has loaded them. */
+    private boolean isFenced(final OwnerHead head)
+    {
+        return write.fence() != 0 && write.fence() != head.holder().fence() && !documents.isEmpty();
+    }
+
+    private OwnerHead.Holder holderAfter(final OwnerHead.Holder holder)
+    {
+        if (write.fence() != holder.fence() || !holder.isHeld())
+        {
+            return holder;
+        }
+        return new OwnerHead.Holder(
+            holder.fence(), !write.isRelease(), write.isRelease() || holder.waitingSinceMs() == 0 ? 0 : nowMs);
+    }
+
+    private static WriteResult resultOf(final RefusalCode code)
+    {
+        return switch (code)
+        {
+            case NONE -> WriteResult.STORED;
+            case VERSION_CONFLICT -> WriteResult.CONFLICT;
+            case SEAT_FENCED -> WriteResult.FENCED;
+            default -> WriteResult.REFUSED;
+        };
+    }
+
+    private Map<String, Long> balancesOf(final OwnerRows rows, final Map<String, Long> changed)
+    {
+        final Map<String, Long> balances = new TreeMap<>();
+        assets.forEach((it) -> balances.put(it, changed.getOrDefault(it, rows.balances.getOrDefault(it, 0L))));
+        return balances;
+    }
+
+    @Override
+    String resultName()
+    {
+        return result.result().name().toLowerCase(Locale.ROOT);
+    }
+
+    @Override
+    int bytes()
+    {
+        int bytes = 0;
+        for (final Change change : write.changes())
+        {
+            bytes += CHANGE_BYTES + change.contents().length;
+        }
+        return bytes;
+    }
+
+    @Override
+    boolean repeats(final Operation<?> earlier, final boolean isLastAndWaiting)
+    {
+        return earlier instanceof WriteOperation other && other.write.writer() == write.writer() &&
+            other.write.number() == write.number() && other.digest == digest &&
+            other.write.isRelease() == write.isRelease();
+    }
+
+    @Override
+    void fail(final RefusalCode code)
+    {
+        future.complete(code == RefusalCode.STORE_AWAY ? WriteOutcome.UNKNOWN : WriteOutcome.refused(code));
+    }
+}
