@@ -464,6 +464,7 @@
             <validValue name="OWNER_DELETED" description="The account was deleted">146</validValue>
             <validValue name="WRITE_DIVERGED" description="A write with the same id and other contents was applied before">147</validValue>
             <validValue name="WRITE_MALFORMED" description="A name, a kind or an amount of the write is not valid">148</validValue>
+            <validValue name="COLLECTIONS_FULL" description="The cluster has reached its limit of collections">149</validValue>
             <validValue name="ACCOUNT_REQUIRED" description="This needs an account, and the player is a visitor">160</validValue>
             <validValue name="ACCOUNTS_AWAY" description="The database of accounts cannot be reached; retry later">161</validValue>
             <validValue name="ACCOUNT_UNKNOWN" description="There is no such account">162</validValue>
@@ -877,6 +878,7 @@
         <field name="code" id="3" type="RefusalCode"/>
         <field name="otherIncarnation" id="4" type="int64" sinceVersion="4" description="The incarnation that the master knows, or 0. The first one of a process is the epoch time of its start in milliseconds"/>
         <field name="otherSilentMs" id="5" type="int32" sinceVersion="4" description="The time since the master received a batch of that incarnation"/>
+        <field name="featureLevel" id="7" type="uint16" sinceVersion="5" description="The feature level of the cluster"/>
         <data name="otherEndpoint" id="6" type="varString" sinceVersion="4" description="The event endpoint of that incarnation, or empty"/>
     </sbe:message>
     <sbe:message name="LeaderTerm" id="78" semanticType="master>node" sinceVersion="1" description="The sender is the leader since this term, and receives only from cluster sessions that know it. Sent once, and not an event: it has no number and no incarnation">
@@ -899,9 +901,10 @@
         <field name="clusterId" id="12" type="int64" sinceVersion="3" description="For the key of the user, as is the next field"/>
         <field name="keyGeneration" id="13" type="int64" sinceVersion="3"/>
         <field name="ticketEpoch" id="14" type="int64" sinceVersion="4" description="Tickets with a lower eventSeq have ended"/>
-        <field name="ratingKey" id="15" type="int64" sinceVersion="4" description="Identifies the ratings of the player"/>
+        <field name="ratingKey" id="15" type="int64" sinceVersion="4" description="Identifies the ratings of a visitor; 0 for an account"/>
         <field name="matchId" id="16" type="int64" sinceVersion="4" description="The match whose seat the user waits for, or 0"/>
         <field name="accountId" id="17" type="int64" sinceVersion="5" description="The account of the user; 0 for a visitor"/>
+        <field name="keyEpoch" id="18" type="int32" sinceVersion="5" description="Of the account's latest login; 0 for a visitor"/>
     </sbe:message>
     <sbe:message name="UserRefused" id="81" semanticType="master>session" description="The login or resume was refused">
         <field name="connectionId" id="1" type="int64"/>
@@ -1189,6 +1192,9 @@
         <field name="build" id="14" type="BuildName" offset="72" sinceVersion="4"/>
         <field name="drainId" id="18" type="int64" sinceVersion="4" description="The id of the operation that drains the node, or 0"/>
         <field name="drainLeft" id="19" type="int32" sinceVersion="4" description="The last ReportDrain of the node, plus 1; 0 if there is none yet"/>
+        <field name="hasStore" id="20" type="uint8" sinceVersion="5" description="1 while a world node is up and its OfferStore is accepted"/>
+        <field name="hasSlots" id="21" type="uint8" sinceVersion="5" description="1 if the node is in the slot table"/>
+        <field name="locationId" id="22" type="int64" offset="112" sinceVersion="5" description="From OfferStore"/>
     </sbe:message>
     <sbe:message name="InstanceRecord" id="152" semanticType="master>master" description="A starting or running instance, and its taken seats">
         <field name="instanceId" id="1" type="int64"/>
@@ -1217,7 +1223,7 @@
     </sbe:message>
     <sbe:message name="UserRecord" id="153" semanticType="master>master" description="A player: identity, connection, seat and the latest reply that it has not acknowledged. Versions 0 and 1 store the last lost seat in the fields whose names begin with fact">
         <field name="userId" id="1" type="int64"/>
-        <field name="clientId" id="2" type="NumberSecret"/>
+        <field name="clientId" id="2" type="NumberSecret" description="For the user of an account: the keyEpoch of its latest login"/>
         <field name="connectionId" id="3" type="int64" description="The connection to which the user is attached, or 0"/>
         <field name="requestSeq" id="4" type="int64" description="The last request that was applied"/>
         <field name="eventSeq" id="5" type="int64" description="The last event of the user"/>
@@ -1685,6 +1691,7 @@
         <field name="players" id="7" type="uint8" description="Number of these messages; 0: the instance wants no more players"/>
         <field name="seatsFree" id="8" type="uint8"/>
         <field name="ruleTeam" id="9" type="uint8"/>
+        <field name="accountId" id="12" type="int64" sinceVersion="5" description="The account of the user; 0 for a visitor"/>
         <data name="region" id="10" type="nameString"/>
         <data name="attributes" id="11" type="attributesMessage"/>
     </sbe:message>
@@ -1708,6 +1715,8 @@
             <field name="rank" id="8" type="uint8"/>
             <field name="playersLeft" id="9" type="uint8" description="Further rows of the same result"/>
             <field name="players" id="10" type="uint8"/>
+            <field name="accountId" id="11" type="int64" sinceVersion="5" description="The account of the player; 0 for a visitor"/>
+            <field name="resultId" id="12" type="int64" sinceVersion="5" description="Equal in all rows of a result, and higher than that of every earlier result, also after a restore; 0 if no row has an account"/>
         </group>
     </sbe:message>
     <sbe:message name="QueueRecord" id="240" semanticType="master>master" sinceVersion="4" description="A queue. Its definition and its QueueChanged are in BytesRecords">
@@ -1742,7 +1751,7 @@
         <field name="team" id="6" type="uint8"/>
         <field name="ruleTeam" id="7" type="uint8"/>
         <field name="hasLeft" id="8" type="uint8"/>
-        <field name="reserved" id="9" type="int32"/>
+        <field name="reserved" id="9" type="int32" description="From version 5: 1 if ratingKey is the id of an account"/>
     </sbe:message>
     <sbe:message name="ResultRecord" id="244" semanticType="master>master" sinceVersion="4" description="A row of Results">
         <field name="resultSeq" id="1" type="int64"/>
@@ -1753,6 +1762,8 @@
         <field name="playersLeft" id="6" type="uint8"/>
         <field name="players" id="7" type="uint8"/>
         <field name="reserved" id="8" type="int32"/>
+        <field name="accountId" id="9" type="int64" sinceVersion="5" description="As in Results"/>
+        <field name="resultId" id="10" type="int64" sinceVersion="5" description="As in Results"/>
     </sbe:message>
 
     <!-- The journal of a match node, part of its capture -->
@@ -1795,7 +1806,7 @@
         <field name="storeId" id="1" type="int64" description="A random number that the store got when it was created"/>
         <field name="accountsId" id="2" type="int64" description="The same for the database of accounts; 0 while that is away, and the command is repeated later"/>
         <field name="locationId" id="3" type="int64" description="Identifies the machine and the files of SQLite, so that a copy does not pass for the store; 0 for a database server. Equal for all world nodes that are up"/>
-        <field name="replacedStoreId" id="4" type="int64" description="The cluster's present store if an operator replaces it by this one, or 0"/>
+        <field name="replacedStoreId" id="4" type="int64" description="The cluster's present store, or its present accounts, if an operator replaces that database; or 0"/>
     </sbe:message>
     <sbe:message name="SlotsChanged" id="301" semanticType="master>node" sinceVersion="5" description="The world nodes that serve the 4,096 slots. Each slot belongs to the node with the highest hash of slot and node id. Sent after each change, and after the registration once the cluster has a store">
         <field name="epoch" id="1" type="int64" description="Rises with each change"/>
@@ -1824,6 +1835,28 @@
     </sbe:message>
     <sbe:message name="AccountRevoked" id="305" semanticType="master>world" sinceVersion="5" description="The reply to RevokeAccount">
         <field name="commandId" id="1" type="int64"/>
+    </sbe:message>
+    <sbe:message name="StoreRecord" id="306" semanticType="master>master" sinceVersion="5" description="The databases of the cluster, the state of the slot table and the last fence. There is one such record">
+        <field name="recordId" id="1" type="int64"/>
+        <field name="storeId" id="2" type="int64" description="0 until a world node has offered one"/>
+        <field name="accountsId" id="3" type="int64"/>
+        <field name="epoch" id="4" type="int64" description="As in SlotsChanged"/>
+        <field name="fence" id="5" type="int64" description="The last fence of a seat, or id of a result"/>
+        <field name="nodes" id="6" type="int32" description="The number of world nodes that have slots"/>
+    </sbe:message>
+    <sbe:message name="CollectionRecord" id="307" semanticType="master>master" sinceVersion="5" description="The latest DeclareCollection of a name">
+        <field name="recordId" id="1" type="int64"/>
+        <field name="collection" id="2" type="Keyword"/>
+        <field name="bytesMax" id="3" type="int32"/>
+        <field name="isPublic" id="4" type="uint8"/>
+        <field name="isWritable" id="5" type="uint8"/>
+    </sbe:message>
+    <sbe:message name="RevocationRecord" id="308" semanticType="master>master" sinceVersion="5" description="A recent RevokeAccount">
+        <field name="recordId" id="1" type="int64"/>
+        <field name="accountId" id="2" type="int64" description="0 if a later record has replaced this one"/>
+        <field name="untilMs" id="3" type="int64" description="The time at which the record is removed"/>
+        <field name="keyEpoch" id="4" type="int32"/>
+        <field name="code" id="5" type="RefusalCode"/>
     </sbe:message>
 
     <!-- The store: packets to and from world nodes, which do not pass through the master. A sender repeats a request until it has a reply -->

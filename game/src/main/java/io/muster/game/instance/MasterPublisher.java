@@ -106,7 +106,8 @@ public final class MasterPublisher
 
     public void seatDeclined(final long instanceId, final long userId)
     {
-        seatDeclined.wrapAndApplyHeader(message, MESSAGE_OFFSET, header).instanceId(instanceId).userId(userId);
+        seatDeclined.wrapAndApplyHeader(message, MESSAGE_OFFSET, header).instanceId(instanceId).userId(userId)
+            .code(RefusalCode.NONE);
         send(seatDeclined.encodedLength());
     }
 

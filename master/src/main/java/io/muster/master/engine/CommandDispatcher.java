@@ -4,6 +4,7 @@ import io.muster.codecs.ChangeCapacityDecoder;
 import io.muster.codecs.ChangeQueueDecoder;
 import io.muster.codecs.ChangeRangesDecoder;
 import io.muster.codecs.CommandPartDecoder;
+import io.muster.codecs.DeclareCollectionDecoder;
 import io.muster.codecs.DeclareGameTypeDecoder;
 import io.muster.codecs.DeregisterNodeDecoder;
 import io.muster.codecs.DescribeInstanceDecoder;
@@ -12,6 +13,7 @@ import io.muster.codecs.InstanceEndedDecoder;
 import io.muster.codecs.InstanceNotStartedDecoder;
 import io.muster.codecs.InstanceStartedDecoder;
 import io.muster.codecs.MessageHeaderDecoder;
+import io.muster.codecs.OfferStoreDecoder;
 import io.muster.codecs.PlaceMatchDecoder;
 import io.muster.codecs.PutQueueDecoder;
 import io.muster.codecs.ReadQueueDecoder;
@@ -20,6 +22,7 @@ import io.muster.codecs.RefusalCode;
 import io.muster.codecs.RegisterNodeDecoder;
 import io.muster.codecs.ReportDrainDecoder;
 import io.muster.codecs.ReportResultDecoder;
+import io.muster.codecs.RevokeAccountDecoder;
 import io.muster.codecs.SeatAcceptedDecoder;
 import io.muster.codecs.SeatDeclinedDecoder;
 import io.muster.codecs.SeatReleasedDecoder;
@@ -35,6 +38,7 @@ import io.muster.master.engine.command.NodeCommands;
 import io.muster.master.engine.command.UserCommands;
 import io.muster.master.engine.directory.Node;
 import io.muster.master.engine.match.Matchmaking;
+import io.muster.master.engine.world.World;
 import org.agrona.DirectBuffer;
 
 /** Dispatches each command of a node to its handler. */
@@ -66,12 +70,16 @@ final class CommandDispatcher
     private final ReadResultsDecoder readResults = new ReadResultsDecoder();
     private final EndTicketDecoder endTicket = new EndTicketDecoder();
     private final ReportResultDecoder reportResult = new ReportResultDecoder();
+    private final OfferStoreDecoder offerStore = new OfferStoreDecoder();
+    private final DeclareCollectionDecoder declareCollection = new DeclareCollectionDecoder();
+    private final RevokeAccountDecoder revokeAccount = new RevokeAccountDecoder();
     private final NodeCommands nodes;
     private final UserCommands users;
     private final RequestDispatcher requests;
     private final GameCommands games;
     private final DescriptionCommands descriptions;
     private final Matchmaking matchmaking;
+    private final World world;
 
     CommandDispatcher(
         final NodeCommands nodes,
@@ -79,7 +87,8 @@ final class CommandDispatcher
         final RequestDispatcher requests,
         final GameCommands games,
         final DescriptionCommands descriptions,
-        final Matchmaking matchmaking)
+        final Matchmaking matchmaking,
+        final World world)
     {
         this.nodes = nodes;
         this.users = users;
@@ -87,6 +96,7 @@ final class CommandDispatcher
         this.games = games;
         this.descriptions = descriptions;
         this.matchmaking = matchmaking;
+        this.world = world;
     }
 
     /** Applies a command that {@link CommandBatchReader} has checked, from a node that is up and may send it. */
@@ -94,7 +104,7 @@ final class CommandDispatcher
     {
         switch (FrameSchema.templateId(buffer, offset))
         {
-            case UserEnterDecoder.TEMPLATE_ID -> users.on(from, userEnter.wrapAndApplyHeader(buffer, offset, header));
+            case UserEnterDecoder.TEMPLATE_ID -> on(from, userEnter.wrapAndApplyHeader(buffer, offset, header));
             case UserDetachDecoder.TEMPLATE_ID ->
                 users.on(from, userDetach.wrapAndApplyHeader(buffer, offset, header));
             case UserLeaveDecoder.TEMPLATE_ID -> users.on(from, userLeave.wrapAndApplyHeader(buffer, offset, header));
@@ -141,10 +151,28 @@ final class CommandDispatcher
                 matchmaking.on(from, endTicket.wrapAndApplyHeader(buffer, offset, header));
             case ReportResultDecoder.TEMPLATE_ID ->
                 matchmaking.on(from, reportResult.wrapAndApplyHeader(buffer, offset, header));
+            case OfferStoreDecoder.TEMPLATE_ID -> world.on(from, offerStore.wrapAndApplyHeader(buffer, offset, header));
+            case DeclareCollectionDecoder.TEMPLATE_ID ->
+                world.on(declareCollection.wrapAndApplyHeader(buffer, offset, header));
+            case RevokeAccountDecoder.TEMPLATE_ID ->
+                world.on(from, revokeAccount.wrapAndApplyHeader(buffer, offset, header));
             default ->
             {
                 // The schema may have commands that this build does not apply. An exception would crash every replica.
             }
+        }
+    }
+
+    /** A command of an older version has a negative accountId. A key names its user, whether visitor or not. */
+    private void on(final Node from, final UserEnterDecoder command)
+    {
+        if (command.userId() == 0 && command.accountId() > 0)
+        {
+            world.on(from, command);
+        }
+        else
+        {
+            users.on(from, command);
         }
     }
 }

@@ -48,6 +48,8 @@ import io.muster.master.engine.snapshot.SnapshotSink;
 import io.muster.master.engine.snapshot.SnapshotWriter;
 import io.muster.master.engine.table.Table;
 import io.muster.master.engine.table.Tables;
+import io.muster.master.engine.world.StoreDirectory;
+import io.muster.master.engine.world.World;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 
@@ -109,24 +111,27 @@ public final class Engine
         events = new Events(directories);
 
         final Placement placement = new Placement(directories, operations);
-        final SeatAssigner seats = new SeatAssigner(directories, events, features);
+        final StoreDirectory store = new StoreDirectory(directories.tables(), clock);
+        final SeatAssigner seats = new SeatAssigner(directories, events, features, store::nextFence);
         final UserCommands users = new UserCommands(directories, events, seats, features, clock);
-        final GameCommands games = new GameCommands(directories.users(), directories.instances(), seats);
+        final GameCommands games = new GameCommands(directories, seats);
         final NodeRoles roles = new NodeRoles(
             new SessionRole(directories.users(), users::detach),
             new GameRole(directories.instances(), seats::closeLost),
             new MatchRole());
-        final NodeDrains drains = new NodeDrains(directories, operations, events.nodes(), clock, seats::stop);
+        final NodeDrains drains =
+            new NodeDrains(directories, operations, events.nodes(), clock, features, seats::stop);
         nodeCommands = new NodeCommands(directories, roles, events, drains, features, clock);
-        operationCommands = new OperationCommands(operations, drains, clock,
+        operationCommands = new OperationCommands(operations, drains, clock, directories.settings().level(),
             (kind, target) -> kind == OperationKind.KICK ? users.kick(target) : games.close(target));
 
-        final Matchmaking matchmaking = new Matchmaking(directories, events, placement, seats, clock);
+        final Matchmaking matchmaking = new Matchmaking(directories, events, placement, seats, clock, store::nextFence);
+        final World world = new World(directories, store, events, nodeCommands, users, clock);
 
         final RequestDispatcher requests = new RequestDispatcher(
             directories, events, new SeatRequests(directories, events, placement, seats, clock));
-        final CommandDispatcher commands = new CommandDispatcher(
-            nodeCommands, users, requests, games, new DescriptionCommands(directories, nodeCommands), matchmaking);
+        final CommandDispatcher commands = new CommandDispatcher(nodeCommands, users, requests, games,
+            new DescriptionCommands(directories, nodeCommands), matchmaking, world);
         links = new LinkReceiver(
             directories, new Incarnations(clock, directories.settings()), roles, commands, nodeCommands, events);
         settingsCommands = new SettingsCommands(directories, clock);
@@ -134,7 +139,7 @@ public final class Engine
         levelCommands = new LevelCommands(directories);
         leaderChange = new LeaderChange(operations);
         answers = new QueryHandler(directories, clock);
-        nodes = new NodeView(directories.nodes(), clock);
+        nodes = new NodeView(directories.nodes(), clock, directories.settings().level());
         schema1 = new Schema1Log(directories, events.mailboxes(), clock, this::applyAtLevel);
         directories.tables().restoreLevel(FeatureLevel.FIRST);
 
@@ -144,7 +149,8 @@ public final class Engine
             new Deadlines(directories, nodeCommands, users, seats, events.games(), clock),
             new MovedUsers(directories, operations, clock),
             matchmaking,
-            operationCommands);
+            operationCommands,
+            world);
     }
 
     /**

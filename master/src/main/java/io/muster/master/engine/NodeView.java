@@ -6,17 +6,26 @@ import io.muster.master.engine.directory.NodeDirectory;
 import io.muster.master.engine.log.LogClock;
 import io.muster.master.engine.outbox.Outbox;
 import io.muster.master.engine.settings.EngineSettings;
+import io.muster.master.engine.settings.FeatureLevel;
 
 /** A read-only view of the nodes for the event sender, by slot from 0 to {@link #slotsUsed()}. */
 public final class NodeView
 {
     private final NodeDirectory nodes;
     private final LogClock clock;
+    private final FeatureLevel level;
 
-    NodeView(final NodeDirectory nodes, final LogClock clock)
+    NodeView(final NodeDirectory nodes, final LogClock clock, final FeatureLevel level)
     {
+        this.level = level;
         this.nodes = nodes;
         this.clock = clock;
+    }
+
+    /** Returns the feature level in force, which decides the kinds of nodes that may register. */
+    public int featureLevel()
+    {
+        return level.inForce();
     }
 
     /** Returns the highest slot ever used plus one; at most {@link EngineSettings#NODES_MAX}. */

@@ -31,6 +31,7 @@ public final class LinkRefusal
             .code(code)
             .otherIncarnation(isKnown ? nodes.incarnation(slot) : 0)
             .otherSilentMs(isKnown ? (int)Math.min(Integer.MAX_VALUE, nodes.silentMs(slot)) : 0)
+            .featureLevel(nodes.featureLevel())
             .otherEndpoint(isKnown ? nodes.eventEndpoint(slot) : "");
         return MessageHeaderEncoder.ENCODED_LENGTH + refused.encodedLength();
     }

@@ -46,6 +46,7 @@ public final class EncodedCommands
             .wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder())
             .connectionId(connectionId)
             .clientId(connectionId)
+            .accountId(0).keyEpoch(0)
             .userId(0)
             .eventSeq(0)
             .nameKeyHigh(0)

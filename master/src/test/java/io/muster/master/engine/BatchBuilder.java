@@ -163,6 +163,7 @@ public final class BatchBuilder
         userEnter.wrapAndApplyHeader(buffer, room(), header)
             .connectionId(connectionId)
             .clientId(clientId)
+            .accountId(0).keyEpoch(0)
             .userId(userId)
             .eventSeq(eventSeq)
             .nameKeyHigh(nameKeyOfNext)
@@ -320,7 +321,8 @@ public final class BatchBuilder
     /** Adds a SeatDeclined. */
     public BatchBuilder declined(final long instanceId, final long userId)
     {
-        seatDeclined.wrapAndApplyHeader(buffer, room(), header).instanceId(instanceId).userId(userId);
+        seatDeclined.wrapAndApplyHeader(buffer, room(), header).instanceId(instanceId).userId(userId)
+            .code(RefusalCode.NONE);
         return add(seatDeclined.encodedLength());
     }
 

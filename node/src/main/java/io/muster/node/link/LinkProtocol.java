@@ -8,7 +8,9 @@ import io.muster.codecs.LinkRefusedDecoder;
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.codecs.NodeDownDecoder;
+import io.muster.codecs.NodeKind;
 import io.muster.codecs.NodeRegisteredDecoder;
+import io.muster.codecs.OfferStoreDecoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.frame.Flow;
 import io.muster.codecs.frame.FrameSchema;
@@ -196,8 +198,23 @@ public final class LinkProtocol
         if (linkRefused.nodeId() == nodeId && linkRefused.incarnation() == incarnations.current())
         {
             incarnations.onRefused(nowNs, linkRefused);
+            counters.waitsForFinalize.setRelease(isKindUnknown(linkRefused) ? 1 : 0);
             end(nowNs, linkRefused.code());
         }
+    }
+
+    /** A master of an earlier build names no level. Its level is 4, which has no world nodes. */
+    private boolean isKindUnknown(final LinkRefusedDecoder refusal)
+    {
+        return registration.role().kind() == NodeKind.WORLD && refusal.code() == RefusalCode.REGISTRATION_MALFORMED &&
+            (refusal.featureLevel() == LinkRefusedDecoder.featureLevelNullValue() ||
+            refusal.featureLevel() < FRAMES.sinceVersion(OfferStoreDecoder.TEMPLATE_ID));
+    }
+
+    /** True while the cluster has no nodes of this kind at its feature level. The link keeps trying to register. */
+    public boolean waitsForFinalize()
+    {
+        return counters.waitsForFinalize.get() != 0;
     }
 
     /** Handles a new leader or a new cluster session, since batches in flight may be lost. */
@@ -323,6 +340,7 @@ public final class LinkProtocol
         if (state == State.REGISTERING)
         {
             incarnations.onRegistered(takenNs);
+            counters.waitsForFinalize.setRelease(0);
             commands.onLease(TimeUnit.MILLISECONDS.toNanos(event.leaseMs()));
             become(State.REGISTERED);
             listener.onRegistered(event.leaseMs());

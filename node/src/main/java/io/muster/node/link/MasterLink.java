@@ -37,6 +37,7 @@ public final class MasterLink implements AutoCloseable
     private final Subscription events;
     private final FragmentAssembler onEvents = new FragmentAssembler(this::onEventBatch);
     private long nowNs;
+    private boolean isWaitReported;
 
     /**
      * Binds the event endpoint of the registration.
@@ -70,6 +71,12 @@ public final class MasterLink implements AutoCloseable
     public int poll(final long newNowNs)
     {
         nowNs = newNowNs;
+        if (!isWaitReported && link.waitsForFinalize())
+        {
+            isWaitReported = true;
+            System.err.println("muster: the feature level of the cluster has no nodes of this kind yet; " +
+                "this node waits for `./muster upgrade finalize`, and registers after that");
+        }
         return session.poll(nowNs) + events.poll(onEvents, FRAGMENT_LIMIT) + link.poll(nowNs, session);
     }
 

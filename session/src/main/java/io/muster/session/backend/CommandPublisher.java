@@ -109,6 +109,7 @@ public final class CommandPublisher
         userEnter.wrapAndApplyHeader(buffer, 0, header)
             .connectionId(player.connectionId())
             .clientId(player.clientId)
+            .accountId(0).keyEpoch(0)
             .userId(player.authenticatedUserId)
             .eventSeq(player.ack.eventSeq())
             .nameKeyHigh(name.keyHigh())

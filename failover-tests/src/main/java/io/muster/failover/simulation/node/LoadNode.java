@@ -70,6 +70,7 @@ public final class LoadNode extends SimulatedNode implements LinkListener
         userEnter.wrapAndApplyHeader(buffer, 0, header)
             .connectionId(++connections)
             .clientId(Long.MAX_VALUE)
+            .accountId(0).keyEpoch(0)
             .userId(0)
             .eventSeq(0)
             .nameKeyHigh(0)

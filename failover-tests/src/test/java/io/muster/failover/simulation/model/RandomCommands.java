@@ -63,6 +63,7 @@ final class RandomCommands
         switch (random.nextInt(7))
         {
             case 0 -> from.add((buffer, header) -> new UserEnterEncoder().wrapAndApplyHeader(buffer, 0, header)
+                .accountId(0).keyEpoch(0)
                 .connectionId(random.nextInt(30)).clientId(random.nextInt(5) / 4)
                 .name(NAMES[random.nextInt(NAMES.length)]).limit());
             case 1 -> resume(from, connection + 1, userId, user == null ? 0 : user.keyGeneration);
@@ -90,6 +91,7 @@ final class RandomCommands
     {
         final boolean isRevoked = generation > 0 && random.nextInt(3) == 0;
         from.add((buffer, header) -> new UserEnterEncoder().wrapAndApplyHeader(buffer, 0, header)
+            .accountId(0).keyEpoch(0)
             .connectionId(connection).userId(userId).eventSeq(random.nextInt(6) - 1)
             .keyGeneration(isRevoked ? generation - 1 : generation).name("").limit());
     }

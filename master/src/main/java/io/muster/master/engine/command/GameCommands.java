@@ -8,11 +8,12 @@ import io.muster.codecs.SeatAcceptedDecoder;
 import io.muster.codecs.SeatDeclinedDecoder;
 import io.muster.codecs.SeatReason;
 import io.muster.codecs.SeatReleasedDecoder;
+import io.muster.master.engine.directory.Directories;
 import io.muster.master.engine.directory.InstanceDirectory;
 import io.muster.master.engine.directory.Node;
 import io.muster.master.engine.directory.UserDirectory;
-import io.muster.master.engine.log.RefusalCounts;
 import io.muster.master.engine.seat.SeatAssigner;
+import io.muster.master.engine.settings.FeatureLevel;
 
 /**
  * Handles the commands of game nodes about their instances and seats. Commands about an instance or a seat that no
@@ -23,11 +24,13 @@ public final class GameCommands
     private final UserDirectory users;
     private final InstanceDirectory instances;
     private final SeatAssigner seats;
+    private final FeatureLevel level;
 
-    public GameCommands(final UserDirectory users, final InstanceDirectory instances, final SeatAssigner seats)
+    public GameCommands(final Directories directories, final SeatAssigner seats)
     {
-        this.users = users;
-        this.instances = instances;
+        users = directories.users();
+        instances = directories.instances();
+        level = directories.settings().level();
         this.seats = seats;
     }
 
@@ -45,7 +48,7 @@ public final class GameCommands
         final int instance = instanceOf(from, command.instanceId());
         if (instance != InstanceDirectory.NONE && !instances.isRunning(instance))
         {
-            final RefusalCode code = RefusalCounts.codeOf(command.codeRaw(), RefusalCode.INSTANCE_NOT_STARTED);
+            final RefusalCode code = level.codeOf(command.codeRaw(), RefusalCode.INSTANCE_NOT_STARTED);
             seats.close(instance, SeatReason.INSTANCE_ENDED, code);
         }
     }
@@ -85,7 +88,7 @@ public final class GameCommands
         final int user = userOf(from, command.instanceId(), command.userId());
         if (user != UserDirectory.NONE && !users.isAccepted(user))
         {
-            revokeSeatOf(user);
+            revokeSeatOf(user, level.codeOf(command.codeRaw(), RefusalCode.SEAT_DECLINED));
         }
     }
 
@@ -95,14 +98,14 @@ public final class GameCommands
         final int user = userOf(from, command.instanceId(), command.userId());
         if (user != UserDirectory.NONE && users.isAccepted(user))
         {
-            revokeSeatOf(user);
+            revokeSeatOf(user, RefusalCode.SEAT_DECLINED);
         }
     }
 
-    private void revokeSeatOf(final int user)
+    private void revokeSeatOf(final int user, final RefusalCode code)
     {
         final int instance = instances.byId(users.instanceId(user));
-        seats.revoke(user, instance, SeatReason.REMOVED_BY_GAME, RefusalCode.SEAT_DECLINED);
+        seats.revoke(user, instance, SeatReason.REMOVED_BY_GAME, code);
     }
 
     private int instanceOf(final Node from, final long instanceId)

@@ -76,7 +76,7 @@ public final class NodeCommands
             kind, new SessionPart(tcpPort, webSocketPort, command.playerHost(), command.webSocketUrl()), games);
 
         final Registration registration = new Registration(capacity, eventEndpoint, playEndpoint, role);
-        return role != null && roles.areWellFormed(registration) ? registration : null;
+        return role != null && settings.level().has(kind) && roles.areWellFormed(registration) ? registration : null;
     }
 
     private void readBuild(final RegisterNodeDecoder command)

@@ -19,6 +19,7 @@ import io.muster.master.engine.log.LogClock;
 import io.muster.master.engine.seat.SeatAssigner;
 import io.muster.master.engine.settings.ClusterSettings;
 import io.muster.master.engine.slab.Slab;
+import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** Handles users who log in, disconnect, reconnect and log out. */
@@ -109,7 +110,7 @@ public final class UserCommands
 
         final int userWithKey = users.byNameKey(keyHigh, keyLow);
         final int user = userWithKey == UserDirectory.NONE ? users.byName(name) : userWithKey;
-        if (user != UserDirectory.NONE && users.clientId(user) != clientId)
+        if (user != UserDirectory.NONE && (users.accountId(user) != 0 || users.clientId(user) != clientId))
         {
             userEvents.userRefused(from, connectionId, RefusalCode.NAME_TAKEN);
         }
@@ -124,15 +125,23 @@ public final class UserCommands
         }
         else
         {
-            final int opened = users.open(clientId, name, clock.nowMs());
+            final int opened = open(clientId, name, hasKey ? command.keyGeneration() : 0);
             users.setNameKey(opened, keyHigh, keyLow);
-            users.table().slab().put(opened, UserFields.KEY_GENERATION, hasKey ? command.keyGeneration() : 0);
             users.attach(opened, from, connectionId);
             userEvents.userEntered(opened, false);
         }
     }
 
-    private void enter(final int user, final Node from, final long connectionId, final long receivedEventSeq)
+    /** Adds a user with a free name. The caller must attach it at once. */
+    public int open(final long clientId, final DirectBuffer freeName, final long keyGeneration)
+    {
+        final int user = users.open(clientId, freeName, clock.nowMs());
+        users.table().slab().put(user, UserFields.KEY_GENERATION, keyGeneration);
+        return user;
+    }
+
+    /** Attaches a known user to a connection, and sends it the messages that it has missed. */
+    public void enter(final int user, final Node from, final long connectionId, final long receivedEventSeq)
     {
         if (!users.isAttachedBy(user, from, connectionId))
         {
@@ -210,12 +219,18 @@ public final class UserCommands
         {
             return RefusalCode.USER_UNKNOWN;
         }
+        logOut(user, RefusalCode.LOGGED_OUT);
+        return RefusalCode.NONE;
+    }
+
+    /** Removes a user, and closes its connection with a reason. */
+    public void logOut(final int user, final RefusalCode code)
+    {
         if (!users.isDetached(user))
         {
-            userEvents.userDisconnected(user, RefusalCode.LOGGED_OUT);
+            userEvents.userDisconnected(user, code);
         }
         remove(user);
-        return RefusalCode.NONE;
     }
 
     /** Makes the keys of all users invalid. */

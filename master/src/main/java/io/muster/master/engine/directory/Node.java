@@ -119,6 +119,39 @@ public final class Node
     void goDown()
     {
         put(NodeFields.UP, 0);
+        put(NodeFields.HAS_STORE, 0);
+        put(NodeFields.LOCATION, 0);
+    }
+
+    /** Notes that a world node has the databases of the cluster, until it goes down. */
+    public void admitStore(final long locationId)
+    {
+        put(NodeFields.HAS_STORE, 1);
+        put(NodeFields.LOCATION, locationId);
+    }
+
+    /** True for a world node that is up and has the databases of the cluster. */
+    public boolean hasStore()
+    {
+        return get(NodeFields.HAS_STORE) != 0;
+    }
+
+    /** Returns the location of a world node's databases, as in OfferStore. */
+    public long locationId()
+    {
+        return get(NodeFields.LOCATION);
+    }
+
+    /** Adds a world node to the slot table, or removes it. */
+    public void setHasSlots(final boolean hasSlots)
+    {
+        put(NodeFields.HAS_SLOTS, hasSlots ? 1 : 0);
+    }
+
+    /** True if the node is in the slot table. */
+    public boolean hasSlots()
+    {
+        return get(NodeFields.HAS_SLOTS) != 0;
     }
 
     /** Sets the time of the last batch from the node, or of its end. The lease starts at that time. */

@@ -64,6 +64,9 @@ public final class NodeFields
         NODES.internal("drain-left", NodeRecordDecoder.drainLeftEncodingOffset(), Integer.BYTES);
     static final Field GAP_REPORTED =
         NODES.internal("gap-reported", NodeRecordDecoder.wantedToldEncodingOffset(), Byte.BYTES);
+    static final Field HAS_STORE = NODES.internal("has-store", NodeRecordDecoder.hasStoreEncodingOffset(), Byte.BYTES);
+    static final Field HAS_SLOTS = NODES.internal("has-slots", NodeRecordDecoder.hasSlotsEncodingOffset(), Byte.BYTES);
+    static final Field LOCATION = NODES.internal("location", NodeRecordDecoder.locationIdEncodingOffset(), Long.BYTES);
 
     private NodeFields()
     {

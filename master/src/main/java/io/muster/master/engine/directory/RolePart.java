@@ -84,6 +84,16 @@ public sealed interface RolePart
         }
     }
 
+    /** The part of a world node, which has no fields. */
+    record WorldPart() implements RolePart
+    {
+        @Override
+        public NodeKind kind()
+        {
+            return NodeKind.WORLD;
+        }
+    }
+
     /** Returns the part of a node of a kind, or null if the kind is unknown or fields of another kind are set. */
     static RolePart of(final NodeKind kind, final SessionPart address, final List<GameOffer> games)
     {
@@ -92,7 +102,8 @@ public sealed interface RolePart
             case SESSION -> games.isEmpty() ? address : null;
             case GAME -> address.isEmpty() ? new GamePart(games) : null;
             case MATCH -> address.isEmpty() && games.isEmpty() ? new MatchPart() : null;
-            case WORLD, SBE_UNKNOWN, NULL_VAL -> null;
+            case WORLD -> address.isEmpty() && games.isEmpty() ? new WorldPart() : null;
+            case SBE_UNKNOWN, NULL_VAL -> null;
         };
     }
 }

@@ -3,6 +3,7 @@ package io.muster.master.engine.directory;
 import io.muster.codecs.UserState;
 import io.muster.master.engine.index.GroupIndex;
 import io.muster.master.engine.index.IndexDefinition;
+import io.muster.master.engine.index.UniqueIndex;
 import io.muster.master.engine.index.UniqueTextIndex;
 import io.muster.master.engine.slab.Slab;
 import io.muster.master.engine.table.ResultColumn;
@@ -29,6 +30,7 @@ public final class UserDirectory
     private final Slab slab;
     private final UniqueTextIndex byName;
     private final UniqueTextIndex byNameKey;
+    private final UniqueIndex byAccount;
     private final UnsafeBuffer nameKey = new UnsafeBuffer(new byte[2 * Long.BYTES]);
     private final GroupIndex byNode;
     private final GroupIndex byInstance;
@@ -46,6 +48,7 @@ public final class UserDirectory
         slab = table.slab();
         byName = (UniqueTextIndex)table.index(IndexDefinition.Kind.UNIQUE_TEXT, UserFields.NAME);
         byNameKey = (UniqueTextIndex)table.index(IndexDefinition.Kind.UNIQUE_TEXT, UserFields.NAME_KEY);
+        byAccount = (UniqueIndex)table.index(IndexDefinition.Kind.UNIQUE, UserFields.ACCOUNT);
         byNode = (GroupIndex)table.index(IndexDefinition.Kind.GROUP, UserFields.NODE);
         byInstance = (GroupIndex)table.index(IndexDefinition.Kind.GROUP, UserFields.INSTANCE);
         replies = new ReplyFields(slab);
@@ -86,6 +89,34 @@ public final class UserDirectory
             slab.put(user, UserFields.NAME_KEY_LOW, keyLow);
             table.put(user, UserFields.NAME_KEY_HIGH, keyHigh); // Last, since it adds the user to the index.
         }
+    }
+
+    /**
+     * Sets the account of a user, and the key epoch of its login. The key epoch takes the place of the client's id,
+     * which only visitors have: a longer record would need more memory in masters that are already installed.
+     */
+    public void setAccount(final int user, final long accountId, final int keyEpoch)
+    {
+        table.put(user, UserFields.ACCOUNT, accountId);
+        slab.put(user, UserFields.CLIENT, keyEpoch);
+    }
+
+    /** Returns the account of a user, or 0 for a visitor. */
+    public long accountId(final int user)
+    {
+        return slab.get(user, UserFields.ACCOUNT);
+    }
+
+    /** Returns the key epoch of the latest login of an account, or 0 for a visitor. */
+    public int keyEpoch(final int user)
+    {
+        return accountId(user) == 0 ? 0 : (int)slab.get(user, UserFields.CLIENT);
+    }
+
+    /** Returns the user of an account, or {@link #NONE}. */
+    public int byAccount(final long accountId)
+    {
+        return byAccount.find(accountId);
     }
 
     /** Removes a user without a seat. */

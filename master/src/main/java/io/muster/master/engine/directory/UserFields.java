@@ -2,6 +2,7 @@ package io.muster.master.engine.directory;
 
 import io.muster.codecs.ClusterSetting;
 import io.muster.codecs.UserRecordDecoder;
+import io.muster.master.engine.index.IndexDefinition;
 import io.muster.master.engine.slab.Field;
 import io.muster.master.engine.table.TableDefinition;
 
@@ -39,6 +40,9 @@ public final class UserFields
     /** The detach time by the log's clock; 0 while the user is attached. */
     public static final Field DETACHED_MS =
         USERS.number("detached-ms", UserRecordDecoder.detachedMsEncodingOffset(), Long.BYTES);
+    /** The account, or 0 for a visitor. */
+    public static final Field ACCOUNT =
+        USERS.number("account", UserRecordDecoder.accountIdEncodingOffset(), Long.BYTES, IndexDefinition.Kind.UNIQUE);
     /** A random number in the keys of the user. */
     public static final Field KEY_GENERATION =
         USERS.internal("key-gen", UserRecordDecoder.keyGenerationEncodingOffset(), Long.BYTES);
@@ -102,9 +106,12 @@ public final class UserFields
     {
     }
 
-    /** Returns the key of a player's ratings: that of its name, which unlike its user id outlasts a logout. */
+    /**
+     * Returns the key of a visitor's ratings: that of its name, which unlike its user id outlasts a logout. An account
+     * has the key 0, because the store keeps its ratings. So no name leads to the ratings of an account.
+     */
     public static long ratingKey(final UserDirectory users, final int user)
     {
-        return users.table().slab().get(user, NAME_KEY_HIGH);
+        return users.accountId(user) == 0 ? users.table().slab().get(user, NAME_KEY_HIGH) : 0;
     }
 }

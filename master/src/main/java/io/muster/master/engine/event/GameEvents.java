@@ -93,7 +93,12 @@ public final class GameEvents
 
     /** @param joinData of the player, the whole buffer. */
     public void offerSeat(
-        final int user, final int instance, final DirectBuffer joinData, final short team, final long partyId)
+        final int user,
+        final int instance,
+        final DirectBuffer joinData,
+        final short team,
+        final long partyId,
+        final long fence)
     {
         offerSeat.wrapAndApplyHeader(outboxes.scratch(), 0, outboxes.header())
             .instanceId(instances.id(instance))
@@ -102,6 +107,8 @@ public final class GameEvents
             .team(team)
             .partyId(partyId)
             .eventSeq(users.eventSeq(user))
+            .accountId(users.accountId(user))
+            .fence(fence)
             .putName(users.nameBuffer(user), users.nameOffset(user), users.nameLength(user))
             .putJoinData(joinData, 0, joinData.capacity());
         outboxes.send(gameNodeOf(instance), HEADER_BYTES + offerSeat.encodedLength());

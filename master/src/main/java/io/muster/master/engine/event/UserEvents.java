@@ -85,6 +85,8 @@ public final class UserEvents
             .keyGeneration(users.table().slab().get(user, UserFields.KEY_GENERATION))
             .ticketEpoch(users.table().slab().get(user, UserFields.TICKET_EPOCH))
             .ratingKey(UserFields.ratingKey(users, user))
+            .accountId(users.accountId(user))
+            .keyEpoch(users.keyEpoch(user))
             .matchId(users.isPending(user) ? instances.matchId(instances.byId(users.instanceId(user))) : 0);
         putType(UserEnteredEncoder.gameTypeEncodingOffset(), isSeated ? instances.type(instance) : 0);
         sendToSession(user, HEADER_BYTES + userEntered.encodedLength());

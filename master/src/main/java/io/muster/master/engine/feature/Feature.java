@@ -33,6 +33,11 @@ public interface Feature
     {
     }
 
+    /** The drain of a node has begun or was cancelled, and the node was notified. */
+    default void onDrainChanged(final Node node)
+    {
+    }
+
     /** A known user is about to be attached to a session node. The user may still be attached to another node. */
     default void onUserAttached(final int user, final Node session)
     {

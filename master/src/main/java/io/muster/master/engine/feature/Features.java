@@ -60,6 +60,15 @@ public final class Features implements Feature
     }
 
     @Override
+    public void onDrainChanged(final Node node)
+    {
+        for (final Feature feature : features)
+        {
+            feature.onDrainChanged(node);
+        }
+    }
+
+    @Override
     public void onUserAttached(final int user, final Node session)
     {
         for (final Feature feature : features)

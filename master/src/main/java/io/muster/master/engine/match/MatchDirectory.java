@@ -113,7 +113,7 @@ final class MatchDirectory
         rosters.put(row, RosterFields.ID, rowId);
         rosters.put(row, RosterFields.INSTANCE, instanceId);
         rosters.put(row, RosterFields.USER, users.id(user));
-        rosters.put(row, RosterFields.RATING_KEY, UserFields.ratingKey(users, user));
+        RosterFields.putOwner(rosters, row, UserFields.ratingKey(users, user), users.accountId(user));
         rosters.put(row, RosterFields.SEAT, users.seat(user));
         rosters.put(row, RosterFields.TEAM, player.team());
         rosters.put(row, RosterFields.RULE_TEAM, player.ruleTeam());
@@ -269,7 +269,7 @@ final class MatchDirectory
         if (matches.get(match, IS_OPEN) != 0)
         {
             matches.put(match, IS_OPEN, 0);
-            encode(match).userId(0).ratingKey(0).players((short)0).seatsFree((short)0).ruleTeam((short)0)
+            encode(match).userId(0).ratingKey(0).players((short)0).seatsFree((short)0).ruleTeam((short)0).accountId(0)
                 .putAttributes(attributes, 0, 0);
             outboxes.sendToAll(directories.nodes(), NodeKind.MATCH, backfill.limit());
         }
@@ -288,7 +288,8 @@ final class MatchDirectory
             if (rosters.get(row, RosterFields.HAS_LEFT) == 0)
             {
                 encode(match).userId(rosters.get(row, RosterFields.USER))
-                    .ratingKey(rosters.get(row, RosterFields.RATING_KEY)).players((short)players)
+                    .accountId(RosterFields.accountId(rosters, row))
+                    .ratingKey(RosterFields.ratingKey(rosters, row)).players((short)players)
                     .seatsFree((short)(directories.instances().seatsMax(instance) - players))
                     .ruleTeam((short)rosters.get(row, RosterFields.RULE_TEAM));
                 final DirectBuffer stored = bytes.read(BytesPurpose.ATTRIBUTES, rosters.get(row, RosterFields.ID));

@@ -32,6 +32,7 @@ import org.agrona.ExpandableArrayBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 import java.nio.ByteOrder;
+import java.util.function.LongSupplier;
 
 import static io.muster.codecs.frame.MusterFrames.FRAMES;
 
@@ -60,13 +61,17 @@ public final class Matchmaking implements Feature
     private final ResultLog results;
     private final MatchPlacer placer;
 
-    /** @param directories receives the tables of matchmaking. */
+    /**
+     * @param directories receives the tables of matchmaking.
+     * @param resultIds   returns the id for the next result with an account.
+     */
     public Matchmaking(
         final Directories directories,
         final Events events,
         final Placement placement,
         final SeatAssigner seats,
-        final LogClock clock)
+        final LogClock clock,
+        final LongSupplier resultIds)
     {
         instances = directories.instances();
         outboxes = events.outboxes();
@@ -76,7 +81,7 @@ public final class Matchmaking implements Feature
         queueCommands = new QueueCommands(queues, directories.nodes());
         tickets = new TicketEpochs(directories, queues, events);
         matches = new MatchDirectory(directories, bytes, outboxes, clock);
-        results = new ResultLog(directories, outboxes);
+        results = new ResultLog(directories, outboxes, resultIds);
         placer = new MatchPlacer(directories, tickets, matches, placement, seats, events.games(), clock);
     }
 
@@ -134,10 +139,13 @@ public final class Matchmaking implements Feature
         }
     }
 
-    /** A running game may just be too far on. A player that a new game declines would spoil every further match. */
+    /**
+     * A running game may just be too far on. A player that a new game declines would spoil every further match. So
+     * would a player that the game node declines with a reason of its own, such as a store that is away.
+     */
     private void onDeclined(final int user, final long instanceId, final RefusalCode code)
     {
-        if (matches.wasOpen(instanceId))
+        if (code == RefusalCode.SEAT_DECLINED && matches.wasOpen(instanceId))
         {
             matches.endBackfill(instanceId);
         }

@@ -16,6 +16,8 @@ import io.muster.master.engine.slab.Slab;
 import io.muster.master.engine.table.Table;
 import io.muster.master.engine.table.TableDefinition;
 
+import java.util.function.LongSupplier;
+
 /**
  * The latest ranks of players, numbered without gaps. Every match node applies them in this order, so all have the same
  * ratings, and one that was down catches up.
@@ -39,6 +41,10 @@ final class ResultLog
         RESULTS.internal("players-left", ResultRecordDecoder.playersLeftEncodingOffset(), Byte.BYTES);
     private static final Field PLAYERS = RESULTS.number("players", ResultRecordDecoder.playersEncodingOffset(),
         Byte.BYTES);
+    private static final Field ACCOUNT =
+        RESULTS.number("account", ResultRecordDecoder.accountIdEncodingOffset(), Long.BYTES);
+    private static final Field RESULT_ID =
+        RESULTS.internal("result-id", ResultRecordDecoder.resultIdEncodingOffset(), Long.BYTES);
 
     private final ResultsEncoder results = new ResultsEncoder();
     private final short[] ranks = new short[GameOffer.SEATS_MAX];
@@ -46,9 +52,11 @@ final class ResultLog
     private final Slab slab;
     private final NodeDirectory nodes;
     private final OutboxWriter outboxes;
+    private final LongSupplier resultIds;
 
-    ResultLog(final Directories directories, final OutboxWriter outboxes)
+    ResultLog(final Directories directories, final OutboxWriter outboxes, final LongSupplier resultIds)
     {
+        this.resultIds = resultIds;
         this.outboxes = outboxes;
         table = directories.tables().add(RESULTS);
         slab = table.slab();
@@ -63,10 +71,13 @@ final class ResultLog
             ranks[seat] = seats.hasNext() ? seats.next().rank() : 0;
         }
         int players = 0;
+        boolean hasAccount = false;
         for (int row = byInstance.first(command.instanceId()); row != Slab.NONE; row = byInstance.next(row))
         {
             players += ranks[(int)rosters.get(row, RosterFields.SEAT)] == 0 ? 0 : 1;
+            hasAccount |= RosterFields.accountId(rosters, row) != 0;
         }
+        final long resultId = hasAccount ? resultIds.getAsLong() : 0;
         final long firstSeq = table.nextId();
         for (int row = byInstance.first(command.instanceId()); row != Slab.NONE; row = byInstance.next(row))
         {
@@ -74,6 +85,7 @@ final class ResultLog
             {
                 final int slot = append(rosters, row);
                 slab.put(slot, QUEUE, queue);
+                slab.put(slot, RESULT_ID, resultId);
                 slab.put(slot, PLAYERS, players);
                 slab.put(slot, PLAYERS_LEFT, firstSeq + players - table.nextId());
             }
@@ -89,7 +101,8 @@ final class ResultLog
         }
         final int slot = table.allocate();
         slab.put(slot, ID, table.takeId());
-        slab.put(slot, RATING_KEY, rosters.get(row, RosterFields.RATING_KEY));
+        slab.put(slot, RATING_KEY, RosterFields.ratingKey(rosters, row));
+        slab.put(slot, ACCOUNT, RosterFields.accountId(rosters, row));
         slab.put(slot, TEAM, rosters.get(row, RosterFields.TEAM));
         slab.put(slot, RANK, ranks[(int)rosters.get(row, RosterFields.SEAT)]);
         table.link(slot);
@@ -115,6 +128,7 @@ final class ResultLog
         {
             final int slot = table.find(firstSeq + i);
             rows.next().queue(slab.get(slot, QUEUE)).ratingKey(slab.get(slot, RATING_KEY))
+                .accountId(slab.get(slot, ACCOUNT)).resultId(slab.get(slot, RESULT_ID))
                 .team((short)slab.get(slot, TEAM)).rank((short)slab.get(slot, RANK))
                 .playersLeft((short)slab.get(slot, PLAYERS_LEFT)).players((short)slab.get(slot, PLAYERS));
         }

@@ -4,6 +4,7 @@ import io.muster.codecs.ClusterSetting;
 import io.muster.codecs.RosterRecordDecoder;
 import io.muster.master.engine.index.IndexDefinition;
 import io.muster.master.engine.slab.Field;
+import io.muster.master.engine.slab.Slab;
 import io.muster.master.engine.table.TableDefinition;
 
 /** The fields of the players of matches. */
@@ -18,15 +19,36 @@ final class RosterFields
     static final Field INSTANCE = ROSTERS.number("instance", RosterRecordDecoder.instanceIdEncodingOffset(), Long.BYTES,
         IndexDefinition.Kind.GROUP);
     static final Field USER = ROSTERS.number("user", RosterRecordDecoder.userIdEncodingOffset(), Long.BYTES);
-    static final Field RATING_KEY = ROSTERS.internal("rating-key", RosterRecordDecoder.ratingKeyEncodingOffset(),
+    /** The rating key of a visitor, or the id of an account. */
+    private static final Field RATING_KEY =
+        ROSTERS.internal("rating-key", RosterRecordDecoder.ratingKeyEncodingOffset(),
         Long.BYTES);
     static final Field SEAT = ROSTERS.number("seat", RosterRecordDecoder.seatEncodingOffset(), Byte.BYTES);
     static final Field TEAM = ROSTERS.number("team", RosterRecordDecoder.teamEncodingOffset(), Byte.BYTES);
     static final Field RULE_TEAM = ROSTERS.internal("rule-team", RosterRecordDecoder.ruleTeamEncodingOffset(),
         Byte.BYTES);
     static final Field HAS_LEFT = ROSTERS.flag("left", RosterRecordDecoder.hasLeftEncodingOffset());
+    private static final Field IS_ACCOUNT =
+        ROSTERS.internal("is-account", RosterRecordDecoder.reservedEncodingOffset(), Integer.BYTES);
 
     private RosterFields()
     {
+    }
+
+    /** Sets the owner of a player's ratings. */
+    static void putOwner(final Slab rosters, final int row, final long ratingKey, final long accountId)
+    {
+        rosters.put(row, RATING_KEY, accountId == 0 ? ratingKey : accountId);
+        rosters.put(row, IS_ACCOUNT, accountId == 0 ? 0 : 1);
+    }
+
+    static long ratingKey(final Slab rosters, final int row)
+    {
+        return rosters.get(row, IS_ACCOUNT) == 0 ? rosters.get(row, RATING_KEY) : 0;
+    }
+
+    static long accountId(final Slab rosters, final int row)
+    {
+        return rosters.get(row, IS_ACCOUNT) == 0 ? 0 : rosters.get(row, RATING_KEY);
     }
 }

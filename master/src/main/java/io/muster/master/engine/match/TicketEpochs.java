@@ -15,8 +15,8 @@ import io.muster.master.engine.directory.UserFields;
 import io.muster.master.engine.event.Events;
 import io.muster.master.engine.event.OutboxWriter;
 import io.muster.master.engine.event.PlayerMessages;
-import io.muster.master.engine.log.RefusalCounts;
 import io.muster.master.engine.mailbox.MailboxMessage;
+import io.muster.master.engine.settings.FeatureLevel;
 import org.agrona.DirectBuffer;
 
 /**
@@ -34,6 +34,7 @@ final class TicketEpochs
     private final QueueDirectory queues;
     private final PlayerMessages players;
     private final OutboxWriter outboxes;
+    private final FeatureLevel level;
 
     TicketEpochs(final Directories directories, final QueueDirectory queues, final Events events)
     {
@@ -43,6 +44,7 @@ final class TicketEpochs
         users = directories.users();
         instances = directories.instances();
         nodes = directories.nodes();
+        level = directories.settings().level();
     }
 
     /** Returns the reason why the ticket of a user, which may not exist, cannot be placed. */
@@ -84,7 +86,7 @@ final class TicketEpochs
         {
             return;
         }
-        end(user, command.ticketId(), RefusalCounts.codeOf(command.codeRaw(), RefusalCode.TICKET_CANCELLED));
+        end(user, command.ticketId(), level.codeOf(command.codeRaw(), RefusalCode.TICKET_CANCELLED));
     }
 
     /**

@@ -31,13 +31,26 @@ final class DrainRules
         return switch (node.kind())
         {
             case GAME -> refusalByGames(node, isForced);
-            case SESSION, MATCH, WORLD, SBE_UNKNOWN, NULL_VAL -> refusalByRoom(node, isForced);
+            case WORLD -> isForced || areSlotsServedWithout(node) ? RefusalCode.NONE : RefusalCode.LAST_NODE;
+            case SESSION, MATCH, SBE_UNKNOWN, NULL_VAL -> refusalByRoom(node, isForced);
         };
     }
 
     private RefusalCode refusalByGames(final Node node, final boolean isForced)
     {
         return isForced || areGamesElsewhere(node) ? RefusalCode.NONE : RefusalCode.LAST_NODE;
+    }
+
+    private boolean areSlotsServedWithout(final Node node)
+    {
+        for (Node other = nodes.first(); other != null; other = nodes.next(other))
+        {
+            if (other != node && other.hasSlots())
+            {
+                return true;
+            }
+        }
+        return !node.hasSlots();
     }
 
     private RefusalCode refusalByRoom(final Node node, final boolean isForced)

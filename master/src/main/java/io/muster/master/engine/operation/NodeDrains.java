@@ -9,6 +9,7 @@ import io.muster.master.engine.directory.Directories;
 import io.muster.master.engine.directory.Node;
 import io.muster.master.engine.event.DrainTargets;
 import io.muster.master.engine.event.NodeEvents;
+import io.muster.master.engine.feature.Features;
 import io.muster.master.engine.log.LogClock;
 import io.muster.master.engine.slab.Slab;
 
@@ -39,6 +40,7 @@ public final class NodeDrains
     private final LogClock clock;
     private final IntConsumer closeInstance;
     private final DrainRules rules;
+    private final Features features;
 
     /** @param closeInstance ends an instance and frees its seats. */
     public NodeDrains(
@@ -46,8 +48,10 @@ public final class NodeDrains
         final OperationDirectory operations,
         final NodeEvents events,
         final LogClock clock,
+        final Features features,
         final IntConsumer closeInstance)
     {
+        this.features = features;
         this.directories = directories;
         this.operations = operations;
         this.events = events;
@@ -81,6 +85,7 @@ public final class NodeDrains
             slab.get(operation, OperationDirectory.ALLOWS_JOINS) == 1,
             slab.get(operation, OperationDirectory.IS_KEPT) == 1);
         publish(node, (int)slab.get(operation, OperationDirectory.SPREAD_MS));
+        features.onDrainChanged(node);
     }
 
     /** Notifies the node, and the session nodes if it is one of them. */
@@ -159,6 +164,7 @@ public final class NodeDrains
         {
             node.endDrain();
             publish(node, 0);
+            features.onDrainChanged(node);
         }
     }
 

@@ -12,6 +12,7 @@ import io.muster.codecs.UpdateOperationDecoder;
 import io.muster.codecs.frame.FrameSchema;
 import io.muster.master.engine.feature.Feature;
 import io.muster.master.engine.log.LogClock;
+import io.muster.master.engine.settings.FeatureLevel;
 import io.muster.master.engine.slab.Slab;
 import org.agrona.DirectBuffer;
 
@@ -31,6 +32,7 @@ public final class OperationCommands implements Feature
     private final CancelOperationDecoder cancel = new CancelOperationDecoder();
     private final OperationReply reply = new OperationReply();
     private final LogClock clock;
+    private final FeatureLevel level;
     private final ImmediateChange immediate;
     private final OperationDirectory operations;
     private final OperationBeginning beginning;
@@ -46,8 +48,10 @@ public final class OperationCommands implements Feature
         final OperationDirectory operations,
         final NodeDrains drains,
         final LogClock clock,
+        final FeatureLevel level,
         final ImmediateChange immediate)
     {
+        this.level = level;
         this.clock = clock;
         this.immediate = immediate;
         this.operations = operations;
@@ -67,13 +71,14 @@ public final class OperationCommands implements Feature
         };
     }
 
-    private static boolean isValid(final BeginOperationDecoder request)
+    private boolean isValid(final BeginOperationDecoder request)
     {
         final int leaseMs = request.leaseMs();
         return request.operationKey() > 0 && request.target() >= 0 && request.partOf() >= 0 &&
             request.timeoutMs() > 0 && request.timeoutMs() <= TIMEOUT_MS_MAX &&
             request.kind() != OperationKind.NULL_VAL && request.kind() != OperationKind.SBE_UNKNOWN &&
             request.targetKind() != TargetKind.NULL_VAL && request.targetKind() != TargetKind.SBE_UNKNOWN &&
+            level.has(request.kind()) && level.has(request.targetKind()) &&
             request.spreadMs() >= 0 && request.spreadMs() <= NodeDrains.SPREAD_MS_MAX &&
             request.atDeadline() != DeadlineAction.NULL_VAL && request.atDeadline() != DeadlineAction.SBE_UNKNOWN &&
             (request.kind() != OperationKind.DRAIN || request.targetKind() == TargetKind.NODE) &&
@@ -93,11 +98,11 @@ public final class OperationCommands implements Feature
         return kind == OperationKind.KICK || kind == OperationKind.CLOSE_INSTANCE;
     }
 
-    private static boolean isValid(final UpdateOperationDecoder report)
+    private boolean isValid(final UpdateOperationDecoder report)
     {
         return report.operationId() > 0 && report.executor() > 0 && report.done() >= 0 && report.total() >= 0 &&
             report.code() != RefusalCode.SBE_UNKNOWN && report.code() != RefusalCode.NULL_VAL &&
-            mayReport(report.state());
+            level.has(report.code()) && mayReport(report.state());
     }
 
     private static boolean mayReport(final OperationState state)

@@ -39,7 +39,7 @@ public final class OperationDirectory
         OPERATIONS.number("newest", OperationRecordDecoder.newestEncodingOffset(), Long.BYTES);
     static final Field KIND = OPERATIONS.words("kind", OperationRecordDecoder.kindEncodingOffset(), List.of(
         "", "promote", "demote", "drain", "replace", "start", "stop", "restart", "roll", "snapshot", "backup", "kick",
-        "close", "setting", "finalize", "token", "restore", "drill"));
+        "close", "setting", "finalize", "token", "restore", "drill", "add-shard", "account", "export", "spool"));
     static final Field TARGET =
         OPERATIONS.number("target", OperationRecordDecoder.targetEncodingOffset(), Long.BYTES);
     static final Field STATE = OPERATIONS.words("state", OperationRecordDecoder.stateEncodingOffset(),

@@ -32,14 +32,14 @@ public final class GameRole implements NodeRole
         return COMMANDS;
     }
 
-    /** True for session nodes, which receive the outputs. */
+    /** True for session nodes, which receive the outputs, and for world nodes, which store the saves. */
     @Override
     public boolean isNotifiedOf(final NodeKind kind)
     {
         return switch (kind)
         {
-            case SESSION -> true;
-            case GAME, MATCH, WORLD, SBE_UNKNOWN, NULL_VAL -> false;
+            case SESSION, WORLD -> true;
+            case GAME, MATCH, SBE_UNKNOWN, NULL_VAL -> false;
         };
     }
 

@@ -26,8 +26,8 @@ public final class MatchRole implements NodeRole
     {
         return switch (kind)
         {
-            case SESSION -> true;
-            case GAME, MATCH, WORLD, SBE_UNKNOWN, NULL_VAL -> false;
+            case SESSION, WORLD -> true;
+            case GAME, MATCH, SBE_UNKNOWN, NULL_VAL -> false;
         };
     }
 }

@@ -10,6 +10,7 @@ public final class NodeRoles
     private final NodeRole session;
     private final NodeRole game;
     private final NodeRole match;
+    private final NodeRole world = new WorldRole();
 
     /** Creates the set of roles. */
     public NodeRoles(final SessionRole session, final GameRole game, final MatchRole match)
@@ -27,7 +28,8 @@ public final class NodeRoles
             case SESSION -> session;
             case GAME -> game;
             case MATCH -> match;
-            case WORLD, SBE_UNKNOWN, NULL_VAL -> null;
+            case WORLD -> world;
+            case SBE_UNKNOWN, NULL_VAL -> null;
         };
     }
 

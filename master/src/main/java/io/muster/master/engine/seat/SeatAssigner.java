@@ -11,6 +11,8 @@ import io.muster.master.engine.event.UserEvents;
 import io.muster.master.engine.feature.Features;
 import org.agrona.DirectBuffer;
 
+import java.util.function.LongSupplier;
+
 /**
  * Assigns and frees seats. Users and instances change together here, so that they always agree on who has which seat.
  * An instance without users is stopped.
@@ -22,9 +24,13 @@ public final class SeatAssigner
     private final UserEvents userEvents;
     private final GameEvents gameEvents;
     private final Features features;
+    private final LongSupplier fences;
 
-    public SeatAssigner(final Directories directories, final Events events, final Features features)
+    /** @param fences returns the fence for the next seat of an account. */
+    public SeatAssigner(
+        final Directories directories, final Events events, final Features features, final LongSupplier fences)
     {
+        this.fences = fences;
         users = directories.users();
         instances = directories.instances();
         userEvents = events.users();
@@ -43,7 +49,8 @@ public final class SeatAssigner
         final int user, final int instance, final DirectBuffer joinData, final short team, final long partyId)
     {
         users.seat(user, instances.id(instance), instances.takeSeat(instance));
-        gameEvents.offerSeat(user, instance, joinData, team, partyId);
+        final long fence = users.accountId(user) == 0 ? 0 : fences.getAsLong();
+        gameEvents.offerSeat(user, instance, joinData, team, partyId, fence);
     }
 
     /** Handles the game's acceptance. The user is notified once the instance is running. */

@@ -1,7 +1,12 @@
 package io.muster.master.engine.settings;
 
 import io.muster.codecs.MessageHeaderEncoder;
+import io.muster.codecs.NodeKind;
+import io.muster.codecs.OperationKind;
+import io.muster.codecs.RefusalCode;
+import io.muster.codecs.TargetKind;
 import io.muster.codecs.frame.MessageTrimmer;
+import io.muster.master.engine.log.RefusalCounts;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.MutableDirectBuffer;
@@ -20,6 +25,8 @@ public final class FeatureLevel
     /** The level of a log that does not name one. */
     public static final int FIRST = 4;
 
+    /** The first level with world nodes, accounts and the store. */
+    public static final int WORLD = 5;
     /** The highest level that this build supports. */
     public static final int NEWEST = MessageHeaderEncoder.SCHEMA_VERSION;
 
@@ -65,6 +72,37 @@ public final class FeatureLevel
     public boolean isSupportedBy(final int levelOfNode)
     {
         return Math.max(levelOfNode, FIRST) >= inForce;
+    }
+
+    /** True if the level in force has a kind of node. Converting a message keeps the values of its enums. */
+    public boolean has(final NodeKind kind)
+    {
+        return inForce >= WORLD || kind.value() <= NodeKind.MATCH.value();
+    }
+
+    /** True if the level in force has a kind of operation. */
+    public boolean has(final OperationKind kind)
+    {
+        return inForce >= WORLD || kind.value() <= OperationKind.DRILL.value();
+    }
+
+    /** True if the level in force has a kind of target. */
+    public boolean has(final TargetKind kind)
+    {
+        return inForce >= WORLD || kind.value() <= TargetKind.INSTANCE.value();
+    }
+
+    /** True if the level in force has a code. */
+    public boolean has(final RefusalCode code)
+    {
+        return inForce >= WORLD || code.value() <= RefusalCode.USER_DETACHED.value();
+    }
+
+    /** Returns the code that a node has sent, or the default if that is NONE or unknown at the level in force. */
+    public RefusalCode codeOf(final int sent, final RefusalCode defaultCode)
+    {
+        final RefusalCode code = RefusalCounts.codeOf(sent, defaultCode);
+        return has(code) ? code : defaultCode;
     }
 
     /** True if messages must be converted. */

@@ -1,0 +1,112 @@
+package io.muster.master.engine.world;
+
+import io.muster.codecs.AccountRevokedEncoder;
+import io.muster.codecs.RefusalCode;
+import io.muster.codecs.RevokeAccountDecoder;
+import io.muster.codecs.UserEnterDecoder;
+import io.muster.master.engine.command.UserCommands;
+import io.muster.master.engine.directory.Directories;
+import io.muster.master.engine.directory.Node;
+import io.muster.master.engine.directory.PlayerName;
+import io.muster.master.engine.directory.UserDirectory;
+import io.muster.master.engine.event.Events;
+import io.muster.master.engine.event.OutboxWriter;
+import io.muster.master.engine.event.UserEvents;
+import io.muster.master.engine.settings.FeatureLevel;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/** Logs accounts in and out. An account has one user, which a second login moves to the new connection. */
+final class AccountUsers
+{
+    private final AccountRevokedEncoder accountRevoked = new AccountRevokedEncoder();
+    private final UnsafeBuffer name = new UnsafeBuffer(0, 0);
+    private final UserDirectory users;
+    private final FeatureLevel level;
+    private final UserCommands userCommands;
+    private final Revocations revocations;
+    private final UserEvents userEvents;
+    private final OutboxWriter outboxes;
+
+    AccountUsers(
+        final Directories directories,
+        final Events events,
+        final UserCommands userCommands,
+        final Revocations revocations)
+    {
+        users = directories.users();
+        level = directories.settings().level();
+        userEvents = events.users();
+        outboxes = events.outboxes();
+        this.userCommands = userCommands;
+        this.revocations = revocations;
+    }
+
+    void on(final Node from, final UserEnterDecoder command)
+    {
+        command.wrapName(name);
+        final int known = users.byAccount(command.accountId());
+        final RefusalCode refusal = refusalOf(command, known);
+        if (refusal != RefusalCode.NONE)
+        {
+            userEvents.userRefused(from, command.connectionId(), refusal);
+        }
+        else if (known != UserDirectory.NONE)
+        {
+            users.setAccount(known, command.accountId(), command.keyEpoch());
+            userCommands.enter(known, from, command.connectionId(), command.eventSeq());
+        }
+        else
+        {
+            open(from, command);
+        }
+    }
+
+    private RefusalCode refusalOf(final UserEnterDecoder command, final int known)
+    {
+        final RefusalCode revocation = revocations.refusalOf(command.accountId(), command.keyEpoch());
+        if (revocation != RefusalCode.NONE || known != UserDirectory.NONE)
+        {
+            return revocation;
+        }
+        return users.isFull() ? RefusalCode.USERS_FULL : PlayerName.refusalOf(name);
+    }
+
+    private void open(final Node from, final UserEnterDecoder command)
+    {
+        takeNameFrom(users.byNameKey(command.nameKeyHigh(), command.nameKeyLow()));
+        takeNameFrom(users.byName(name));
+
+        final int user = userCommands.open(0, name, command.keyGeneration());
+        users.setNameKey(user, command.nameKeyHigh(), command.nameKeyLow());
+        users.setAccount(user, command.accountId(), command.keyEpoch());
+        users.attach(user, from, command.connectionId());
+        userEvents.userEntered(user, false);
+    }
+
+    /** The database of accounts decides who owns a name. The other user is a visitor, or of a deleted account. */
+    private void takeNameFrom(final int user)
+    {
+        if (user != UserDirectory.NONE)
+        {
+            userCommands.logOut(user, RefusalCode.NAME_TAKEN);
+        }
+    }
+
+    /** A user that has logged in after the revocation stays, so the world node may repeat the command. */
+    void on(final Node from, final RevokeAccountDecoder command)
+    {
+        final RefusalCode code = level.codeOf(command.codeRaw(), RefusalCode.ACCOUNT_LOGGED_OUT);
+        if (command.accountId() > 0)
+        {
+            revocations.add(command.accountId(), command.keyEpoch(), code);
+        }
+        final int user = users.byAccount(command.accountId());
+        if (user != UserDirectory.NONE && users.keyEpoch(user) < command.keyEpoch())
+        {
+            userCommands.logOut(user, code);
+        }
+
+        accountRevoked.wrapAndApplyHeader(outboxes.scratch(), 0, outboxes.header()).commandId(command.commandId());
+        outboxes.send(from, accountRevoked.limit());
+    }
+}
