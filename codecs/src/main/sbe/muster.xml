@@ -1358,6 +1358,8 @@
         <field name="team" id="6" type="uint8" sinceVersion="2" description="As in OfferSeat"/>
         <field name="partyId" id="7" type="int64" sinceVersion="2" description="As in OfferSeat"/>
         <field name="userId" id="8" type="int64" sinceVersion="2"/>
+        <field name="accountId" id="10" type="int64" sinceVersion="5" description="0 for a visitor"/>
+        <field name="loadId" id="11" type="int64" sinceVersion="5" description="Of the GameLoaded with the account; 0 if the account is empty, and -1 if it was too large for the capture"/>
         <data name="name" id="5" type="nameString"/>
         <data name="joinData" id="9" type="joinBytes" sinceVersion="2" description="As in OfferSeat"/>
     </sbe:message>
@@ -1369,6 +1371,8 @@
         <field name="seat" id="5" type="uint8"/>
         <field name="team" id="7" type="uint8" sinceVersion="2" description="As in OfferSeat"/>
         <field name="partyId" id="8" type="int64" sinceVersion="2" description="As in OfferSeat"/>
+        <field name="accountId" id="10" type="int64" sinceVersion="5" description="0 for a visitor"/>
+        <field name="loadId" id="11" type="int64" sinceVersion="5" description="As in GameAsked"/>
         <data name="name" id="6" type="nameString"/>
         <data name="joinData" id="9" type="joinBytes" sinceVersion="2" description="As in OfferSeat"/>
     </sbe:message>
@@ -1429,6 +1433,7 @@
         <field name="gameType" id="6" type="GameType"/>
         <field name="seatsMax" id="7" type="uint8"/>
         <field name="loadedChecksum" id="29" type="int64" sinceVersion="2" description="As in GameBegun"/>
+        <field name="writeCount" id="30" type="int64" sinceVersion="5" description="The number of the last write of the game"/>
         <group name="attributes" id="8" dimensionType="groupSizeEncoding">
             <field name="value" id="9" type="int64"/>
             <field name="number" id="10" type="uint8" description="In the order of the game type"/>
@@ -1449,6 +1454,8 @@
             <field name="team" id="24" type="uint8"/>
             <field name="seat" id="25" type="uint8"/>
             <field name="isAway" id="26" type="uint8" description="1 if the player is disconnected"/>
+            <field name="accountId" id="31" type="int64" sinceVersion="5" description="0 for a visitor"/>
+            <field name="loadId" id="32" type="int64" sinceVersion="5" description="As in GameAsked"/>
             <data name="name" id="27" type="nameString"/>
             <data name="joinData" id="28" type="joinBytes"/>
         </group>
@@ -2046,4 +2053,60 @@
     <!-- The store: calls of players -->
 
     <!-- The store: the journal of an instance -->
+
+    <!-- The store in the journal of an instance -->
+    <sbe:message name="GameLoaded" id="390" semanticType="game>game" sinceVersion="5" description="The account of a player, before GameAsked. Its documents are the next steps. Repeated now and then, so that a replay can start from a later GameState">
+        <field name="instanceId" id="1" type="int64"/>
+        <field name="step" id="2" type="int64"/>
+        <field name="tick" id="3" type="int64"/>
+        <field name="loadId" id="4" type="int64" description="The step at which this load was written first"/>
+        <field name="accountId" id="5" type="int64"/>
+        <field name="documentCount" id="6" type="uint16"/>
+        <field name="seat" id="7" type="uint8"/>
+        <group name="balances" id="8" dimensionType="groupSizeEncoding">
+            <field name="amount" id="9" type="int64"/>
+            <data name="asset" id="10" type="keyString" description="A currency or an item"/>
+        </group>
+    </sbe:message>
+    <sbe:message name="GameDocumentLoaded" id="391" semanticType="game>game" sinceVersion="5" description="A document of the previous GameLoaded">
+        <field name="instanceId" id="1" type="int64"/>
+        <field name="step" id="2" type="int64"/>
+        <field name="tick" id="3" type="int64"/>
+        <field name="collection" id="4" type="Keyword"/>
+        <field name="version" id="5" type="int64"/>
+        <data name="name" id="6" type="keyString"/>
+        <data name="contents" id="7" type="documentBytes"/>
+    </sbe:message>
+    <sbe:message name="GameWrote" id="392" semanticType="game>game" sinceVersion="5" description="During the previous call the game made a write">
+        <field name="instanceId" id="1" type="int64"/>
+        <field name="step" id="2" type="int64"/>
+        <field name="tick" id="3" type="int64"/>
+        <field name="number" id="4" type="int64" description="Counts the writes of the instance from 1"/>
+        <field name="accountId" id="5" type="int64" description="0 for a visitor"/>
+        <field name="code" id="6" type="RefusalCode" description="NONE, or the reason for which the write is not valid. Then its changes are left out"/>
+        <group name="changes" id="7" dimensionType="shortGroup" description="As in WriteOwner">
+            <field name="collection" id="8" type="Keyword"/>
+            <field name="expectedVersion" id="9" type="int64"/>
+            <field name="delta" id="10" type="int64"/>
+            <field name="contentsBytes" id="11" type="int32" description="The length of the document or the reason"/>
+            <field name="checksum" id="12" type="int32" description="Its CRC-32C"/>
+            <field name="kind" id="13" type="ChangeKind"/>
+            <data name="name" id="14" type="keyString"/>
+            <data name="head" id="15" type="documentBytes" description="The first 256 bytes of the document, or the reason"/>
+        </group>
+    </sbe:message>
+    <sbe:message name="GameWritten" id="393" semanticType="game>game" sinceVersion="5" description="The game's written was called with the outcome of a write">
+        <field name="instanceId" id="1" type="int64"/>
+        <field name="step" id="2" type="int64"/>
+        <field name="tick" id="3" type="int64"/>
+        <field name="number" id="4" type="int64" description="As in GameWrote"/>
+        <field name="accountId" id="5" type="int64"/>
+        <field name="version" id="6" type="int64" description="As in OwnerWritten"/>
+        <field name="code" id="7" type="RefusalCode" description="NONE if the write is stored"/>
+        <field name="seat" id="8" type="int16" description="-1 if the player has left"/>
+        <group name="balances" id="9" dimensionType="shortGroup">
+            <field name="amount" id="10" type="int64"/>
+            <data name="asset" id="11" type="keyString" description="A currency or an item"/>
+        </group>
+    </sbe:message>
 </sbe:messageSchema>

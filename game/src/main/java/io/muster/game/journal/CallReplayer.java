@@ -11,11 +11,13 @@ import io.muster.codecs.GameLeftDecoder;
 import io.muster.codecs.GameTerminatedDecoder;
 import io.muster.codecs.GameTickedDecoder;
 import io.muster.codecs.GameTimerDecoder;
+import io.muster.codecs.GameWrittenDecoder;
 import io.muster.codecs.MessageHeaderDecoder;
-import io.muster.game.GameType;
-import io.muster.game.GameParameters;
-import io.muster.game.Player;
 import io.muster.game.AttributeSchema;
+import io.muster.game.GameParameters;
+import io.muster.game.GameType;
+import io.muster.game.Player;
+import io.muster.game.WriteOutcome;
 import io.muster.game.runner.GameRunner;
 import io.muster.game.runner.GameSetup;
 import io.muster.game.runner.PreparedGame;
@@ -24,6 +26,9 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 import java.util.Collection;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.Consumer;
 
 import static io.muster.game.journal.JournalException.Reason.FOREIGN;
 import static io.muster.game.journal.JournalException.Reason.GAME_UNKNOWN;
@@ -42,18 +47,28 @@ final class CallReplayer
     private final GameAwayDecoder away = new GameAwayDecoder();
     private final GameBackDecoder back = new GameBackDecoder();
     private final GameInputDecoder input = new GameInputDecoder();
+    private final GameWrittenDecoder written = new GameWrittenDecoder();
     private final GameTimerDecoder timer = new GameTimerDecoder();
     private final UnsafeBuffer bytes = new UnsafeBuffer(0, 0);
     private final Collection<GameType> types;
     private final OutputVerifier outputs;
+    private final CapturedAccounts accounts;
+    private final Consumer<String> storeSteps;
     private GameType type;
     private GameRunner runner;
     private Boolean isGranted;
     private String lastCall = "none";
     private long count;
 
-    CallReplayer(final Collection<GameType> types, final OutputVerifier outputs)
+    /** @param storeSteps receives a description of each loaded account and of each outcome. */
+    CallReplayer(
+        final Collection<GameType> types,
+        final OutputVerifier outputs,
+        final CapturedAccounts accounts,
+        final Consumer<String> storeSteps)
     {
+        this.accounts = accounts;
+        this.storeSteps = storeSteps;
         this.types = types;
         this.outputs = outputs;
     }
@@ -76,6 +91,7 @@ final class CallReplayer
             case GameAwayDecoder.TEMPLATE_ID -> on(away.wrapAndApplyHeader(buffer, offset, header));
             case GameBackDecoder.TEMPLATE_ID -> on(back.wrapAndApplyHeader(buffer, offset, header));
             case GameInputDecoder.TEMPLATE_ID -> on(input.wrapAndApplyHeader(buffer, offset, header));
+            case GameWrittenDecoder.TEMPLATE_ID -> on(written.wrapAndApplyHeader(buffer, offset, header));
             case GameTimerDecoder.TEMPLATE_ID -> on(timer.wrapAndApplyHeader(buffer, offset, header));
             case GameTickedDecoder.TEMPLATE_ID -> tick();
             case GameDrainingDecoder.TEMPLATE_ID -> call("nodeStopping", runner::nodeStopping);
@@ -154,7 +170,14 @@ final class CallReplayer
         message.wrapJoinData(bytes);
         final boolean hasUser = message.actingVersion() >= GameAskedDecoder.userIdSinceVersion();
         final Player player = MessageConverter.player(
-            hasUser ? message.userId() : 0, name, message.partyId(), message.team(), bytes);
+            hasUser ? message.userId() : 0, name, message.partyId(), message.team(), bytes)
+            .withAccount(accounts.account(seat, message.accountId(), message.loadId()));
+        if (player.hasAccount() && type.usesStore())
+        {
+            storeSteps.accept("loaded account " + player.accountId() + " of " + name + ": balances " +
+                player.account().balances() + ", documents " + player.account().documents().stream()
+                .map((it) -> it.collection() + "/" + it.name() + " (version " + it.version() + ")").toList());
+        }
         return call("joinAttempt of " + name + " for seat " + seat,
             () -> isGranted = runner.joinAttempt(seat, player));
     }
@@ -165,7 +188,8 @@ final class CallReplayer
         final String name = message.name();
         message.wrapJoinData(bytes);
         final Player player = MessageConverter.player(
-            message.userId(), name, message.partyId(), message.team(), bytes);
+            message.userId(), name, message.partyId(), message.team(), bytes)
+            .withAccount(accounts.account(seat, message.accountId(), message.loadId()));
         return call("join of " + name + " in seat " + seat, () -> runner.join(seat, player));
     }
 
@@ -192,6 +216,18 @@ final class CallReplayer
         final int offset = message.limit() + GameInputDecoder.payloadHeaderLength();
         return call("input of seat " + message.seat() + ", " + length + " bytes",
             () -> runner.input(message.seat(), message.buffer(), offset, length));
+    }
+
+    private String on(final GameWrittenDecoder message)
+    {
+        final Map<String, Long> balances = new HashMap<>();
+        message.balances().forEach((it) -> balances.put(it.asset(), it.amount()));
+        final WriteOutcome outcome = new WriteOutcome(
+            message.number(), message.accountId(), MessageConverter.cause(message.code()), message.version(), balances);
+        final String call = "outcome of write " + outcome.number();
+        storeSteps.accept(call + ": " + (outcome.isStored() ? "stored" : outcome.cause()) +
+            (balances.isEmpty() ? "" : ", balances " + outcome.balances()));
+        return call(call, () -> runner.replayOutcome(message.seat(), outcome));
     }
 
     private String on(final GameTimerDecoder message)

@@ -26,6 +26,7 @@ final class CapturedState
     final long tags;
     final long tick;
     final long loadedChecksum;
+    final long writeCount;
     /** Values of attributes by number. */
     final TreeMap<Integer, Long> attributes = new TreeMap<>();
     final Timers timers = new Timers();
@@ -35,13 +36,15 @@ final class CapturedState
     /** The snapshot that the game wrote. Valid as long as the message is. */
     final DirectBuffer snapshot;
 
-    CapturedState(final GameStateDecoder message)
+    /** @throws JournalException when the account of a player is not among the given ones. */
+    CapturedState(final GameStateDecoder message, final CapturedAccounts accounts)
     {
         hasPlayers = message.actingVersion() >= GameStateDecoder.parametersSinceVersion();
         random = message.dice();
         tags = message.tags();
         tick = message.tick();
         loadedChecksum = hasPlayers ? message.loadedChecksum() : 0;
+        writeCount = message.actingVersion() >= GameStateDecoder.writeCountSinceVersion() ? message.writeCount() : 0;
         players = new Player[message.seatsMax()];
         areDisconnected = new boolean[message.seatsMax()];
 
@@ -54,7 +57,7 @@ final class CapturedState
         message.timers().forEach((it) -> timers.set(it.timer(), it.dueTick(), it.period()));
         if (hasPlayers)
         {
-            message.players().forEach(this::seat);
+            message.players().forEach((it) -> seat(it, accounts));
         }
         else
         {
@@ -68,14 +71,15 @@ final class CapturedState
         parameters = all.withBytes(bytes, 0, bytes.capacity());
     }
 
-    private void seat(final GameStateDecoder.PlayersDecoder it)
+    private void seat(final GameStateDecoder.PlayersDecoder it, final CapturedAccounts accounts)
     {
         final UnsafeBuffer joinData = new UnsafeBuffer(0, 0);
         final int seat = it.seat();
         areDisconnected[seat] = it.isAway() != 0;
         final String name = it.name();
         it.wrapJoinData(joinData);
-        players[seat] = MessageConverter.player(it.userId(), name, it.partyId(), it.team(), joinData);
+        players[seat] = MessageConverter.player(it.userId(), name, it.partyId(), it.team(), joinData)
+            .withAccount(accounts.account(seat, it.accountId(), it.loadId()));
     }
 
     /**
@@ -105,6 +109,7 @@ final class CapturedState
         runner.advance(tick);
         runner.stage().random().restore(random);
         runner.timers().restore(timers);
+        runner.restoreWrites(writeCount);
         for (int seat = 0; seat < players.length; seat++)
         {
             runner.restoreSeat(seat, players[seat], areDisconnected[seat]);

@@ -69,7 +69,8 @@ final class GameStateWriter
             .tags(stage.description().tags())
             .putGameType(cursor.gameType, 0)
             .seatsMax((short)cursor.seatsMax)
-            .loadedChecksum(cursor.loadedChecksum);
+            .loadedChecksum(cursor.loadedChecksum)
+            .writeCount(runner.writeCount());
         writeAttributes(stage.description());
         writeParameters(cursor);
         writeTimers(runner.timers());
@@ -130,6 +131,7 @@ final class GameStateWriter
                 players.next()
                     .userId(player.userId()).partyId(player.partyId()).team((short)player.team())
                     .seat((short)seat).isAway((short)(stage.isDisconnected(seat) ? 1 : 0))
+                    .accountId(player.accountId()).loadId(cursor.loadId(seat))
                     .putName(cursor.names[seat], 0, cursor.names[seat].length)
                     .putJoinData(player.joinData(), 0, player.joinData().capacity());
             }

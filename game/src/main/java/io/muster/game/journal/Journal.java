@@ -16,6 +16,7 @@ public final class Journal
 {
     final JournalCallWriter calls;
     final JournalOutputWriter outputs;
+    final AccountWriter accounts;
     private final GameStateWriter states = new GameStateWriter();
     private final CaptureRing capture;
     private final long stateIntervalNs;
@@ -26,6 +27,7 @@ public final class Journal
         this.capture = capture;
         this.stateIntervalNs = stateIntervalNs;
         calls = new JournalCallWriter(capture);
+        accounts = new AccountWriter(capture);
         outputs = new JournalOutputWriter(capture);
     }
 

@@ -11,10 +11,12 @@ import io.muster.codecs.GameLeftEncoder;
 import io.muster.codecs.GameTerminatedEncoder;
 import io.muster.codecs.GameTickedEncoder;
 import io.muster.codecs.GameTimerEncoder;
+import io.muster.codecs.GameWrittenEncoder;
 import io.muster.codecs.MessageHeaderEncoder;
-import io.muster.game.Player;
 import io.muster.game.LeaveReason;
+import io.muster.game.Player;
 import io.muster.game.Stage;
+import io.muster.game.WriteOutcome;
 import io.muster.node.capture.CaptureRing;
 import org.agrona.DirectBuffer;
 
@@ -31,6 +33,7 @@ final class JournalCallWriter
     private final GameAwayEncoder away = new GameAwayEncoder();
     private final GameBackEncoder back = new GameBackEncoder();
     private final GameInputEncoder input = new GameInputEncoder();
+    private final GameWrittenEncoder written = new GameWrittenEncoder();
     private final GameTimerEncoder timer = new GameTimerEncoder();
     private final GameTickedEncoder ticked = new GameTickedEncoder();
     private final GameDrainingEncoder draining = new GameDrainingEncoder();
@@ -83,6 +86,7 @@ final class JournalCallWriter
             joinAttempt.wrapAndApplyHeader(capture.buffer(), index, header)
                 .instanceId(cursor.instanceId).step(cursor.step).tick(cursor.tick)
                 .seat((short)seat).team((short)player.team()).partyId(player.partyId()).userId(player.userId())
+                .accountId(player.accountId()).loadId(cursor.loadId(seat))
                 .putName(name, 0, name.length)
                 .putJoinData(joinData, 0, joinData.capacity());
             capture.commit();
@@ -103,6 +107,7 @@ final class JournalCallWriter
             joined.wrapAndApplyHeader(capture.buffer(), index, header)
                 .instanceId(cursor.instanceId).step(cursor.step).tick(cursor.tick)
                 .userId(player.userId()).seat((short)seat).team((short)player.team()).partyId(player.partyId())
+                .accountId(player.accountId()).loadId(cursor.loadId(seat))
                 .putName(name, 0, name.length)
                 .putJoinData(joinData, 0, joinData.capacity());
             capture.commit();
@@ -158,6 +163,23 @@ final class JournalCallWriter
                 .instanceId(cursor.instanceId).step(cursor.step).tick(cursor.tick)
                 .seat((short)seat)
                 .putPayload(payload, offset, length);
+            capture.commit();
+        }
+    }
+
+    void written(final JournalCursor cursor, final int seat, final WriteOutcome outcome)
+    {
+        final int index = cursor.claim(capture, GameWrittenEncoder.BLOCK_LENGTH +
+            GameWrittenEncoder.BalancesEncoder.sbeHeaderSize() + MessageConverter.balanceBytes(outcome.balances()));
+        if (index > 0)
+        {
+            final GameWrittenEncoder.BalancesEncoder balances = written
+                .wrapAndApplyHeader(capture.buffer(), index, header)
+                .instanceId(cursor.instanceId).step(cursor.step).tick(cursor.tick)
+                .number(outcome.number()).accountId(outcome.accountId()).version(outcome.version())
+                .code(MessageConverter.code(outcome.cause())).seat((short)seat)
+                .balancesCount(outcome.balances().size());
+            outcome.balances().forEach((asset, amount) -> balances.next().amount(amount).asset(asset));
             capture.commit();
         }
     }

@@ -29,6 +29,12 @@ public final class JournalCursor
     long tick;
     long userId;
     int key;
+    /** The progress of {@link AccountWriter#repeat}: the next seat, and the bytes that the rate has yet to cover. */
+    int repeatSeat;
+    int statesInRound;
+    long repeatDebtBytes;
+    /** By seat; null until an account was loaded. */
+    private long[] loadIds;
 
     /** @param loadedChecksum of the data that the game has loaded; 0 for none. */
     public JournalCursor(final long instanceId, final GameSetup setup, final long loadedChecksum)
@@ -37,6 +43,7 @@ public final class JournalCursor
         this.loadedChecksum = loadedChecksum;
         gameType = GameTypes.bytesOf(setup.type().name());
         seatsMax = setup.seatsMax();
+        repeatSeat = seatsMax;
         names = new byte[seatsMax][];
         final Map<String, Object> attributes = setup.parameters().attributes();
         parameterNames = attributes.keySet().stream().mapToLong(Keyword::of).toArray();
@@ -56,6 +63,21 @@ public final class JournalCursor
     {
         key = newKey;
         return this;
+    }
+
+    /** Returns the id of the last load for a seat, or {@link AccountWriter#EMPTY} or its TOO_LARGE. */
+    long loadId(final int seat)
+    {
+        return loadIds == null ? AccountWriter.EMPTY : loadIds[seat];
+    }
+
+    void setLoadId(final int seat, final long loadId)
+    {
+        if (loadId != loadId(seat))
+        {
+            loadIds = loadIds == null ? new long[seatsMax] : loadIds;
+            loadIds[seat] = loadId;
+        }
     }
 
     /**

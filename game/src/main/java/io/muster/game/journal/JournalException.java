@@ -11,7 +11,9 @@ public final class JournalException extends RuntimeException
         /** The game type is not available. */
         GAME_UNKNOWN,
         /** A message does not belong to a journal. */
-        FOREIGN
+        FOREIGN,
+        /** The journal lacks the balances and documents that were loaded for a player. */
+        LOAD_MISSING
     }
 
     private static final long serialVersionUID = 1;

@@ -5,7 +5,10 @@ import io.muster.codecs.GameReleasedEncoder;
 import io.muster.codecs.GameSaidEncoder;
 import io.muster.codecs.GameStateSentEncoder;
 import io.muster.codecs.GameThrewEncoder;
+import io.muster.codecs.GameWroteEncoder;
 import io.muster.codecs.MessageHeaderEncoder;
+import io.muster.game.WriteOutcome;
+import io.muster.game.runner.GameWrite;
 import io.muster.node.capture.CaptureRing;
 import org.agrona.DirectBuffer;
 
@@ -19,6 +22,7 @@ final class JournalOutputWriter
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
     private final GameSaidEncoder output = new GameSaidEncoder();
     private final GameStateSentEncoder stateSent = new GameStateSentEncoder();
+    private final GameWroteEncoder wrote = new GameWroteEncoder();
     private final GameReleasedEncoder released = new GameReleasedEncoder();
     private final GameEndedEncoder ended = new GameEndedEncoder();
     private final GameThrewEncoder threw = new GameThrewEncoder();
@@ -56,6 +60,19 @@ final class JournalOutputWriter
                 .instanceId(cursor.instanceId).step(cursor.step).tick(cursor.tick)
                 .seat((short)seat).key((short)cursor.key)
                 .putPayload(payload, offset, length);
+            capture.commit();
+        }
+    }
+
+    void wrote(final JournalCursor cursor, final GameWrite write, final WriteOutcome.Cause cause)
+    {
+        // Without a capture the step only counts, and the documents need no checksum.
+        final RecordedWrite recorded = capture.isEnabled() ? RecordedWrite.of(write, cause) : null;
+        final int index = cursor.claim(capture, recorded == null ? 0 : recorded.encodedLength());
+        if (index > 0 && recorded != null)
+        {
+            recorded.encode(wrote.wrapAndApplyHeader(capture.buffer(), index, header)
+                .instanceId(cursor.instanceId).step(cursor.step).tick(cursor.tick));
             capture.commit();
         }
     }

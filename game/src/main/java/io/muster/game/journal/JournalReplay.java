@@ -1,14 +1,17 @@
 package io.muster.game.journal;
 
 import io.muster.codecs.GameBegunDecoder;
+import io.muster.codecs.GameDocumentLoadedDecoder;
 import io.muster.codecs.GameEndedDecoder;
 import io.muster.codecs.GameJoinedDecoder;
+import io.muster.codecs.GameLoadedDecoder;
 import io.muster.codecs.GameReleasedDecoder;
 import io.muster.codecs.GameSaidDecoder;
 import io.muster.codecs.GameStateDecoder;
 import io.muster.codecs.GameStateSentDecoder;
 import io.muster.codecs.GameThrewDecoder;
 import io.muster.codecs.GameTickedDecoder;
+import io.muster.codecs.GameWroteDecoder;
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.game.Game;
 import io.muster.game.GameType;
@@ -18,6 +21,7 @@ import org.agrona.ExpandableArrayBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 import java.util.Collection;
+import java.util.function.Consumer;
 
 import static io.muster.game.journal.JournalException.Reason.GAP;
 
@@ -25,8 +29,8 @@ import static io.muster.game.journal.JournalException.Reason.GAP;
  * Replays one instance from its journal. It repeats the calls of the live run on the current thread, and compares the
  * game's actions and states with the recorded ones. Breakpoints in the game work.
  * <p>
- * The replay starts with the first call or with any captured state. After a difference it continues up to the next
- * state, so that the fields that differ can be reported, and then stops.
+ * The replay starts with the first call, or with any captured state whose players' accounts it has read. After a
+ * difference it continues up to the next state, so that the fields that differ can be reported, and then stops.
  */
 public final class JournalReplay
 {
@@ -37,9 +41,16 @@ public final class JournalReplay
     private final GameReleasedDecoder released = new GameReleasedDecoder();
     private final GameThrewDecoder threw = new GameThrewDecoder();
     private final GameStateDecoder state = new GameStateDecoder();
+    private final GameWroteDecoder wrote = new GameWroteDecoder();
+    private final GameLoadedDecoder loaded = new GameLoadedDecoder();
+    private final GameDocumentLoadedDecoder documentLoaded = new GameDocumentLoadedDecoder();
     private final UnsafeBuffer payload = new UnsafeBuffer(0, 0);
     private final OutputVerifier outputs = new OutputVerifier();
+    private final Collection<GameType> types;
+    private final CapturedAccounts accounts;
+    private final Consumer<String> storeSteps;
     private final CallReplayer calls;
+    private JournalException startFailure;
     private Game liveGame;
     private Game replayedGame;
     private ReplayDifference difference;
@@ -47,19 +58,42 @@ public final class JournalReplay
     private long step;
     private long tick;
     private long outputsCompared;
+    private long writesCompared;
     private long states;
 
     /** @param types the available game types, that of the instance included. */
     public JournalReplay(final Collection<GameType> types)
     {
-        calls = new CallReplayer(types, outputs);
+        this(types, (line) -> {});
+    }
+
+    /** @param storeSteps receives a line for each loaded account, each write and each outcome of the live run. */
+    public JournalReplay(final Collection<GameType> types, final Consumer<String> storeSteps)
+    {
+        this(types, storeSteps, new CapturedAccounts());
+    }
+
+    private JournalReplay(
+        final Collection<GameType> types, final Consumer<String> storeSteps, final CapturedAccounts accounts)
+    {
+        this.types = types;
+        this.storeSteps = storeSteps;
+        this.accounts = accounts;
+        calls = new CallReplayer(types, outputs, accounts, this::describe);
+    }
+
+    /** Returns a replay that starts at the next possible state, with the accounts that this replay has read. */
+    public JournalReplay restarted()
+    {
+        return new JournalReplay(types, storeSteps, accounts);
     }
 
     /**
      * Replays the next message of the journal.
      *
      * @return false if the message was skipped: the game has not started and cannot start with it, or {@link #isDone}.
-     * @throws JournalException when steps are missing, the game type is unknown, or the message is not of a journal.
+     * @throws JournalException when steps or a player's account are missing, the game type is unknown, or the message
+     *                          is not of a journal.
      */
     public boolean replay(final DirectBuffer buffer, final int offset)
     {
@@ -67,6 +101,10 @@ public final class JournalReplay
         final boolean hasStarted = calls.runner() != null;
         final boolean canStart =
             templateId == GameBegunDecoder.TEMPLATE_ID || templateId == GameStateDecoder.TEMPLATE_ID;
+        if (!hasStarted && isLoad(templateId))
+        {
+            dispatch(templateId, buffer, offset);
+        }
         if (isDone || !hasStarted && !canStart)
         {
             return false;
@@ -84,8 +122,25 @@ public final class JournalReplay
         }
         step = any.step();
         tick = any.tick();
-        dispatch(templateId, buffer, offset);
-        return true;
+        try
+        {
+            dispatch(templateId, buffer, offset);
+            return true;
+        }
+        catch (final JournalException ex)
+        {
+            if (hasStarted || ex.reason() != JournalException.Reason.LOAD_MISSING)
+            {
+                throw ex;
+            }
+            startFailure = ex;
+            return false;
+        }
+    }
+
+    private static boolean isLoad(final int templateId)
+    {
+        return templateId == GameLoadedDecoder.TEMPLATE_ID || templateId == GameDocumentLoadedDecoder.TEMPLATE_ID;
     }
 
     /** True if a message records an action of the game in the previous call; false if it is the next call. */
@@ -93,7 +148,7 @@ public final class JournalReplay
     {
         return templateId == GameSaidDecoder.TEMPLATE_ID || templateId == GameStateSentDecoder.TEMPLATE_ID ||
             templateId == GameReleasedDecoder.TEMPLATE_ID || templateId == GameEndedDecoder.TEMPLATE_ID ||
-            templateId == GameThrewDecoder.TEMPLATE_ID;
+            templateId == GameThrewDecoder.TEMPLATE_ID || templateId == GameWroteDecoder.TEMPLATE_ID;
     }
 
     /**
@@ -122,6 +177,10 @@ public final class JournalReplay
             case GameEndedDecoder.TEMPLATE_ID -> output(outputs.compareEnded());
             case GameThrewDecoder.TEMPLATE_ID -> on(threw.wrapAndApplyHeader(buffer, offset, header));
             case GameStateDecoder.TEMPLATE_ID -> on(state.wrapAndApplyHeader(buffer, offset, header));
+            case GameWroteDecoder.TEMPLATE_ID -> on(wrote.wrapAndApplyHeader(buffer, offset, header));
+            case GameLoadedDecoder.TEMPLATE_ID -> accounts.on(loaded.wrapAndApplyHeader(buffer, offset, header));
+            case GameDocumentLoadedDecoder.TEMPLATE_ID ->
+                accounts.on(documentLoaded.wrapAndApplyHeader(buffer, offset, header));
             default -> report(calls.replay(buffer, offset, tick));
         }
     }
@@ -138,6 +197,19 @@ public final class JournalReplay
         output(outputs.compareStateSent(message.seat(), message.key(), payload));
     }
 
+    private void on(final GameWroteDecoder message)
+    {
+        final RecordedWrite write = RecordedWrite.of(message);
+        writesCompared++;
+        describe(write.toString());
+        report(outputs.compareWrite(write));
+    }
+
+    private void describe(final String storeStep)
+    {
+        storeSteps.accept("tick " + tick + ": " + storeStep);
+    }
+
     private void output(final String description)
     {
         outputsCompared++;
@@ -151,7 +223,7 @@ public final class JournalReplay
 
     private void on(final GameStateDecoder message)
     {
-        final CapturedState live = new CapturedState(message);
+        final CapturedState live = new CapturedState(message, accounts);
         final GameRunner runner = calls.runner();
         if (runner == null)
         {
@@ -252,6 +324,18 @@ public final class JournalReplay
     public long outputsCompared()
     {
         return outputsCompared;
+    }
+
+    /** Returns the number of writes compared. */
+    public long writesCompared()
+    {
+        return writesCompared;
+    }
+
+    /** Returns the reason for which the replay last could not start from a captured state, or null. */
+    public JournalException startFailure()
+    {
+        return startFailure;
     }
 
     /** Returns the number of states compared. */

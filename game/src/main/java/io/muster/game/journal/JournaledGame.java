@@ -55,6 +55,7 @@ public final class JournaledGame implements Game
     /** Records a write of the game, with the cause for which the runner refused it, or NONE. */
     public void recordWrite(final GameWrite write, final WriteOutcome.Cause cause)
     {
+        journal.outputs.wrote(cursor, write, cause);
     }
 
     /** Records that the game released a seat. */
@@ -90,6 +91,10 @@ public final class JournaledGame implements Game
         }
         stateTick = cursor.tick + ticksPerState;
         final int length = journal.takeState(runner);
+        if (length >= 0)
+        {
+            journal.accounts.repeat(cursor, stage);
+        }
         hasStates = length >= 0 && journal.state(cursor.forUser(0), runner, length);
         return hasStates || length == NO_SNAPSHOT && runner.snapshotFailure() == null;
     }
@@ -105,7 +110,8 @@ public final class JournaledGame implements Game
     @Override
     public boolean joinAttempt(final int seat, final Player player)
     {
-        journal.calls.joinAttempt(cursor.forUser(player.userId()), seat, player);
+        journal.accounts.load(cursor.forUser(player.userId()), seat, player.account());
+        journal.calls.joinAttempt(cursor, seat, player);
         return game.joinAttempt(seat, player);
     }
 
@@ -147,6 +153,7 @@ public final class JournaledGame implements Game
     @Override
     public void written(final int seat, final WriteOutcome outcome)
     {
+        journal.calls.written(seat == NO_SEAT ? cursor.forUser(0) : cursorFor(seat), seat, outcome);
         game.written(seat, outcome);
     }
 

@@ -2,6 +2,7 @@ package io.muster.game.journal;
 
 import io.muster.codecs.AttributeKind;
 import io.muster.codecs.ChangeKind;
+import io.muster.codecs.GameLoadedEncoder;
 import io.muster.codecs.Keyword;
 import io.muster.codecs.OfferSeatDecoder;
 import io.muster.codecs.RefusalCode;
@@ -14,7 +15,9 @@ import io.muster.game.Player;
 import io.muster.game.WriteOutcome;
 import org.agrona.DirectBuffer;
 
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.Map;
 
 /** Converts between the types of the game API and the values in messages. */
 public final class MessageConverter
@@ -132,6 +135,14 @@ public final class MessageConverter
     public static long collectionOf(final Change change)
     {
         return change.isOfDocument() ? Keyword.of(change.collection()) : Keyword.NONE;
+    }
+
+    /** Returns the length of the entries of a group of balances. */
+    static int balanceBytes(final Map<String, Long> balances)
+    {
+        return balances.keySet().stream().mapToInt((asset) -> GameLoadedEncoder.BalancesEncoder.sbeBlockLength() +
+            GameLoadedEncoder.BalancesEncoder.assetHeaderLength() +
+            asset.getBytes(StandardCharsets.UTF_8).length).sum();
     }
 
     private static boolean isWord(final InstanceDescription description, final int attribute)

@@ -1,11 +1,14 @@
 package io.muster.game.journal;
 
+import io.muster.game.WriteOutcome;
 import io.muster.game.runner.GameListener;
+import io.muster.game.runner.GameWrite;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.Objects;
 
 /**
  * Compares the actions of a game in a replay with those of the live run. It queues the actions of a call until the
@@ -15,15 +18,25 @@ final class OutputVerifier implements GameListener
 {
     private enum Kind
     {
-        EVENT, STATE, RELEASED, ENDED
+        EVENT, STATE, RELEASED, ENDED, WRITE
     }
 
-    private record Output(Kind kind, int seat, int key, DirectBuffer payload)
+    private record Output(Kind kind, int seat, int key, DirectBuffer payload, RecordedWrite write)
     {
+        Output(final Kind kind, final int seat, final int key, final DirectBuffer payload)
+        {
+            this(kind, seat, key, payload, null);
+        }
+
+        Output(final RecordedWrite write)
+        {
+            this(Kind.WRITE, 0, 0, EMPTY, write);
+        }
+
         boolean isLike(final Output other)
         {
             return kind == other.kind && seat == other.seat && key == other.key &&
-                payload.capacity() == other.payload.capacity();
+                payload.capacity() == other.payload.capacity() && Objects.equals(write, other.write);
         }
 
         @Override
@@ -36,6 +49,7 @@ final class OutputVerifier implements GameListener
                 case STATE -> "a state of " + payload.capacity() + " bytes with key " + key + " to " + to;
                 case RELEASED -> "the release of " + to;
                 case ENDED -> "the end of the game";
+                case WRITE -> write.toString();
             };
         }
     }
@@ -67,6 +81,11 @@ final class OutputVerifier implements GameListener
     String compareStateSent(final int seat, final int key, final DirectBuffer payload)
     {
         return compare(new Output(Kind.STATE, seat, key, payload));
+    }
+
+    String compareWrite(final RecordedWrite write)
+    {
+        return compare(new Output(write));
     }
 
     String compareReleased(final int seat)
@@ -124,6 +143,18 @@ final class OutputVerifier implements GameListener
         final int seat, final int key, final DirectBuffer payload, final int offset, final int length)
     {
         outputs.add(new Output(Kind.STATE, seat, key, copyOf(payload, offset, length)));
+    }
+
+    @Override
+    public void onWrite(final GameWrite write)
+    {
+        outputs.add(new Output(RecordedWrite.of(write, WriteOutcome.Cause.NONE)));
+    }
+
+    @Override
+    public void onWriteRefused(final GameWrite write, final WriteOutcome.Cause cause)
+    {
+        outputs.add(new Output(RecordedWrite.of(write, cause)));
     }
 
     @Override

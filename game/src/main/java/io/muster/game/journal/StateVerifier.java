@@ -36,6 +36,8 @@ final class StateVerifier
             attributes(replayed.stage().description()),
             live.hasPlayers ? players(replayed.stage()) : null,
             live.hasPlayers ? timers() : null,
+            replayed.writeCount() == live.writeCount ? null :
+                "number of writes, live: " + live.writeCount + ", replay: " + replayed.writeCount(),
             offset < 0 ? null : "state, " + ByteComparison.difference(offset, live.snapshot, snapshot))
             .filter(Objects::nonNull).findFirst().orElse(null);
     }

@@ -83,7 +83,7 @@ class StateVerifierTest
         writer.write(message, 0, cursor, live, length);
         final GameStateDecoder decoder =
             new GameStateDecoder().wrapAndApplyHeader(message, 0, new MessageHeaderDecoder());
-        final CapturedState state = new CapturedState(decoder);
+        final CapturedState state = new CapturedState(decoder, new CapturedAccounts());
         assertEquals(writer.encodedLength(cursor, live, length), decoder.encodedLength());
         return state;
     }

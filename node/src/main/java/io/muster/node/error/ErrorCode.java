@@ -150,6 +150,8 @@ public enum ErrorCode
     JOURNAL_INCOMPLETE(243, ErrorCode.SYSTEM, "steps of an instance's journal are missing",
         "--salvage continues after the gap"),
     NO_GAME(244, ErrorCode.SYSTEM, "the game of an instance is not installed", "--games adds the jar of a game"),
+    LOAD_NOT_CAPTURED(550, ErrorCode.SYSTEM, "the capture lacks the documents that a game had loaded for a player",
+        "a capture.ring of 4m holds every account; --salvage continues from a state without that player"),
     BENCH_MEMORY_SHORT(251, ErrorCode.SYSTEM, "the machine has less free memory than the benchmark needs", ""),
     QUERY_RESULTS_DIFFER(252, ErrorCode.VERDICT,
         "two engines returned different results, so their speeds cannot be compared",

@@ -18,8 +18,19 @@ final class DeterminismCheck
 
     DeterminismCheck(final Collection<GameType> types)
     {
-        one = new JournalReplay(types);
-        other = new JournalReplay(types);
+        this(new JournalReplay(types), new JournalReplay(types));
+    }
+
+    private DeterminismCheck(final JournalReplay one, final JournalReplay other)
+    {
+        this.one = one;
+        this.other = other;
+    }
+
+    /** Returns a check that starts at the next possible state, after a gap. */
+    DeterminismCheck restarted()
+    {
+        return new DeterminismCheck(one.restarted(), other.restarted());
     }
 
     /** Applies a journal message to both runs. @return false once they differ, or are complete. */

@@ -38,6 +38,7 @@ import java.util.concurrent.Callable;
 public final class InstanceCommand implements Callable<Integer>
 {
     private final ObjectMapper mapper = new ObjectMapper();
+    private final List<String> storeSteps = new ArrayList<>();
 
     @Spec
     private CommandSpec spec;
@@ -57,6 +58,9 @@ public final class InstanceCommand implements Callable<Integer>
     @Option(names = "--salvage", description = "continue after corrupt or missing data, from the next captured state")
     private boolean isSalvage;
 
+    @Option(names = "--writes", description = "list the loaded accounts, the writes to the store and their outcomes")
+    private boolean isListingWrites;
+
     @Option(names = "--json", description = "print an object instead of lines")
     private boolean isJson;
 
@@ -72,6 +76,10 @@ public final class InstanceCommand implements Callable<Integer>
         if (isSalvage)
         {
             replay.salvage();
+        }
+        if (isListingWrites)
+        {
+            replay.onStoreStep(isJson ? storeSteps::add : spec.commandLine().getOut()::println);
         }
         replay.toTick(toTick == null ? Long.MAX_VALUE : toTick).run();
         if (isJson)
@@ -134,6 +142,10 @@ public final class InstanceCommand implements Callable<Integer>
         out.printf(Locale.ROOT, "%s, tick %,d to %,d: %,d calls made, %,d outputs and %,d states compared%n",
             rerun.type().name(), replay.firstTick(), rerun.tick(), rerun.calls(), rerun.outputsCompared(),
                 rerun.states());
+        if (rerun.writesCompared() > 0)
+        {
+            out.printf(Locale.ROOT, "%,d writes to the store compared%n", rerun.writesCompared());
+        }
         if (replay.difference() == null)
         {
             out.println("identical to the live run");
@@ -167,6 +179,14 @@ public final class InstanceCommand implements Callable<Integer>
             .put("words", rerun.outputsCompared()) // Deprecated: the name of "outputs" in release 022749e.
             .put("states", rerun.states())
             .put("same", replay.difference() == null);
+        if (rerun.type().usesStore())
+        {
+            root.put("writes", rerun.writesCompared());
+        }
+        if (isListingWrites)
+        {
+            storeSteps.forEach(root.putArray("storeSteps")::add);
+        }
         if (rerun.difference() != null)
         {
             root.putObject("difference").put("tick", rerun.difference().tick()).put("step", rerun.difference().step())

@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.ServiceLoader;
+import java.util.function.Consumer;
 
 /**
  * Replays one instance from the capture of its game node, in the caller's thread. In a unit test, or under a debugger:
@@ -35,6 +36,7 @@ public final class InstanceReplay
     private final Collection<GameType> types;
     private long toTick = Long.MAX_VALUE;
     private boolean isSalvaged;
+    private Consumer<String> storeSteps = (line) -> {};
     private JournalReplay rerun;
     private DeterminismCheck determinismCheck;
     private long messages;
@@ -75,15 +77,22 @@ public final class InstanceReplay
         return this;
     }
 
+    /** Sets the receiver of a line for each loaded account, each write and each outcome of the live run. */
+    public InstanceReplay onStoreStep(final Consumer<String> receiver)
+    {
+        storeSteps = receiver;
+        return this;
+    }
+
     /**
      * Replays the instance. If it behaves differently from the live run, it is replayed twice more, to find out whether
      * the game is deterministic.
      *
-     * @throws CodedException LOG_CORRUPT, NO_INSTANCE, JOURNAL_INCOMPLETE, NO_GAME.
+     * @throws CodedException LOG_CORRUPT, NO_INSTANCE, JOURNAL_INCOMPLETE, NO_GAME, LOAD_NOT_CAPTURED.
      */
     public InstanceReplay run()
     {
-        rerun = new JournalReplay(types);
+        rerun = new JournalReplay(types, storeSteps);
         read(this::take);
         if (messages == 0 && isPassed)
         {
@@ -93,6 +102,10 @@ public final class InstanceReplay
         {
             throw ErrorCode.NO_INSTANCE.exception("instance " + instanceId + " is not in " + capture +
                 "; muster replay instance without --instance lists those that are");
+        }
+        if (rerun.game() == null && rerun.difference() == null && rerun.startFailure() != null)
+        {
+            throw refusal(rerun.startFailure());
         }
         if (rerun.game() == null && rerun.difference() == null)
         {
@@ -164,12 +177,13 @@ public final class InstanceReplay
             {
                 return false;
             }
-            if (!isSalvaged || ex.reason() != JournalException.Reason.GAP)
+            if (!isSalvaged ||
+                ex.reason() != JournalException.Reason.GAP && ex.reason() != JournalException.Reason.LOAD_MISSING)
             {
                 throw ex;
             }
             notes.add(ex.getMessage() + "; continued from the next captured state");
-            rerun = new JournalReplay(types);
+            rerun = rerun.restarted();
             rerun.replay(reader.buffer(), reader.offset());
             return true;
         }
@@ -184,7 +198,7 @@ public final class InstanceReplay
         catch (final JournalException gap)
         {
             // The first run has reported this gap.
-            determinismCheck = isSalvaged ? new DeterminismCheck(types) : determinismCheck;
+            determinismCheck = isSalvaged ? determinismCheck.restarted() : determinismCheck;
             return isSalvaged && determinismCheck.apply(reader.buffer(), reader.offset());
         }
     }
@@ -196,6 +210,7 @@ public final class InstanceReplay
             case GAP -> ErrorCode.JOURNAL_INCOMPLETE.exception(ex.getMessage() +
                 ": messages were dropped there, or the capture is corrupt (--salvage continues after it)");
             case GAME_UNKNOWN -> ErrorCode.NO_GAME.exception(ex.getMessage());
+            case LOAD_MISSING -> ErrorCode.LOAD_NOT_CAPTURED.exception(ex.getMessage());
             case FOREIGN -> ErrorCode.LOG_CORRUPT.exception(ex.getMessage());
         };
     }
