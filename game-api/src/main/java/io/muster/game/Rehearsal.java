@@ -3,15 +3,18 @@ package io.muster.game;
 import io.muster.game.runner.GameListener;
 import io.muster.game.runner.GameRunner;
 import io.muster.game.runner.GameSetup;
-import io.muster.game.runner.PreparedGame;
 import io.muster.game.runner.GameTypeValidator;
+import io.muster.game.runner.GameWrite;
+import io.muster.game.runner.PreparedGame;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
 
@@ -26,7 +29,7 @@ import java.util.stream.IntStream;
  *   assertEquals(1, boardIn(rehearsal.lastOutputTo(1)).moves());
  * </pre>
  * It calls the game by the same rules as a game node and enforces the same limits, but rethrows the game's exceptions.
- * Not thread-safe.
+ * Its {@link #store} applies each write at once, and the game receives the outcome at the next tick. Not thread-safe.
  */
 public final class Rehearsal extends LegacyRehearsal
 {
@@ -41,6 +44,9 @@ public final class Rehearsal extends LegacyRehearsal
 
     private final GameSetup setup;
     private final GameRunner runner;
+    private final RehearsalStore store;
+    /** The fence of the last seat that each account has had here. */
+    private final Map<Long, Long> fences = new HashMap<>();
     private final List<Input> inputs = new ArrayList<>();
     private final List<Output> outputs = new ArrayList<>();
     private final DirectBuffer[][] states;
@@ -58,13 +64,31 @@ public final class Rehearsal extends LegacyRehearsal
         this(type, seed, seatsMax, GameParameters.NONE);
     }
 
+    /** Starts a game without parameters, with the default number of seats, on the store of another rehearsal. */
+    public Rehearsal(final GameType type, final long seed, final RehearsalStore store)
+    {
+        this(type, seed, type.seatsMax(), GameParameters.NONE, store);
+    }
+
+    /** Starts a game with an empty store. */
+    public Rehearsal(final GameType type, final long seed, final int seatsMax, final GameParameters parameters)
+    {
+        this(type, seed, seatsMax, parameters, new RehearsalStore());
+    }
+
     /**
      * Starts a game. A {@link LoadingGame} has loaded when this returns.
      *
      * @throws IllegalArgumentException when the type violates its contract or does not allow that many seats.
      */
-    public Rehearsal(final GameType type, final long seed, final int seatsMax, final GameParameters parameters)
+    public Rehearsal(
+        final GameType type,
+        final long seed,
+        final int seatsMax,
+        final GameParameters parameters,
+        final RehearsalStore store)
     {
+        this.store = store;
         GameTypeValidator.check(type);
         check(seatsMax >= type.seatsMin() && seatsMax <= type.seatsMax(), "the game does not allow that many seats");
         setup = new GameSetup(type, new AttributeSchema(type), seatsMax, seed, parameters);
@@ -77,23 +101,56 @@ public final class Rehearsal extends LegacyRehearsal
         applyEffects();
     }
 
-    /** Requests a seat for a player, who takes it if the game agrees. Returns the game's decision. */
+    /** Requests a seat for a visitor, who takes it if the game agrees. Returns the game's decision. */
     public boolean join(final int seat, final String name)
     {
         return join(seat, new Player(seat + 1, name));
     }
 
-    /** Requests a seat for a player, who takes it if the game agrees. Returns the game's decision. */
+    /** Requests a seat for a player with an account, which is loaded from the store. Returns the game's decision. */
+    public boolean join(final int seat, final String name, final long accountId)
+    {
+        return join(seat, new Player(seat + 1, name).withAccount(new Account(accountId)));
+    }
+
+    /**
+     * Requests a seat for a player, who takes it if the game agrees. Returns the game's decision, or false for a
+     * visitor if the type requires an account.
+     *
+     * @param player its account has only an id. Balances and documents are loaded from the {@link #store}.
+     */
     public boolean join(final int seat, final Player player)
     {
         check(!isOver() && !isTaken(seat), "the game is over, or the seat is taken");
-        final boolean isGranted = runner.joinAttempt(seat, player);
+        if (!player.hasAccount() && setup.type().requiresAccount())
+        {
+            return false;
+        }
+        final Player loaded = player.hasAccount() ? load(player) : player;
+        final boolean isGranted = runner.joinAttempt(seat, loaded);
         if (isGranted)
         {
-            runner.join(seat, player);
+            runner.join(seat, loaded);
         }
         applyEffects();
         return isGranted;
+    }
+
+    private Player load(final Player player)
+    {
+        final long id = player.accountId();
+        check(id > 0 && player.account().equals(new Account(id)),
+            "the account needs a positive id and no contents: set those with store().preset");
+        check(IntStream.range(0, seatsMax())
+            .noneMatch((it) -> isTaken(it) && runner.stage().player(it).accountId() == id),
+            "the account has a seat already");
+        if (!setup.type().usesStore())
+        {
+            return player;
+        }
+        final Account account = store.load(id, setup.type());
+        fences.put(id, store.fenceOf(id));
+        return player.withAccount(account);
     }
 
     /** Removes a player that leaves. */
@@ -148,12 +205,13 @@ public final class Rehearsal extends LegacyRehearsal
         input(seat, payload, 0, payload.capacity());
     }
 
-    /** Passes the queued inputs to the game and advances it by one tick. Does nothing when the game is over. */
+    /** Passes outcomes and queued inputs to the game, and advances it by one tick. Does nothing when it is over. */
     public void tick()
     {
         if (!isOver())
         {
             runner.advance(currentTick() + 1);
+            runner.deliverOutcomes();
             inputs.forEach((input) -> runner.input(input.seat, input.payload, 0, input.payload.capacity()));
             inputs.clear();
             runner.runTick();
@@ -200,6 +258,12 @@ public final class Rehearsal extends LegacyRehearsal
     public DirectBuffer stateOf(final int seat, final int key)
     {
         return states[seat][key];
+    }
+
+    /** Returns the accounts that the game loads and writes. */
+    public RehearsalStore store()
+    {
+        return store;
     }
 
     /** Returns the number of seats. */
@@ -250,13 +314,15 @@ public final class Rehearsal extends LegacyRehearsal
     }
 
     /**
-     * Returns a copy of the game that is restored from a snapshot, as on another machine. Both continue independently.
-     * Recorded outputs and queued inputs are not copied.
+     * Returns a copy of the game that is restored from a snapshot, as on another machine. Both continue independently,
+     * each with its own store. Recorded outputs and queued inputs are not copied.
      */
     public Rehearsal restored()
     {
         final byte[] snapshot = snapshot();
-        final Rehearsal other = new Rehearsal(setup.type(), setup.seed(), setup.seatsMax(), setup.parameters());
+        final Rehearsal other =
+            new Rehearsal(setup.type(), setup.seed(), setup.seatsMax(), setup.parameters(), store.copy());
+        other.fences.putAll(fences);
         other.restoreHostsPart(runner);
         other.runner.restore(new UnsafeBuffer(snapshot), 0, snapshot.length);
         other.outputs.clear();
@@ -276,6 +342,7 @@ public final class Rehearsal extends LegacyRehearsal
             runner.restoreSeat(seat, stage.player(seat), stage.isDisconnected(seat));
         }
         runner.timers().restore(from.timers());
+        runner.restoreWrites(from);
         description().restore(stage.description());
     }
 
@@ -336,6 +403,14 @@ public final class Rehearsal extends LegacyRehearsal
             final int seat, final int key, final DirectBuffer payload, final int offset, final int length)
         {
             forEach(seat, (it) -> states[it][key] = BufferCopies.of(payload, offset, length));
+        }
+
+        @Override
+        public void onWrite(final GameWrite write)
+        {
+            final Long fence = fences.get(write.accountId());
+            runner.queueOutcome(fence != null ? store.apply(write, fence) :
+                WriteOutcome.refused(write.number(), write.accountId(), WriteOutcome.Cause.OWNER_FOREIGN));
         }
 
         @Override

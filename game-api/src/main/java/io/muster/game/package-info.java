@@ -19,6 +19,9 @@
  *       }
  *   }
  * </pre>
+ * A game that remembers its players reads their {@link io.muster.game.Account}, and changes it with
+ * {@link io.muster.game.Stage#write}.
+ * <p>
  * One worker thread owns each game and all objects passed to it. The exception is {@link io.muster.game.LoadingGame},
  * which loads on another thread.
  * <p>

@@ -4,6 +4,7 @@ import io.muster.game.GameType;
 import io.muster.game.jar.GameJar;
 import io.muster.game.jar.JarWatcher;
 import io.muster.game.runner.GameTypeValidator;
+import io.muster.game.samples.HeroHall;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.link.NodeRegistration;
@@ -79,6 +80,11 @@ public final class GameTypeRegistry
             chosen.add(sorted.stream().filter((type) -> type.name().equals(name)).findFirst().orElseThrow(() ->
                 invalid("there is no game type " + name + " on the class path; there are " +
                     sorted.stream().map(GameType::name).collect(Collectors.joining(", ")))));
+        }
+        if (names.isBlank() && chosen.size() > NodeRegistration.GAME_TYPES_MAX)
+        {
+            // Release 85d26fa had one sample fewer, and a node that was at the limit then must still start.
+            chosen.removeIf(HeroHall.Type.class::isInstance);
         }
         require(!chosen.isEmpty(), "there is no game type on the class path");
         require(chosen.size() <= NodeRegistration.GAME_TYPES_MAX, "too many game types for one node");

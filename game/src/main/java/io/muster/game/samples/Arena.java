@@ -6,9 +6,10 @@ import io.muster.codecs.samples.MessageHeaderEncoder;
 import io.muster.game.Attribute;
 import io.muster.game.Game;
 import io.muster.game.GameType;
-import io.muster.game.Player;
 import io.muster.game.LeaveReason;
+import io.muster.game.Player;
 import io.muster.game.Stage;
+import io.muster.game.WriteOutcome;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -25,11 +26,16 @@ import java.util.List;
  * For each seat it counts the applied moves and adds them up. So a player can verify from the last output alone that
  * none of its inputs was lost or applied twice. The plane is a torus; clients compute the wrapped coordinates from the
  * sums.
+ * <p>
+ * An account earns one of the {@link Coins} for each {@link #MOVES_PER_COIN} applied moves.
  */
 public final class Arena implements Game
 {
     /** Ticks of a round: ten seconds. */
     public static final int ROUND_TICKS = 200;
+
+    /** Number of moves that earn a coin. */
+    public static final int MOVES_PER_COIN = 20;
 
     /** Describes the arena to its host. */
     public static final class Type implements GameType
@@ -68,6 +74,12 @@ public final class Arena implements Game
         public List<String> tags()
         {
             return List.of("fresh");
+        }
+
+        @Override
+        public boolean usesStore()
+        {
+            return true;
         }
 
         @Override
@@ -111,6 +123,7 @@ public final class Arena implements Game
     @Override
     public void join(final int seat, final Player player)
     {
+        Coins.onJoin(stage, seat, player);
         isTaken[seat] = true;
         moves[seat] = 0;
         x[seat] = 0;
@@ -146,7 +159,17 @@ public final class Arena implements Game
             moves[seat]++;
             x[seat] += dx;
             y[seat] += dy;
+            if (moves[seat] % MOVES_PER_COIN == 0)
+            {
+                Coins.grant(stage, seat, 1, "moves");
+            }
         }
+    }
+
+    @Override
+    public void written(final int seat, final WriteOutcome outcome)
+    {
+        Coins.onWritten(stage, seat, outcome);
     }
 
     @Override

@@ -6,9 +6,10 @@ import io.muster.codecs.samples.GameOutcome;
 import io.muster.codecs.samples.MessageHeaderEncoder;
 import io.muster.game.Game;
 import io.muster.game.GameType;
-import io.muster.game.Player;
 import io.muster.game.LeaveReason;
+import io.muster.game.Player;
 import io.muster.game.Stage;
+import io.muster.game.WriteOutcome;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -23,13 +24,17 @@ import static io.muster.codecs.samples.GameOutcome.WON_BY_SEAT_1;
 /**
  * Connect Four: two seats, seven columns, six rows. It starts when both seats are taken, and a random number decides
  * who moves first. Both players receive every board, so both see the same result. A player who leaves a running game
- * abandons it.
+ * abandons it. An account earns one of the {@link Coins} for each of its discs, and {@link #WIN_COINS} more for four in
+ * a line.
  * <p>
  * A board has one bit per cell, {@code column * 7 + row}. The seventh row stays empty, so that lines cannot wrap around
  * the edge.
  */
 public final class ConnectFour implements Game
 {
+    /** The coins for a win. */
+    public static final int WIN_COINS = 10;
+
     /**
      * Describes the game to its host. It reacts to inputs only, so the tick interval is a player's maximum wait.
      */
@@ -57,6 +62,12 @@ public final class ConnectFour implements Game
         public int seatsMax()
         {
             return 2;
+        }
+
+        @Override
+        public boolean usesStore()
+        {
+            return true;
         }
 
         @Override
@@ -101,6 +112,7 @@ public final class ConnectFour implements Game
     @Override
     public void join(final int seat, final Player player)
     {
+        Coins.onJoin(stage, seat, player);
         isTaken[seat] = true;
         if (isTaken[1 - seat])
         {
@@ -127,6 +139,12 @@ public final class ConnectFour implements Game
         {
             show(seat);
         }
+    }
+
+    @Override
+    public void written(final int seat, final WriteOutcome written)
+    {
+        Coins.onWritten(stage, seat, written);
     }
 
     @Override
@@ -178,6 +196,7 @@ public final class ConnectFour implements Game
         discs[seat] |= 1L << bottom + height;
         moves++;
         turn = 1 - seat;
+        Coins.grant(stage, seat, 1, "disc");
         checkOutcome(seat);
         return true;
     }
@@ -186,6 +205,7 @@ public final class ConnectFour implements Game
     {
         if (hasFour(discs[seat]))
         {
+            Coins.grant(stage, seat, WIN_COINS, "win");
             endWith(seat == 0 ? WON_BY_SEAT_0 : WON_BY_SEAT_1);
         }
         else if (moves == COLUMNS * ROWS)

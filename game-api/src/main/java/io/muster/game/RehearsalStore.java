@@ -1,0 +1,158 @@
+package io.muster.game;
+
+import io.muster.game.WriteOutcome.Cause;
+import io.muster.game.runner.GameWrite;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The store of a {@link Rehearsal}: accounts in memory, with the rules of the real store. A test presets and inspects
+ * accounts here, and passes the store to a second rehearsal to see what a player brings into its next game.
+ * <pre>
+ *   rehearsal.store().preset(7, Change.grant("coins", 100, "gift"));
+ *   rehearsal.join(0, "ann", 7);
+ *   ...
+ *   assertEquals(110, rehearsal.store().account(7).balance("coins"));
+ * </pre>
+ * Every account exists, and is empty at first. Not thread-safe.
+ */
+public final class RehearsalStore
+{
+    /** The limits of an account. They equal those of the real store, whose codecs this module must not need. */
+    static final int DOCUMENTS_MAX = 1_024;
+    static final int DOCUMENT_BYTES_MAX = 1 << 20;
+    static final int BALANCES_MAX = 512;
+
+    private final Map<Long, Account> accounts = new HashMap<>();
+    private final Map<Long, List<Change>> ledgers = new HashMap<>();
+    /** The fence of the last seat of each account. Only that seat may change documents. */
+    private final Map<Long, Long> holders = new HashMap<>();
+    private long lastVersion;
+
+    /** Creates a store whose accounts are empty. */
+    public RehearsalStore()
+    {
+    }
+
+    /** Returns the present balances of an account, and its documents of all collections. */
+    public Account account(final long accountId)
+    {
+        return accounts.getOrDefault(accountId, new Account(accountId));
+    }
+
+    /** Returns the stored changes of an account's balances, the oldest first. */
+    public List<Change> ledger(final long accountId)
+    {
+        return List.copyOf(ledgers.getOrDefault(accountId, List.of()));
+    }
+
+    /**
+     * Changes an account, as an earlier game, its player or an operator would. Every collection may be written.
+     *
+     * @throws IllegalArgumentException when the changes are refused; the message names the cause.
+     */
+    public void preset(final long accountId, final Change... changes)
+    {
+        final Cause cause = accountId <= 0 ? Cause.ACCOUNT_REQUIRED :
+            apply(new GameWrite(0, accountId, List.of(changes)), fenceOf(accountId)).cause();
+        if (cause != Cause.NONE)
+        {
+            throw new IllegalArgumentException("the preset of account " + accountId + " is refused with " + cause);
+        }
+    }
+
+    /** Gives the documents of an account to a new seat, and returns what a game of that type may read. */
+    Account load(final long accountId, final GameType type)
+    {
+        holders.merge(accountId, 1L, Long::sum);
+        final Account account = account(accountId);
+        return new Account(accountId, account.balances(), account.documents().stream()
+            .filter((document) -> document.collection().equals(DocumentCollection.RATINGS) ||
+                type.collections().stream().anyMatch((it) -> it.name().equals(document.collection())))
+            .toList());
+    }
+
+    /** Returns the fence of the last seat that has loaded an account. */
+    long fenceOf(final long accountId)
+    {
+        return holders.getOrDefault(accountId, 0L);
+    }
+
+    /** Applies all changes of a seat's write or none. */
+    WriteOutcome apply(final GameWrite write, final long fence)
+    {
+        final long id = write.accountId();
+        final List<Change> changes = write.changes();
+        final Account before = account(id);
+        final Map<String, Long> balances = new HashMap<>(before.balances());
+        final List<Document> documents = new ArrayList<>(before.documents());
+        Cause cause = fence != fenceOf(id) && changes.stream().anyMatch(Change::isOfDocument) ?
+            Cause.SEAT_FENCED : Cause.NONE;
+        for (int i = 0; i < changes.size() && cause == Cause.NONE; i++)
+        {
+            final Change change = changes.get(i);
+            cause = change.isOfDocument() ? changeDocument(documents, change) : changeBalance(balances, change);
+        }
+        final Account after = new Account(id, balances, documents);
+        cause = cause == Cause.NONE && isOverfull(after) ? Cause.OWNER_FULL : cause;
+
+        final List<Change> entries = changes.stream().filter((change) -> !change.isOfDocument()).toList();
+        if (cause == Cause.NONE)
+        {
+            lastVersion++;
+            accounts.put(id, after);
+            ledgers.computeIfAbsent(id, (key) -> new ArrayList<>()).addAll(entries);
+        }
+        final Map<String, Long> named = new HashMap<>();
+        entries.forEach((entry) -> named.put(entry.name(), account(id).balance(entry.name())));
+        return new WriteOutcome(write.number(), id, cause, cause == Cause.NONE ? lastVersion : 0, named);
+    }
+
+    private Cause changeDocument(final List<Document> documents, final Change change)
+    {
+        final Document old = documents.stream()
+            .filter((it) -> it.collection().equals(change.collection()) && it.name().equals(change.name()))
+            .findFirst().orElse(null);
+        final long version = old == null ? Change.ABSENT : old.version();
+        if (change.expectedVersion() != Change.ANY_VERSION && change.expectedVersion() != version)
+        {
+            return Cause.VERSION_CONFLICT;
+        }
+        documents.remove(old);
+        if (change.kind() == Change.Kind.STORE)
+        {
+            documents.add(new Document(change.collection(), change.name(), lastVersion + 1, change.contents()));
+        }
+        return Cause.NONE;
+    }
+
+    private static Cause changeBalance(final Map<String, Long> balances, final Change change)
+    {
+        final long amount = balances.merge(change.name(), change.delta(), Long::sum);
+        if (amount < 0)
+        {
+            return Cause.BALANCE_TOO_LOW;
+        }
+        return amount > Change.AMOUNT_MAX ? Cause.BALANCE_TOO_HIGH : Cause.NONE;
+    }
+
+    private static boolean isOverfull(final Account account)
+    {
+        return account.documents().size() > DOCUMENTS_MAX || account.balances().size() > BALANCES_MAX ||
+            account.documents().stream().mapToLong((it) -> it.contents().capacity()).sum() > DOCUMENT_BYTES_MAX;
+    }
+
+    /** Returns a store with the same contents, which continues independently. */
+    RehearsalStore copy()
+    {
+        final RehearsalStore copy = new RehearsalStore();
+        copy.accounts.putAll(accounts);
+        ledgers.forEach((id, entries) -> copy.ledgers.put(id, new ArrayList<>(entries)));
+        copy.holders.putAll(holders);
+        copy.lastVersion = lastVersion;
+        return copy;
+    }
+}
