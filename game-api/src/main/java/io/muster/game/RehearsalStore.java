@@ -56,8 +56,9 @@ public final class RehearsalStore
      */
     public void preset(final long accountId, final Change... changes)
     {
-        final Cause cause = accountId <= 0 ? Cause.ACCOUNT_REQUIRED :
-            apply(new GameWrite(0, accountId, List.of(changes)), fenceOf(accountId)).cause();
+        final GameWrite write = new GameWrite(0, accountId, List.of(changes));
+        final Cause cause =
+            accountId > 0 && write.isWellFormed() ? apply(write, fenceOf(accountId)).cause() : Cause.WRITE_MALFORMED;
         if (cause != Cause.NONE)
         {
             throw new IllegalArgumentException("the preset of account " + accountId + " is refused with " + cause);
@@ -100,15 +101,16 @@ public final class RehearsalStore
         cause = cause == Cause.NONE && isOverfull(after) ? Cause.OWNER_FULL : cause;
 
         final List<Change> entries = changes.stream().filter((change) -> !change.isOfDocument()).toList();
+        long version = 0;
         if (cause == Cause.NONE)
         {
-            lastVersion++;
+            version = changes.stream().anyMatch((change) -> change.kind() == Change.Kind.STORE) ? ++lastVersion : 0;
             accounts.put(id, after);
             ledgers.computeIfAbsent(id, (key) -> new ArrayList<>()).addAll(entries);
         }
         final Map<String, Long> named = new HashMap<>();
         entries.forEach((entry) -> named.put(entry.name(), account(id).balance(entry.name())));
-        return new WriteOutcome(write.number(), id, cause, cause == Cause.NONE ? lastVersion : 0, named);
+        return new WriteOutcome(write.number(), id, cause, version, named);
     }
 
     private Cause changeDocument(final List<Document> documents, final Change change)

@@ -9,7 +9,7 @@ import java.util.TreeMap;
  *
  * @param number    the number that the write returned.
  * @param accountId the account of the write; 0 for a visitor.
- * @param version   the new version of each document that the write has stored.
+ * @param version   the new version of each document that the write has stored; 0 if it has stored none.
  * @param balances  the present amounts of the currencies and items that the write names, in the order of their names.
  *                  Empty if the write was refused before the balances were read.
  */

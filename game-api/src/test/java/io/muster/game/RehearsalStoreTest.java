@@ -150,6 +150,7 @@ class RehearsalStoreTest
             store("saves", "a", "").ifVersion(-2)))
         {
             assertEquals(Cause.WRITE_MALFORMED, write(ann, grant("coins", 1, ""), bad).cause(), bad::toString);
+            assertThrows(IllegalArgumentException.class, () -> store.preset(ANN, bad));
         }
         assertEquals(Cause.WRITE_MALFORMED, write(ann).cause());
         assertEquals(new Account(ANN), store.account(ANN));

@@ -2,6 +2,7 @@ package io.muster.game.runner;
 
 import io.muster.game.Change;
 
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /**
@@ -12,4 +13,31 @@ import java.util.List;
  */
 public record GameWrite(long number, long accountId, List<Change> changes)
 {
+    /** True if there is a change, and all names, reasons, amounts and versions are valid. */
+    public boolean isWellFormed()
+    {
+        return !changes.isEmpty() && changes.stream().allMatch(GameWrite::isValid);
+    }
+
+    private static boolean isValid(final Change change)
+    {
+        if (change.name().isEmpty() || !isShortText(change.name()))
+        {
+            return false;
+        }
+        if (change.isOfDocument())
+        {
+            return change.expectedVersion() >= Change.ANY_VERSION;
+        }
+        final long amount = change.kind() == Change.Kind.SPEND ? -change.delta() : change.delta();
+        return amount >= 1 && amount <= Change.AMOUNT_MAX &&
+            isShortText(change.contents().getStringWithoutLengthUtf8(0, change.contents().capacity()));
+    }
+
+    /** Half of a surrogate pair has no UTF-8, so two such names would become the same one. */
+    private static boolean isShortText(final String text)
+    {
+        return text.getBytes(StandardCharsets.UTF_8).length <= Change.NAME_BYTES_MAX && text.codePoints()
+            .noneMatch((it) -> Character.isISOControl(it) || Character.getType(it) == Character.SURROGATE);
+    }
 }

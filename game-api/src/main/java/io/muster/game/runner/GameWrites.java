@@ -8,7 +8,6 @@ import io.muster.game.Stage;
 import io.muster.game.WriteOutcome;
 import io.muster.game.WriteOutcome.Cause;
 
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Queue;
@@ -39,8 +38,8 @@ final class GameWrites
     long write(final Player player, final List<Change> changes)
     {
         changes.stream().filter(Change::isOfDocument).forEach(this::collectionOf);
-        final Cause cause = refusalOf(player, changes);
         final GameWrite write = new GameWrite(++count, player.accountId(), changes);
+        final Cause cause = refusalOf(write);
         if (cause == Cause.NONE)
         {
             listener.onWrite(write);
@@ -53,13 +52,14 @@ final class GameWrites
         return write.number();
     }
 
-    private Cause refusalOf(final Player player, final List<Change> changes)
+    private Cause refusalOf(final GameWrite write)
     {
-        if (!player.hasAccount())
+        final List<Change> changes = write.changes();
+        if (write.accountId() == 0)
         {
             return Cause.ACCOUNT_REQUIRED;
         }
-        if (changes.isEmpty() || !changes.stream().allMatch(GameWrites::isWellFormed))
+        if (!write.isWellFormed())
         {
             return Cause.WRITE_MALFORMED;
         }
@@ -78,27 +78,5 @@ final class GameWrites
         return type.collections().stream().filter((it) -> it.name().equals(change.collection())).findFirst()
             .orElseThrow(() -> new IllegalArgumentException("the game type " + type.name() +
                 " does not declare the collection '" + change.collection() + "': see GameType.collections()"));
-    }
-
-    private static boolean isWellFormed(final Change change)
-    {
-        if (change.name().isEmpty() || !isShortText(change.name()))
-        {
-            return false;
-        }
-        if (change.isOfDocument())
-        {
-            return change.expectedVersion() >= Change.ANY_VERSION;
-        }
-        final long amount = change.kind() == Change.Kind.SPEND ? -change.delta() : change.delta();
-        return amount >= 1 && amount <= Change.AMOUNT_MAX &&
-            isShortText(change.contents().getStringWithoutLengthUtf8(0, change.contents().capacity()));
-    }
-
-    /** Half of a surrogate pair has no UTF-8, so two such names would become the same one. */
-    private static boolean isShortText(final String text)
-    {
-        return text.getBytes(StandardCharsets.UTF_8).length <= Change.NAME_BYTES_MAX && text.codePoints()
-            .noneMatch((it) -> Character.isISOControl(it) || Character.getType(it) == Character.SURROGATE);
     }
 }

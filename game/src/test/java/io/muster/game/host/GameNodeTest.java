@@ -39,7 +39,8 @@ class GameNodeTest
             assertEquals("safe\n", get(statusPort, "/stopsafe").body());
 
             final String status = get(statusPort, "/status").body();
-            for (final String name : new String[]{ "\"game_types\":\"arena,connect-four,hero-hall,lobby\"", "\"instances\":0",
+            for (final String name : new String[]{ "\"game_types\":\"arena,connect-four,hero-hall,lobby\"",
+                "\"instances\":0",
                 "\"game_seats\":\"arena=", ",connect-four=2-2,",
                 "\"worker_1_tick_late_p99_us\"", "\"registered\":0", "\"ticks_skipped_total\":" })
             {
