@@ -15,6 +15,7 @@ import picocli.CommandLine.Option;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -44,6 +45,12 @@ public final class ClusterOption
                 "; --config names the settings file of a cluster elsewhere");
         }
         return file;
+    }
+
+    /** Returns the data directory of {@code up}, or empty for a cluster elsewhere. */
+    public Optional<Path> data()
+    {
+        return config == null ? Optional.of(dataOption.data) : Optional.empty();
     }
 
     /** Returns the cluster. One that {@code up} did not start has only its masters. @throws CodedException NOT_UP. */

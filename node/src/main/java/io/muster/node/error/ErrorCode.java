@@ -112,6 +112,8 @@ public enum ErrorCode
         "./muster store status names the shard; repeat the command when the database is back"),
     SHARD_REFUSED(506, ErrorCode.REFUSED, "a database cannot become a shard of the store",
         "name an empty database of the same kind as the first shard"),
+    STORE_NOT_COPIED(570, ErrorCode.SYSTEM, "the SQLite databases cannot be copied into a backup, or are damaged",
+        "run the backup as the user of the world nodes, on their machine, and name their directory with --store"),
     OTHER_MASTER_TOO_OLD(711, ErrorCode.SYSTEM,
         "another master runs release 022749e, which cannot work together with later versions",
         "stop all processes of the cluster, then start them all with the new version and the same directories"),

@@ -32,11 +32,17 @@ public record BackupDamage(String place, long wholePosition, long wholeTimeMs)
      */
     public static BackupDamage find(final Path backup)
     {
+        return find(backup, true);
+    }
+
+    /** Does the same. @param withStore false to pass over the databases. */
+    public static BackupDamage find(final Path backup, final boolean withStore)
+    {
         final BackupManifest manifest = BackupManifest.read(backup);
         BackupDamage first = null;
         for (final BackupFile file : manifest.files())
         {
-            final long offset = differenceOf(backup, file);
+            final long offset = withStore || !file.isDatabase() ? differenceOf(backup, file) : -1;
             if (offset >= 0)
             {
                 final BackupDamage damage = of(backup, manifest, file, offset);
@@ -115,6 +121,11 @@ public record BackupDamage(String place, long wholePosition, long wholeTimeMs)
     /** Returns an exception that names the place and the last position that can be restored. */
     public CodedException exception(final Path backup)
     {
+        if (place.startsWith(StoreFiles.NAME + "/"))
+        {
+            return ErrorCode.BACKUP_DAMAGED.exception(
+                backup + ": " + place + "; restore --without-store passes over the databases");
+        }
         return ErrorCode.BACKUP_DAMAGED.exception(backup + ": " + place + "; " + (wholePosition < 0 ?
             "nothing in it can be restored" :
             "whole until position " + wholePosition + " (" + Instant.ofEpochMilli(wholeTimeMs) + ")"));

@@ -58,6 +58,12 @@ record BackupFile(String name, long bytes, String sha256, String crcs)
         }
     }
 
+    /** True for a database of the store or of the accounts. */
+    boolean isDatabase()
+    {
+        return name.startsWith(StoreFiles.NAME + "/");
+    }
+
     /** Returns the offset of the first block that differs from another state of this file, or -1. */
     long firstDifference(final BackupFile other)
     {

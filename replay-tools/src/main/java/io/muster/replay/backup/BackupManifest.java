@@ -48,6 +48,12 @@ record BackupManifest(
     private static final String HASH_NAME = "backup.json.sha256";
     private static final ObjectMapper MAPPER = new ObjectMapper();
 
+    /** Returns the names of the SQLite databases in the backup. */
+    List<String> databases()
+    {
+        return files.stream().filter(BackupFile::isDatabase).map(BackupFile::name).toList();
+    }
+
     /** Writes the description. Call this last. */
     void write(final Path backup) throws IOException
     {

@@ -5,6 +5,7 @@ import io.muster.console.local.FileTrees;
 import io.muster.console.master.MasterPage;
 import io.muster.console.master.MasterPages;
 import io.muster.master.ReplicaCopier;
+import io.muster.master.engine.world.StoreDirectory;
 import io.muster.master.recording.ReplicaFiles;
 import io.muster.node.Await;
 import io.muster.node.error.CodedException;
@@ -17,9 +18,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
@@ -35,12 +38,19 @@ public final class BackupRun
     private final Path settingsFile;
     private final MasterPages masters;
     private final BackupFolder folder;
+    private final StoreFiles store;
     private final String build;
     private final Consumer<String> progress;
 
+    /** @param store null for a backup of the masters only. */
     BackupRun(
-        final Path settingsFile, final BackupFolder folder, final String build, final Consumer<String> progress)
+        final Path settingsFile,
+        final BackupFolder folder,
+        final StoreFiles store,
+        final String build,
+        final Consumer<String> progress)
     {
+        this.store = store;
         this.settingsFile = settingsFile;
         masters = MasterPages.of(settingsFile);
         this.folder = folder;
@@ -49,7 +59,7 @@ public final class BackupRun
     }
 
     /**
-     * Makes a backup of the cluster.
+     * Makes a backup of the masters.
      *
      * @param settingsFile of any process of the cluster.
      * @param dir          directory of all backups.
@@ -57,15 +67,15 @@ public final class BackupRun
      */
     public static Path run(final Path settingsFile, final Path dir)
     {
-        return new BackupRun(settingsFile, new BackupFolder(dir), "test", (line) -> {}).run();
+        return new BackupRun(settingsFile, new BackupFolder(dir), null, "test", (line) -> {}).run();
     }
 
     /**
      * Makes a backup.
      *
      * @return its directory.
-     * @throws CodedException BACKUP_RUNNING, NOBODY_LEADS, BACKUP_SPACE_SHORT, REPLICAS_DIFFER, COPY_STALLED. Then
-     *                        nothing is left, and earlier backups are unchanged.
+     * @throws CodedException BACKUP_RUNNING, NOBODY_LEADS, BACKUP_SPACE_SHORT, REPLICAS_DIFFER, COPY_STALLED,
+     *                        STORE_NOT_COPIED. Then nothing is left, and earlier backups are unchanged.
      */
     Path run()
     {
@@ -111,7 +121,7 @@ public final class BackupRun
     private void requireSpace(final MasterPage source) throws IOException
     {
         final long log = source.commitPosition() - Math.max(source.snapshotPosition(), 0);
-        final long needed = source.number("snapshot_bytes") + log + RESERVE_BYTES;
+        final long needed = source.number("snapshot_bytes") + log + (store == null ? 0 : store.bytes()) + RESERVE_BYTES;
         final long free = Files.getFileStore(folder.dir()).getUsableSpace();
         if (free < needed)
         {
@@ -170,6 +180,7 @@ public final class BackupRun
         {
             // To the end of the log, so that every entry is known to be readable.
         }
+        copyStore(partial, StoreDirectory.databaseIds(replay.engine().tables()));
         final List<BackupFile> files = hash(partial);
         new BackupManifest(
             build,
@@ -185,6 +196,25 @@ public final class BackupRun
             Instant.ofEpochMilli(digestMs).toString(),
             files.stream().mapToLong(BackupFile::bytes).sum(),
             files).write(partial);
+    }
+
+    /**
+     * Copies the databases after the log, so that they exist if the copied masters know them.
+     *
+     * @param clusterIds of the cluster's own databases.
+     */
+    void copyStore(final Path partial, final List<Long> clusterIds) throws IOException
+    {
+        final Set<Long> copied =
+            store == null ? Set.of() : StoreSnapshot.copy(store, StoreFiles.in(partial).dir(), progress);
+        if (!copied.isEmpty() && !clusterIds.isEmpty() && Collections.disjoint(copied, clusterIds))
+        {
+            throw ErrorCode.STORE_NOT_COPIED.exception(store.dir() + " has the databases of another cluster");
+        }
+        if (!copied.containsAll(clusterIds))
+        {
+            progress.accept("warning: the backup lacks the store or the accounts; see --store, and docs/backup.md");
+        }
     }
 
     private static List<BackupFile> hash(final Path partial) throws IOException

@@ -3,12 +3,14 @@ package io.muster.replay.backup;
 import io.muster.codecs.OperationKind;
 import io.muster.console.command.JsonFileOption;
 import io.muster.console.master.ClusterOption;
+import io.muster.node.error.ErrorCode;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.Locale;
@@ -20,7 +22,10 @@ import java.util.concurrent.Callable;
     header = "Make a backup of a running cluster.",
     description = {
         "Copies from a follower, so the leader is not slowed down. Then replays the copy, and compares its state with" +
-            " that of all masters. If anything fails, nothing is left of it, and earlier backups are unchanged."
+            " that of all masters. If anything fails, nothing is left of it, and earlier backups are unchanged.",
+        "",
+        "The SQLite databases of the store and the accounts are copied as they were at one moment, and checked." +
+            " A database server needs a backup of its own."
     },
     exitCodeList = {
         "0:the backup is complete, and its replay has the same state as the masters",
@@ -29,7 +34,7 @@ import java.util.concurrent.Callable;
     },
     footer = {
         "  ./muster backup run --to /mnt/backups",
-        "  ./muster backup run --to /mnt/backups --config master-0.conf"
+        "  ./muster backup run --to /mnt/backups --config master-0.conf --store /var/lib/muster/store"
     })
 final class BackupRunCommand implements Callable<Integer>
 {
@@ -42,6 +47,10 @@ final class BackupRunCommand implements Callable<Integer>
     @Mixin
     private BackupFolderOption backups;
 
+    @Option(names = "--store", paramLabel = "DIRECTORY",
+        description = "directory of the SQLite databases (default without --config: store in the data directory)")
+    private Path storeDir;
+
     @Option(names = "--json", description = "print the description of the backup as JSON")
     private boolean isJson;
 
@@ -49,15 +58,32 @@ final class BackupRunCommand implements Callable<Integer>
     public Integer call()
     {
         final PrintWriter out = spec.commandLine().getOut();
+        final StoreFiles store = storeDir != null ? namedStore() : cluster.data().map(StoreFiles::in).orElse(null);
         cluster.run(OperationKind.BACKUP, (phase) ->
         {
-            final Path backup = new BackupRun(
-                cluster.settingsFile(), backups.folder(), spec.root().version()[0], phase.andThen(this::printPhase))
-                .run();
+            final Path backup = new BackupRun(cluster.settingsFile(), backups.folder(), store,
+                spec.root().version()[0], phase.andThen(this::printPhase)).run();
             print(out, backup);
             return "backup " + backup.getFileName();
         });
         return 0;
+    }
+
+    private StoreFiles namedStore()
+    {
+        final StoreFiles store = new StoreFiles(storeDir);
+        try
+        {
+            if (store.databases().isEmpty())
+            {
+                throw ErrorCode.OPTION_INVALID.exception("--store: there is no SQLite database in " + storeDir);
+            }
+            return store;
+        }
+        catch (final IOException ex)
+        {
+            throw ErrorCode.STORE_NOT_COPIED.exception("cannot read " + ex.getMessage(), ex);
+        }
     }
 
     private void printPhase(final String line)
@@ -78,6 +104,10 @@ final class BackupRunCommand implements Callable<Integer>
         out.printf(Locale.ROOT, "  from      %s  position %,d%n", manifest.fromTime(), manifest.fromPosition());
         out.printf(Locale.ROOT, "  to        %s  position %,d%n", manifest.toTime(), manifest.toPosition());
         out.printf(Locale.ROOT, "  verified  %s  same state as the masters%n", manifest.digestTime());
+        if (!manifest.databases().isEmpty())
+        {
+            out.println("  databases " + String.join(", ", manifest.databases()));
+        }
         out.printf(Locale.ROOT, "  size      %,d bytes%n", manifest.bytes());
     }
 }

@@ -19,6 +19,7 @@ public final class BackupText
     {
         final ObjectNode root = new ObjectMapper().valueToTree(manifest);
         root.remove("files");
+        manifest.databases().forEach(root.putArray("databases")::add);
         return root.put("directory", backup.toString());
     }
 

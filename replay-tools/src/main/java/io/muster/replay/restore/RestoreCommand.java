@@ -33,7 +33,9 @@ import java.util.Optional;
         "",
         "The new cluster has a history of its own: players sign in again, games that were running are over, and" +
             " masters with data of the earlier cluster cannot join it. Settings, operations and the numbering of" +
-            " users and instances continue."
+            " users and instances continue.",
+        "",
+        "The SQLite databases of the backup become the directory store. A store that exists there is newer, and stays."
     },
     exitCodeList = {
         "0:the directories are ready, or the backup can be restored (--dry-run)",
@@ -57,6 +59,17 @@ public final class RestoreCommand implements MusterCommand
         private String time;
     }
 
+    /** The treatment of the backup's databases. */
+    static final class StoreChoice
+    {
+        @Option(names = "--replace-store",
+            description = "go back to the databases of the backup; the existing store and spools are renamed")
+        private boolean isReplaced;
+
+        @Option(names = "--without-store", description = "restore only the masters")
+        private boolean isLeftOut;
+    }
+
     @Spec
     private CommandSpec spec;
 
@@ -73,6 +86,9 @@ public final class RestoreCommand implements MusterCommand
 
     @ArgGroup
     private End end;
+
+    @ArgGroup
+    private StoreChoice storeChoice = new StoreChoice();
 
     @Option(names = "--set-aside", description = "rename existing directories of masters instead of refusing them")
     private boolean isSetAside;
@@ -94,15 +110,18 @@ public final class RestoreCommand implements MusterCommand
         final long timeMaxMs = end == null || end.time == null ? Long.MAX_VALUE : timeMs(end.time);
         final TargetDirectories targets = new TargetDirectories(into, MasterMembers.parse(memberList));
         targets.check(isSetAside);
-        final BackupDamage damage = BackupDamage.find(backup);
+        final BackupDamage damage = BackupDamage.find(backup, !storeChoice.isLeftOut);
         if (damage != null && !damage.isAfter(positionMax, timeMaxMs))
         {
             throw damage.exception(backup);
         }
+        final Optional<StoreTarget> store = storeChoice.isLeftOut ? Optional.empty() :
+            Optional.of(new StoreTarget(backup, into, storeChoice.isReplaced));
         final ReplicaFiles files = LogDirectory.open(backup);
         try (RestorePoint point = RestorePoint.of(files, positionMax, timeMaxMs))
         {
             print(out, point);
+            store.ifPresent((target) -> target.describe(out));
             if (isDryRun)
             {
                 out.println("Nothing was written.");
@@ -112,6 +131,7 @@ public final class RestoreCommand implements MusterCommand
             final List<Path> renamed = targets.write((dir) -> write(dir, point, history, files));
             renamed.forEach((dir) -> out.println("Renamed   " + dir));
             targets.directories().forEach((dir) -> out.println("Restored  " + dir));
+            store.ifPresent((target) -> target.write(out));
             out.println("The new cluster has the history " + Long.toHexString(history.id()) + ".");
             out.println("Next: make each directory master.dir of its master, and start all masters.");
         }

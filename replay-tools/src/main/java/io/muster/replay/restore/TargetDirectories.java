@@ -49,7 +49,7 @@ final class TargetDirectories
         }
         for (final Path dir : directories())
         {
-            if (isInUse(dir))
+            if (isLocked(dir.resolve("lock")))
             {
                 throw ErrorCode.CLUSTER_ALIVE.exception("a running master uses " + dir.toAbsolutePath());
             }
@@ -78,10 +78,9 @@ final class TargetDirectories
         }
     }
 
-    /** A running replica locks a file of its directory. */
-    private static boolean isInUse(final Path dir)
+    /** A running replica locks a file of its directory, and a connection of SQLite locks its database. */
+    static boolean isLocked(final Path lockFile)
     {
-        final Path lockFile = dir.resolve("lock");
         if (!Files.exists(lockFile))
         {
             return false;

@@ -19,7 +19,10 @@ import java.io.RandomAccessFile;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.function.UnaryOperator;
@@ -29,6 +32,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Damaged backups are detected, and are refused before anything is written. */
@@ -46,25 +50,42 @@ class BackupTest
     private Path dir;
 
     private static Path backup;
+    private static Path withStore;
 
     private final StringWriter out = new StringWriter();
     private final StringWriter err = new StringWriter();
 
     @BeforeAll
-    static void make() throws IOException
+    static void make() throws IOException, SQLException
     {
-        final Path partial = Files.createDirectory(folder.resolve("2026-12-24T120000Z.partial"));
-        GeneratedLog.make(partial, COMMANDS);
+        backup = make("2026-12-24T120000Z", COMMANDS, null);
+        final StoreFiles store = StoreFiles.in(folder);
+        setCoins(store.dir(), 5);
+        withStore = make("2026-12-24T130000Z", COMMANDS / 10, store);
+    }
+
+    private static void setCoins(final Path store, final int coins) throws IOException, SQLException
+    {
+        try (Connection connection = StoreSnapshotTest.open(store.resolve("store.db"), 7))
+        {
+            StoreSnapshotTest.execute(connection, "UPDATE balance SET coins = " + coins);
+        }
+    }
+
+    private static Path make(final String name, final long commands, final StoreFiles store) throws IOException
+    {
+        final Path partial = Files.createDirectory(folder.resolve(name + ".partial"));
+        GeneratedLog.make(partial, commands);
         BackupFiles.strip(partial);
-        final Path settings = Files.createFile(folder.resolve("master.conf"));
+        final Path settings = Files.writeString(folder.resolve("master.conf"), "");
         final BackupFolder backups = new BackupFolder(folder);
         try (ReplayedMaster replay = new ReplayedMaster(ReplicaFiles.open(partial), UnaryOperator.identity()))
         {
             replay.seek(replay.lastPosition());
-            new BackupRun(settings, backups, "test", (line) -> {})
+            new BackupRun(settings, backups, store, "test", (line) -> {})
                 .describe("master-1", partial, replay.position(), replay.engine().digest());
         }
-        backup = backups.complete(partial);
+        return backups.complete(partial);
     }
 
     @Test
@@ -133,10 +154,75 @@ class BackupTest
         assertTrue(Files.exists(dir.resolve("master-2")));
     }
 
+    @Test
+    void shouldRestoreAMissingStoreAndReplaceANewerOneOnlyOnRequest() throws IOException, SQLException
+    {
+        final Path database = dir.resolve("store/store.db");
+        assertEquals(0, restore(withStore, "--dry-run"), err::toString);
+        assertFalse(Files.exists(database));
+        assertEquals(0, restore(withStore), err::toString);
+        assertEquals(5, StoreSnapshotTest.coinsIn(database));
+        setCoins(database.getParent(), 6);
+        final Path spool = Files.createDirectories(dir.resolve("spool/game-1"));
+
+        assertEquals(0, restore(withStore, "--set-aside"), err::toString);
+        assertEquals(6, StoreSnapshotTest.coinsIn(database));
+        assertTrue(Files.exists(spool) && out.toString().contains("Keeps "), out::toString);
+
+        assertEquals(0, restore(withStore, "--set-aside", "--replace-store"), err::toString);
+        assertEquals(5, StoreSnapshotTest.coinsIn(database));
+        assertFalse(Files.exists(spool));
+        try (Stream<Path> entries = Files.list(dir))
+        {
+            assertEquals(6, StoreSnapshotTest.coinsIn(entries.filter((it) -> it.toString().contains("/store.before-"))
+                .findFirst().orElseThrow().resolve("store.db")));
+        }
+    }
+
+    @Test
+    void shouldRestoreOnlyTheMastersOfABackupWithADamagedStore() throws IOException
+    {
+        flip(withStore.resolve("store/store.db"), 40_000);
+        final int refused = restore(withStore);
+        final int restored = restore(withStore, "--without-store");
+        flip(withStore.resolve("store/store.db"), 40_000);
+
+        assertEquals(List.of(4, 0), List.of(refused, restored), err::toString);
+        assertTrue(err.toString().contains("M0318") && err.toString().contains("store/store.db"), err::toString);
+        assertFalse(Files.exists(dir.resolve("store")));
+    }
+
+    @Test
+    void shouldWarnOfAMissingDatabaseAndRefuseThoseOfAnotherCluster() throws IOException
+    {
+        final List<String> lines = new ArrayList<>();
+        final BackupRun run = new BackupRun(
+            folder.resolve("master.conf"), new BackupFolder(dir), StoreFiles.in(folder), "test", lines::add);
+
+        run.copyStore(dir.resolve("whole"), List.of(7L));
+        assertFalse(lines.toString().contains("warning"), lines::toString);
+        run.copyStore(dir.resolve("part"), List.of(7L, 8L));
+        assertTrue(lines.toString().contains("warning"), lines::toString);
+        assertEquals(ErrorCode.STORE_NOT_COPIED,
+            assertThrows(CodedException.class, () -> run.copyStore(dir.resolve("other"), List.of(8L, 9L))).error());
+    }
+
+    @Test
+    void shouldNotReplaceAStoreByABackupWithoutOne()
+    {
+        assertEquals(2, restore("--replace-store"));
+        assertFalse(Files.exists(dir.resolve("master-0")));
+    }
+
     private int restore(final String... more)
     {
+        return restore(backup, more);
+    }
+
+    private int restore(final Path from, final String... more)
+    {
         final String[] arguments = Stream.concat(
-            Stream.of("restore", backup.toString(), "--into", dir.toString(), "--members", MEMBERS),
+            Stream.of("restore", from.toString(), "--into", dir.toString(), "--members", MEMBERS),
             Stream.of(more)).toArray(String[]::new);
         return Muster.run(new PrintWriter(out, true), new PrintWriter(err, true), arguments);
     }

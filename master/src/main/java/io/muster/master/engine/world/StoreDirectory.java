@@ -9,6 +9,9 @@ import io.muster.master.engine.table.Table;
 import io.muster.master.engine.table.TableDefinition;
 import io.muster.master.engine.table.Tables;
 
+import java.util.List;
+import java.util.stream.Stream;
+
 /** The one record that the master keeps about the store. It is created when it is first needed. */
 public final class StoreDirectory
 {
@@ -45,6 +48,15 @@ public final class StoreDirectory
         final long fence = Math.max(get(FENCE) + 1, clock.timestampMs() * FENCES_PER_MS);
         put(FENCE, fence);
         return fence;
+    }
+
+    /** Returns the ids of the store and of the accounts in the tables of an engine, as far as they are known. */
+    public static List<Long> databaseIds(final Tables tables)
+    {
+        final Table store = tables.get(tables.indexOf(STORE.templateId()));
+        final int slot = store.find(RECORD_ID);
+        return slot == Slab.NONE ? List.of() :
+            Stream.of(STORE_ID, ACCOUNTS_ID).map((id) -> store.slab().get(slot, id)).filter((id) -> id != 0).toList();
     }
 
     long get(final Field field)

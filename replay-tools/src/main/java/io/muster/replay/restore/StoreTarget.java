@@ -1,0 +1,115 @@
+package io.muster.replay.restore;
+
+import io.muster.console.local.FileTrees;
+import io.muster.node.error.ErrorCode;
+import io.muster.replay.backup.StoreFiles;
+
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.time.Instant;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/**
+ * The directory that receives the SQLite databases of a backup.
+ * <p>
+ * A store that has survived is newer than any backup, so it stays unless the operator asks to replace it. The spools of
+ * the game nodes continue that newer store: after older databases they would apply late writes without the earlier
+ * ones. So they are renamed whenever databases are restored.
+ */
+final class StoreTarget
+{
+    private static final String SPOOLS = "spool";
+
+    private final StoreFiles target;
+    private final List<Path> databases;
+    private final boolean isKept;
+
+    /**
+     * @param isReplaced true if existing databases are to be renamed.
+     * @throws CodedException CLUSTER_ALIVE if a process uses a database that is to be replaced; FILE_UNWRITABLE.
+     */
+    StoreTarget(final Path backup, final Path into, final boolean isReplaced)
+    {
+        target = StoreFiles.in(into);
+        try
+        {
+            databases = StoreFiles.in(backup).databases();
+            final List<Path> existing = target.databases();
+            isKept = !existing.isEmpty() && !isReplaced;
+            if (isReplaced && databases.isEmpty())
+            {
+                throw ErrorCode.OPTION_INVALID.exception("--replace-store: " + backup + " has no databases");
+            }
+            if (isReplaced)
+            {
+                existing.stream().filter(TargetDirectories::isLocked).findFirst().ifPresent((database) ->
+                {
+                    throw ErrorCode.CLUSTER_ALIVE.exception("a running world node uses " + database.toAbsolutePath());
+                });
+            }
+        }
+        catch (final IOException ex)
+        {
+            throw ErrorCode.FILE_UNWRITABLE.exception("cannot read " + ex.getMessage(), ex);
+        }
+    }
+
+    /** Prints what {@link #write} does. */
+    void describe(final PrintWriter out)
+    {
+        if (databases.isEmpty())
+        {
+            return;
+        }
+        out.println(isKept ?
+            "Keeps     " + target.dir() + ", which is newer than the backup; --replace-store goes back to the backup" :
+            "          the store and the accounts as they were at the end of the backup: " +
+            databases.stream().map((file) -> file.getFileName().toString()).collect(Collectors.joining(", ")));
+    }
+
+    /** Copies the databases. The directory gets its name when it is complete. */
+    void write(final PrintWriter out)
+    {
+        if (databases.isEmpty() || isKept)
+        {
+            return;
+        }
+        final Path partial = target.dir().resolveSibling(StoreFiles.NAME + ".partial");
+        try
+        {
+            FileTrees.delete(partial);
+            Files.createDirectories(partial);
+            for (final Path database : databases)
+            {
+                final Path copy = Files.copy(database, partial.resolve(database.getFileName()));
+                try (FileChannel channel = FileChannel.open(copy, StandardOpenOption.WRITE))
+                {
+                    channel.force(true);
+                }
+            }
+            final String suffix = ".before-" + Instant.now().toEpochMilli();
+            for (final Path dir : List.of(target.dir().resolveSibling(SPOOLS), target.dir()))
+            {
+                if (Files.exists(dir))
+                {
+                    out.println("Renamed   " + Files.move(dir, dir.resolveSibling(dir.getFileName() + suffix)));
+                }
+            }
+            out.println("Restored  " + Files.move(partial, target.dir(), StandardCopyOption.ATOMIC_MOVE));
+        }
+        catch (final IOException ex)
+        {
+            throw ErrorCode.FILE_UNWRITABLE.exception("cannot write " + ex.getMessage(), ex);
+        }
+        finally
+        {
+            FileTrees.delete(partial);
+        }
+    }
+}
