@@ -49,7 +49,7 @@ public record WriteOutcome(long number, long accountId, Cause cause, long versio
         PAYLOAD_TOO_LARGE,
         /** A name, a reason, an amount or a version is not valid, or the write is empty. */
         WRITE_MALFORMED,
-        /** The account has not had a seat in this instance. */
+        /** The account has had no seat in this instance, or so many accounts have left since that it is forgotten. */
         OWNER_FOREIGN,
         /** The account would exceed 1,024 documents, 1 MiB of documents or 512 balances. */
         OWNER_FULL,
