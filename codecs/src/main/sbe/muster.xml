@@ -322,6 +322,10 @@
             <type name="length" primitiveType="uint16" maxValue="8192"/>
             <type name="varData" length="0" primitiveType="uint8"/>
         </composite>
+        <composite name="documentPart" description="A part of a document; at most 16,384 bytes">
+            <type name="length" primitiveType="uint16" maxValue="16384"/>
+            <type name="varData" length="0" primitiveType="uint8"/>
+        </composite>
         <enum name="ChangeKind" encodingType="uint8" description="A part of a write">
             <validValue name="PUT" description="Stores a document">1</validValue>
             <validValue name="DELETE" description="Deletes a document">2</validValue>
@@ -484,6 +488,8 @@
             <validValue name="CREDENTIALS_TOO_MANY" description="The account has reached its limit of credentials">176</validValue>
             <validValue name="ACCOUNTS_TOO_MANY" description="Too many accounts were created from this network; wait before the next one">177</validValue>
             <validValue name="PASSWORD_NONE" description="The account has no password">178</validValue>
+            <validValue name="CALLS_TOO_MANY" description="Too many calls of this player have no reply yet; wait for one">185</validValue>
+            <validValue name="CALL_TIMED_OUT" description="No world node has replied to the call">186</validValue>
         </enum>
     </types>
 
@@ -2050,7 +2056,72 @@
         <data name="name" id="8" type="nameString"/>
     </sbe:message>
 
-    <!-- The store: calls of players -->
+    <!-- The store: calls of players. Each may be answered with CallRefused -->
+    <sbe:message name="ReadDocument" id="370" semanticType="player>world" sinceVersion="5" description="Reads a part of an own document, or of a public document of another account. The reply is DocumentRead">
+        <field name="callId" id="1" type="int64"/>
+        <field name="attempt" id="2" type="uint8"/>
+        <field name="owner" id="3" type="int64" description="The id of an account; 0 for the player's own"/>
+        <field name="collection" id="4" type="Keyword"/>
+        <field name="start" id="5" type="int32" description="The index of the first byte to read"/>
+        <data name="name" id="6" type="keyString"/>
+    </sbe:message>
+    <sbe:message name="DocumentRead" id="371" semanticType="world>player" sinceVersion="5" description="A part of a document. Read the next part until the document is complete, and start again if the version changes">
+        <field name="callId" id="1" type="int64"/>
+        <field name="version" id="2" type="int64"/>
+        <field name="totalBytes" id="3" type="int32" description="The length of the whole document"/>
+        <data name="part" id="4" type="documentPart"/>
+    </sbe:message>
+    <sbe:message name="ListDocuments" id="372" semanticType="player>world" sinceVersion="5" description="Lists the player's own documents of a collection. The reply is DocumentsListed">
+        <field name="callId" id="1" type="int64"/>
+        <field name="attempt" id="2" type="uint8"/>
+        <field name="collection" id="3" type="Keyword"/>
+        <data name="afterName" id="4" type="keyString" description="The last name of the previous page; empty for the first page"/>
+    </sbe:message>
+    <sbe:message name="DocumentsListed" id="373" semanticType="world>player" sinceVersion="5" description="A page of at most 256 documents, in the order of their names">
+        <field name="callId" id="1" type="int64"/>
+        <field name="hasMore" id="2" type="BooleanType"/>
+        <group name="documents" id="3" dimensionType="groupSizeEncoding">
+            <field name="version" id="4" type="int64"/>
+            <field name="totalBytes" id="5" type="int32"/>
+            <data name="name" id="6" type="keyString"/>
+        </group>
+    </sbe:message>
+    <sbe:message name="ReadBalances" id="374" semanticType="player>world" sinceVersion="5" description="Reads the player's own currencies and items. The reply is BalancesRead">
+        <field name="callId" id="1" type="int64"/>
+        <field name="attempt" id="2" type="uint8"/>
+    </sbe:message>
+    <sbe:message name="BalancesRead" id="375" semanticType="world>player" sinceVersion="5" description="All balances that are not zero">
+        <field name="callId" id="1" type="int64"/>
+        <group name="balances" id="2" dimensionType="groupSizeEncoding">
+            <field name="amount" id="3" type="int64"/>
+            <data name="asset" id="4" type="keyString" description="A currency or an item"/>
+        </group>
+    </sbe:message>
+    <sbe:message name="WriteDocument" id="376" semanticType="player>world" sinceVersion="5" description="A part of an own document of a writable collection. Each attempt sends all parts in order, with the same callId. DocumentWritten follows the last part. There is no reply while the result is unknown">
+        <field name="callId" id="1" type="int64"/>
+        <field name="attempt" id="2" type="uint8"/>
+        <field name="writer" id="3" type="int64" description="A random number that the client draws at its start. With number the id of the write, which is applied once"/>
+        <field name="number" id="4" type="int64" description="Rises from 1 for each writer. Send the next write only after the reply"/>
+        <field name="collection" id="5" type="Keyword"/>
+        <field name="expectedVersion" id="6" type="int64" description="-1 for any version, 0 if the document must not exist"/>
+        <field name="totalBytes" id="7" type="int32" description="The length of the whole document"/>
+        <field name="start" id="8" type="int32" description="The index of this part in the document"/>
+        <data name="name" id="9" type="keyString"/>
+        <data name="part" id="10" type="documentPart"/>
+    </sbe:message>
+    <sbe:message name="DeleteDocument" id="377" semanticType="player>world" sinceVersion="5" description="Deletes an own document of a writable collection. It is a write like WriteDocument, with the same reply">
+        <field name="callId" id="1" type="int64"/>
+        <field name="attempt" id="2" type="uint8"/>
+        <field name="writer" id="3" type="int64"/>
+        <field name="number" id="4" type="int64"/>
+        <field name="collection" id="5" type="Keyword"/>
+        <field name="expectedVersion" id="6" type="int64" description="-1 for any version"/>
+        <data name="name" id="7" type="keyString"/>
+    </sbe:message>
+    <sbe:message name="DocumentWritten" id="378" semanticType="world>player" sinceVersion="5" description="The write is in the store">
+        <field name="callId" id="1" type="int64"/>
+        <field name="version" id="2" type="int64" description="The new version of a stored document"/>
+    </sbe:message>
 
     <!-- The store: the journal of an instance -->
 

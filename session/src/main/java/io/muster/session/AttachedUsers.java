@@ -75,6 +75,8 @@ final class AttachedUsers implements Feature
         }
         player.clusterId = event.clusterId();
         player.keyGeneration = event.keyGeneration();
+        player.accountId = Math.max(0, event.accountId()); // An event below feature level 5 has the null value.
+        player.login.keyEpoch = Math.max(0, event.keyEpoch());
         if (player.state() == LOGGING_OUT)
         {
             player.seat.attachment = event.attachment();

@@ -1,10 +1,13 @@
 package io.muster.session;
 
+import io.muster.codecs.AuthenticatedDecoder;
 import io.muster.codecs.LogTimeDecoder;
 import io.muster.codecs.MessageHeaderDecoder;
+import io.muster.codecs.NameCheckedDecoder;
 import io.muster.codecs.NodeDrainingDecoder;
 import io.muster.codecs.NodeGoneDecoder;
 import io.muster.codecs.NodeUpDecoder;
+import io.muster.codecs.PlayerReplyDecoder;
 import io.muster.codecs.QueryRefusedDecoder;
 import io.muster.codecs.QueueChangedDecoder;
 import io.muster.codecs.RecordsFoundDecoder;
@@ -13,6 +16,7 @@ import io.muster.codecs.SeatAttachedDecoder;
 import io.muster.codecs.SeatOutputDecoder;
 import io.muster.codecs.SeatRefusedDecoder;
 import io.muster.codecs.SeatStateDecoder;
+import io.muster.codecs.SlotsChangedDecoder;
 import io.muster.codecs.TicketChangedDecoder;
 import io.muster.codecs.TicketUpdateDecoder;
 import io.muster.codecs.UserEnteredDecoder;
@@ -32,10 +36,10 @@ import org.agrona.concurrent.status.AtomicCounter;
 
 import static io.muster.codecs.frame.MusterFrames.FRAMES;
 
-/** Dispatches the messages of the master, its replicas, the game nodes and the match nodes. */
+/** Dispatches the messages of the master, its replicas, and the other nodes. */
 final class BackendMessageDispatcher implements BackendListener
 {
-    private static final Flow PACKETS = Flow.of("game,match>session");
+    private static final Flow PACKETS = Flow.of("game,match,world>session");
     private static final Flow RESULTS_FOR_PLAYERS = Flow.of("replica>player");
 
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
@@ -60,6 +64,10 @@ final class BackendMessageDispatcher implements BackendListener
     private final LogTimeDecoder logTime = new LogTimeDecoder();
     private final TicketChangedDecoder ticketChanged = new TicketChangedDecoder();
     private final TicketUpdateDecoder ticketUpdate = new TicketUpdateDecoder();
+    private final SlotsChangedDecoder slotsChanged = new SlotsChangedDecoder();
+    private final AuthenticatedDecoder authenticated = new AuthenticatedDecoder();
+    private final NameCheckedDecoder nameChecked = new NameCheckedDecoder();
+    private final PlayerReplyDecoder playerReply = new PlayerReplyDecoder();
 
     private final SessionFeatures features;
     private final AtomicCounter unknown;
@@ -107,6 +115,8 @@ final class BackendMessageDispatcher implements BackendListener
             case LogTimeDecoder.TEMPLATE_ID -> features.tickets.on(logTime.wrapAndApplyHeader(buffer, offset, header));
             case TicketChangedDecoder.TEMPLATE_ID ->
                 features.tickets.on(ticketChanged.wrapAndApplyHeader(buffer, offset, header));
+            case SlotsChangedDecoder.TEMPLATE_ID ->
+                features.world.on(slotsChanged.wrapAndApplyHeader(buffer, offset, header));
             default -> unknown.increment();
         }
     }
@@ -189,6 +199,12 @@ final class BackendMessageDispatcher implements BackendListener
                 features.seats.on(seatRefused.wrapAndApplyHeader(buffer, offset, header));
             case TicketUpdateDecoder.TEMPLATE_ID ->
                 features.tickets.on(ticketUpdate.wrapAndApplyHeader(buffer, offset, header));
+            case AuthenticatedDecoder.TEMPLATE_ID ->
+                features.accountLogins.on(authenticated.wrapAndApplyHeader(buffer, offset, header));
+            case NameCheckedDecoder.TEMPLATE_ID ->
+                features.logins.on(nameChecked.wrapAndApplyHeader(buffer, offset, header));
+            case PlayerReplyDecoder.TEMPLATE_ID ->
+                features.calls.on(playerReply.wrapAndApplyHeader(buffer, offset, header));
             default -> unknown.increment();
         }
     }

@@ -2,6 +2,7 @@ package io.muster.session;
 
 import io.muster.codecs.LoginDecoder;
 import io.muster.codecs.LogoutDecoder;
+import io.muster.codecs.NameCheckedDecoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.ResumeDecoder;
 import io.muster.codecs.UserRefusedDecoder;
@@ -13,6 +14,7 @@ import io.muster.session.name.NameRules;
 import io.muster.session.player.Player;
 import io.muster.session.player.PlayerPublisher;
 import io.muster.session.player.Players;
+import io.muster.session.world.WorldNodes;
 
 import static io.muster.codecs.RefusalCode.ALREADY_LOGGED_IN;
 import static io.muster.codecs.RefusalCode.CONNECTIONS_FULL;
@@ -30,14 +32,19 @@ import static io.muster.session.player.PlayerState.REATTACHING;
 
 /**
  * Handles Login, Resume and Logout, and the deadlines of connections that have not logged in. The master decides about
- * logins; {@link AttachedUsers} handles the users that it has accepted. Owned by the session agent's thread.
+ * logins; {@link AttachedUsers} handles the users that it has accepted. While the cluster has world nodes, one of them
+ * first checks that the name of a visitor is not an account's. Owned by the session agent's thread.
  */
 final class LoginHandler implements Feature
 {
+    /** The first version of the schema whose clients know the codes of accounts. */
+    private static final int ACCOUNTS_VERSION = 5;
+
     private final byte[] givenName = new byte[NameRules.GIVEN_BYTES_MAX];
 
     private final SessionSettings settings;
     private final CycleClock clock;
+    private final WorldNodes world;
     private final Players players;
     private final PlayerPublisher publisher;
     private final UserKeys keys;
@@ -52,8 +59,10 @@ final class LoginHandler implements Feature
         final PlayerPublisher publisher,
         final UserKeys keys,
         final CommandPublisher commands,
-        final ConnectionCloser closer)
+        final ConnectionCloser closer,
+        final WorldNodes world)
     {
+        this.world = world;
         this.settings = settings;
         this.clock = clock;
         this.players = players;
@@ -64,10 +73,15 @@ final class LoginHandler implements Feature
         names = new NameRules(settings.reservedNames);
     }
 
-    /** A connection has opened and must log in before its deadline. */
-    void onConnected(final long connectionId)
+    NameRules names()
     {
-        players.open(connectionId, clock.nanoTime() + settings.loginMaxNs);
+        return names;
+    }
+
+    /** A connection has opened and must log in before its deadline. */
+    void onConnected(final long connectionId, final long network)
+    {
+        players.open(connectionId, clock.nanoTime() + settings.loginMaxNs).network = network;
     }
 
     /** A connection is lost. */
@@ -111,19 +125,58 @@ final class LoginHandler implements Feature
             publisher.refused(player, name.refusal());
             return;
         }
-        if (players.usersAndLogins() >= settings.gateway.limits.guestsMax)
+        if (!closeIfFull(player))
+        {
+            enterByName(player, 0, clientId, name);
+        }
+    }
+
+    /** Closes a connection and returns true if only players with a key may log in. */
+    boolean closeIfFull(final Player player)
+    {
+        final boolean isFull = players.usersAndLogins() >= settings.gateway.limits.guestsMax;
+        if (isFull)
         {
             closer.close(player, CONNECTIONS_FULL);
-            return;
         }
+        return isFull;
+    }
+
+    /** Logs in an authenticated account, or a visitor with its clientId. The other id is 0. */
+    void enterByName(final Player player, final long accountId, final long clientId, final CheckedName name)
+    {
+        player.login.isNameUnchecked = accountId == 0;
+        player.login.checks = 0;
+        player.accountId = accountId;
         player.name = name;
         player.clientId = clientId;
         player.clusterId = 0;
-        player.keyGeneration = keys.newGeneration(clientId, player.connectionId(), clock.time());
+        player.keyGeneration = keys.newGeneration(clientId ^ accountId, player.connectionId(), clock.time());
         player.authenticatedUserId = 0;
         player.eventSeq = 0;
         player.ack.reset(0);
         enter(player);
+    }
+
+    void on(final NameCheckedDecoder packet)
+    {
+        final Player player = world.playerOf(packet.connectionId());
+        if (player == null || !player.login.isNameUnchecked || player.name.keyHigh() != packet.nameKeyHigh() ||
+            player.name.keyLow() != packet.nameKeyLow())
+        {
+            return;
+        }
+        player.login.isNameUnchecked = false;
+        if (packet.code() == NONE)
+        {
+            commands.userEnterOnce(player);
+        }
+        else
+        {
+            // Earlier clients retry after MASTER_UNAVAILABLE, which is the right reaction to each other code.
+            final boolean isKnown = packet.code() == RefusalCode.NAME_TAKEN || player.schemaVersion >= ACCOUNTS_VERSION;
+            refuseLogin(player, isKnown ? packet.code() : MASTER_UNAVAILABLE);
+        }
     }
 
     void on(final Player player, final ResumeDecoder message)
@@ -183,10 +236,7 @@ final class LoginHandler implements Feature
         }
         if (player.state() == LOGGING_IN)
         {
-            player.become(CONNECTED);
-            player.isEnterSent = false;
-            player.deadlineNs = clock.nanoTime() + settings.loginMaxNs;
-            publisher.refused(player, event.code());
+            refuseLogin(player, event.code());
         }
         else if (player.state() == REATTACHING)
         {
@@ -196,6 +246,15 @@ final class LoginHandler implements Feature
         {
             closer.close(player, event.code()); // Its keys were revoked. Its game must know that it is disconnected.
         }
+    }
+
+    private void refuseLogin(final Player player, final RefusalCode code)
+    {
+        player.become(CONNECTED);
+        player.isEnterSent = false;
+        player.login.callId = 0;
+        player.deadlineNs = clock.nanoTime() + settings.loginMaxNs;
+        publisher.refused(player, code);
     }
 
     /** Closes connections whose deadline has passed, and sends UserEnter for logins that have not been sent yet. */
@@ -213,7 +272,7 @@ final class LoginHandler implements Feature
         }
         else if (player.state() != CONNECTED && player.state() != LOGGED_IN)
         {
-            commands.userEnterOnce(player);
+            proceed(player);
         }
     }
 
@@ -221,6 +280,18 @@ final class LoginHandler implements Feature
     {
         player.become(LOGGING_IN);
         player.deadlineNs = clock.nanoTime() + settings.enterMaxNs;
+        proceed(player);
+    }
+
+    /** A node that is not registered yet may still learn of world nodes, so a name counts as checked only once sent. */
+    private void proceed(final Player player)
+    {
+        if (player.login.isNameUnchecked && !world.isEmpty())
+        {
+            world.checkName(player);
+            return;
+        }
         commands.userEnterOnce(player);
+        player.login.isNameUnchecked &= !player.isEnterSent;
     }
 }

@@ -68,7 +68,8 @@ final class PeerNodes implements Feature
         {
             case SESSION -> sessionNodes.put(
                 nodeId, new SessionPart(event.tcpPort(), event.webSocketPort(), playerHost, webSocketUrl));
-            case GAME, MATCH, WORLD -> backend.onPeerUp(nodeId, playEndpoint);
+            case GAME, MATCH -> backend.onPeerUp(nodeId, playEndpoint);
+            case WORLD -> backend.onWorldNodeUp(nodeId, playEndpoint);
             default ->
             {
                 // A node kind of a later version, which is irrelevant here.

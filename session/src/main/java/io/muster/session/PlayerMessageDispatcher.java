@@ -7,6 +7,7 @@ import io.muster.codecs.DescribeUserDecoder;
 import io.muster.codecs.EventAckDecoder;
 import io.muster.codecs.FindDecoder;
 import io.muster.codecs.InputDecoder;
+import io.muster.codecs.LoginAccountDecoder;
 import io.muster.codecs.LoginDecoder;
 import io.muster.codecs.LogoutDecoder;
 import io.muster.codecs.MessageHeaderDecoder;
@@ -27,6 +28,7 @@ final class PlayerMessageDispatcher implements InboundListener
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final CheckInDecoder checkIn = new CheckInDecoder();
     private final LoginDecoder login = new LoginDecoder();
+    private final LoginAccountDecoder loginAccount = new LoginAccountDecoder();
     private final ResumeDecoder resume = new ResumeDecoder();
     private final LogoutDecoder logout = new LogoutDecoder();
     private final FindDecoder find = new FindDecoder();
@@ -46,9 +48,9 @@ final class PlayerMessageDispatcher implements InboundListener
     }
 
     @Override
-    public void onOpened(final long connectionId)
+    public void onOpened(final long connectionId, final long network)
     {
-        features.logins.onConnected(connectionId);
+        features.logins.onConnected(connectionId, network);
     }
 
     @Override
@@ -79,6 +81,8 @@ final class PlayerMessageDispatcher implements InboundListener
                 features.nodes.on(player, checkIn.wrapAndApplyHeader(buffer, offset, header));
             case LoginDecoder.TEMPLATE_ID ->
                 features.logins.on(player, login.wrapAndApplyHeader(buffer, offset, header));
+            case LoginAccountDecoder.TEMPLATE_ID ->
+                features.accountLogins.on(player, loginAccount.wrapAndApplyHeader(buffer, offset, header));
             case ResumeDecoder.TEMPLATE_ID ->
                 features.logins.on(player, resume.wrapAndApplyHeader(buffer, offset, header));
             case LogoutDecoder.TEMPLATE_ID ->
@@ -114,6 +118,10 @@ final class PlayerMessageDispatcher implements InboundListener
         else if (kind == FrameKind.QUERY)
         {
             features.queries.onQuery(player, buffer, offset, length);
+        }
+        else if (kind == FrameKind.CALL)
+        {
+            features.calls.onCall(player, buffer, offset, length);
         }
         else
         {

@@ -14,6 +14,7 @@ public final class SessionCounters
     final AtomicCounter logins;
     final AtomicCounter resumes;
     final AtomicCounter tickets;
+    final AtomicCounter calls;
     final AtomicCounter checkIns;
     final AtomicCounter sdkVersionMax;
     final AtomicCounter inputs;
@@ -36,6 +37,7 @@ public final class SessionCounters
         users = counters.counter("users", "users that are connected to this node");
         logins = counters.counter("logins_total", "players welcomed as new users");
         resumes = counters.counter("resumes_total", "players welcomed as users that the master still had");
+        calls = counters.counter("calls_total", "calls of players forwarded to world nodes");
         checkIns = counters.counter("check_ins_total", "requests for the list of session nodes");
         sdkVersionMax = counters.counter("sdk_version_max", "latest client version that has checked in");
         inputs = counters.counter("inputs_total", "inputs forwarded to game nodes");

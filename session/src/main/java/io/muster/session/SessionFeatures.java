@@ -19,6 +19,8 @@ import io.muster.session.player.PlayerPublisher;
 import io.muster.session.player.Players;
 import io.muster.session.player.SessionNodeList;
 import io.muster.session.ring.OutboundRings;
+import io.muster.session.world.CallForwarder;
+import io.muster.session.world.WorldNodes;
 
 /**
  * The parts of a session node, and the order in which they are notified. The constructor is the composition root; the
@@ -33,6 +35,9 @@ final class SessionFeatures
     final AttachedUsers users;
     final SeatHandler seats;
     final LoginHandler logins;
+    final AccountLoginHandler accountLogins;
+    final WorldNodes world;
+    final CallForwarder calls;
     final RequestForwarder requests;
     final PlayerQueryHandler queries;
     final EventAckCollector acks;
@@ -62,7 +67,10 @@ final class SessionFeatures
         seats = new SeatHandler(clock, players, publisher, play, counters, settings.attachRetryNs);
         closer = new ConnectionCloser(players, publisher, commands, seats, this::onClosed);
         users = new AttachedUsers(clock, players, publisher, keys, commands, closer, counters);
-        logins = new LoginHandler(settings, clock, players, publisher, keys, commands, closer);
+        world = new WorldNodes(clock, players, publisher, backend, nodeId);
+        logins = new LoginHandler(settings, clock, players, publisher, keys, commands, closer, world);
+        accountLogins = new AccountLoginHandler(settings.accountLoginMaxNs, clock, publisher, world, logins);
+        calls = new CallForwarder(world, publisher, counters.calls, counters.messagesUnknown);
         requests = new RequestForwarder(players, publisher, commands);
         queries = new PlayerQueryHandler(clock, players, publisher,
             new QueryPublisher(backend, pending, nodeId), pending, settings.playerQueriesMax);
@@ -72,7 +80,7 @@ final class SessionFeatures
         tickets = new TicketHandler(clock, players, publisher, keys, backend, nodeId, counters.tickets);
 
         // A new feature goes last, so that it sees the user, its seat and its requests up to date.
-        inOrder = new Feature[]{ nodes, users, seats, logins, requests, acks, drain, tickets };
+        inOrder = new Feature[]{ nodes, users, seats, logins, requests, acks, drain, tickets, world };
     }
 
     void onRegistered()

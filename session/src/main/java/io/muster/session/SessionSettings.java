@@ -15,6 +15,7 @@ public final class SessionSettings
     public final Path keyFile;
     public final long keyLifetimeMs;
     final long loginMaxNs;
+    final long accountLoginMaxNs;
     final long enterMaxNs;
     final long attachRetryNs;
     final long drainSettleNs;
@@ -31,6 +32,8 @@ public final class SessionSettings
             "time after which a user's key expires; each login gives a new one"));
         loginMaxNs = settings.durationNs(
             "session.loginMax", "10s", "100ms", "600s", "time within which a new connection must log in");
+        accountLoginMaxNs = settings.durationNs("session.accountLoginMax", "30s", "1s", "600s",
+            "time from a connection's first LoginAccount within which it must log in");
         enterMaxNs = settings.durationNs(
             "session.enterMax", "15s", "100ms", "600s", "timeout of the master's reply to a login");
         attachRetryNs = settings.durationNs(

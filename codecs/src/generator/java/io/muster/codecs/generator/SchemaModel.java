@@ -25,6 +25,9 @@ record SchemaModel(int schemaId, int version, List<Message> messages)
     /** Suffix of types whose bytes are never printed. */
     static final String SECRET_TYPE = "Secret";
 
+    /** The type whose bytes are neither printed nor captured. */
+    private static final String CREDENTIAL_TYPE = "credentialSecret";
+
     static SchemaModel of(final Ir ir)
     {
         return new SchemaModel(ir.id(), ir.version(), ir.messages().stream()
@@ -44,7 +47,7 @@ record SchemaModel(int schemaId, int version, List<Message> messages)
     /** The content of a data field. */
     enum Content
     {
-        TEXT, BYTES, MESSAGE, SECRET
+        TEXT, BYTES, MESSAGE, SECRET, CREDENTIAL
     }
 
     /**
@@ -72,6 +75,13 @@ record SchemaModel(int schemaId, int version, List<Message> messages)
             final TreeSet<Integer> versions = new TreeSet<>(Comparator.reverseOrder());
             fields.forEach((field) -> versions.add(field.sinceVersion()));
             return List.copyOf(versions);
+        }
+
+        /** True if this block or a group in it has a credential. */
+        boolean hasCredential()
+        {
+            return data.stream().anyMatch((it) -> it.content() == Content.CREDENTIAL) ||
+                groups.stream().anyMatch((group) -> group.block().hasCredential());
         }
 
         /** True if all entries of this form have the same length, so that they can be skipped at once. */
@@ -183,6 +193,7 @@ record SchemaModel(int schemaId, int version, List<Message> messages)
             final boolean isText = tokens.get(at + 3).encoding().characterEncoding() != null;
             at += token.componentTokenCount();
             final Content content = type.name().endsWith(MESSAGE_TYPE) ? Content.MESSAGE :
+                type.name().equals(CREDENTIAL_TYPE) ? Content.CREDENTIAL :
                 type.name().endsWith(SECRET_TYPE) ? Content.SECRET :
                 isText ? Content.TEXT : Content.BYTES;
             return new Data(token.name(), token.version(), length.primitiveType(),

@@ -47,6 +47,10 @@ final class TrimsSource
                     choice.line("case %d -> %d;", message.templateId(), message.sinceVersion()));
                 choice.line("default -> Integer.MAX_VALUE;");
             }));
+        out.line("").line("@Override").braces("public boolean hasCredential(final int templateId)", (it) ->
+            it.line("return %s;", messages.stream().filter((message) -> message.block().hasCredential())
+                .map((message) -> "templateId == " + message.templateId()).reduce((a, b) -> a + " || " + b)
+                .orElse("false")));
         out.line("").line("@Override").braces("public int blockLength(final int templateId, final int version)",
             (it) -> it.choice("return switch (templateId)", (choice) ->
             {
@@ -69,8 +73,13 @@ final class TrimsSource
 
     private static String trim(final Data data)
     {
-        return "trimmer." + (data.content() == SchemaModel.Content.MESSAGE ? "nested" : "data") + "(" +
-            data.lengthType().size() + ");";
+        final String method = switch (data.content())
+        {
+            case MESSAGE -> "nested";
+            case CREDENTIAL -> "credential";
+            default -> "data";
+        };
+        return "trimmer." + method + "(" + data.lengthType().size() + ");";
     }
 
     private void since(final int version, final String statement)

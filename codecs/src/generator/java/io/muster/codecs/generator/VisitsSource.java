@@ -72,7 +72,7 @@ final class VisitsSource
             case TEXT -> "visitText";
             case BYTES -> "visitBytes";
             case MESSAGE -> "visitNested";
-            case SECRET -> "visitSecret";
+            case SECRET, CREDENTIAL -> "visitSecret";
         };
         return "at = " + method + "(\"" + data.name() + "\", buffer, at, " + data.lengthType().size() + ", visitor);";
     }

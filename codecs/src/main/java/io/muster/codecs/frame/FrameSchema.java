@@ -109,6 +109,9 @@ public abstract class FrameSchema
     /** Returns the length of the fixed fields of a message in a version of the schema. */
     public abstract int blockLength(int templateId, int version);
 
+    /** True if a message has data of the type {@code credentialSecret}: a password, a token or a device's secret. */
+    public abstract boolean hasCredential(int templateId);
+
     /** Passes the parts of a message to a trimmer. */
     protected abstract void trim(int templateId, MessageTrimmer trimmer);
 

@@ -23,6 +23,7 @@ public final class MessageTrimmer
 
     private final FrameSchema schema;
     private final int versionMax;
+    private final boolean keepsCredentials;
     private DirectBuffer source;
     private MutableDirectBuffer target;
     private int from;
@@ -39,8 +40,20 @@ public final class MessageTrimmer
      */
     public MessageTrimmer(final FrameSchema schema, final int versionMax)
     {
+        this(schema, versionMax, true);
+    }
+
+    private MessageTrimmer(final FrameSchema schema, final int versionMax, final boolean keepsCredentials)
+    {
         this.schema = schema;
         this.versionMax = versionMax;
+        this.keepsCredentials = keepsCredentials;
+    }
+
+    /** Returns a trimmer that also empties each credential. Check a message first: a malformed one is copied whole. */
+    public static MessageTrimmer withoutCredentials(final FrameSchema schema, final int versionMax)
+    {
+        return new MessageTrimmer(schema, versionMax, false);
     }
 
     /**
@@ -150,6 +163,22 @@ public final class MessageTrimmer
         if (!isMalformed)
         {
             copy(lengthBytes + (int)length);
+        }
+    }
+
+    /** Copies a credential and its length, or writes the length 0, so that not even the length is kept. */
+    void credential(final int lengthBytes)
+    {
+        final long length = dataLength(lengthBytes);
+        if (keepsCredentials)
+        {
+            data(lengthBytes);
+        }
+        else if (!isMalformed)
+        {
+            target.setMemory(to, lengthBytes, (byte)0);
+            to += lengthBytes;
+            from += lengthBytes + (int)length;
         }
     }
 

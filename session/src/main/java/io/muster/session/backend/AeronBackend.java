@@ -91,6 +91,12 @@ public final class AeronBackend implements Backend
     }
 
     @Override
+    public void onWorldNodeUp(final int nodeId, final String playEndpoint)
+    {
+        peers.onNodeUp(nodeId, playEndpoint, true);
+    }
+
+    @Override
     public void onPeerDown(final int nodeId)
     {
         peers.onNodeDown(nodeId);

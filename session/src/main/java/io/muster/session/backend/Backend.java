@@ -35,7 +35,13 @@ public interface Backend extends AutoCloseable
     /** A game node or a match node is up, or its endpoint has changed. */
     void onPeerUp(int nodeId, String playEndpoint);
 
-    /** A game node or a match node is down. */
+    /** A world node is up, or its endpoint has changed. Its packets may be longer than those of other peers. */
+    default void onWorldNodeUp(final int nodeId, final String playEndpoint)
+    {
+        onPeerUp(nodeId, playEndpoint);
+    }
+
+    /** A game node, a match node or a world node is down. */
     void onPeerDown(int nodeId);
 
     /** Deregisters the node, and closes. */

@@ -116,6 +116,8 @@ public final class CommandPublisher
             .nameKeyLow(name.keyLow())
             .clusterId(player.clusterId)
             .keyGeneration(player.keyGeneration)
+            .accountId(player.authenticatedUserId == 0 ? player.accountId : 0)
+            .keyEpoch(player.login.keyEpoch)
             .name(name.text());
         send(userEnter.encodedLength());
     }

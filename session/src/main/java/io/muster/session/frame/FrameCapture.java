@@ -3,22 +3,33 @@ package io.muster.session.frame;
 import io.muster.codecs.CaptureWay;
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.WelcomeEncoder;
+import io.muster.codecs.frame.MessageTrimmer;
 import io.muster.node.capture.CaptureRing;
 import org.agrona.DirectBuffer;
+import org.agrona.ExpandableArrayBuffer;
 
 import java.nio.ByteOrder;
+
+import static io.muster.codecs.frame.MusterFrames.FRAMES;
 
 /**
  * Captures the frames of connections as they are on the socket. The {@code Welcome} of a connection shows its user.
  * Owned by one event loop's thread.
+ * <p>
+ * Credentials never reach the capture. They are emptied in accepted and in sent frames, and of a refused frame only the
+ * header is captured. A player's frame of a later version loses the parts that this version does not know, since any of
+ * them could be a credential.
  */
 public final class FrameCapture
 {
     /** Every message that logs in is shorter. */
     private static final int LOGIN_BYTES_MAX = 256;
     private static final int HEADER_BYTES = MessageHeaderDecoder.ENCODED_LENGTH;
+    private static final int VERSION = MessageHeaderDecoder.SCHEMA_VERSION;
 
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
+    private final MessageTrimmer trimmer = MessageTrimmer.withoutCredentials(FRAMES, VERSION);
+    private final ExpandableArrayBuffer trimmed = new ExpandableArrayBuffer(1024);
     private final CaptureRing capture;
     private int received;
 
@@ -50,6 +61,19 @@ public final class FrameCapture
      * long frame only the header is captured unless the user is known, since such frames are refused.
      */
     public void onReceived(
+        final long connectionId, final long userId, final DirectBuffer buffer, final int offset, final int length)
+    {
+        if (FRAMES.hasCredential(header.wrap(buffer, offset).templateId()) || header.version() > VERSION)
+        {
+            claimReceived(connectionId, userId, trimmed, 0, trim(buffer, offset, length));
+        }
+        else
+        {
+            claimReceived(connectionId, userId, buffer, offset, length);
+        }
+    }
+
+    private void claimReceived(
         final long connectionId, final long userId, final DirectBuffer buffer, final int offset, final int length)
     {
         final int captured = userId == 0 && length > LOGIN_BYTES_MAX ? HEADER_BYTES : length;
@@ -89,8 +113,22 @@ public final class FrameCapture
         final boolean isWelcome = header.wrap(buffer, offset).templateId() == WelcomeEncoder.TEMPLATE_ID;
         final int userIdOffset = offset + MessageHeaderDecoder.ENCODED_LENGTH + WelcomeEncoder.userIdEncodingOffset();
         final long nowUserId = isWelcome ? buffer.getLong(userIdOffset, ByteOrder.LITTLE_ENDIAN) : userId;
-        copy(capture.claim(CaptureWay.TO_PLAYER, connectionId, nowUserId, length), buffer, offset, length);
+        final boolean hasCredential = FRAMES.hasCredential(header.templateId());
+        final int captured = hasCredential ? trim(buffer, offset, length) : length;
+        copy(capture.claim(CaptureWay.TO_PLAYER, connectionId, nowUserId, captured),
+            hasCredential ? trimmed : buffer, hasCredential ? 0 : offset, captured);
         return nowUserId;
+    }
+
+    /** Copies a frame without its credentials to {@link #trimmed}, and returns the length of the copy. */
+    private int trim(final DirectBuffer buffer, final int offset, final int length)
+    {
+        if (FRAMES.isWhole(buffer, offset, length))
+        {
+            return trimmer.trim(buffer, offset, length, trimmed, 0);
+        }
+        trimmed.putBytes(0, buffer, offset, HEADER_BYTES);
+        return HEADER_BYTES;
     }
 
     private void copy(final int index, final DirectBuffer buffer, final int offset, final int length)

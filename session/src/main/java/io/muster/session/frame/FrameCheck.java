@@ -1,8 +1,10 @@
 package io.muster.session.frame;
 
 import io.muster.codecs.ConditionTest;
+import io.muster.codecs.CredentialKind;
 import io.muster.codecs.FindDecoder;
 import io.muster.codecs.InputDecoder;
+import io.muster.codecs.LoginAccountDecoder;
 import io.muster.codecs.LoginDecoder;
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.OutputAckDecoder;
@@ -21,7 +23,7 @@ import static io.muster.codecs.frame.MusterFrames.FRAMES;
 
 /**
  * Checks that a frame is exactly one message that a player may send, and that its numbers are in range. Of messages for
- * the master or a replica only the format and the number are checked; the receiver checks the rest.
+ * the master, a replica or a world node only the format and the number are checked; the receiver checks the rest.
  * <p>
  * Each instance belongs to one thread. Allocates nothing and never throws.
  */
@@ -30,13 +32,14 @@ public final class FrameCheck
     /** Maximum number of instances in the result of a search. */
     public static final int FIND_INSTANCES_MAX = 100;
 
-    private static final Flow RECEIVED = Flow.of("player>session,master,replica");
+    private static final Flow RECEIVED = Flow.of("player>session,master,replica,world");
     /** Compared by name, since only the master decodes this message. */
     private static final String CREATE = "Create";
     private static final int NUMBER_OFFSET = MessageHeaderDecoder.ENCODED_LENGTH;
 
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final LoginDecoder login = new LoginDecoder();
+    private final LoginAccountDecoder loginAccount = new LoginAccountDecoder();
     private final ResumeDecoder resume = new ResumeDecoder();
     private final FindDecoder find = new FindDecoder();
     private final InputDecoder input = new InputDecoder();
@@ -67,7 +70,7 @@ public final class FrameCheck
         {
             return RefusalCode.TEMPLATE_UNKNOWN;
         }
-        if (kind.isNumbered())
+        if (kind.isNumbered() || templateId == LoginAccountDecoder.TEMPLATE_ID)
         {
             number = buffer.getLong(offset + NUMBER_OFFSET, ByteOrder.LITTLE_ENDIAN);
         }
@@ -98,11 +101,18 @@ public final class FrameCheck
         return kind == FrameKind.QUERY ? number : 0;
     }
 
+    /** Returns the number of the last call or login to an account, for its refusal; 0 for other messages. */
+    public long callId()
+    {
+        return kind == FrameKind.CALL || kind == FrameKind.LOGIN ? number : 0;
+    }
+
     private RefusalCode checkFields(final DirectBuffer buffer, final int offset)
     {
         return switch (templateId)
         {
             case LoginDecoder.TEMPLATE_ID -> check(login.wrapAndApplyHeader(buffer, offset, header));
+            case LoginAccountDecoder.TEMPLATE_ID -> check(loginAccount.wrapAndApplyHeader(buffer, offset, header));
             case ResumeDecoder.TEMPLATE_ID -> check(resume.wrapAndApplyHeader(buffer, offset, header));
             case FindDecoder.TEMPLATE_ID -> check(find.wrapAndApplyHeader(buffer, offset, header));
             case InputDecoder.TEMPLATE_ID -> check(input.wrapAndApplyHeader(buffer, offset, header));
@@ -115,6 +125,13 @@ public final class FrameCheck
     {
         final long clientId = message.clientId();
         return malformedUnless(clientId != 0 && clientId != LoginDecoder.clientIdNullValue());
+    }
+
+    private static RefusalCode check(final LoginAccountDecoder message)
+    {
+        final boolean isKnownKind =
+            message.kindRaw() >= CredentialKind.DEVICE.value() && message.kindRaw() <= CredentialKind.TOKEN.value();
+        return isKnownKind ? malformedUnless(message.callId() > 0) : RefusalCode.CREDENTIAL_MALFORMED;
     }
 
     private static RefusalCode check(final ResumeDecoder message)

@@ -7,6 +7,7 @@ import io.muster.codecs.DescribeUserDecoder;
 import io.muster.codecs.EventAckDecoder;
 import io.muster.codecs.FindDecoder;
 import io.muster.codecs.InputDecoder;
+import io.muster.codecs.LoginAccountDecoder;
 import io.muster.codecs.LoginDecoder;
 import io.muster.codecs.LogoutDecoder;
 import io.muster.codecs.OutputAckDecoder;
@@ -22,7 +23,7 @@ public enum FrameKind
 {
     /** Requests for the list of session nodes. */
     CHECK_IN,
-    /** Login, Resume and Logout. */
+    /** Login, LoginAccount, Resume and Logout. */
     LOGIN,
     /** Heartbeats of players. */
     HEARTBEAT,
@@ -32,11 +33,14 @@ public enum FrameKind
     QUERY,
     /** Messages about tickets, which have the rate of requests. */
     TICKET,
+    /** Calls, which a world node answers. */
+    CALL,
     /** Inputs and acknowledgements. */
     PLAY;
 
     private static final Flow TO_MASTER = Flow.of("player>master");
     private static final Flow TO_REPLICA = Flow.of("player>replica");
+    private static final Flow TO_WORLD = Flow.of("player>world");
 
     /**
      * Returns the kind of a message that players may send. The schema decides for messages that are forwarded unread. A
@@ -47,7 +51,8 @@ public enum FrameKind
         return switch (templateId)
         {
             case CheckInDecoder.TEMPLATE_ID -> CHECK_IN;
-            case LoginDecoder.TEMPLATE_ID, ResumeDecoder.TEMPLATE_ID, LogoutDecoder.TEMPLATE_ID -> LOGIN;
+            case LoginDecoder.TEMPLATE_ID, LoginAccountDecoder.TEMPLATE_ID, ResumeDecoder.TEMPLATE_ID,
+                LogoutDecoder.TEMPLATE_ID -> LOGIN;
             case PlayerHeartbeatDecoder.TEMPLATE_ID -> HEARTBEAT;
             case FindDecoder.TEMPLATE_ID, DescribeUserDecoder.TEMPLATE_ID -> QUERY;
             case SubmitTicketDecoder.TEMPLATE_ID, CancelTicketDecoder.TEMPLATE_ID,
@@ -63,12 +68,12 @@ public enum FrameKind
         {
             return REQUEST;
         }
-        return TO_REPLICA.admits(flow) ? QUERY : null;
+        return TO_REPLICA.admits(flow) ? QUERY : TO_WORLD.admits(flow) ? CALL : null;
     }
 
     /** True if messages of this kind begin with a number, which their refusal repeats. */
     boolean isNumbered()
     {
-        return this == REQUEST || this == QUERY;
+        return this == REQUEST || this == QUERY || this == CALL;
     }
 }

@@ -1,5 +1,6 @@
 package io.muster.session.frame;
 
+import io.muster.codecs.CallRefusedEncoder;
 import io.muster.codecs.ClosingEncoder;
 import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.codecs.RefusalCode;
@@ -17,12 +18,17 @@ import java.util.stream.Stream;
  */
 public final class RefusalPublisher
 {
+    /** The length of {@code CallRefused} without a detail, header included. */
+    public static final int CALL_REFUSED_BYTES = MessageHeaderEncoder.ENCODED_LENGTH +
+        CallRefusedEncoder.BLOCK_LENGTH + CallRefusedEncoder.detailHeaderLength();
+
     private static final byte[][] SENTENCES = Stream.of(RefusalCode.values())
         .map((code) -> RefusalSentences.of(code).getBytes(StandardCharsets.UTF_8)).toArray(byte[][]::new);
 
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
     private final RefusedEncoder refused = new RefusedEncoder();
     private final ClosingEncoder closing = new ClosingEncoder();
+    private final CallRefusedEncoder callRefused = new CallRefusedEncoder();
     private final RefusalCounters counters;
 
     public RefusalPublisher(final RefusalCounters counters)
@@ -57,6 +63,14 @@ public final class RefusalPublisher
             .eventSeq(0)
             .code(code)
             .putSentence(sentence, 0, sentence.length);
+    }
+
+    /** Writes the fields of {@code CallRefused} and counts it. The caller appends the detail. */
+    public CallRefusedEncoder callRefused(
+        final MutableDirectBuffer buffer, final int offset, final RefusalCode code, final long callId)
+    {
+        counters.count(code);
+        return callRefused.wrapAndApplyHeader(buffer, offset, header).callId(callId).untilMs(0).code(code);
     }
 
     /** Writes {@code Closing} and counts it. */

@@ -23,7 +23,7 @@ final class ConnectionWriter
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
     private final SessionHeartbeatEncoder heartbeat = new SessionHeartbeatEncoder();
     private final MutableDirectBuffer reply = new UnsafeBuffer(new byte[REPLY_BYTES_MAX]);
-    private final MutableDirectBuffer notice = new UnsafeBuffer(new byte[InboundRing.FRAME_OFFSET]);
+    private final MutableDirectBuffer notice = new UnsafeBuffer(new byte[InboundRing.FRAME_OFFSET + Long.BYTES]);
     private final ArrayList<Connection> unflushed = new ArrayList<>();
 
     private final NanoClock clock;
@@ -73,6 +73,12 @@ final class ConnectionWriter
     {
         refusals.refused(reply, 0, code).requestSeq(requestSeq).queryId(queryId);
         send(connection, reply, 0, RefusalPublisher.refusedLength(code));
+    }
+
+    /** Sends CallRefused. */
+    void sendCallRefused(final Connection connection, final RefusalCode code, final long callId)
+    {
+        send(connection, reply, 0, refusals.callRefused(reply, 0, code, callId).putDetail(reply, 0, 0).limit());
     }
 
     /** Sends a heartbeat, which is also the reply to the player's last one if that is pending. */
@@ -153,7 +159,7 @@ final class ConnectionWriter
     /** Notifies the agent of a new connection. Returns false if its ring is full. */
     boolean notifyOpened(final Connection connection)
     {
-        connection.isKnownToAgent = inbound.opened(connection.id, notice);
+        connection.isKnownToAgent = inbound.opened(connection.id, connection.network, notice);
         return connection.isKnownToAgent;
     }
 

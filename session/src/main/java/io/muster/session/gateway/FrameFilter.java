@@ -220,7 +220,14 @@ final class FrameFilter
 
     private void refuse(final Connection connection, final RefusalCode code)
     {
-        writer.sendRefused(connection, code, check.requestSeq(), check.queryId());
+        if (check.callId() > 0)
+        {
+            writer.sendCallRefused(connection, code, check.callId());
+        }
+        else
+        {
+            writer.sendRefused(connection, code, check.requestSeq(), check.queryId());
+        }
     }
 
     /**

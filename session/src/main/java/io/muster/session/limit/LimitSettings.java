@@ -56,6 +56,8 @@ public final class LimitSettings
         rates.put(FrameKind.REQUEST, rate(settings, "session.requestRate", 20, "requests (and ticket messages)"));
         rates.put(FrameKind.QUERY, rate(settings, "session.queryRate", 20, "queries"));
         rates.put(FrameKind.TICKET, rates.get(FrameKind.REQUEST));
+        rates.put(FrameKind.CALL, RateLimit.perSecond(settings.count("session.callRate", 50, 20, 100_000,
+            "calls to world nodes a second for a connection; bursts may have twice as many")));
         rates.put(FrameKind.PLAY, rate(settings, "session.playRate", 200, "inputs and acknowledgements"));
         return rates;
     }

@@ -11,6 +11,11 @@ public final class Player
 {
     public final EventAckState ack = new EventAckState();
     public final Seat seat = new Seat();
+    public final LoginProgress login = new LoginProgress();
+    /** The player's IPv4 address or IPv6 network. */
+    public long network;
+    /** The account that a world node or the master has named; 0 for a visitor. */
+    public long accountId;
     /** The name of a login until the master has replied; null if the user is proven. */
     public CheckedName name;
     public long clientId;
@@ -95,6 +100,7 @@ public final class Player
         connectionId = newConnectionId;
         deadlineNs = newDeadlineNs;
         userId = 0;
+        accountId = 0;
         clientId = 0;
         clusterId = 0;
         keyGeneration = 0;
@@ -110,6 +116,7 @@ public final class Player
         state = PlayerState.CONNECTED;
         ack.reset(0);
         seat.clear();
+        login.clear();
         return this;
     }
 }

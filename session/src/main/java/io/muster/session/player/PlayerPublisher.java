@@ -1,6 +1,8 @@
 package io.muster.session.player;
 
+import io.muster.codecs.AccountAcceptedEncoder;
 import io.muster.codecs.AttachedEncoder;
+import io.muster.codecs.AuthenticatedDecoder;
 import io.muster.codecs.FoundEncoder;
 import io.muster.codecs.GameTypes;
 import io.muster.codecs.MessageHeaderEncoder;
@@ -21,6 +23,7 @@ import io.muster.codecs.WelcomeEncoder;
 import io.muster.session.frame.RefusalPublisher;
 import io.muster.session.ring.OutboundRings;
 import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.status.AtomicCounter;
 
 import java.nio.ByteOrder;
@@ -42,8 +45,12 @@ public final class PlayerPublisher
     /** Maximum length of a query's result that is forwarded unread; the query of a longer one is refused. */
     public static final int RESULT_BYTES_MAX = 4096;
 
+    /** The detail of a refused call that has none. */
+    public static final DirectBuffer NO_DETAIL = new UnsafeBuffer(new byte[0]);
+
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
     private final WelcomeEncoder welcome = new WelcomeEncoder();
+    private final AccountAcceptedEncoder accountAccepted = new AccountAcceptedEncoder();
     private final FoundEncoder found = new FoundEncoder();
     private final RecordsReader records = new RecordsReader();
     private final UserDescribedEncoder userDescribed = new UserDescribedEncoder();
@@ -88,6 +95,7 @@ public final class PlayerPublisher
             .heartbeatMs(heartbeatMs)
             .seat(event.seat())
             .seatsMax(event.seatsMax())
+            .accountId(player.accountId)
             .resumed(event.resumed());
         GameTypes.put(
             outbound.buffer(),
@@ -96,6 +104,57 @@ public final class PlayerPublisher
             GameTypes.tail(event.buffer(), event.offset() + UserEnteredDecoder.gameTypeEncodingOffset()));
         welcome.putKey(key, 0, key.length);
         outbound.commit();
+    }
+
+    /** Sends AccountAccepted: the credential is valid. @param token a view of the token of the packet. */
+    public void accountAccepted(
+        final Player player, final AuthenticatedDecoder packet, final byte[] name, final DirectBuffer token)
+    {
+        final int index = claim(player, ENCODED_LENGTH + AccountAcceptedEncoder.BLOCK_LENGTH +
+            AccountAcceptedEncoder.nameHeaderLength() + name.length + AccountAcceptedEncoder.tokenHeaderLength() +
+            token.capacity());
+        if (index > 0)
+        {
+            accountAccepted.wrapAndApplyHeader(outbound.buffer(), index, header)
+                .callId(packet.callId())
+                .accountId(packet.accountId())
+                .tokenExpiresMs(packet.tokenExpiresMs())
+                .isCreated(packet.isCreated())
+                .putName(name, 0, name.length)
+                .putToken(token, 0, token.capacity());
+            outbound.commit();
+        }
+    }
+
+    /** Refuses a call or a login to an account. */
+    public void callRefused(final Player player, final RefusalCode code, final long callId)
+    {
+        callRefused(player, code, callId, 0, NO_DETAIL);
+    }
+
+    /** Refuses a call or a login to an account. @param untilMs the epoch time at which the reason ends, or 0. */
+    public void callRefused(
+        final Player player, final RefusalCode code, final long callId, final long untilMs, final DirectBuffer detail)
+    {
+        final int index = claim(player, RefusalPublisher.CALL_REFUSED_BYTES + detail.capacity());
+        if (index > 0)
+        {
+            refusals.callRefused(outbound.buffer(), index, code, callId).untilMs(untilMs)
+                .putDetail(detail, 0, detail.capacity());
+            outbound.commit();
+        }
+    }
+
+    /** Forwards the reply of a world node unread. Drops it if the ring is nearly full, since the call is repeated. */
+    public void callReply(final Player player, final DirectBuffer reply)
+    {
+        final int index = player.closeCode == RefusalCode.NONE ?
+            outbound.claimDroppable(player.connectionId, reply.capacity()) : 0;
+        if (index > 0)
+        {
+            outbound.buffer().putBytes(index, reply, 0, reply.capacity());
+            outbound.commit();
+        }
     }
 
     /** Forwards a mailbox message without decoding it. */

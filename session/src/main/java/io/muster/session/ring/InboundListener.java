@@ -5,8 +5,8 @@ import org.agrona.DirectBuffer;
 /** Receives the messages of players. Called on the session agent's thread, in {@link InboundRing#poll}. */
 public interface InboundListener
 {
-    /** A connection is open. */
-    void onOpened(long connectionId);
+    /** A connection is open. @param network the player's IPv4 address or IPv6 network. */
+    void onOpened(long connectionId, long network);
 
     /**
      * A message of a player that has passed {@link io.muster.session.frame.FrameCheck} and its rate limit.

@@ -50,7 +50,18 @@ public final class InboundRing
         return ring.read(dispatch, messagesMax);
     }
 
-    /** Called by an event loop for a new connection. Returns false if the ring is full. */
+    /**
+     * Called by an event loop for a new connection. Returns false if the ring is full.
+     *
+     * @param network the player's IPv4 address or IPv6 network.
+     */
+    public boolean opened(final long connectionId, final long network, final MutableDirectBuffer scratch)
+    {
+        scratch.putLong(FRAME_OFFSET, network);
+        return write(OPENED, connectionId, scratch, Long.BYTES);
+    }
+
+    /** Opens a connection without an address, for a simulation. Returns false if the ring is full. */
     public boolean opened(final long connectionId, final MutableDirectBuffer scratch)
     {
         return write(OPENED, connectionId, scratch, 0);
@@ -94,7 +105,8 @@ public final class InboundRing
         final long connectionId = buffer.getLong(index);
         switch (type)
         {
-            case OPENED -> listener.onOpened(connectionId);
+            case OPENED ->
+                listener.onOpened(connectionId, length > FRAME_OFFSET ? buffer.getLong(index + FRAME_OFFSET) : 0);
             case FRAME -> listener.onFrame(connectionId, buffer, index + FRAME_OFFSET, length - FRAME_OFFSET);
             case CLOSED -> listener.onClosed(connectionId);
             case LEFT -> listener.onLoggedOut(connectionId);

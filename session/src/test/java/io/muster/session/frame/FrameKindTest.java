@@ -13,7 +13,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 class FrameKindTest
 {
-    private static final Flow OF_PLAYERS = Flow.of("player>session,master,replica");
+    private static final Flow OF_PLAYERS = Flow.of("player>session,master,replica,world");
 
     @Test
     void shouldHaveAKindForEveryMessageOfPlayers()

@@ -1,0 +1,111 @@
+package io.muster.session;
+
+import io.muster.codecs.AuthenticatedDecoder;
+import io.muster.codecs.CredentialKind;
+import io.muster.codecs.LoginAccountDecoder;
+import io.muster.codecs.RefusalCode;
+import io.muster.session.name.CheckedName;
+import io.muster.session.name.NameRules;
+import io.muster.session.player.Player;
+import io.muster.session.player.PlayerPublisher;
+import io.muster.session.world.WorldNodes;
+import org.agrona.concurrent.UnsafeBuffer;
+
+import java.nio.charset.StandardCharsets;
+
+import static io.muster.codecs.RefusalCode.NONE;
+import static io.muster.session.player.PlayerState.CONNECTED;
+
+/**
+ * Handles LoginAccount until a world node has authenticated the account; {@link LoginHandler} continues from there. The
+ * player repeats the message, so several replies may arrive. The first one that accepts counts. Owned by the session
+ * agent's thread.
+ */
+final class AccountLoginHandler
+{
+    private final byte[] givenName = new byte[NameRules.GIVEN_BYTES_MAX];
+    private final UnsafeBuffer view = new UnsafeBuffer(0, 0);
+
+    private final long loginMaxNs;
+    private final CycleClock clock;
+    private final PlayerPublisher publisher;
+    private final WorldNodes world;
+    private final LoginHandler logins;
+
+    AccountLoginHandler(
+        final long loginMaxNs,
+        final CycleClock clock,
+        final PlayerPublisher publisher,
+        final WorldNodes world,
+        final LoginHandler logins)
+    {
+        this.loginMaxNs = loginMaxNs;
+        this.clock = clock;
+        this.publisher = publisher;
+        this.world = world;
+        this.logins = logins;
+    }
+
+    void on(final Player player, final LoginAccountDecoder message)
+    {
+        if (player.state() != CONNECTED)
+        {
+            if (message.callId() != player.login.callId)
+            {
+                publisher.callRefused(player, RefusalCode.ALREADY_LOGGED_IN, message.callId());
+            }
+            return;
+        }
+        final int length = message.getName(givenName, 0, givenName.length);
+        final CheckedName name = length == 0 && message.kind() != CredentialKind.NAME ?
+            CheckedName.NONE : logins.names().check(givenName, length);
+        if (name.refusal() != NONE)
+        {
+            publisher.callRefused(player, name.refusal(), message.callId());
+        }
+        else if (world.isEmpty())
+        {
+            world.refuse(player, message.callId());
+        }
+        else if (!logins.closeIfFull(player))
+        {
+            extendDeadline(player);
+            player.login.callId = message.callId();
+            world.authenticate(player, message, name);
+        }
+    }
+
+    /** Allows for a world node that dies or is busy. Only once, so that repeated logins keep no connection open. */
+    private void extendDeadline(final Player player)
+    {
+        if (!player.login.isExtended)
+        {
+            player.login.isExtended = true;
+            player.deadlineNs = clock.nanoTime() + loginMaxNs;
+        }
+    }
+
+    void on(final AuthenticatedDecoder packet)
+    {
+        final Player player = world.playerOf(packet.connectionId());
+        if (player == null || player.state() != CONNECTED || player.login.callId != packet.callId())
+        {
+            return;
+        }
+        final byte[] name = new byte[packet.nameLength()];
+        packet.getName(name, 0, name.length);
+        packet.wrapToken(view);
+        if (packet.code() != NONE)
+        {
+            packet.wrapDetail(view);
+            publisher.callRefused(player, packet.code(), packet.callId(), packet.untilMs(), view);
+        }
+        else if (!logins.closeIfFull(player))
+        {
+            publisher.accountAccepted(player, packet, name, view);
+            player.login.keyEpoch = packet.keyEpoch();
+            logins.enterByName(player, packet.accountId(), 0, new CheckedName(
+                NONE, new String(name, StandardCharsets.UTF_8), "", packet.nameKeyHigh(), packet.nameKeyLow()));
+        }
+    }
+}

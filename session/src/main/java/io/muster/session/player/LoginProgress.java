@@ -1,0 +1,29 @@
+package io.muster.session.player;
+
+/** The part of a login that involves a world node: the proof of an account, or the check of a visitor's name. */
+public final class LoginProgress
+{
+    /** The last LoginAccount of the connection, or 0. Replies to other calls are dropped. */
+    public long callId;
+    /** True once a LoginAccount has extended the deadline of the connection. */
+    public boolean isExtended;
+    /** The key epoch with which the account was authenticated; the master repeats it for a resume. */
+    public int keyEpoch;
+    /** True while UserEnter must wait for the check of a visitor's name. */
+    public boolean isNameUnchecked;
+    /** The number of CheckName packets that were sent for the name. */
+    public int checks;
+    /** The time of the last CheckName. */
+    public long checkNs;
+    /** The epoch of the slot table at the last CheckName. */
+    public long checkEpoch;
+
+    void clear()
+    {
+        callId = 0;
+        isExtended = false;
+        keyEpoch = 0;
+        isNameUnchecked = false;
+        checks = 0;
+    }
+}

@@ -1,0 +1,80 @@
+package io.muster.session.world;
+
+import io.muster.codecs.MessageHeaderDecoder;
+import io.muster.codecs.PlayerReplyDecoder;
+import io.muster.codecs.RefusalCode;
+import io.muster.codecs.frame.Flow;
+import io.muster.session.player.Player;
+import io.muster.session.player.PlayerPublisher;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.agrona.concurrent.status.AtomicCounter;
+
+import java.nio.ByteOrder;
+
+import static io.muster.codecs.frame.MusterFrames.FRAMES;
+
+/** Forwards the calls of players to world nodes, and the replies back, without decoding them. Allocates nothing. */
+public final class CallForwarder
+{
+    /** Maximum length of a reply, which clients accept as one frame; a longer one is dropped. */
+    private static final int REPLY_BYTES_MAX = 31 * 1024;
+    private static final Flow REPLIES = Flow.of("world>player");
+    private static final int CALL_ID_OFFSET = MessageHeaderDecoder.ENCODED_LENGTH;
+    private static final int ATTEMPT_OFFSET = CALL_ID_OFFSET + Long.BYTES;
+
+    private final UnsafeBuffer reply = new UnsafeBuffer(0, 0);
+    private final WorldNodes world;
+    private final PlayerPublisher publisher;
+    private final AtomicCounter forwarded;
+    private final AtomicCounter malformed;
+
+    public CallForwarder(
+        final WorldNodes world,
+        final PlayerPublisher publisher,
+        final AtomicCounter forwarded,
+        final AtomicCounter malformed)
+    {
+        this.world = world;
+        this.publisher = publisher;
+        this.forwarded = forwarded;
+        this.malformed = malformed;
+    }
+
+    /** Forwards a message for a world node. It begins with {@code callId} and {@code attempt}. */
+    public void onCall(final Player player, final DirectBuffer buffer, final int offset, final int length)
+    {
+        final long callId = buffer.getLong(offset + CALL_ID_OFFSET, ByteOrder.LITTLE_ENDIAN);
+        if (!player.state().isLoggedIn())
+        {
+            publisher.callRefused(player, RefusalCode.NOT_LOGGED_IN, callId);
+        }
+        else if (length > WorldNodes.CALL_BYTES_MAX)
+        {
+            publisher.callRefused(player, RefusalCode.FRAME_TOO_LARGE, callId);
+        }
+        else if (world.isEmpty())
+        {
+            world.refuse(player, callId);
+        }
+        else
+        {
+            forwarded.incrementRelease();
+            world.call(player, buffer.getByte(offset + ATTEMPT_OFFSET) & 0xFF, buffer, offset, length);
+        }
+    }
+
+    public void on(final PlayerReplyDecoder packet)
+    {
+        final Player player = world.playerOf(packet.connectionId());
+        packet.wrapMessage(reply);
+        if (reply.capacity() > REPLY_BYTES_MAX || FRAMES.check(REPLIES, reply, 0, reply.capacity()) != RefusalCode.NONE)
+        {
+            malformed.increment();
+        }
+        else if (player != null)
+        {
+            publisher.callReply(player, reply);
+        }
+    }
+}
