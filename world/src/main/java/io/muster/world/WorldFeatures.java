@@ -1,15 +1,22 @@
 package io.muster.world;
 
 import io.muster.codecs.CollectionDeclaredDecoder;
+import io.muster.codecs.DeleteDocumentDecoder;
+import io.muster.codecs.ListDocumentsDecoder;
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.PlayerCallDecoder;
+import io.muster.codecs.ReadBalancesDecoder;
+import io.muster.codecs.ReadDocumentDecoder;
 import io.muster.codecs.ReadOwnerDecoder;
 import io.muster.codecs.RefusalCode;
+import io.muster.codecs.WriteDocumentDecoder;
 import io.muster.codecs.WriteOwnerDecoder;
 import io.muster.codecs.frame.Flow;
 import io.muster.codecs.frame.FrameSchema;
 import io.muster.world.document.DeclaredCollections;
 import io.muster.world.document.NodeRequests;
+import io.muster.world.document.PlayerReads;
+import io.muster.world.document.PlayerWrites;
 import io.muster.world.link.Caller;
 import io.muster.world.link.Outbox;
 import io.muster.world.store.Store;
@@ -32,11 +39,15 @@ public final class WorldFeatures
     private final DeclaredCollections collections = new DeclaredCollections();
     private final Outbox outbox;
     private final NodeRequests nodeRequests;
+    private final PlayerReads playerReads;
+    private final PlayerWrites playerWrites;
 
     public WorldFeatures(final Outbox outbox, final Store store)
     {
         this.outbox = outbox;
         nodeRequests = new NodeRequests(store, outbox);
+        playerReads = new PlayerReads(store, outbox, collections);
+        playerWrites = new PlayerWrites(store, outbox, collections);
     }
 
     /** Handles an event of the master. @return false if no feature knows it. */
@@ -93,6 +104,16 @@ public final class WorldFeatures
     {
         switch (FrameSchema.templateId(call, 0))
         {
+            case ReadDocumentDecoder.TEMPLATE_ID ->
+                playerReads.on(caller, new ReadDocumentDecoder().wrapAndApplyHeader(call, 0, header));
+            case ListDocumentsDecoder.TEMPLATE_ID ->
+                playerReads.on(caller, new ListDocumentsDecoder().wrapAndApplyHeader(call, 0, header));
+            case ReadBalancesDecoder.TEMPLATE_ID ->
+                playerReads.on(caller, new ReadBalancesDecoder().wrapAndApplyHeader(call, 0, header));
+            case WriteDocumentDecoder.TEMPLATE_ID ->
+                playerWrites.on(caller, new WriteDocumentDecoder().wrapAndApplyHeader(call, 0, header));
+            case DeleteDocumentDecoder.TEMPLATE_ID ->
+                playerWrites.on(caller, new DeleteDocumentDecoder().wrapAndApplyHeader(call, 0, header));
             default -> outbox.refuse(caller, RefusalCode.TEMPLATE_UNKNOWN);
         }
     }

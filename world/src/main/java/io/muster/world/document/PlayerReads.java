@@ -1,0 +1,139 @@
+package io.muster.world.document;
+
+import io.muster.codecs.BalancesReadEncoder;
+import io.muster.codecs.BooleanType;
+import io.muster.codecs.DocumentPartEncoder;
+import io.muster.codecs.DocumentReadEncoder;
+import io.muster.codecs.DocumentsListedEncoder;
+import io.muster.codecs.ListDocumentsDecoder;
+import io.muster.codecs.ReadBalancesDecoder;
+import io.muster.codecs.ReadDocumentDecoder;
+import io.muster.codecs.RefusalCode;
+import io.muster.world.link.Caller;
+import io.muster.world.link.Outbox;
+import io.muster.world.store.Document;
+import io.muster.world.store.OwnerState;
+import io.muster.world.store.Store;
+
+import java.util.List;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+
+/** Handles the calls with which players read documents and balances. A read fails at once while the store is away. */
+public final class PlayerReads
+{
+    private static final int PART_BYTES = DocumentPartEncoder.lengthMaxValue();
+    /** A page with this many of the longest names is as long as a part. */
+    private static final int PAGE_DOCUMENTS = 256;
+
+    private final Store store;
+    private final Outbox outbox;
+    private final DeclaredCollections collections;
+
+    public PlayerReads(final Store store, final Outbox outbox, final DeclaredCollections collections)
+    {
+        this.store = store;
+        this.outbox = outbox;
+        this.collections = collections;
+    }
+
+    public void on(final Caller caller, final ReadDocumentDecoder call)
+    {
+        final long owner = call.owner() == 0 ? caller.accountId() : call.owner();
+        final int start = call.start();
+        final String name = call.name();
+        final RefusalCode code =
+            start < 0 || owner < 0 ? RefusalCode.FRAME_MALFORMED : refusalOf(caller, owner, call.collection());
+        read(caller, code, owner, Set.of(call.collection()), (state) -> state.documents().stream()
+            .filter((document) -> document.name().equals(name)).findFirst()
+            .ifPresentOrElse(
+                (document) -> replyWithPart(caller, document, start),
+                () -> outbox.refuse(caller, RefusalCode.DOCUMENT_UNKNOWN)));
+    }
+
+    /** A start beyond the end is no error: the document has become shorter, and the new version shows that. */
+    private void replyWithPart(final Caller caller, final Document document, final int start)
+    {
+        final byte[] contents = document.contents();
+        final int from = Math.min(start, contents.length);
+        outbox.reply(caller, (buffer, header) -> new DocumentReadEncoder().wrapAndApplyHeader(buffer, 0, header)
+            .callId(caller.callId()).version(document.version()).totalBytes(contents.length)
+            .putPart(contents, from, Math.min(PART_BYTES, contents.length - from)).limit());
+    }
+
+    public void on(final Caller caller, final ListDocumentsDecoder call)
+    {
+        final String afterName = call.afterName();
+        final RefusalCode code = refusalOf(caller, caller.accountId(), call.collection());
+        read(caller, code, caller.accountId(), Set.of(call.collection()), (state) -> replyWithPage(
+            caller, state.documents().stream().filter((it) -> it.name().compareTo(afterName) > 0).toList()));
+    }
+
+    private void replyWithPage(final Caller caller, final List<Document> left)
+    {
+        final List<Document> page = left.subList(0, Math.min(PAGE_DOCUMENTS, left.size()));
+        outbox.reply(caller, (buffer, header) ->
+        {
+            final DocumentsListedEncoder reply = new DocumentsListedEncoder().wrapAndApplyHeader(buffer, 0, header)
+                .callId(caller.callId()).hasMore(page.size() < left.size() ? BooleanType.TRUE : BooleanType.FALSE);
+            final DocumentsListedEncoder.DocumentsEncoder documents = reply.documentsCount(page.size());
+            page.forEach((it) ->
+                documents.next().version(it.version()).totalBytes(it.contents().length).name(it.name()));
+            return reply.limit();
+        });
+    }
+
+    public void on(final Caller caller, final ReadBalancesDecoder call)
+    {
+        final RefusalCode code = caller.accountId() == 0 ? RefusalCode.ACCOUNT_REQUIRED : RefusalCode.NONE;
+        read(caller, code, caller.accountId(), Set.of(), (state) -> outbox.reply(caller, (buffer, header) ->
+        {
+            final BalancesReadEncoder reply = new BalancesReadEncoder().wrapAndApplyHeader(buffer, 0, header);
+            final BalancesReadEncoder.BalancesEncoder balances =
+                reply.callId(caller.callId()).balancesCount(state.balances().size());
+            new TreeMap<>(state.balances()).forEach((asset, amount) -> balances.next().amount(amount).asset(asset));
+            return reply.limit();
+        }));
+    }
+
+    private RefusalCode refusalOf(final Caller caller, final long owner, final long collection)
+    {
+        final DeclaredCollections.Declaration declaration = collections.get(collection);
+        if (owner == 0)
+        {
+            return RefusalCode.ACCOUNT_REQUIRED;
+        }
+        if (declaration == null)
+        {
+            return RefusalCode.COLLECTION_UNKNOWN;
+        }
+        return owner == caller.accountId() || declaration.isPublic() ? RefusalCode.NONE : RefusalCode.OWNER_FOREIGN;
+    }
+
+    /** Reads the owner, or refuses the call if there is a code or the read fails. */
+    private void read(
+        final Caller caller,
+        final RefusalCode code,
+        final long owner,
+        final Set<Long> wanted,
+        final Consumer<OwnerState> reply)
+    {
+        if (code != RefusalCode.NONE)
+        {
+            outbox.refuse(caller, code);
+            return;
+        }
+        store.read(owner, 0, wanted).thenAccept((state) ->
+        {
+            if (state.code() == RefusalCode.NONE)
+            {
+                reply.accept(state);
+            }
+            else
+            {
+                outbox.refuse(caller, state.code());
+            }
+        });
+    }
+}
