@@ -80,7 +80,8 @@ public final class Client implements AutoCloseable
 
     /**
      * Returns a player with the identity of an earlier start. {@link Player#login} with the same name continues as the
-     * same user with its seat, if the player was disconnected for less than the grace time.
+     * same user with its seat, if the player was disconnected for less than the grace time. {@link
+     * PlayerAccount#resume} does the same for an account, and logs in with its token after a longer time.
      */
     public Player player(final Identity identity, final PlayerListener listener)
     {
@@ -158,6 +159,12 @@ public final class Client implements AutoCloseable
     KnownNodes nodes()
     {
         return nodes;
+    }
+
+    /** Returns a number that no other client draws, whatever its seed. */
+    long newWriter()
+    {
+        return clientIds.nextLong();
     }
 
     Random random()

@@ -19,8 +19,8 @@ public final class ClientSettings
     public int inputBytesMax = 8 * 1024;
 
     /**
-     * Size of a player's send buffer in bytes, at least 2,048. The buffer holds at least two of the longest inputs,
-     * which is 8,192 bytes. Messages that do not fit are sent later.
+     * Size of a player's send buffer in bytes, at least 2,048. The buffer holds at least the longest login, which is
+     * 9,216 bytes and more than two of the longest inputs. Messages that do not fit are sent later.
      */
     public int sendBytesMax = 8 * 1024;
 

@@ -1,5 +1,6 @@
 package io.muster.client;
 
+import io.muster.client.call.CallChannel;
 import io.muster.client.facet.FacetChannel;
 import io.muster.client.request.Request;
 import io.muster.client.request.RequestWindow;
@@ -15,7 +16,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /** The requests and the query of a player without a reply. They are sent again if they may be lost. */
-final class PendingOperations implements FacetChannel
+final class PendingOperations implements FacetChannel, CallChannel
 {
     private static final long RETRY_NS = TimeUnit.MILLISECONDS.toNanos(250);
 
@@ -202,6 +203,18 @@ final class PendingOperations implements FacetChannel
     public long nowNs()
     {
         return client.nowNs();
+    }
+
+    @Override
+    public boolean isOpen()
+    {
+        return player.state() != PlayerState.IDLE && player.state() != PlayerState.CLOSED;
+    }
+
+    @Override
+    public boolean offer(final DirectBuffer message)
+    {
+        return player.state() == PlayerState.ATTACHED && player.publisher().encoded(message, message.capacity(), 0);
     }
 
     @Override

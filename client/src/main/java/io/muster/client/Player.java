@@ -1,8 +1,10 @@
 package io.muster.client;
 
+import io.muster.client.account.PlayerAccount;
 import io.muster.client.request.InstanceOptions;
 import io.muster.client.request.RequestWriter;
 import io.muster.client.state.Seat;
+import io.muster.client.store.PlayerStore;
 import io.muster.client.ticket.PlayerTickets;
 import io.muster.client.wire.FrameListener;
 import io.muster.client.wire.FrameTap;
@@ -64,16 +66,16 @@ public final class Player
         session = new PlayerSession(this, client, settings, listener);
         publisher = session.publisher();
         pending = new PendingOperations(this, client, listener, settings.queryTimeoutNs);
-        facets = new PlayerFacets(pending);
+        facets = new PlayerFacets(pending, session, client.newWriter());
         inputBytesMax = Math.min(INPUT_BYTES_MAX, settings.inputBytesMax);
         seat = new Seat(settings.inputsMax, settings.inputBytesMax);
         play = new InstanceTraffic(this, client, listener, publisher, seat);
     }
 
     /**
-     * Logs in as a guest. {@link PlayerListener#onWelcome} follows, or {@link PlayerListener#onClosed} if the name is
-     * refused. Until {@link #logout} or {@link #close} the player reconnects by itself. A login with the same name
-     * after {@link #close} resumes the same user with its seat.
+     * Logs in as a visitor. {@link PlayerListener#onWelcome} follows, or {@link PlayerListener#onClosed} if the name
+     * is refused. Until {@link #logout} or {@link #close} the player reconnects by itself. A login with the same name
+     * after {@link #close} resumes the same user with its seat, or the same {@link #account}.
      *
      * @throws IllegalArgumentException unless the name has 1 to 256 bytes of UTF-8.
      * @throws IllegalStateException    if the player is already logged in or logging in.
@@ -82,10 +84,7 @@ public final class Player
     {
         final byte[] bytes = name.getBytes(StandardCharsets.UTF_8);
         require(bytes.length >= 1 && bytes.length <= NAME_BYTES_MAX, "a name has 1 to 256 bytes of UTF-8");
-        if (!session.login(bytes))
-        {
-            resetUser();
-        }
+        session.login(bytes);
     }
 
     /** Deletes the user and frees its seat; {@link PlayerListener#onClosed} follows. */
@@ -183,6 +182,18 @@ public final class Player
     public PlayerTickets tickets()
     {
         return facets.tickets;
+    }
+
+    /** Returns the account of this player: its logins, credentials and deletion. */
+    public PlayerAccount account()
+    {
+        return facets.account;
+    }
+
+    /** Returns the documents, balances and ratings that this player can read and write. */
+    public PlayerStore store()
+    {
+        return facets.store;
     }
 
     /**
@@ -407,7 +418,7 @@ public final class Player
         return isNew;
     }
 
-    private void resetUser()
+    void resetUser()
     {
         userId = 0;
         eventSeq = 0;

@@ -1,7 +1,9 @@
 package io.muster.client;
 
+import io.muster.client.account.AccountCalls;
+import io.muster.client.call.PendingCalls;
 import io.muster.client.facet.Facet;
-import io.muster.client.facet.FacetChannel;
+import io.muster.client.store.StoreCalls;
 import io.muster.client.ticket.TicketSession;
 import io.muster.codecs.RefusalCode;
 
@@ -9,13 +11,19 @@ import io.muster.codecs.RefusalCode;
 final class PlayerFacets
 {
     final TicketSession tickets;
+    final PendingCalls calls;
+    final AccountCalls account;
+    final StoreCalls store;
 
     private final Facet[] inOrder;
 
-    PlayerFacets(final FacetChannel channel)
+    PlayerFacets(final PendingOperations channel, final PlayerSession session, final long writer)
     {
         tickets = new TicketSession(channel);
-        inOrder = new Facet[]{ tickets };
+        calls = new PendingCalls(channel);
+        account = new AccountCalls(session.account(), session, calls);
+        store = new StoreCalls(calls, writer);
+        inOrder = new Facet[]{ tickets, calls };
     }
 
     void onWelcome(final long latestEventSeq)

@@ -1,5 +1,6 @@
 package io.muster.client;
 
+import io.muster.client.account.PlayerAccount;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.SeatReason;
 
@@ -37,7 +38,10 @@ public interface PlayerListener
         onStartedAnew(player, code, sentence);
     }
 
-    /** The player is logged out ({@code LOGGED_OUT}), refused, or connected elsewhere ({@code USER_MOVED}). */
+    /**
+     * The player is logged out ({@code LOGGED_OUT}), refused, or connected elsewhere ({@code USER_MOVED}). For an
+     * account, {@link PlayerAccount#refusal} has the reason and the end of a ban.
+     */
     default void onClosed(final Player player, final RefusalCode code, final String sentence)
     {
     }

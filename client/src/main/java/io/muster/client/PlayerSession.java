@@ -1,13 +1,19 @@
 package io.muster.client;
 
+import io.muster.client.account.AccountChannel;
+import io.muster.client.account.AccountLogin;
+import io.muster.client.account.Credential;
+import io.muster.client.call.CallRefusedException;
 import io.muster.client.state.Identity;
 import io.muster.client.wire.Connection;
 import io.muster.client.wire.ConnectionListener;
 import io.muster.client.wire.FrameListener;
+import io.muster.codecs.AccountAcceptedDecoder;
 import io.muster.codecs.RefusalCode;
 import org.agrona.DirectBuffer;
 
 import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.concurrent.TimeUnit;
 
@@ -15,13 +21,15 @@ import java.util.concurrent.TimeUnit;
  * Logs a player in and keeps it connected: check-in, login, heartbeats, and resume on the same or another session node,
  * after a pause that doubles with each failure.
  */
-final class PlayerSession implements ConnectionListener
+final class PlayerSession implements ConnectionListener, AccountChannel
 {
     private static final int SILENT_HEARTBEATS_MAX = 3;
     private static final int KEY_BYTES_MAX = 1_024;
     private static final int DOUBLINGS_MAX = 16;
-    private static final int SEND_BYTES_MIN = 2 * Player.INPUT_BYTES_MAX;
+    /** Holds a CheckIn and a login with the longest credential. */
+    private static final int SEND_BYTES_MIN = 9 * 1_024;
 
+    private final AccountLogin account = new AccountLogin();
     private final Player player;
     private final Client client;
     private final ClientSettings settings;
@@ -40,6 +48,10 @@ final class PlayerSession implements ConnectionListener
     private RefusalCode resumeRefusalCode = RefusalCode.NONE;
     private String resumeRefusalSentence = "";
     private boolean isLeaving;
+    /** True if the application has not had a Welcome since it started the login, and so waits for the result. */
+    private boolean isFirstEntry;
+    /** True while the player logs in again only to learn the reason and the end of its ban. */
+    private boolean isBanned;
     private boolean isLogoutSent;
     private SessionNode node;
     private int failures;
@@ -96,29 +108,70 @@ final class PlayerSession implements ConnectionListener
         adapter.frameListener(frameListener);
     }
 
-    /**
-     * Starts a login. Returns true if it resumes the previous user, because the name is the same and there is a key.
-     */
-    boolean login(final byte[] name)
+    AccountLogin account()
+    {
+        return account;
+    }
+
+    /** Starts a login by name. The same name as before continues with the previous user or account. */
+    void login(final byte[] newName)
+    {
+        start();
+        if (!Arrays.equals(name, newName) || account.token() == null && account.hasProof())
+        {
+            account.forget();
+            key = null;
+        }
+        name = newName;
+        resetUserWithoutKey();
+    }
+
+    @Override
+    public void login(final Credential credential, final byte[] nameOfNew)
+    {
+        start();
+        account.use(credential, nameOfNew);
+        name = null;
+        key = null;
+        resetUserWithoutKey();
+    }
+
+    @Override
+    public void resume()
+    {
+        start();
+        resetUserWithoutKey();
+    }
+
+    private void start()
     {
         if (state != PlayerState.IDLE && state != PlayerState.CLOSED)
         {
             throw new IllegalStateException("the player is logged in, or about to be");
         }
-        final boolean comesBack = key != null && Arrays.equals(this.name, name);
-        this.name = name;
-        key = comesBack ? key : null;
         isLeaving = false;
+        isFirstEntry = true;
+        isBanned = false;
+        account.reset();
         failures = 0;
         node = client.nodes().random(client.random());
         pause(0);
-        return comesBack;
+    }
+
+    private void resetUserWithoutKey()
+    {
+        if (key == null)
+        {
+            player.resetUser();
+        }
     }
 
     /** Returns the identity of the last login, or null before the first one. */
     Identity identity()
     {
-        return name == null ? null : Identity.of(name, player.clientId(), key);
+        final Identity visitor = name == null ? null : Identity.of(name, player.clientId(), key);
+        return visitor == null || account.token() == null ? visitor :
+            visitor.withAccount(account.id(), account.token());
     }
 
     /** Continues with an identity of an earlier start. */
@@ -126,6 +179,10 @@ final class PlayerSession implements ConnectionListener
     {
         name = identity.nameBytes();
         key = identity.keyBytes();
+        if (identity.tokenBytes() != null)
+        {
+            account.useToken(identity.accountId(), identity.name(), identity.tokenBytes());
+        }
     }
 
     void logout()
@@ -140,11 +197,17 @@ final class PlayerSession implements ConnectionListener
     /** Closes the connection without a logout. The user keeps its seat for the grace time. */
     void close()
     {
+        close(RefusalCode.NOT_LOGGED_IN);
+    }
+
+    private void close(final RefusalCode codeOfCalls)
+    {
         connection.close();
         if (state != PlayerState.IDLE)
         {
             become(PlayerState.CLOSED);
         }
+        player.facets().calls.onClosed(codeOfCalls);
     }
 
     void flush()
@@ -158,7 +221,7 @@ final class PlayerSession implements ConnectionListener
         {
             case WAITING -> awaitPause(nowNs);
             case CONNECTING -> awaitUntil(nowNs, settings.connectTimeoutNs, "no connection in time");
-            case ENTERING -> awaitUntil(nowNs, settings.entryTimeoutNs, "no reply to the login or resume in time");
+            case ENTERING -> awaitWelcome(nowNs);
             case ATTACHED -> keepAlive(nowNs);
             default ->
             {
@@ -229,8 +292,39 @@ final class PlayerSession implements ConnectionListener
         heartbeatNs = TimeUnit.MILLISECONDS.toNanos(heartbeatMs);
         failures = 0;
         isLogoutSent = false;
+        isFirstEntry = false;
+        isBanned = false;
         become(PlayerState.ATTACHED);
         return true;
+    }
+
+    void on(final AccountAcceptedDecoder message)
+    {
+        if (state == PlayerState.ENTERING && account.awaits(message.callId()))
+        {
+            account.on(message);
+            name = account.name().getBytes(StandardCharsets.UTF_8);
+            become(PlayerState.ENTERING); // The wait for the master begins now.
+        }
+    }
+
+    /** An application that waits for its login learns of an outage; a player that only logs in again outlasts it. */
+    void onLoginRefused(final long callId, final CallRefusedException refusal)
+    {
+        if (state != PlayerState.ENTERING || !account.awaits(callId))
+        {
+            return;
+        }
+        final RefusalCode code = refusal.code();
+        final boolean isOutage = code == RefusalCode.ACCOUNTS_AWAY || code == RefusalCode.NO_WORLD_NODE;
+        if (isBanned && code != RefusalCode.ACCOUNT_BANNED && !refusal.isTemporary())
+        {
+            end(new CallRefusedException(RefusalCode.ACCOUNT_BANNED));
+        }
+        else if (!refusal.isTemporary() && (isFirstEntry || !isOutage))
+        {
+            end(refusal);
+        }
     }
 
     void onRefused(final RefusalCode code, final String sentence)
@@ -254,7 +348,15 @@ final class PlayerSession implements ConnectionListener
 
     void onClosing(final RefusalCode code, final String sentence)
     {
-        if (isFinal(code))
+        if (code == RefusalCode.ACCOUNT_BANNED && state == PlayerState.ATTACHED && account.token() != null)
+        {
+            isBanned = true;
+            if (discardKey(code, sentence))
+            {
+                onLost(code, sentence);
+            }
+        }
+        else if (isFinal(code))
         {
             end(code, sentence);
         }
@@ -284,6 +386,34 @@ final class PlayerSession implements ConnectionListener
             become(PlayerState.CONNECTING);
             connection.open(new InetSocketAddress(node.host(), node.tcpPort()), client.selector());
         }
+    }
+
+    /** A world node may take long, so a login to an account waits as long as the session node sends heartbeats. */
+    private void awaitWelcome(final long nowNs)
+    {
+        if (account.isUnderWay() && nowNs - receivedNs < settings.entryTimeoutNs)
+        {
+            sendAccountLogin(nowNs);
+        }
+        else
+        {
+            awaitUntil(nowNs, settings.entryTimeoutNs, "no reply to the login or resume in time");
+        }
+    }
+
+    private void sendAccountLogin(final long nowNs)
+    {
+        if (!account.isDue(nowNs))
+        {
+            return;
+        }
+        if (account.isExhausted() && (isFirstEntry || isBanned))
+        {
+            end(new CallRefusedException(isBanned ? RefusalCode.ACCOUNT_BANNED : RefusalCode.CALL_TIMED_OUT));
+            return;
+        }
+        final DirectBuffer message = account.nextAttempt(nowNs);
+        publisher.encoded(message, message.capacity(), 0);
     }
 
     private void awaitUntil(final long nowNs, final long timeoutNs, final String sentence)
@@ -316,6 +446,12 @@ final class PlayerSession implements ConnectionListener
     private void enter()
     {
         become(PlayerState.ENTERING);
+        if (key == null && account.hasProof())
+        {
+            account.begin(player.facets().calls.newCallId());
+            sendAccountLogin(client.nowNs());
+            return;
+        }
         final boolean isSent = key == null ?
             publisher.login(player.clientId(), name) : publisher.resume(player.eventSeq(), key);
         if (!isSent)
@@ -338,10 +474,22 @@ final class PlayerSession implements ConnectionListener
         return true;
     }
 
+    private void end(final CallRefusedException refusal)
+    {
+        end(refusal, refusal.getMessage());
+    }
+
     private void end(final RefusalCode code, final String sentence)
     {
+        end(new CallRefusedException(code), sentence);
+    }
+
+    private void end(final CallRefusedException refusal, final String sentence)
+    {
+        final RefusalCode code = refusal.code();
         key = null;
-        close();
+        account.onClosed(refusal);
+        close(code);
         player.facets().onUserGone(code);
         listener.onClosed(player, code, sentence);
     }
@@ -392,7 +540,8 @@ final class PlayerSession implements ConnectionListener
         return switch (code)
         {
             case LOGGED_OUT, USER_MOVED, USERS_FULL, NAME_EMPTY, NAME_TOO_SHORT, NAME_TOO_LONG, NAME_MALFORMED,
-                NAME_SYMBOL, NAME_MARKS, NAME_SCRIPTS, NAME_RESERVED, NAME_TAKEN -> true;
+                NAME_SYMBOL, NAME_MARKS, NAME_SCRIPTS, NAME_RESERVED, NAME_TAKEN, ACCOUNT_BANNED, ACCOUNT_LOGGED_OUT,
+                OWNER_DELETED -> true;
             default -> false;
         };
     }

@@ -1,8 +1,16 @@
 package io.muster.client;
 
+import io.muster.client.call.CallRefusedException;
 import io.muster.client.wire.FrameListener;
+import io.muster.codecs.AccountAcceptedDecoder;
+import io.muster.codecs.AccountDescribedDecoder;
 import io.muster.codecs.AttachedDecoder;
+import io.muster.codecs.BalancesReadDecoder;
+import io.muster.codecs.CallRefusedDecoder;
 import io.muster.codecs.ClosingDecoder;
+import io.muster.codecs.DocumentReadDecoder;
+import io.muster.codecs.DocumentWrittenDecoder;
+import io.muster.codecs.DocumentsListedDecoder;
 import io.muster.codecs.FoundDecoder;
 import io.muster.codecs.Keyword;
 import io.muster.codecs.MatchFoundDecoder;
@@ -32,7 +40,7 @@ import static io.muster.codecs.frame.MusterFrames.FRAMES;
 /** Receives the messages for a player from its session node. Each frame is checked before it is decoded. */
 final class SessionAdapter
 {
-    private static final Flow RECEIVED = Flow.of("session,master,replica>player");
+    private static final Flow RECEIVED = Flow.of("session,master,replica,world>player");
 
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final SessionNodesDecoder sessionNodes = new SessionNodesDecoder();
@@ -52,6 +60,8 @@ final class SessionAdapter
     private final TicketStatusDecoder ticketStatus = new TicketStatusDecoder();
     private final MatchFoundDecoder matchFound = new MatchFoundDecoder();
     private final TicketEndedDecoder ticketEnded = new TicketEndedDecoder();
+    private final AccountAcceptedDecoder accountAccepted = new AccountAcceptedDecoder();
+    private final CallRefusedDecoder callRefused = new CallRefusedDecoder();
 
     private final Player player;
     private final PlayerSession session;
@@ -113,11 +123,23 @@ final class SessionAdapter
             case MatchFoundDecoder.TEMPLATE_ID -> on(matchFound.wrapAndApplyHeader(frame, 0, header));
             case TicketEndedDecoder.TEMPLATE_ID ->
                 player.facets().tickets.on(ticketEnded.wrapAndApplyHeader(frame, 0, header));
+            case AccountAcceptedDecoder.TEMPLATE_ID -> session.on(accountAccepted.wrapAndApplyHeader(frame, 0, header));
+            case CallRefusedDecoder.TEMPLATE_ID -> on(callRefused.wrapAndApplyHeader(frame, 0, header));
+            case AccountDescribedDecoder.TEMPLATE_ID, DocumentReadDecoder.TEMPLATE_ID,
+                DocumentsListedDecoder.TEMPLATE_ID, BalancesReadDecoder.TEMPLATE_ID,
+                DocumentWrittenDecoder.TEMPLATE_ID -> player.facets().calls.onReply(templateId, frame);
             default ->
             {
                 // Not used by this SDK.
             }
         }
+    }
+
+    private void on(final CallRefusedDecoder message)
+    {
+        final CallRefusedException refusal = new CallRefusedException(message);
+        session.onLoginRefused(message.callId(), refusal);
+        player.facets().calls.onRefused(message.callId(), refusal);
     }
 
     private void on(final MatchFoundDecoder message)

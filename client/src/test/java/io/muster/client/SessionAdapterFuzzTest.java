@@ -3,8 +3,15 @@ package io.muster.client;
 import io.muster.client.fake.SimulatedClock;
 import io.muster.client.ticket.TicketListener;
 import io.muster.client.ticket.TicketRequest;
+import io.muster.codecs.AccountAcceptedEncoder;
+import io.muster.codecs.AccountDescribedEncoder;
 import io.muster.codecs.AttachedEncoder;
+import io.muster.codecs.BalancesReadEncoder;
+import io.muster.codecs.CallRefusedEncoder;
 import io.muster.codecs.ClosingEncoder;
+import io.muster.codecs.CredentialKind;
+import io.muster.codecs.DocumentReadEncoder;
+import io.muster.codecs.DocumentsListedEncoder;
 import io.muster.codecs.FoundEncoder;
 import io.muster.codecs.Keyword;
 import io.muster.codecs.MatchFoundEncoder;
@@ -43,7 +50,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 /** A player never throws for a mutated frame of its session node, and disconnects after an invalid one. */
 class SessionAdapterFuzzTest implements PlayerListener
 {
-    private static final Flow RECEIVED = Flow.of("session,master,replica>player");
+    private static final Flow RECEIVED = Flow.of("session,master,replica,world>player");
     private static final int CONNECTIONS = 1_000;
     private static final int FRAMES_MAX = 100;
     private static final long INSTANCE = 70;
@@ -115,6 +122,10 @@ class SessionAdapterFuzzTest implements PlayerListener
             player.find("arena", 1);
             player.join(INSTANCE);
             player.input(buffer, 0, 1);
+            player.store().balances();
+            player.store().read("saves", "first");
+            player.store().list("saves");
+            player.account().describe();
             final int templateId = templateIds[mutator.random().nextInt(templateIds.length)];
             // These two usually end the connection, so they come late.
             if (i > FRAMES_MAX / 2 || templateId != WelcomeEncoder.TEMPLATE_ID &&
@@ -177,6 +188,15 @@ class SessionAdapterFuzzTest implements PlayerListener
                 .ticketId(TICKET).matchId(small).code(code).state(TicketState.get((short)small)).detail("n").limit();
             case MatchFoundEncoder.TEMPLATE_ID -> new MatchFoundEncoder().wrapAndApplyHeader(buffer, 0, header)
                 .eventSeq(seq).queue(Keyword.of("duel")).region("eu").limit();
+            case AccountAcceptedEncoder.TEMPLATE_ID ->
+                new AccountAcceptedEncoder().wrapAndApplyHeader(buffer, 0, header).callId(seq).name("ada")
+                .putToken(BYTES, 0, 3).limit();
+            case CallRefusedEncoder.TEMPLATE_ID -> new CallRefusedEncoder().wrapAndApplyHeader(buffer, 0, header)
+                .callId(seq).code(code).detail("no").limit();
+            case DocumentReadEncoder.TEMPLATE_ID -> new DocumentReadEncoder().wrapAndApplyHeader(buffer, 0, header)
+                .callId(seq).totalBytes(3 * (int)small).putPart(BYTES, 0, 3).limit();
+            case AccountDescribedEncoder.TEMPLATE_ID, DocumentsListedEncoder.TEMPLATE_ID,
+                BalancesReadEncoder.TEMPLATE_ID -> encodeListOfCall(templateId, seq);
             default -> encodeBlock(templateId, seq);
         };
     }
@@ -187,6 +207,25 @@ class SessionAdapterFuzzTest implements PlayerListener
         message.nodesCount(1).next().nodeId(2).tcpPort(7_000).host("127.0.0.1");
         message.webSocketUrlsCount(1).next().nodeId(2).url("wss://play");
         return message.limit();
+    }
+
+    private int encodeListOfCall(final int templateId, final long callId)
+    {
+        if (templateId == BalancesReadEncoder.TEMPLATE_ID)
+        {
+            final BalancesReadEncoder message = new BalancesReadEncoder().wrapAndApplyHeader(buffer, 0, header);
+            message.callId(callId).balancesCount(1).next().amount(5).asset("coins");
+            return message.limit();
+        }
+        if (templateId == DocumentsListedEncoder.TEMPLATE_ID)
+        {
+            final DocumentsListedEncoder message = new DocumentsListedEncoder().wrapAndApplyHeader(buffer, 0, header);
+            message.callId(callId).documentsCount(1).next().version(1).name("first");
+            return message.limit();
+        }
+        final AccountDescribedEncoder message = new AccountDescribedEncoder().wrapAndApplyHeader(buffer, 0, header);
+        message.callId(callId).credentialsCount(1).next().kind(CredentialKind.DEVICE).label("");
+        return message.name("ada").limit();
     }
 
     private int encodeFound(final long queryId)

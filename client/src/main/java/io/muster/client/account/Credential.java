@@ -1,0 +1,104 @@
+package io.muster.client.account;
+
+import io.muster.codecs.CredentialKind;
+import io.muster.codecs.CredentialSecretEncoder;
+import io.muster.codecs.GivenNameStringEncoder;
+import io.muster.codecs.SubjectStringEncoder;
+
+import java.nio.charset.StandardCharsets;
+import java.security.SecureRandom;
+
+/** A proof of an account. Each factory throws {@link IllegalArgumentException} for a text that is too long to send. */
+public final class Credential
+{
+    private static final int DEVICE_BYTES = 32;
+    private static final int PASSWORD_BYTES_MAX = 1_024;
+    private static final int SECRET_BYTES_MAX = CredentialSecretEncoder.lengthMaxValue();
+    private static final SecureRandom RANDOM = new SecureRandom();
+
+    final CredentialKind kind;
+    final byte[] name;
+    final byte[] subject;
+    final byte[] secret;
+
+    private Credential(final CredentialKind kind, final String name, final String subject, final byte[] secret)
+    {
+        this.kind = kind;
+        this.name = nameBytes(name);
+        this.subject = within(SubjectStringEncoder.lengthMaxValue(), "an e-mail address", utf8(subject));
+        this.secret = within(SECRET_BYTES_MAX, "a token or a secret", secret);
+    }
+
+    /** Draws the secret of a new guest. Store it like a password before the first login. */
+    public static byte[] newDeviceSecret()
+    {
+        final byte[] secret = new byte[DEVICE_BYTES];
+        RANDOM.nextBytes(secret);
+        return secret;
+    }
+
+    /** Returns the credential of a guest. @param secret 16 to 64 random bytes, as from {@link #newDeviceSecret}. */
+    public static Credential device(final byte[] secret)
+    {
+        return new Credential(CredentialKind.DEVICE, "", "", secret.clone());
+    }
+
+    public static Credential email(final String address, final String password)
+    {
+        return new Credential(CredentialKind.EMAIL, "", address, passwordBytes(password));
+    }
+
+    /** Returns the account's name with a password. A link uses the name that the account has. */
+    public static Credential name(final String name, final String password)
+    {
+        return new Credential(CredentialKind.NAME, name, "", passwordBytes(password));
+    }
+
+    /** Returns a signed token of the studio's backend or of an OpenID Connect issuer, such as Google or Apple. */
+    public static Credential jwt(final String token)
+    {
+        return new Credential(CredentialKind.JWT, "", "", utf8(token));
+    }
+
+    /** Returns a ticket of Steam's {@code GetAuthTicketForWebApi}. @param ticket in hexadecimal. */
+    public static Credential steam(final String ticket)
+    {
+        return new Credential(CredentialKind.STEAM, "", "", utf8(ticket));
+    }
+
+    static Credential token(final byte[] token)
+    {
+        return new Credential(CredentialKind.TOKEN, "", "", token);
+    }
+
+    /** Returns the kind alone, so that logs contain no secrets. */
+    @Override
+    public String toString()
+    {
+        return "Credential[" + kind + "]";
+    }
+
+    static byte[] nameBytes(final String name)
+    {
+        return within(GivenNameStringEncoder.lengthMaxValue(), "a name", utf8(name));
+    }
+
+    static byte[] passwordBytes(final String password)
+    {
+        return within(PASSWORD_BYTES_MAX, "a password", utf8(password));
+    }
+
+    private static byte[] utf8(final String text)
+    {
+        return text.getBytes(StandardCharsets.UTF_8);
+    }
+
+    private static byte[] within(final int bytesMax, final String what, final byte[] bytes)
+    {
+        if (bytes.length > bytesMax)
+        {
+            throw new IllegalArgumentException(what + " has at most " + bytesMax + " bytes");
+        }
+        return bytes;
+    }
+}

@@ -1,0 +1,68 @@
+package io.muster.client.call;
+
+import io.muster.codecs.CallRefusedDecoder;
+import io.muster.codecs.RefusalCode;
+import io.muster.codecs.frame.RefusalSentences;
+
+/** The reason for which a call or a login to an account has failed. */
+public final class CallRefusedException extends RuntimeException
+{
+    private static final long serialVersionUID = 1;
+
+    private final RefusalCode code;
+    private final String detail;
+    private final long untilMs;
+    private final boolean isOutcomeUnknown;
+
+    /** Creates the refusal of a call that has changed nothing. */
+    public CallRefusedException(final RefusalCode code)
+    {
+        this(code, "", 0, false);
+    }
+
+    /** Creates the refusal that a node has sent. */
+    public CallRefusedException(final CallRefusedDecoder message)
+    {
+        this(message.code(), message.detail(), message.untilMs(), false);
+    }
+
+    CallRefusedException(
+        final RefusalCode code, final String detail, final long untilMs, final boolean isOutcomeUnknown)
+    {
+        super(RefusalSentences.of(code) + (detail.isEmpty() ? "" : ": " + detail), null, false, false);
+        this.code = code;
+        this.detail = detail;
+        this.untilMs = untilMs;
+        this.isOutcomeUnknown = isOutcomeUnknown;
+    }
+
+    public RefusalCode code()
+    {
+        return code;
+    }
+
+    /** Returns the operator's reason for a ban; otherwise empty. */
+    public String detail()
+    {
+        return detail;
+    }
+
+    /** Returns the epoch time at which a ban or a delay ends; 0 if there is no end. */
+    public long untilMs()
+    {
+        return untilMs;
+    }
+
+    /** True if the call was sent and has no reply, so that it may have had its effect. Otherwise nothing changed. */
+    public boolean isOutcomeUnknown()
+    {
+        return isOutcomeUnknown;
+    }
+
+    /** True if a node has only asked to repeat the call later, which the SDK does. */
+    public boolean isTemporary()
+    {
+        return code == RefusalCode.RATE_LIMITED || code == RefusalCode.AUTH_BUSY ||
+            code == RefusalCode.NO_WORLD_NODE && untilMs != 0;
+    }
+}

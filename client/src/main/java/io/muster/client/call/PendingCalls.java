@@ -1,0 +1,167 @@
+package io.muster.client.call;
+
+import io.muster.client.facet.Facet;
+import io.muster.codecs.MessageHeaderDecoder;
+import io.muster.codecs.MessageHeaderEncoder;
+import io.muster.codecs.RefusalCode;
+import org.agrona.DirectBuffer;
+import org.agrona.ExpandableArrayBuffer;
+import org.agrona.MutableDirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+
+import java.nio.ByteOrder;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * The calls of a player that have no reply. They are repeated, also after a lost connection or a new login of the same
+ * account. Allocates for each call, and nothing while there is none.
+ */
+public final class PendingCalls implements Facet
+{
+    /** Maximum number of calls without a reply; a further one fails with CALLS_TOO_MANY. */
+    public static final int CALLS_MAX = 256;
+
+    /** Calls that are sent at a time. Their replies together fit into the session node's buffer for one player. */
+    private static final int SENT_MAX = 8;
+
+    private final ArrayList<Call> calls = new ArrayList<>();
+    private final CallChannel channel;
+    private long lastCallId;
+
+    /** A message whose {@code callId} and {@code attempt} are filled in later. */
+    @FunctionalInterface
+    public interface Encoding
+    {
+        /** Writes the message at offset 0, header first. @return its length, which is the encoder's limit. */
+        int encode(MutableDirectBuffer buffer, MessageHeaderEncoder header);
+    }
+
+    public PendingCalls(final CallChannel channel)
+    {
+        this.channel = channel;
+    }
+
+    /** Returns a number that no other call or login of this player has. */
+    public long newCallId()
+    {
+        return ++lastCallId;
+    }
+
+    /** Starts a call, which fails with CALL_TIMED_OUT after too many attempts. @return a copy of the reply. */
+    public CompletableFuture<DirectBuffer> call(final int replyTemplateId, final Encoding message)
+    {
+        return add(replyTemplateId, false, List.of(message));
+    }
+
+    /** Starts a write, which is sent after all earlier writes have a reply, and is repeated without a limit. */
+    public CompletableFuture<DirectBuffer> write(final int replyTemplateId, final List<Encoding> parts)
+    {
+        return add(replyTemplateId, true, parts);
+    }
+
+    private CompletableFuture<DirectBuffer> add(
+        final int replyTemplateId, final boolean isWrite, final List<Encoding> messages)
+    {
+        if (!channel.isOpen() || calls.size() == CALLS_MAX)
+        {
+            return CompletableFuture.failedFuture(
+                new CallRefusedException(channel.isOpen() ? RefusalCode.CALLS_TOO_MANY : RefusalCode.NOT_LOGGED_IN));
+        }
+        final Call call =
+            new Call(newCallId(), replyTemplateId, isWrite, messages.stream().map(PendingCalls::encode).toList());
+        calls.add(call);
+        send(channel.nowNs());
+        return call.reply;
+    }
+
+    private static UnsafeBuffer encode(final Encoding message)
+    {
+        final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();
+        final int length = message.encode(buffer, new MessageHeaderEncoder());
+        return new UnsafeBuffer(buffer.byteArray(), 0, length);
+    }
+
+    /** Completes the call of a reply. The replies to repeated attempts are dropped. */
+    public void onReply(final int templateId, final DirectBuffer frame)
+    {
+        final Call call = callOf(frame.getLong(MessageHeaderDecoder.ENCODED_LENGTH, ByteOrder.LITTLE_ENDIAN));
+        if (call != null && call.replyTemplateId == templateId)
+        {
+            final byte[] copy = new byte[frame.capacity()];
+            frame.getBytes(0, copy);
+            calls.remove(call);
+            call.reply.complete(new UnsafeBuffer(copy));
+        }
+    }
+
+    /** An earlier attempt of a write may have been stored, so the lack of a world node never refuses a write. */
+    public void onRefused(final long callId, final CallRefusedException refusal)
+    {
+        final Call call = callOf(callId);
+        if (call != null && !refusal.isTemporary() && !(call.isWrite && refusal.code() == RefusalCode.NO_WORLD_NODE))
+        {
+            calls.remove(call);
+            call.reply.completeExceptionally(refusal);
+        }
+    }
+
+    /** Fails all calls, since the player is closed. */
+    public void onClosed(final RefusalCode code)
+    {
+        final List<Call> ended = List.copyOf(calls);
+        calls.clear();
+        ended.forEach((call) -> call.giveUp(code));
+    }
+
+    @Override
+    public void onWelcome(final long latestEventSeq)
+    {
+        calls.forEach(Call::onReconnected);
+    }
+
+    @Override
+    public void poll(final long nowNs)
+    {
+        for (int i = 0; i < calls.size(); i++)
+        {
+            final Call call = calls.get(i);
+            if (hasTimedOut(call, nowNs))
+            {
+                calls.remove(i);
+                call.giveUp(RefusalCode.CALL_TIMED_OUT);
+                return; // The application's callback may have changed the calls or closed the player.
+            }
+        }
+        send(nowNs);
+    }
+
+    private void send(final long nowNs)
+    {
+        boolean isWriting = false;
+        for (int i = 0, sent = 0; i < calls.size() && sent < SENT_MAX; i++)
+        {
+            final Call call = calls.get(i);
+            if (!call.isWrite || !isWriting)
+            {
+                isWriting |= call.isWrite;
+                sent++;
+                if (call.attempts.isDue(nowNs) && !hasTimedOut(call, nowNs))
+                {
+                    call.sendNext(channel, nowNs);
+                }
+            }
+        }
+    }
+
+    private static boolean hasTimedOut(final Call call, final long nowNs)
+    {
+        return !call.isWrite && call.attempts.isExhausted() && call.attempts.isDue(nowNs);
+    }
+
+    private Call callOf(final long callId)
+    {
+        return calls.stream().filter((call) -> call.id == callId).findFirst().orElse(null);
+    }
+}
