@@ -1,8 +1,16 @@
 package io.muster.world;
 
+import io.muster.codecs.AccountRevokedDecoder;
+import io.muster.codecs.AuthenticateDecoder;
+import io.muster.codecs.ChangePasswordDecoder;
+import io.muster.codecs.CheckNameDecoder;
 import io.muster.codecs.CollectionDeclaredDecoder;
 import io.muster.codecs.DeleteDocumentDecoder;
 import io.muster.codecs.ListDocumentsDecoder;
+import io.muster.codecs.DeleteAccountDecoder;
+import io.muster.codecs.DescribeAccountDecoder;
+import io.muster.codecs.LinkCredentialDecoder;
+import io.muster.codecs.LogOutEverywhereDecoder;
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.PlayerCallDecoder;
 import io.muster.codecs.ReadBalancesDecoder;
@@ -10,9 +18,11 @@ import io.muster.codecs.ReadDocumentDecoder;
 import io.muster.codecs.ReadOwnerDecoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.WriteDocumentDecoder;
+import io.muster.codecs.UnlinkCredentialDecoder;
 import io.muster.codecs.WriteOwnerDecoder;
 import io.muster.codecs.frame.Flow;
 import io.muster.codecs.frame.FrameSchema;
+import io.muster.world.account.AccountMessages;
 import io.muster.world.document.DeclaredCollections;
 import io.muster.world.document.NodeRequests;
 import io.muster.world.document.PlayerReads;
@@ -38,13 +48,21 @@ public final class WorldFeatures
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final DeclaredCollections collections = new DeclaredCollections();
     private final Outbox outbox;
+    private final AccountMessages accounts;
     private final NodeRequests nodeRequests;
     private final PlayerReads playerReads;
     private final PlayerWrites playerWrites;
 
+    /** Creates the features without accounts, for a simulation. */
     public WorldFeatures(final Outbox outbox, final Store store)
     {
+        this(outbox, store, AccountMessages.NONE);
+    }
+
+    public WorldFeatures(final Outbox outbox, final Store store, final AccountMessages accounts)
+    {
         this.outbox = outbox;
+        this.accounts = accounts;
         nodeRequests = new NodeRequests(store, outbox);
         playerReads = new PlayerReads(store, outbox, collections);
         playerWrites = new PlayerWrites(store, outbox, collections);
@@ -55,6 +73,8 @@ public final class WorldFeatures
     {
         switch (FrameSchema.templateId(buffer, offset))
         {
+            case AccountRevokedDecoder.TEMPLATE_ID ->
+                accounts.on(new AccountRevokedDecoder().wrapAndApplyHeader(buffer, offset, header));
             case CollectionDeclaredDecoder.TEMPLATE_ID ->
                 collections.on(new CollectionDeclaredDecoder().wrapAndApplyHeader(buffer, offset, header));
             default ->
@@ -74,6 +94,10 @@ public final class WorldFeatures
                 nodeRequests.on(new WriteOwnerDecoder().wrapAndApplyHeader(buffer, offset, header));
             case ReadOwnerDecoder.TEMPLATE_ID ->
                 nodeRequests.on(new ReadOwnerDecoder().wrapAndApplyHeader(buffer, offset, header));
+            case AuthenticateDecoder.TEMPLATE_ID ->
+                accounts.on(new AuthenticateDecoder().wrapAndApplyHeader(buffer, offset, header));
+            case CheckNameDecoder.TEMPLATE_ID ->
+                accounts.on(new CheckNameDecoder().wrapAndApplyHeader(buffer, offset, header));
             case PlayerCallDecoder.TEMPLATE_ID ->
             {
                 return on(new PlayerCallDecoder().wrapAndApplyHeader(buffer, offset, header));
@@ -114,6 +138,9 @@ public final class WorldFeatures
                 playerWrites.on(caller, new WriteDocumentDecoder().wrapAndApplyHeader(call, 0, header));
             case DeleteDocumentDecoder.TEMPLATE_ID ->
                 playerWrites.on(caller, new DeleteDocumentDecoder().wrapAndApplyHeader(call, 0, header));
+            case DescribeAccountDecoder.TEMPLATE_ID, LinkCredentialDecoder.TEMPLATE_ID,
+                UnlinkCredentialDecoder.TEMPLATE_ID, ChangePasswordDecoder.TEMPLATE_ID,
+                LogOutEverywhereDecoder.TEMPLATE_ID, DeleteAccountDecoder.TEMPLATE_ID -> accounts.onCall(caller, call);
             default -> outbox.refuse(caller, RefusalCode.TEMPLATE_UNKNOWN);
         }
     }

@@ -1,0 +1,180 @@
+package io.muster.world.account;
+
+import io.muster.codecs.CredentialKind;
+import io.muster.codecs.RefusalCode;
+import io.muster.world.link.Caller;
+import io.muster.world.sql.Sql;
+import org.agrona.concurrent.EpochClock;
+
+import java.sql.SQLException;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/** The calls with which a player reads and changes its own account. Each returns the account after the call. */
+final class AccountCalls
+{
+    /** Credentials of one account. A further one is refused with CREDENTIALS_TOO_MANY. */
+    static final int CREDENTIALS_MAX = 12;
+
+    private final AccountDatabase database;
+    private final Passwords passwords;
+    private final IdentityProviders providers;
+    private final EpochClock clock;
+
+    @FunctionalInterface
+    private interface AccountChange
+    {
+        void apply(Sql sql, AccountRow account) throws SQLException;
+    }
+
+    AccountCalls(
+        final AccountDatabase database,
+        final Passwords passwords,
+        final IdentityProviders providers,
+        final EpochClock clock)
+    {
+        this.database = database;
+        this.passwords = passwords;
+        this.providers = providers;
+        this.clock = clock;
+    }
+
+    CompletableFuture<Account> describe(final Caller call)
+    {
+        return database.read((sql) ->
+            AccountTables.describe(sql, authorize(call, AccountTables.get(sql, call.accountId())).id(), clock.time()));
+    }
+
+    CompletableFuture<Account> link(
+        final Caller call, final CredentialKind kind, final String subject, final byte[] secret)
+    {
+        return AccountRefusal.restartIfOvertaken(() -> read(call).thenCompose((account) -> switch (kind)
+        {
+            case EMAIL -> linkPassword(call, account, CredentialKey.ofEmail(subject), secret);
+            case NAME -> linkPassword(call, account, CredentialKey.ofName(account.id()), secret);
+            default -> providers.verify(call, kind, secret)
+                .thenCompose((key) -> change(call, (sql, locked) -> addCredential(sql, locked, key)));
+        }));
+    }
+
+    /** An account has one password. The first link sets it, and a further link must prove it. */
+    private CompletableFuture<Account> linkPassword(
+        final Caller call, final AccountRow account, final CredentialKey key, final byte[] password)
+    {
+        final CompletableFuture<String> hashed = !account.hasPassword() ? passwords.hashNew(password) :
+            passwords.verify(call, account, password).thenApply((ignored) -> account.password());
+        return hashed.thenCompose((hash) -> change(call, (sql, locked) ->
+        {
+            addCredential(sql, locked.requirePasswordOf(account), key);
+            AccountTables.setPassword(sql, locked.id(), hash);
+        }));
+    }
+
+    private void addCredential(final Sql sql, final AccountRow account, final CredentialKey key) throws SQLException
+    {
+        final AccountTables.LinkedAccount found = AccountTables.find(sql, key);
+        if (found != null)
+        {
+            AccountRefusal.require(found.account().id() == account.id(), RefusalCode.CREDENTIAL_TAKEN);
+            return;
+        }
+        final List<Credential> credentials = AccountTables.credentials(sql, account.id());
+        AccountRefusal.require(key.kind() != CredentialKind.EMAIL ||
+            credentials.stream().noneMatch((it) -> it.kind() == CredentialKind.EMAIL), RefusalCode.CREDENTIAL_PRESENT);
+        AccountRefusal.require(credentials.size() < CREDENTIALS_MAX, RefusalCode.CREDENTIALS_TOO_MANY);
+        AccountTables.link(sql, account.id(), key, clock.time());
+    }
+
+    /** Removes a credential and the tokens of its logins. An unknown id changes nothing, since it may be a repeat. */
+    CompletableFuture<Account> unlink(final Caller call, final long credentialId)
+    {
+        return change(call, (sql, account) ->
+        {
+            final List<Credential> others =
+                AccountTables.credentials(sql, account.id()).stream().filter((it) -> it.id() != credentialId).toList();
+            AccountRefusal.require(!others.isEmpty(), RefusalCode.CREDENTIAL_LAST);
+            sql.update("DELETE FROM account_credentials WHERE account_id = ? AND id = ?", account.id(), credentialId);
+            sql.update(
+                "DELETE FROM account_tokens WHERE account_id = ? AND credential_id = ?", account.id(), credentialId);
+            if (others.stream().noneMatch(Credential::usesPassword))
+            {
+                AccountTables.setPassword(sql, account.id(), "");
+                Guesses.forget(sql, account.id());
+            }
+        });
+    }
+
+    CompletableFuture<Account> changePassword(final Caller call, final byte[] oldPassword, final byte[] newPassword)
+    {
+        return once(call, () -> read(call).thenCompose((account) ->
+        {
+            AccountRefusal.require(account.hasPassword(), RefusalCode.PASSWORD_NONE);
+            PasswordRules.check(newPassword);
+            return passwords.verify(call, account, oldPassword)
+                .thenCompose((ignored) -> passwords.hashNew(newPassword))
+                .thenCompose((hash) -> endLogins(call, (sql, locked) ->
+                {
+                    AccountTables.setPassword(sql, locked.requirePasswordOf(account).id(), hash);
+                    Guesses.forget(sql, locked.id());
+                    Revocations.record(sql, locked, RefusalCode.ACCOUNT_LOGGED_OUT);
+                }));
+        }));
+    }
+
+    CompletableFuture<Account> logOutEverywhere(final Caller call)
+    {
+        return once(call,
+            () -> endLogins(call, (sql, account) -> Revocations.record(sql, account, RefusalCode.ACCOUNT_LOGGED_OUT)));
+    }
+
+    CompletableFuture<Account> delete(final Caller call)
+    {
+        return once(call, () -> endLogins(call, (sql, account) -> Deletions.begin(sql, account, clock.time())));
+    }
+
+    /** A call that has logged out its own connection would refuse its repeat. The repeat gets the reply instead. */
+    private CompletableFuture<Account> once(final Caller call, final Supplier<CompletableFuture<Account>> steps)
+    {
+        return AccountRefusal.restartIfOvertaken(steps).exceptionallyCompose((error) -> database.read((sql) ->
+        {
+            if (AccountTables.get(sql, call.accountId()).lastCall() != Digests.of(call))
+            {
+                return CompletableFuture.<Account>failedFuture(error);
+            }
+            return CompletableFuture.completedFuture(AccountTables.describe(sql, call.accountId(), clock.time()));
+        }).thenCompose(Function.identity()));
+    }
+
+    private CompletableFuture<Account> endLogins(final Caller call, final AccountChange change)
+    {
+        return change(call, (sql, account) ->
+        {
+            change.apply(sql, account);
+            sql.update("UPDATE accounts SET last_call = ? WHERE id = ?", Digests.of(call), account.id());
+        });
+    }
+
+    private CompletableFuture<Account> change(final Caller call, final AccountChange change)
+    {
+        return database.write((sql) ->
+        {
+            change.apply(sql, authorize(call, AccountTables.lock(sql, call.accountId())));
+            return AccountTables.describe(sql, call.accountId(), clock.time());
+        });
+    }
+
+    private CompletableFuture<AccountRow> read(final Caller call)
+    {
+        return database.read((sql) -> authorize(call, AccountTables.get(sql, call.accountId())));
+    }
+
+    /** The connection stays open until the master has applied a revocation, which takes long if no master leads. */
+    private AccountRow authorize(final Caller call, final AccountRow account)
+    {
+        AccountRefusal.require(
+            call.keyEpoch() >= account.requireActive(clock.time()).keyEpoch(), RefusalCode.ACCOUNT_LOGGED_OUT);
+        return account;
+    }
+}

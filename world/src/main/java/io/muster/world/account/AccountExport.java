@@ -1,0 +1,79 @@
+package io.muster.world.account;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.muster.codecs.Keyword;
+import io.muster.codecs.RefusalCode;
+import io.muster.world.store.Document;
+import io.muster.world.store.Store;
+
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+
+/** Writes everything that is stored about an account as JSON, without its secrets. */
+final class AccountExport
+{
+    /** The newest entries of the ledger that an export contains. With more, {@code isLedgerComplete} is false. */
+    private static final int ENTRIES_MAX = 50_000;
+    private static final int PAGE_ENTRIES = 1_000;
+
+    private AccountExport()
+    {
+    }
+
+    static CompletableFuture<ObjectNode> of(final Account account, final Store store, final long nowMs)
+    {
+        AccountRefusal.require(account.state() == Account.State.ACTIVE || account.state() == Account.State.BANNED,
+            RefusalCode.OWNER_DELETED);
+        final ObjectNode json = JsonNodeFactory.instance.objectNode().put("format", 1).put("exportedMs", nowMs);
+        json.set("account", account.toJson());
+        return store.read(account.id(), 0, null).thenCompose((state) ->
+        {
+            AccountRefusal.require(state.code() == RefusalCode.NONE, state.code());
+            new TreeMap<>(state.balances()).forEach(json.putObject("balances")::put);
+            final ArrayNode documents = json.putArray("documents");
+            state.documents().forEach((document) -> write(document, documents.addObject()));
+            return addLedger(store, account.id(), Long.MAX_VALUE, json.putArray("ledger"));
+        }).thenApply((isComplete) -> json.put("isLedgerComplete", isComplete));
+    }
+
+    private static void write(final Document document, final ObjectNode json)
+    {
+        json.put("collection", Keyword.text(document.collection())).put("name", document.name())
+            .put("version", document.version());
+        final String text = new String(document.contents(), StandardCharsets.UTF_8);
+        if (Arrays.equals(text.getBytes(StandardCharsets.UTF_8), document.contents()))
+        {
+            json.put("text", text);
+        }
+        else
+        {
+            json.put("base64", Base64.getEncoder().encodeToString(document.contents()));
+        }
+    }
+
+    /** Adds the entries below a number. @return true if all were added. */
+    private static CompletableFuture<Boolean> addLedger(
+        final Store store, final long owner, final long beforeEntry, final ArrayNode entries)
+    {
+        return store.ledger(owner, beforeEntry, PAGE_ENTRIES).exceptionally((error) ->
+        {
+            throw new AccountRefusal(RefusalCode.STORE_AWAY);
+        }).thenCompose((page) ->
+        {
+            if (page.isEmpty() || entries.size() >= ENTRIES_MAX)
+            {
+                return CompletableFuture.completedFuture(page.isEmpty());
+            }
+            page.forEach((it) -> entries.addObject().put("entry", it.entry()).put("timeMs", it.timeMs())
+                .put("asset", it.asset()).put("delta", it.delta()).put("balance", it.balance())
+                .put("counterAccount", it.counterAccount()).put("reason", it.reason())
+                .put("instanceId", it.instanceId()));
+            return addLedger(store, owner, page.get(page.size() - 1).entry(), entries);
+        });
+    }
+}

@@ -1,0 +1,33 @@
+package io.muster.world.account;
+
+import io.muster.codecs.AccountRevokedDecoder;
+import io.muster.codecs.AuthenticateDecoder;
+import io.muster.codecs.CheckNameDecoder;
+import io.muster.world.link.Caller;
+import org.agrona.DirectBuffer;
+
+/** The messages of accounts, as the agent's thread passes them on. They are well formed. */
+public interface AccountMessages
+{
+    /** Drops every message. A simulation uses it, since it has no database of accounts. */
+    AccountMessages NONE = new AccountMessages()
+    {
+    };
+
+    default void on(final AuthenticateDecoder packet)
+    {
+    }
+
+    default void on(final CheckNameDecoder packet)
+    {
+    }
+
+    default void on(final AccountRevokedDecoder event)
+    {
+    }
+
+    /** Handles a player's call about its account. @param call a whole message at offset 0. */
+    default void onCall(final Caller caller, final DirectBuffer call)
+    {
+    }
+}

@@ -1,0 +1,179 @@
+package io.muster.world.account;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.muster.codecs.RefusalCode;
+import io.muster.codecs.world.NameKey;
+import io.muster.world.sql.Sql;
+import io.muster.world.sql.SqlDatabase;
+import io.muster.world.store.Store;
+import org.agrona.concurrent.EpochClock;
+
+import java.nio.charset.StandardCharsets;
+import java.sql.SQLException;
+import java.text.Normalizer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * The operations of operators on accounts. Any thread may call them, and none blocks. Each may be repeated. A future
+ * fails with an {@link AccountRefusal}: ACCOUNT_UNKNOWN, OWNER_DELETED, ACCOUNTS_AWAY or AUTH_BUSY.
+ */
+public final class AccountOperations
+{
+    /** Bytes of the reason of a ban, in UTF-8. */
+    public static final int REASON_BYTES_MAX = 160;
+
+    private static final int FOUND_MAX = 32;
+
+    private final AccountDatabase database;
+    private final Passwords passwords;
+    private final Revocations revocations;
+    private final Deletions deletions;
+    private final Store store;
+    private final EpochClock clock;
+
+    AccountOperations(
+        final AccountDatabase database,
+        final Passwords passwords,
+        final Revocations revocations,
+        final Deletions deletions,
+        final Store store,
+        final EpochClock clock)
+    {
+        this.database = database;
+        this.passwords = passwords;
+        this.revocations = revocations;
+        this.deletions = deletions;
+        this.store = store;
+        this.clock = clock;
+    }
+
+    /** Returns the accounts whose id, name, e-mail address, Steam id or subject of a JWT is the text. */
+    public CompletableFuture<List<Account>> find(final String text)
+    {
+        if (text.length() > CredentialKey.SUBJECT_BYTES_MAX || text.indexOf('\0') >= 0)
+        {
+            return CompletableFuture.completedFuture(List.of());
+        }
+        final NameKey name = NameKey.ofFolded(NameKey.fold(Normalizer.normalize(text.strip(), Normalizer.Form.NFKC)));
+        return database.read((sql) ->
+        {
+            final List<Account> accounts = new ArrayList<>();
+            for (final long id : sql.list("""
+                SELECT id FROM accounts WHERE id = ?
+                UNION SELECT id FROM accounts WHERE name_high = ? AND name_low = ?
+                UNION SELECT account_id FROM account_credentials WHERE subject = ? AND kind = 'EMAIL'
+                UNION SELECT account_id FROM account_credentials WHERE subject = ? AND kind IN ('JWT', 'STEAM')
+                ORDER BY 1 LIMIT ?""", (row) -> row.getLong(1), text.matches("\\d{1,18}") ? Long.parseLong(text) : 0L,
+                name.high(), name.low(), CredentialKey.normalizeEmail(text), text, FOUND_MAX))
+            {
+                accounts.add(AccountTables.describe(sql, id, clock.time()));
+            }
+            return accounts;
+        });
+    }
+
+    /** Returns an account, also a deleted one. */
+    public CompletableFuture<Account> describe(final long id)
+    {
+        return database.read((sql) -> AccountTables.describe(sql, id, clock.time()));
+    }
+
+    /**
+     * Bans an account and logs it out, or replaces the reason and the end of its ban.
+     *
+     * @param reason  which the player receives.
+     * @param untilMs the epoch time at which the ban ends; 0 for no end.
+     * @throws IllegalArgumentException if the reason is too long or has control characters, or if the end has passed.
+     */
+    public CompletableFuture<Account> ban(final long id, final String reason, final long untilMs)
+    {
+        if (reason.getBytes(StandardCharsets.UTF_8).length > REASON_BYTES_MAX ||
+            reason.chars().anyMatch(Character::isISOControl))
+        {
+            throw new IllegalArgumentException(
+                "the reason of a ban has at most " + REASON_BYTES_MAX + " bytes, and no control characters");
+        }
+        if (untilMs != 0 && untilMs <= clock.time())
+        {
+            throw new IllegalArgumentException("the end of a ban must be in the future");
+        }
+        return revoke(id, RefusalCode.ACCOUNT_BANNED, (sql) ->
+            setBan(sql, id, reason, untilMs == 0 ? AccountRow.FOREVER : untilMs));
+    }
+
+    public CompletableFuture<Account> unban(final long id)
+    {
+        return database.write((sql) ->
+        {
+            setBan(sql, AccountTables.lock(sql, id).requirePresent().id(), "", 0);
+            return AccountTables.describe(sql, id, clock.time());
+        });
+    }
+
+    private static int setBan(final Sql sql, final long id, final String reason, final long untilMs) throws SQLException
+    {
+        return sql.update("UPDATE accounts SET ban_reason = ?, ban_until_ms = ? WHERE id = ?", reason, untilMs, id);
+    }
+
+    /** Makes all tokens of an account invalid, and closes its connection. */
+    public CompletableFuture<Account> logOut(final long id)
+    {
+        return revoke(id, RefusalCode.ACCOUNT_LOGGED_OUT, (sql) -> null);
+    }
+
+    /**
+     * Replaces the password and logs the account out. An account without a password gets the credential NAME, so a
+     * guest that has lost its device can log in again. The future may also fail with PASSWORD_WEAK.
+     */
+    public CompletableFuture<Account> setPassword(final long id, final String password)
+    {
+        return CompletableFuture.completedFuture(password.getBytes(StandardCharsets.UTF_8))
+            .thenCompose(passwords::hashNew)
+            .thenCompose((hash) -> revoke(id, RefusalCode.ACCOUNT_LOGGED_OUT, (sql) ->
+            {
+                if (!AccountTables.get(sql, id).hasPassword())
+                {
+                    AccountTables.link(sql, id, CredentialKey.ofName(id), clock.time());
+                }
+                AccountTables.setPassword(sql, id, hash);
+                Guesses.forget(sql, id);
+                return null;
+            }));
+    }
+
+    private CompletableFuture<Account> revoke(final long id, final RefusalCode code, final SqlDatabase.Work<?> change)
+    {
+        return database.write((sql) ->
+        {
+            Revocations.record(sql, AccountTables.lock(sql, id).requirePresent(), code);
+            change.run(sql);
+            return AccountTables.describe(sql, id, clock.time());
+        }).whenComplete((account, error) -> revocations.send(id));
+    }
+
+    /** Returns the account with its balances, documents and ledger. The future may also fail with STORE_AWAY. */
+    public CompletableFuture<ObjectNode> export(final long id)
+    {
+        return describe(id).thenCompose((account) -> AccountExport.of(account, store, clock.time()));
+    }
+
+    /** Deletes an account. Its state is DELETING if the store is away; the world nodes then finish by themselves. */
+    public CompletableFuture<Account> delete(final long id)
+    {
+        return database.write((sql) ->
+        {
+            final AccountRow account = AccountTables.lock(sql, id);
+            if (!account.isDeleted())
+            {
+                Deletions.begin(sql, account, clock.time());
+            }
+            return null;
+        }).thenCompose((ignored) ->
+        {
+            revocations.send(id);
+            return deletions.finish(id);
+        }).thenCompose((ignored) -> describe(id));
+    }
+}

@@ -1,0 +1,62 @@
+package io.muster.world.account;
+
+import io.muster.node.settings.Settings;
+import io.muster.world.sql.DatabaseUrl;
+
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+/** The settings of the accounts of a world node. */
+public final class AccountSettings
+{
+    final String passwordFile;
+    final long tokenLifetimeMs;
+    final int hashMemoryKib;
+    final int hashIterations;
+    final int hashThreads;
+    final int hashesWaitingMax;
+    final int networkFailuresMax;
+    final int networkAccountsMax;
+    final List<IssuerSettings> issuers;
+    final SteamSettings steam;
+
+    private final String url;
+
+    public AccountSettings(final Settings settings)
+    {
+        url = settings.text("accounts.url", null,
+            "database of the accounts: sqlite:PATH or postgresql://HOST:PORT/DATABASE?user=USER");
+        if (!url.isEmpty())
+        {
+            // A URL with a password is refused before the settings are printed.
+            url();
+        }
+        passwordFile = settings.text("accounts.passwordFile", "", "file with the password of that database");
+        tokenLifetimeMs = TimeUnit.NANOSECONDS.toMillis(settings.durationNs("accounts.tokenLifetime", "720h", "1s",
+            "8760h", "time after a login for which its token is valid"));
+        hashMemoryKib = (int)(settings.bytes("accounts.hashMemory", "19m", "8k", "1g",
+            "memory of one Argon2id hash of a password; the heap needs it for each thread") / 1024);
+        hashIterations = settings.count("accounts.hashIterations", 2, 1, 100, "passes of an Argon2id hash");
+        hashThreads = settings.count("accounts.hashThreads", 2, 1, 256, "threads that hash passwords");
+        hashesWaitingMax = settings.count("accounts.hashesWaitingMax", 64, 1, 4_096,
+            "limit of passwords that wait for a thread; further ones are refused with AUTH_BUSY");
+        networkFailuresMax = settings.count("accounts.networkFailuresMax", 100, 0, 100_000,
+            "wrong passwords and Steam tickets of an address or IPv6 network in ten minutes; 0 for no limit");
+        networkAccountsMax = settings.count("accounts.networkAccountsMax", 300, 0, 100_000,
+            "new accounts of an address or IPv6 network in ten minutes; 0 for no limit, as for loopback addresses");
+        issuers = Stream.of(settings.text("accounts.issuers", "",
+            "names of the issuers of JWTs, separated by commas; each has settings below accounts.issuer.NAME")
+            .split("[,\\s]+")).filter((name) -> !name.isEmpty()).map((name) -> new IssuerSettings(settings, name))
+            .toList();
+        settings.require(issuers.stream().map((it) -> it.issuer).distinct().count() == issuers.size(),
+            "accounts.issuers: two names have the same issuer");
+        steam = new SteamSettings(settings);
+    }
+
+    /** Returns the URL of the database. It contains no password. */
+    public DatabaseUrl url()
+    {
+        return DatabaseUrl.parse("accounts.url", url);
+    }
+}

@@ -1,0 +1,116 @@
+package io.muster.world.account;
+
+import io.muster.codecs.RefusalCode;
+import io.muster.node.status.Counters;
+import io.muster.world.link.Outbox;
+import io.muster.world.sql.DatabasePassword;
+import io.muster.world.store.Store;
+import org.agrona.CloseHelper;
+import org.agrona.ErrorHandler;
+import org.agrona.concurrent.EpochClock;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+/** The accounts of one world node: creates their parts, and repeats each second what is unfinished. */
+public final class Accounts implements AutoCloseable
+{
+    private static final long SWEEP_MS = 1_000;
+
+    private final ScheduledExecutorService sweeper =
+        Executors.newSingleThreadScheduledExecutor(BoundedPool.daemons("accounts-sweep"));
+    private final IdentityProviders providers;
+    private final AccountDatabase database;
+    private final Passwords passwords;
+    private final Revocations revocations;
+    private final Deletions deletions;
+    private final AccountMessages messages;
+    private final AccountOperations operations;
+
+    /**
+     * Reads the files of the settings. The database counts as away until {@link #start}.
+     *
+     * @param warnings receives sentences for the log, on any thread.
+     * @throws CodedException if a file or the URL cannot be used.
+     */
+    public Accounts(
+        final AccountSettings settings,
+        final Store store,
+        final Outbox outbox,
+        final Counters counters,
+        final EpochClock clock,
+        final Consumer<String> warnings)
+    {
+        final NetworkLimit failures =
+            new NetworkLimit(settings.networkFailuresMax, RefusalCode.GUESSES_TOO_MANY, clock);
+        providers = new IdentityProviders(settings, failures, clock, warnings);
+        database = new AccountDatabase(
+            settings.url(), DatabasePassword.read("accounts.passwordFile", settings.passwordFile), counters, warnings);
+        passwords = new Passwords(settings, database, failures, clock, counters);
+        revocations = new Revocations(database, outbox, counters);
+        deletions = new Deletions(database, store, counters);
+        messages = new AccountAdapter(new Logins(settings, database, passwords, providers, clock),
+            new AccountCalls(database, passwords, providers, clock), revocations, deletions, outbox,
+            new AccountCounters(counters, warnings));
+        operations = new AccountOperations(database, passwords, revocations, deletions, store, clock);
+    }
+
+    /**
+     * Opens the database, or waits for it in the background if it is away.
+     *
+     * @param onFailure receives the exception below if the database is first reached later.
+     * @throws CodedException for a wrong password, a newer schema or foreign contents.
+     */
+    public Accounts start(final ErrorHandler onFailure)
+    {
+        database.reconnect();
+        sweeper.scheduleWithFixedDelay(() ->
+        {
+            try
+            {
+                sweep();
+            }
+            catch (final RuntimeException ex)
+            {
+                onFailure.onError(ex);
+            }
+        }, SWEEP_MS, SWEEP_MS, TimeUnit.MILLISECONDS);
+        return this;
+    }
+
+    /** Reconnects, and continues revocations and deletions. Its reads also notice an outage while nobody logs in. */
+    CompletableFuture<Void> sweep()
+    {
+        if (database.isAway())
+        {
+            database.reconnect();
+        }
+        return CompletableFuture.allOf(revocations.sendAll(), deletions.finishAll());
+    }
+
+    /** Returns the id of the database, or 0 until it has been reached. Any thread may call this method. */
+    public long id()
+    {
+        return database.id();
+    }
+
+    public AccountMessages messages()
+    {
+        return messages;
+    }
+
+    public AccountOperations operations()
+    {
+        return operations;
+    }
+
+    @Override
+    public void close()
+    {
+        sweeper.shutdownNow();
+        CloseHelper.closeAll(providers, passwords, database);
+    }
+}

@@ -1,0 +1,182 @@
+package io.muster.world.account;
+
+import io.muster.codecs.CredentialKind;
+import io.muster.codecs.RefusalCode;
+import io.muster.codecs.world.NameKey;
+import io.muster.world.sql.Sql;
+import org.agrona.concurrent.EpochClock;
+
+import java.security.SecureRandom;
+import java.sql.SQLException;
+import java.util.concurrent.CompletableFuture;
+
+/** Checks the credential of a login, creates the account if that is wanted, and issues a token. */
+final class Logins
+{
+    private static final String NAME_PREFIX = "Player-";
+    /** Without vowels no word appears by chance. */
+    private static final String NAME_CHARACTERS = "bcdfghjkmnpqrstvwxz23456789";
+    private static final int NAME_SUFFIX_LENGTH = 8;
+
+    private final SecureRandom random = new SecureRandom();
+    private final AccountDatabase database;
+    private final Passwords passwords;
+    private final IdentityProviders providers;
+    private final Tokens tokens;
+    private final NetworkLimit creations;
+    private final EpochClock clock;
+
+    Logins(
+        final AccountSettings settings,
+        final AccountDatabase database,
+        final Passwords passwords,
+        final IdentityProviders providers,
+        final EpochClock clock)
+    {
+        this.database = database;
+        this.passwords = passwords;
+        this.providers = providers;
+        this.clock = clock;
+        tokens = new Tokens(database, settings.tokenLifetimeMs, clock);
+        creations = new NetworkLimit(settings.networkAccountsMax, RefusalCode.ACCOUNTS_TOO_MANY, clock);
+    }
+
+    CompletableFuture<AcceptedLogin> logIn(final LoginRequest request)
+    {
+        return AccountRefusal.restartIfOvertaken(() ->
+        {
+            AccountRefusal.require(!database.isAway(), RefusalCode.ACCOUNTS_AWAY);
+            return switch (request.kind())
+            {
+                case TOKEN -> tokens.logIn(request.secret());
+                case EMAIL, NAME -> logInByPassword(request);
+                default -> providers.verify(request.call(), request.kind(), request.secret())
+                    .thenCompose((key) -> logInByKey(request, key));
+            };
+        });
+    }
+
+    /** True if an account has the name. */
+    CompletableFuture<Boolean> isTaken(final NameKey name)
+    {
+        return database.read((sql) -> AccountTables.find(sql, name) != null);
+    }
+
+    private CompletableFuture<AcceptedLogin> logInByKey(final LoginRequest request, final CredentialKey key)
+    {
+        return database.write((sql) ->
+        {
+            final AccountTables.LinkedAccount found = AccountTables.find(sql, key);
+            if (found != null)
+            {
+                return tokens.issue(sql, lockAgain(sql, found, key), request.call());
+            }
+            AccountRefusal.require(request.mayCreate(), RefusalCode.ACCOUNT_UNKNOWN);
+            return create(sql, request, key, "");
+        });
+    }
+
+    private CompletableFuture<AcceptedLogin> logInByPassword(final LoginRequest request)
+    {
+        final CredentialKey email =
+            request.kind() == CredentialKind.EMAIL ? CredentialKey.ofEmail(request.subject()) : null;
+        AccountRefusal.require(email != null || !request.name().isEmpty(), RefusalCode.NAME_EMPTY);
+        return database.read((sql) -> find(sql, request, email)).thenCompose((found) ->
+        {
+            if (found != null)
+            {
+                return verify(request, found, email == null ? CredentialKey.ofName(found.account().id()) : email);
+            }
+            if (!request.mayCreate())
+            {
+                return passwords.refuseUnknown(request.call(), request.name() + request.subject(), request.secret());
+            }
+            PasswordRules.check(request.secret());
+            // The limit also protects the pool, so it is taken before the hash.
+            takeCreation(request);
+            return passwords.hashNew(request.secret())
+                .thenCompose((hash) -> database.write((sql) -> create(sql, request, email, hash)));
+        });
+    }
+
+    private CompletableFuture<AcceptedLogin> verify(
+        final LoginRequest request, final AccountTables.LinkedAccount found, final CredentialKey key)
+    {
+        return passwords.verify(request.call(), found.account(), request.secret())
+            .thenCompose((ignored) -> passwords.upgrade(found.account(), request.secret()))
+            .thenCompose((hash) -> database.write((sql) ->
+            {
+                final AccountTables.LinkedAccount locked = lockAgain(sql, found, key);
+                if (!locked.account().requirePasswordOf(found.account()).password().equals(hash))
+                {
+                    AccountTables.setPassword(sql, locked.account().id(), hash);
+                }
+                return tokens.issue(sql, locked, request.call());
+            }));
+    }
+
+    /** Returns the account of a credential, or null. @param key null for the kind NAME. */
+    private static AccountTables.LinkedAccount find(final Sql sql, final LoginRequest request, final CredentialKey key)
+        throws SQLException
+    {
+        if (key != null)
+        {
+            return AccountTables.find(sql, key);
+        }
+        final AccountRow named = AccountTables.find(sql, request.nameKey());
+        return named == null ? null : AccountTables.find(sql, CredentialKey.ofName(named.id()));
+    }
+
+    /** The credential may have been unlinked while the transaction waited for the lock. */
+    private static AccountTables.LinkedAccount lockAgain(
+        final Sql sql, final AccountTables.LinkedAccount found, final CredentialKey key) throws SQLException
+    {
+        final long accountId = AccountTables.lock(sql, found.account().id()).id();
+        final AccountTables.LinkedAccount locked = AccountTables.find(sql, key);
+        if (locked == null || locked.account().id() != accountId)
+        {
+            throw AccountRefusal.overtaken();
+        }
+        return locked;
+    }
+
+    /** Creates an account with its first credential. @param key null for the kind NAME. */
+    private AcceptedLogin create(final Sql sql, final LoginRequest request, final CredentialKey key, final String hash)
+        throws SQLException
+    {
+        final boolean isGenerated = request.name().isEmpty();
+        final String name = isGenerated ? generateName() : request.name();
+        final NameKey nameKey = isGenerated ? NameKey.ofFolded(NameKey.fold(name)) : request.nameKey();
+        // In this order, a name that a repeat of this login has just taken is seen together with its credential.
+        final boolean isTaken = AccountTables.find(sql, nameKey) != null;
+        if (isTaken && isGenerated || find(sql, request, key) != null)
+        {
+            throw AccountRefusal.overtaken();
+        }
+        AccountRefusal.require(!isTaken, RefusalCode.NAME_TAKEN);
+        takeCreation(request);
+
+        final long nowMs = clock.time();
+        final long id = AccountTables.create(sql, name, nameKey, hash, Digests.of(request.call()), nowMs);
+        final long credentialId = AccountTables.link(sql, id, key == null ? CredentialKey.ofName(id) : key, nowMs);
+        return tokens.issue(
+            sql, new AccountTables.LinkedAccount(AccountTables.get(sql, id), credentialId), request.call());
+    }
+
+    private void takeCreation(final LoginRequest request)
+    {
+        if (!NetworkLimit.isLoopback(request.call()))
+        {
+            creations.take(request.call(),
+                Digests.of(Digests.of(request.name()), Digests.of(request.subject()), Digests.of(request.secret())));
+        }
+    }
+
+    private String generateName()
+    {
+        final StringBuilder name = new StringBuilder(NAME_PREFIX);
+        random.ints(NAME_SUFFIX_LENGTH, 0, NAME_CHARACTERS.length())
+            .forEach((index) -> name.append(NAME_CHARACTERS.charAt(index)));
+        return name.toString();
+    }
+}

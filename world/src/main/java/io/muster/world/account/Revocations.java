@@ -1,0 +1,120 @@
+package io.muster.world.account;
+
+import io.muster.codecs.MessageHeaderEncoder;
+import io.muster.codecs.RefusalCode;
+import io.muster.codecs.RevokeAccountEncoder;
+import io.muster.node.status.Counters;
+import io.muster.world.link.Outbox;
+import io.muster.world.sql.Sql;
+import org.agrona.MutableDirectBuffer;
+import org.agrona.concurrent.status.AtomicCounter;
+
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * Makes the master log out the users of accounts whose key epoch has risen. The transaction that raises the epoch also
+ * adds a row, which stays until the master has replied. Every node sends the rows that it finds, so the death of a node
+ * loses none.
+ */
+final class Revocations
+{
+    /** Commands that wait for a reply. Further rows wait in the database. */
+    private static final int COMMANDS_MAX = 1_024;
+
+    private final Map<Long, RevokeCommand> commands = new ConcurrentHashMap<>();
+    private final AccountDatabase database;
+    private final Outbox outbox;
+    private final AtomicCounter pending;
+
+    Revocations(final AccountDatabase database, final Outbox outbox, final Counters counters)
+    {
+        this.database = database;
+        this.outbox = outbox;
+        pending = counters.counter("account_revocations_pending", "logouts that the master has not confirmed");
+    }
+
+    /** Raises the key epoch of a locked account. @param code the reason that the player receives. */
+    static void record(final Sql sql, final AccountRow account, final RefusalCode code) throws SQLException
+    {
+        sql.update("UPDATE accounts SET key_epoch = ? WHERE id = ?", account.keyEpoch() + 1, account.id());
+        sql.update("INSERT INTO account_revocations VALUES (?, ?, ?) ON CONFLICT (account_id) " +
+            "DO UPDATE SET key_epoch = excluded.key_epoch, code = excluded.code",
+            account.id(), account.keyEpoch() + 1, code.name());
+    }
+
+    /** Sends the revocation of one account at once. If that fails, {@link #sendAll} sends it later. */
+    void send(final long accountId)
+    {
+        database.read((sql) -> sql.list(
+            "SELECT * FROM account_revocations WHERE account_id = ?", RevokeCommand::new, accountId))
+            .thenAccept((rows) -> rows.forEach(this::enqueue));
+    }
+
+    /** Sends all revocations that have no reply yet. */
+    CompletableFuture<Void> sendAll()
+    {
+        final Set<Long> finished = new HashSet<>(commands.keySet());
+        return database.read((sql) -> sql.list(
+            "SELECT * FROM account_revocations ORDER BY account_id LIMIT " + COMMANDS_MAX, RevokeCommand::new))
+            .thenAccept((rows) ->
+            {
+                rows.forEach((row) -> finished.remove(row.commandId));
+                finished.forEach(commands::remove);
+                rows.forEach(this::enqueue);
+                pending.set(rows.size());
+            });
+    }
+
+    /** While the link is down a command stays in the outbox, where its repeats must not pile up. */
+    private synchronized void enqueue(final RevokeCommand command)
+    {
+        final RevokeCommand earlier = commands.get(command.commandId);
+        if (earlier == null ? commands.size() < COMMANDS_MAX : earlier.isEncoded)
+        {
+            commands.put(command.commandId, command);
+            outbox.command(command);
+        }
+    }
+
+    void onRevoked(final long commandId)
+    {
+        final RevokeCommand command = commands.remove(commandId);
+        if (command != null)
+        {
+            database.write((sql) -> sql.update("DELETE FROM account_revocations WHERE account_id = ? AND key_epoch = ?",
+                command.accountId, command.keyEpoch));
+        }
+    }
+
+    private static final class RevokeCommand implements Outbox.Encoding
+    {
+        private final long accountId;
+        private final int keyEpoch;
+        private final RefusalCode code;
+        private final long commandId;
+
+        private volatile boolean isEncoded;
+
+        RevokeCommand(final ResultSet row) throws SQLException
+        {
+            accountId = row.getLong("account_id");
+            keyEpoch = row.getInt("key_epoch");
+            code = RefusalCode.valueOf(row.getString("code"));
+            commandId = Digests.of(accountId, keyEpoch) >>> 1;
+        }
+
+        @Override
+        public int encode(final MutableDirectBuffer buffer, final MessageHeaderEncoder header)
+        {
+            isEncoded = true;
+            return new RevokeAccountEncoder().wrapAndApplyHeader(buffer, 0, header).commandId(commandId)
+                .accountId(accountId).keyEpoch(keyEpoch).code(code).limit();
+        }
+    }
+}

@@ -1,0 +1,96 @@
+package io.muster.world.account;
+
+import io.muster.codecs.RefusalCode;
+import io.muster.world.link.Caller;
+import io.muster.world.sql.Sql;
+import org.agrona.concurrent.EpochClock;
+
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.security.SecureRandom;
+import java.sql.SQLException;
+import java.util.Base64;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.regex.Pattern;
+
+/**
+ * The timed tokens with which a player logs in again without a password hash or an external service. A token is the
+ * id of the database, the id of the account and 32 random bytes, in base64url. The database has only its SHA-256.
+ */
+final class Tokens
+{
+    /** Tokens of one account. A further login makes the oldest token invalid. */
+    static final int TOKENS_MAX = 32;
+
+    private static final int TOKEN_BYTES = 48;
+    private static final Pattern FORM = Pattern.compile("[A-Za-z0-9_-]{64}");
+
+    private final SecureRandom random = new SecureRandom();
+    private final AccountDatabase database;
+    private final long lifetimeMs;
+    private final EpochClock clock;
+
+    Tokens(final AccountDatabase database, final long lifetimeMs, final EpochClock clock)
+    {
+        this.database = database;
+        this.lifetimeMs = lifetimeMs;
+        this.clock = clock;
+    }
+
+    /** Issues a token for a locked account. */
+    AcceptedLogin issue(final Sql sql, final AccountTables.LinkedAccount linked, final Caller call) throws SQLException
+    {
+        final long nowMs = clock.time();
+        final AccountRow account = linked.account().requireActive(nowMs);
+        final byte[] bytes = new byte[TOKEN_BYTES];
+        random.nextBytes(bytes);
+        ByteBuffer.wrap(bytes).putLong(database.id()).putLong(account.id());
+        final byte[] token = Base64.getUrlEncoder().encode(bytes);
+        final long number = account.logins() + 1;
+        sql.update("UPDATE accounts SET logins = ?, last_login_ms = ? WHERE id = ?", number, nowMs, account.id());
+        sql.update("DELETE FROM account_tokens WHERE account_id = ? AND (number <= ? OR expires_ms <= ?)",
+            account.id(), number - TOKENS_MAX, nowMs);
+        sql.update("INSERT INTO account_tokens VALUES (?, ?, ?, ?, ?, ?, ?)", account.id(), number,
+            Digests.sha256(token), linked.credentialId(), account.keyEpoch(), originOf(account.id(), call),
+            nowMs + lifetimeMs);
+        return AcceptedLogin.of(account, call, token, nowMs + lifetimeMs, nowMs);
+    }
+
+    /** Logs in with a token. Nothing is written and the token stays the same, so the login may be repeated. */
+    CompletableFuture<AcceptedLogin> logIn(final byte[] token)
+    {
+        AccountRefusal.require(
+            FORM.matcher(new String(token, StandardCharsets.US_ASCII)).matches(), RefusalCode.CREDENTIAL_MALFORMED);
+        final ByteBuffer ids = ByteBuffer.wrap(Base64.getUrlDecoder().decode(token));
+        final long accountId = ids.getLong(Long.BYTES);
+        return database.read((sql) ->
+        {
+            AccountRefusal.require(ids.getLong(0) == database.id(), RefusalCode.TOKEN_FOREIGN);
+            final AccountRow account = AccountTables.find(sql, accountId);
+            AccountRefusal.require(account == null || !account.isDeleted(), RefusalCode.OWNER_DELETED);
+            final long nowMs = clock.time();
+            final Map.Entry<Integer, Long> epochAndExpiry = sql.first("SELECT key_epoch, expires_ms " +
+                "FROM account_tokens WHERE account_id = ? AND hash = ? AND expires_ms > ?",
+                (row) -> Map.entry(row.getInt(1), row.getLong(2)), accountId, Digests.sha256(token), nowMs);
+            AccountRefusal.require(epochAndExpiry != null, RefusalCode.TOKEN_EXPIRED);
+            // A ban also revokes the token, but the player must learn the reason.
+            account.requireActive(nowMs);
+            AccountRefusal.require(epochAndExpiry.getKey() == account.keyEpoch(), RefusalCode.TOKEN_EXPIRED);
+            return new AcceptedLogin(account, token, epochAndExpiry.getValue(), false);
+        });
+    }
+
+    /** Returns the digest of the caller's network if a token of the account was issued to that network, or 0. */
+    static long knownOrigin(final Sql sql, final long accountId, final Caller call) throws SQLException
+    {
+        final long origin = originOf(accountId, call);
+        return sql.first("SELECT 1 FROM account_tokens WHERE account_id = ? AND origin = ?", (row) -> true,
+            accountId, origin) == null ? 0 : origin;
+    }
+
+    private static long originOf(final long accountId, final Caller call)
+    {
+        return Digests.of(accountId, call.networkHigh(), call.networkLow());
+    }
+}
