@@ -79,6 +79,12 @@ public final class WorldAgent implements Agent, LinkListener
         return counters.registered.get() != 0;
     }
 
+    /** True once the master has accepted the store, also while the link is down. Any thread may call this. */
+    public boolean wasAccepted()
+    {
+        return counters.slotEpoch.get() != 0;
+    }
+
     @Override
     public int doWork()
     {

@@ -36,16 +36,20 @@ public final class DurationHistogram
         sumUs.addAndGet(Math.round(Math.max(0, durationNs) / 1e3 * count));
     }
 
-    public void writeTo(final MetricsText text)
+    /** @param labels names and values in turn. */
+    public void writeTo(final MetricsText text, final String... labels)
     {
+        final String[] bucket = Arrays.copyOf(labels, labels.length + 2);
+        bucket[labels.length] = "le";
         final MetricsText.Metric metric = text.metric(name, "histogram", help);
         long count = 0;
         for (int i = 0; i < counts.length(); i++)
         {
             count += counts.get(i);
-            metric.add("_bucket", count, "le", i == BOUNDS_NS.length ?
-                "+Inf" : BigDecimal.valueOf(BOUNDS_NS[i], 9).stripTrailingZeros().toPlainString());
+            bucket[labels.length + 1] = i == BOUNDS_NS.length ?
+                "+Inf" : BigDecimal.valueOf(BOUNDS_NS[i], 9).stripTrailingZeros().toPlainString();
+            metric.add("_bucket", count, bucket);
         }
-        metric.add("_sum", sumUs.get() / 1e6).add("_count", count);
+        metric.add("_sum", sumUs.get() / 1e6, labels).add("_count", count, labels);
     }
 }

@@ -1,5 +1,6 @@
 package io.muster.world.sql;
 
+import java.sql.Array;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -11,6 +12,8 @@ import java.util.List;
 /** The statements of one transaction. Values are always parameters: a Long, Integer, Boolean, String or byte array. */
 public final class Sql
 {
+    private static final int FETCH_ROWS = 128;
+
     private final Connection connection;
     private final boolean isSqlite;
 
@@ -98,8 +101,69 @@ public final class Sql
     /** Passes each row of a query to a consumer. */
     public void forEach(final String text, final RowConsumer consumer, final Object... values) throws SQLException
     {
-        try (PreparedStatement statement = connection.prepareStatement(text);
-            ResultSet rows = bind(statement, values).executeQuery())
+        try (PreparedStatement statement = connection.prepareStatement(text))
+        {
+            consume(bind(statement, values), consumer);
+        }
+    }
+
+    /** Passes each row of a query to a consumer, and holds only a few rows in memory. */
+    public void stream(final String text, final RowConsumer consumer) throws SQLException
+    {
+        try (PreparedStatement statement = connection.prepareStatement(text))
+        {
+            statement.setFetchSize(FETCH_ROWS);
+            consume(statement, consumer);
+        }
+    }
+
+    /**
+     * Runs a query for each array of values, in their order and in one round trip. The values are numbers or texts.
+     * PostgreSQL gets each parameter as an array, and runs the query in a loop over their elements.
+     */
+    public void forEachKey(final String text, final List<Object[]> keys, final RowConsumer consumer)
+        throws SQLException
+    {
+        if (keys.isEmpty())
+        {
+            return;
+        }
+        if (isSqlite)
+        {
+            try (PreparedStatement statement = connection.prepareStatement(text))
+            {
+                for (final Object[] key : keys)
+                {
+                    consume(bind(statement, key), consumer);
+                }
+            }
+            return;
+        }
+        final Object[] arrays = new Object[keys.get(0).length];
+        final String[] parts = text.split("\\?", -1);
+        final StringBuilder query = new StringBuilder(parts[0]);
+        final List<String> columns = new ArrayList<>();
+        for (int i = 0; i < arrays.length; i++)
+        {
+            arrays[i] = arrayOf(keys, i);
+            columns.add("key" + i);
+            query.append("key").append(i).append(parts[i + 1]);
+        }
+        // OFFSET keeps the planner from replacing the loop by a scan of the table.
+        forEach("SELECT found.* FROM unnest(?" + ", ?".repeat(arrays.length - 1) + ") AS keys(" +
+            String.join(", ", columns) + "), LATERAL (" + query + " OFFSET 0) AS found", consumer, arrays);
+    }
+
+    private Array arrayOf(final List<Object[]> keys, final int column) throws SQLException
+    {
+        final Object first = keys.get(0)[column];
+        return connection.createArrayOf(first instanceof String ? "text" : first instanceof Long ? "int8" : "int4",
+            keys.stream().map((key) -> key[column]).toArray());
+    }
+
+    private static void consume(final PreparedStatement statement, final RowConsumer consumer) throws SQLException
+    {
+        try (ResultSet rows = statement.executeQuery())
         {
             while (rows.next())
             {

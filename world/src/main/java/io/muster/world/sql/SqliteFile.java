@@ -1,7 +1,9 @@
 package io.muster.world.sql;
 
 import io.muster.node.error.ErrorCode;
+import org.sqlite.BusyHandler;
 import org.sqlite.SQLiteConfig;
+import org.sqlite.SQLiteConnection;
 import org.sqlite.SQLiteDataSource;
 import org.sqlite.SQLiteErrorCode;
 import org.sqlite.SQLiteOpenMode;
@@ -24,8 +26,23 @@ final class SqliteFile
 {
     private static final int BUSY_MS = 3_000;
     private static final int BUSY_PAUSE_MS = 10;
+    private static final long POLL_NS = 250_000;
     private static final int LOG_BYTES_KEPT = 64 << 20;
     private static final Path BOOT_ID = Path.of("/proc/sys/kernel/random/boot_id");
+
+    /** SQLite's own pauses grow to 100 ms, so a busy process would keep another one from ever writing. */
+    private static final class FrequentPolling extends BusyHandler
+    {
+        private long sinceNs;
+
+        @Override
+        protected int callback(final int attempts)
+        {
+            sinceNs = attempts == 0 ? System.nanoTime() : sinceNs;
+            LockSupport.parkNanos(POLL_NS);
+            return System.nanoTime() - sinceNs < TimeUnit.MILLISECONDS.toNanos(BUSY_MS) ? 1 : 0;
+        }
+    }
 
     private SqliteFile()
     {
@@ -63,7 +80,16 @@ final class SqliteFile
         config.setJournalSizeLimit(LOG_BYTES_KEPT);
         config.setGetGeneratedKeys(false);
         config.enforceForeignKeys(true);
-        final SQLiteDataSource source = new SQLiteDataSource(config);
+        final SQLiteDataSource source = new SQLiteDataSource(config)
+        {
+            @Override
+            public SQLiteConnection getConnection(final String user, final String password) throws SQLException
+            {
+                final SQLiteConnection connection = super.getConnection(user, password);
+                BusyHandler.setHandler(connection, new FrequentPolling());
+                return connection;
+            }
+        };
         source.setUrl("jdbc:sqlite:" + file.toAbsolutePath().toUri());
         return source;
     }

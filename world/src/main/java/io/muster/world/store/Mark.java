@@ -1,6 +1,7 @@
 package io.muster.world.store;
 
 import io.muster.codecs.RefusalCode;
+import io.muster.codecs.world.Writers;
 
 import java.util.concurrent.TimeUnit;
 
@@ -14,4 +15,13 @@ record Mark(long writer, long number, long digest, RefusalCode code, long versio
 {
     /** A backend deletes a mark after this time. A later repeat is applied again. */
     static final long KEPT_MS = TimeUnit.DAYS.toMillis(30);
+    /** Marks of an owner whose writers its clients have drawn. Beyond this limit a backend deletes the oldest. */
+    static final int PLAYERS_MAX = 64;
+    static final long FIRST_PLAYER = Writers.ofPlayer(0);
+    static final long LAST_PLAYER = Writers.ofPlayer(-1);
+
+    boolean isOfPlayer()
+    {
+        return writer >= FIRST_PLAYER && writer <= LAST_PLAYER;
+    }
 }

@@ -139,8 +139,7 @@ public final class MemoryStore implements Store
         {
             return isAway ? RefusalCode.STORE_AWAY : RefusalCode.STORE_REJECTED;
         }
-        operation.nowMs = clock.time();
-        operation.reachableSinceMs = reachableSinceMs;
+        operation.start(clock.time(), reachableSinceMs);
         final OwnerRows rows = owners.getOrDefault(operation.owner, new OwnerRows());
         final OwnerChanges changes = operation.apply(rows);
         if (changes != null)

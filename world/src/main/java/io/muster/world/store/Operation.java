@@ -25,6 +25,7 @@ abstract class Operation<T>
     /** Set by a backend instead of applying the operation: the shard to which its row of the owner's slot points. */
     Integer otherShard;
     long queuedNs;
+    volatile boolean isStarted;
 
     /** The kinds of operation that the statistics keep apart. A load is a read that takes a fence. */
     enum Kind
@@ -46,6 +47,13 @@ abstract class Operation<T>
     {
         this.owner = owner;
         this.kind = kind;
+    }
+
+    final void start(final long timeMs, final long shardReachableSinceMs)
+    {
+        isStarted = true;
+        nowMs = timeMs;
+        reachableSinceMs = shardReachableSinceMs;
     }
 
     abstract OwnerQuery query();
@@ -73,6 +81,13 @@ abstract class Operation<T>
     boolean repeats(final Operation<?> earlier, final boolean isLastAndWaiting)
     {
         return false;
+    }
+
+    /** Completes this operation with the result of one that it {@link #repeats}, and which so has the same type. */
+    @SuppressWarnings("unchecked")
+    final void shareResultOf(final Operation<?> earlier)
+    {
+        earlier.future.thenAccept((shared) -> future.complete((T)shared));
     }
 
     /** Ends the operation without a result. @param code STORE_AWAY or STORE_REJECTED. */

@@ -1,6 +1,7 @@
 package io.muster.world.store;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,10 +32,14 @@ final class OwnerRows
         if (changes.mark() != null)
         {
             marks.values().removeIf((mark) -> mark.timeMs() < changes.mark().timeMs() - Mark.KEPT_MS);
+            marks.remove(changes.mark().writer());
+            marks.values().stream().filter(Mark::isOfPlayer).sorted(Comparator.comparingLong(Mark::timeMs).reversed())
+                .skip(Mark.PLAYERS_MAX - (changes.mark().isOfPlayer() ? 1 : 0)).toList()
+                .forEach((old) -> marks.remove(old.writer()));
             marks.put(changes.mark().writer(), changes.mark());
         }
         changes.documents().forEach((key, row) -> documents.compute(key, (same, old) -> row));
-        changes.balances().forEach((asset, amount) -> balances.put(asset, amount));
+        balances.putAll(changes.balances());
         balances.values().removeIf((amount) -> amount == 0);
         ledger.addAll(changes.entries());
     }

@@ -1,0 +1,101 @@
+package io.muster.world;
+
+import io.aeron.Aeron;
+import io.muster.codecs.world.SlotTable;
+import io.muster.node.Node;
+import io.muster.node.NodeProcess;
+import io.muster.node.NodeResources;
+import io.muster.node.NodeSettings;
+import io.muster.node.Preflight;
+import io.muster.node.capture.Capture;
+import io.muster.node.link.LinkSettings;
+import io.muster.node.link.MasterLink;
+import io.muster.node.link.NodeRegistration;
+import io.muster.node.machine.Endpoint;
+import io.muster.node.metrics.NodeMetrics;
+import io.muster.node.peer.PeerAuthentication;
+import io.muster.node.play.PlayPeers;
+import io.muster.node.settings.Settings;
+import io.muster.node.status.Counters;
+import io.muster.node.status.NodeProbes;
+import io.muster.node.status.NodeProbes.Load;
+import io.muster.node.status.StatusPage;
+import io.muster.node.thread.NodeThreads;
+import io.muster.world.link.AeronWorldBackend;
+import io.muster.world.link.Outbox;
+import io.muster.world.store.DatabaseStore;
+import io.muster.world.store.StoreSettings;
+import org.agrona.ErrorHandler;
+import org.agrona.concurrent.SystemNanoClock;
+
+/** A world node: a media driver, the store, the world agent, and its status page. It never captures packets. */
+public final class WorldNode implements Node
+{
+    private final Counters counters = new Counters();
+    private final NodeResources resources = new NodeResources();
+    private final NodeSettings node;
+    private final LinkSettings link;
+    private final WorldSettings world;
+
+    public WorldNode(final Settings settings)
+    {
+        node = new NodeSettings(settings, "world");
+        link = new LinkSettings(settings, node);
+        world = new WorldSettings(settings);
+    }
+
+    public static void main(final String[] args)
+    {
+        NodeProcess.run(args, WorldNode::new);
+    }
+
+    @Override
+    public String start(final ErrorHandler onFailure)
+    {
+        final StoreSettings storeSettings = world.store();
+        final String eventEndpoint = Endpoint.of(node.host, Preflight.resolveUdpPort(node.host, node.eventPort));
+        final String playEndpoint = Endpoint.of(node.host, Preflight.resolveUdpPort(node.host, node.playPort));
+        final NodeRegistration registration = new NodeRegistration(SlotTable.SLOTS, eventEndpoint, playEndpoint,
+            new NodeRegistration.WorldPart());
+        final DatabaseStore store = resources.add(
+            new DatabaseStore(storeSettings, System::currentTimeMillis, counters, WorldNode::warn, onFailure));
+        final NodeThreads threads = resources.add(NodeThreads.launch(node,
+            resources.add(new PeerAuthentication(node, counters, WorldNode::warn)), onFailure));
+        final Aeron aeron = Aeron.connect(threads.clientContext());
+        resources.add(threads.run(aeron.conductorAgentInvoker(), aeron));
+        final Outbox outbox = new Outbox(threads::wake);
+        final WorldFeatures features = new WorldFeatures(outbox, store);
+        final WorldAgent agent = new WorldAgent(node.nodeId, SystemNanoClock.INSTANCE,
+            (listener) -> new AeronWorldBackend(
+                new MasterLink(link, aeron, registration, listener, counters, Capture.DISABLED.createRing()),
+                new PlayPeers(node, aeron, playEndpoint, counters)),
+            () -> new DatabaseIds(store.storeId(), 0, store.locationId(), world.replacedStoreId),
+            outbox, features, counters);
+        resources.add(threads.run(agent));
+        resources.add(new StatusPage(node.status, counters, agent::isRegistered))
+            .settings(node.all::describe).node(new NodeMetrics(node, threads.watch())).metrics(store::writeTo)
+            .text("store_url", storeSettings.url()::toString)
+            .probes(new NodeProbes(threads.watch(), counters, new Load("slots", Long.MAX_VALUE),
+                () -> problemOf(store, agent)))
+            .start();
+        return "world " + node.nodeId + " play=" + playEndpoint;
+    }
+
+    /** A later outage leaves the node ready, because neither a restart nor another node would help. */
+    private static String problemOf(final DatabaseStore store, final WorldAgent agent)
+    {
+        return store.storeId() == 0 ? "waiting for the database of the store" :
+            agent.wasAccepted() ? null : "the master has not accepted the store yet";
+    }
+
+    private static void warn(final String sentence)
+    {
+        System.err.println("muster: " + sentence);
+    }
+
+    @Override
+    public void close()
+    {
+        resources.close();
+    }
+}

@@ -1,0 +1,57 @@
+package io.muster.world;
+
+import io.muster.node.error.ErrorCode;
+import io.muster.node.settings.Settings;
+import io.muster.world.sql.DatabasePassword;
+import io.muster.world.sql.DatabaseUrl;
+import io.muster.world.store.StoreSettings;
+
+import java.util.concurrent.TimeUnit;
+
+/** The settings of a world node that name its databases. */
+final class WorldSettings
+{
+    final long replacedStoreId;
+
+    private final String storeUrl;
+    private final String storePasswordFile;
+    private final long holderLostAfterNs;
+    private final long slowAfterNs;
+
+    WorldSettings(final Settings settings)
+    {
+        storeUrl = settings.text("store.url", "",
+            "database of the store: sqlite:PATH, postgresql://HOST:PORT/DATABASE?user=USER or " +
+            "couchbase://HOST/BUCKET?user=USER");
+        storePasswordFile = settings.text("store.passwordFile", "", "file with the password of all shards");
+        final String replaces = settings.text("store.replaces", "",
+            "id of the cluster's present store, if this store takes its place");
+        holderLostAfterNs = settings.durationNs("store.holderLostAfter", "60s", "1s", "86400s",
+            "time for which joins wait for the last saves of a silent game, which are then given up");
+        slowAfterNs = settings.durationNs("store.slowAfter", "100ms", "1ms", "60s",
+            "time above which an operation of the store is logged");
+
+        final boolean isId = replaces.matches("[0-9]{1,16}");
+        settings.require(isId || replaces.isEmpty(), "store.replaces must be the id of a store");
+        replacedStoreId = isId ? Long.parseLong(replaces) : 0;
+        // The node prints its settings, so a URL with a password must be refused before.
+        if (!storeUrl.isEmpty())
+        {
+            DatabaseUrl.parse("store.url", storeUrl);
+        }
+    }
+
+    /** Reads the password. A node needs the URL only for its start, so that it can print its settings without. */
+    StoreSettings store()
+    {
+        if (storeUrl.isEmpty())
+        {
+            throw ErrorCode.SETTING_MISSING.exception("store.url is not given");
+        }
+        final DatabaseUrl url = DatabaseUrl.parse("store.url", storeUrl);
+        return new StoreSettings(
+            url.product() == DatabaseUrl.Product.SQLITE ? DatabaseUrl.ofFile(url.file().toAbsolutePath()) : url,
+            DatabasePassword.read("store.passwordFile", storePasswordFile),
+            TimeUnit.NANOSECONDS.toMillis(holderLostAfterNs), TimeUnit.NANOSECONDS.toMillis(slowAfterNs));
+    }
+}

@@ -1,0 +1,157 @@
+package io.muster.world.store;
+
+import io.muster.codecs.Keyword;
+import io.muster.codecs.RefusalCode;
+import io.muster.codecs.world.SlotTable;
+import io.muster.world.sql.Sql;
+
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Loads the rows for a group of operations from an SQL database, with one query for each table. */
+final class GroupLoader
+{
+    private static final String DOCUMENTS =
+        "SELECT owner, collection, name, version, contents FROM store_documents WHERE owner = ?";
+    private static final String BALANCES = "SELECT owner, asset, amount FROM store_balances WHERE owner = ?";
+
+    private final Map<Long, OwnerRows> owners = new HashMap<>();
+    private final List<Object[]> marks = new ArrayList<>();
+    private final List<Object[]> documents = new ArrayList<>();
+    private final List<Object[]> collections = new ArrayList<>();
+    private final List<Object[]> allDocuments = new ArrayList<>();
+    private final List<Object[]> balances = new ArrayList<>();
+    private final List<Object[]> allBalances = new ArrayList<>();
+    private final List<Object[]> ledgers = new ArrayList<>();
+    private final Sql sql;
+
+    GroupLoader(final Sql sql)
+    {
+        this.sql = sql;
+    }
+
+    /** Returns the rows by owner. For a write, the head is locked until the commit, and guards the other rows. */
+    Map<Long, OwnerRows> load(final List<Operation<?>> group, final boolean isWrite) throws SQLException
+    {
+        // Two nodes lock owners in the same order, so they do not deadlock.
+        final List<Long> ids = group.stream().map((operation) -> operation.owner).sorted().toList();
+        loadHeads(ids, isWrite);
+        final List<Long> missing = ids.stream().filter((owner) -> !owners.containsKey(owner)).toList();
+        if (isWrite && !sql.isSqlite())
+        {
+            // Only an existing row can be locked, and another node may create the row at the same time.
+            sql.batch("INSERT INTO store_owners (owner, slot) VALUES (?, ?) ON CONFLICT DO NOTHING",
+                missing.stream().map((owner) -> new Object[]{ owner, SlotTable.slotOf(owner) }).toList());
+            loadHeads(missing, true);
+        }
+        for (final Operation<?> operation : group)
+        {
+            if (owners.putIfAbsent(operation.owner, new OwnerRows()) != null)
+            {
+                addKeys(operation.owner, operation.query());
+            }
+        }
+        loadMarks();
+        loadDocuments();
+        sql.forEachKey(BALANCES + " AND asset = ?", balances, this::onBalance);
+        sql.forEachKey(BALANCES, allBalances, this::onBalance);
+        loadLedgers();
+        return owners;
+    }
+
+    private void loadHeads(final List<Long> ids, final boolean isWrite) throws SQLException
+    {
+        sql.forEachKey("SELECT owner, version, entries, documents, bytes, balances, fence, is_held, " +
+            "waiting_since_ms, is_erased FROM store_owners WHERE owner = ?" + (isWrite ? sql.forUpdate() : ""),
+            ids.stream().map((owner) -> new Object[]{ owner }).toList(), this::onHead);
+    }
+
+    private void onHead(final ResultSet row) throws SQLException
+    {
+        final OwnerRows rows = new OwnerRows();
+        rows.head = new OwnerHead(row.getLong(2), row.getLong(3),
+            new OwnerHead.Usage(row.getInt(4), row.getInt(5), row.getInt(6)),
+            new OwnerHead.Holder(row.getLong(7), row.getBoolean(8), row.getLong(9)), row.getBoolean(10));
+        owners.put(row.getLong(1), rows);
+    }
+
+    private void addKeys(final long owner, final OwnerQuery query)
+    {
+        if (query.writer() != null)
+        {
+            marks.add(new Object[]{ owner, query.writer() });
+        }
+        query.documents().forEach((it) -> documents.add(
+            new Object[]{ owner, Keyword.text(it.collection()), it.name() }));
+        if (query.collections() == null)
+        {
+            allDocuments.add(new Object[]{ owner });
+        }
+        else
+        {
+            query.collections().forEach((it) -> collections.add(new Object[]{ owner, Keyword.text(it) }));
+        }
+        if (query.assets() == null)
+        {
+            allBalances.add(new Object[]{ owner });
+        }
+        else
+        {
+            query.assets().forEach((asset) -> balances.add(new Object[]{ owner, asset }));
+        }
+        if (query.entriesMax() > 0)
+        {
+            ledgers.add(new Object[]{ owner, query.beforeEntry(), query.entriesMax() });
+        }
+    }
+
+    private void loadMarks() throws SQLException
+    {
+        sql.forEachKey("SELECT owner, writer, number, digest, code, version, time_ms FROM store_marks " +
+            "WHERE owner = ? AND writer = ?", marks, (row) -> ownerOf(row).marks.put(row.getLong(2), new Mark(
+            row.getLong(2), row.getLong(3), row.getLong(4), RefusalCode.valueOf(row.getString(5)), row.getLong(6),
+            row.getLong(7))));
+    }
+
+    private void loadDocuments() throws SQLException
+    {
+        sql.forEachKey("SELECT owner, collection, name, version, length(contents) FROM store_documents " +
+            "WHERE owner = ? AND collection = ? AND name = ?", documents,
+            (row) -> ownerOf(row).documents.put(keyOf(row), new DocumentRow(row.getLong(4), row.getInt(5), null)));
+        sql.forEachKey(DOCUMENTS + " AND collection = ?", collections, this::onDocument);
+        sql.forEachKey(DOCUMENTS, allDocuments, this::onDocument);
+    }
+
+    private void onDocument(final ResultSet row) throws SQLException
+    {
+        final byte[] contents = row.getBytes(5);
+        ownerOf(row).documents.put(keyOf(row), new DocumentRow(row.getLong(4), contents.length, contents));
+    }
+
+    private static DocumentKey keyOf(final ResultSet row) throws SQLException
+    {
+        return new DocumentKey(Keyword.of(row.getString(2)), row.getString(3));
+    }
+
+    private void onBalance(final ResultSet row) throws SQLException
+    {
+        ownerOf(row).balances.put(row.getString(2), row.getLong(3));
+    }
+
+    private void loadLedgers() throws SQLException
+    {
+        sql.forEachKey("SELECT owner, entry, time_ms, asset, delta, balance, counter_account, reason, instance_id " +
+            "FROM store_ledger WHERE owner = ? AND entry < ? ORDER BY entry DESC LIMIT ?", ledgers,
+            (row) -> ownerOf(row).ledger.add(new LedgerEntry(row.getLong(2), row.getLong(3), row.getString(4),
+            row.getLong(5), row.getLong(6), row.getString(7), row.getString(8), row.getLong(9))));
+    }
+
+    private OwnerRows ownerOf(final ResultSet row) throws SQLException
+    {
+        return owners.get(row.getLong(1));
+    }
+}

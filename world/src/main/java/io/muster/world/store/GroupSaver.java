@@ -1,0 +1,106 @@
+package io.muster.world.store;
+
+import io.muster.codecs.Keyword;
+import io.muster.codecs.world.SlotTable;
+import io.muster.world.sql.Sql;
+
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Collects the changes of a group of operations, and stores them with one batch for each kind of statement. */
+final class GroupSaver
+{
+    private static final String HEAD = "INSERT INTO store_owners VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?) " +
+        onConflict("owner", "version entries documents bytes balances fence is_held waiting_since_ms is_erased");
+    private static final String MARK = "INSERT INTO store_marks VALUES (?, ?, ?, ?, ?, ?, ?) " +
+        onConflict("owner, writer", "number digest code version time_ms");
+    private static final String OLD_PLAYER_MARKS = "DELETE FROM store_marks WHERE owner = ? AND writer IN " +
+        "(SELECT writer FROM store_marks WHERE owner = ? AND writer <> ? AND writer BETWEEN ? AND ? " +
+        "ORDER BY time_ms DESC LIMIT " + Mark.PLAYERS_MAX + " OFFSET " + (Mark.PLAYERS_MAX - 1) + ")";
+    private static final String DOCUMENT = "INSERT INTO store_documents VALUES (?, ?, ?, ?, ?) " +
+        onConflict("owner, collection, name", "version contents");
+    private static final String NO_DOCUMENT =
+        "DELETE FROM store_documents WHERE owner = ? AND collection = ? AND name = ?";
+    private static final String BALANCE = "INSERT INTO store_balances VALUES (?, ?, ?) " +
+        onConflict("owner, asset", "amount");
+    private static final String NO_BALANCE = "DELETE FROM store_balances WHERE owner = ? AND asset = ?";
+    private static final String ENTRY = "INSERT INTO store_ledger VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)";
+
+    private final Map<String, List<Object[]>> batches = new LinkedHashMap<>();
+
+    private static String onConflict(final String key, final String columns)
+    {
+        return "ON CONFLICT (" + key + ") DO UPDATE SET " +
+            columns.replace(" ", ", ").replaceAll("\\w+", "$0 = excluded.$0");
+    }
+
+    void add(final long owner, final OwnerChanges changes)
+    {
+        final OwnerHead head = changes.head();
+        add(HEAD, owner, SlotTable.slotOf(owner), head.version(), head.entries(), head.usage().documents(),
+            head.usage().bytes(), head.usage().balances(), head.holder().fence(), head.holder().isHeld(),
+            head.holder().waitingSinceMs(), head.isErased());
+        if (head.isErased())
+        {
+            StoreSchema.OWNED_TABLES.forEach((table) -> add("DELETE FROM " + table + " WHERE owner = ?", owner));
+        }
+        if (changes.mark() != null)
+        {
+            addMark(owner, changes.mark());
+        }
+        changes.documents().forEach((key, row) -> addDocument(owner, key, row));
+        changes.balances().forEach((asset, amount) -> addBalance(owner, asset, amount));
+        changes.entries().forEach((it) -> add(ENTRY, owner, it.entry(), it.timeMs(), it.asset(), it.delta(),
+            it.balance(), it.counterAccount(), it.reason(), it.instanceId()));
+    }
+
+    private void addMark(final long owner, final Mark mark)
+    {
+        add(MARK, owner, mark.writer(), mark.number(), mark.digest(), mark.code().name(), mark.version(),
+            mark.timeMs());
+        if (mark.isOfPlayer())
+        {
+            add(OLD_PLAYER_MARKS, owner, owner, mark.writer(), Mark.FIRST_PLAYER, Mark.LAST_PLAYER);
+        }
+    }
+
+    private void addDocument(final long owner, final DocumentKey key, final DocumentRow row)
+    {
+        if (row == null)
+        {
+            add(NO_DOCUMENT, owner, Keyword.text(key.collection()), key.name());
+        }
+        else
+        {
+            add(DOCUMENT, owner, Keyword.text(key.collection()), key.name(), row.version(), row.contents());
+        }
+    }
+
+    private void addBalance(final long owner, final String asset, final long amount)
+    {
+        if (amount == 0)
+        {
+            add(NO_BALANCE, owner, asset);
+        }
+        else
+        {
+            add(BALANCE, owner, asset, amount);
+        }
+    }
+
+    private void add(final String statement, final Object... values)
+    {
+        batches.computeIfAbsent(statement, (same) -> new ArrayList<>()).add(values);
+    }
+
+    void save(final Sql sql) throws SQLException
+    {
+        for (final Map.Entry<String, List<Object[]>> batch : batches.entrySet())
+        {
+            sql.batch(batch.getKey(), batch.getValue());
+        }
+    }
+}

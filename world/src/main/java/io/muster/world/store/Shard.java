@@ -1,0 +1,254 @@
+package io.muster.world.store;
+
+import io.muster.node.error.ErrorCode;
+import io.muster.world.sql.DatabaseException;
+import io.muster.world.sql.DatabaseUrl;
+import org.agrona.concurrent.EpochClock;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+
+/**
+ * The threads of one database. Each worker takes all operations that wait, up to a limit, and runs them as one group,
+ * so the groups grow with the load and a single write waits for nothing. Reads have workers of their own.
+ */
+final class Shard implements AutoCloseable
+{
+    static final int READERS = 2;
+
+    /** The limit of a group. An operation weighs 1, and 1 more for each 16 KiB that it may carry. */
+    private static final int GROUP_WEIGHT_MAX = 256;
+    private static final int WEIGHT_BYTES = 16 << 10;
+    private static final int READ_WEIGHT = 8;
+    private static final long CLOSE_MS_MAX = 2_000;
+
+    final int number;
+    final DatabaseUrl url;
+    final Backend backend;
+    final ShardStatistics statistics = new ShardStatistics();
+
+    private final BlockingQueue<Operation<?>> writes = new LinkedBlockingQueue<>();
+    private final BlockingQueue<Operation<?>> reads = new LinkedBlockingQueue<>();
+    private final List<Thread> workers = new ArrayList<>();
+    private final Router router;
+    private final StoreLog log;
+    private final EpochClock clock;
+
+    private volatile Thread keeper;
+    private volatile State state = State.OPENING;
+    private volatile String problem;
+    private volatile long reachableSinceMs;
+
+    /** Operations wait while a shard is opened for the first time, and fail at once while it is away or closed. */
+    enum State
+    {
+        OPENING, UP, AWAY, CLOSED
+    }
+
+    Shard(
+        final int number,
+        final DatabaseUrl url,
+        final Backend backend,
+        final Router router,
+        final StoreLog log,
+        final EpochClock clock)
+    {
+        this.number = number;
+        this.url = url;
+        this.backend = backend;
+        this.router = router;
+        this.log = log;
+        this.clock = clock;
+    }
+
+    static Thread daemon(final String name, final Runnable task)
+    {
+        final Thread thread = new Thread(task, name);
+        thread.setDaemon(true);
+        return thread;
+    }
+
+    synchronized void start(final Runnable keep)
+    {
+        for (int i = 0; i < backend.writers() + READERS; i++)
+        {
+            final BlockingQueue<Operation<?>> queue = i < READERS ? reads : writes;
+            workers.add(daemon("store-" + number + (i < READERS ? "-reader" : "-writer"), () -> work(queue)));
+        }
+        keeper = daemon("store-" + number + "-keeper", keep);
+        workers.add(keeper);
+        workers.forEach(Thread::start);
+    }
+
+    State state()
+    {
+        return state;
+    }
+
+    /** Returns the reason why the shard is away, or null. */
+    String problem()
+    {
+        return problem;
+    }
+
+    void wakeKeeper()
+    {
+        LockSupport.unpark(keeper);
+    }
+
+    synchronized void onUp()
+    {
+        if (state == State.AWAY)
+        {
+            log.print("shard " + number + " of the store is back");
+        }
+        reachableSinceMs = clock.time();
+        problem = null;
+        state = state == State.CLOSED ? state : State.UP;
+    }
+
+    void onAway(final String reason)
+    {
+        synchronized (this)
+        {
+            problem = reason;
+            if (state == State.UP || state == State.OPENING)
+            {
+                state = State.AWAY;
+                statistics.outages.increment();
+                log.print(ErrorCode.STORE_AWAY.code() + " shard " + number + " of the store is away: " + reason);
+                wakeKeeper();
+            }
+        }
+        failWaiting();
+    }
+
+    void offer(final Operation<?> operation)
+    {
+        (operation.kind.isWrite() ? writes : reads).add(operation);
+        if (state != State.UP)
+        {
+            failWaiting();
+        }
+    }
+
+    private void failWaiting()
+    {
+        final List<Operation<?>> waiting = new ArrayList<>();
+        writes.drainTo(waiting);
+        reads.drainTo(waiting);
+        waiting.forEach(this::failAsAway);
+    }
+
+    private void failAsAway(final Operation<?> operation)
+    {
+        statistics.count(operation.kind, "away");
+        router.onAway(operation);
+    }
+
+    private void work(final BlockingQueue<Operation<?>> queue)
+    {
+        try
+        {
+            while (state != State.CLOSED)
+            {
+                final List<Operation<?>> group = new ArrayList<>();
+                int weight = 0;
+                for (Operation<?> next = queue.take(); next != null;
+                    next = weight < GROUP_WEIGHT_MAX ? queue.poll() : null)
+                {
+                    group.add(next);
+                    weight += next.kind == Operation.Kind.WRITE ? 1 + next.bytes() / WEIGHT_BYTES : READ_WEIGHT;
+                }
+                run(group);
+            }
+        }
+        catch (final InterruptedException closed)
+        {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private void run(final List<Operation<?>> group)
+    {
+        if (state != State.UP)
+        {
+            group.forEach(this::failAsAway);
+            return;
+        }
+        final long nowMs = clock.time();
+        group.forEach((operation) -> operation.start(nowMs, reachableSinceMs));
+        final long startNs = System.nanoTime();
+        try
+        {
+            backend.run(group, group.get(0).kind.isWrite());
+        }
+        catch (final RuntimeException ex)
+        {
+            onFailed(group, ex);
+            return;
+        }
+        final long databaseNs = System.nanoTime() - startNs;
+        statistics.groups.increment();
+        for (final Operation<?> operation : group)
+        {
+            if (operation.otherShard != null)
+            {
+                router.onOtherShard(operation, number);
+                continue;
+            }
+            statistics.record(operation.kind, operation.resultName(), startNs - operation.queuedNs, databaseNs);
+            log.onDone(number, operation, startNs - operation.queuedNs, databaseNs);
+            router.onDone(operation, false);
+        }
+    }
+
+    /** An error that is no outage comes from one of the operations, and the others must not suffer from it. */
+    private void onFailed(final List<Operation<?>> group, final RuntimeException error)
+    {
+        if (error instanceof DatabaseException failure && !failure.isRejected())
+        {
+            onAway(failure.getMessage());
+            group.forEach(this::failAsAway);
+        }
+        else if (group.size() > 1)
+        {
+            group.forEach((operation) -> run(List.of(operation)));
+        }
+        else
+        {
+            statistics.count(group.get(0).kind, "rejected");
+            log.onRejected(number, group.get(0), error);
+            router.onDone(group.get(0), true);
+        }
+    }
+
+    /** Fails the operations that wait, and gives those that run a moment to commit. */
+    @Override
+    public void close()
+    {
+        synchronized (this)
+        {
+            state = State.CLOSED;
+        }
+        failWaiting();
+        workers.forEach(Thread::interrupt);
+        final long deadlineNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(CLOSE_MS_MAX);
+        try
+        {
+            for (final Thread worker : workers)
+            {
+                TimeUnit.NANOSECONDS.timedJoin(worker, deadlineNs - System.nanoTime());
+            }
+        }
+        catch (final InterruptedException ex)
+        {
+            Thread.currentThread().interrupt();
+        }
+        backend.close();
+    }
+}

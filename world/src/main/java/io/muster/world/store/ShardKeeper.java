@@ -1,0 +1,111 @@
+package io.muster.world.store;
+
+import io.muster.codecs.world.SlotTable;
+import io.muster.node.error.CodedException;
+import io.muster.world.sql.DatabaseException;
+
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+
+/**
+ * The thread that opens a shard and is the only one to probe it during an outage. While the shard is up, it follows the
+ * changes that other nodes make to slots and shards, finishes the move of a dead mover, and deletes expired marks.
+ */
+final class ShardKeeper implements Runnable
+{
+    private static final long FIRST_RETRY_NS = TimeUnit.MILLISECONDS.toNanos(50);
+    private static final long PERIOD_NS = TimeUnit.SECONDS.toNanos(1);
+    /** One slot in this many periods, so a node visits all slots twice a day. */
+    private static final int PURGE_PERIODS = 10;
+
+    private final DatabaseStore store;
+    private final Shard shard;
+
+    private long revision = -1;
+    private long revisionSinceNs;
+    private boolean hasLeavingSlots;
+    private int periods = ThreadLocalRandom.current().nextInt(SlotTable.SLOTS) * PURGE_PERIODS;
+
+    ShardKeeper(final DatabaseStore store, final Shard shard)
+    {
+        this.store = store;
+        this.shard = shard;
+    }
+
+    @Override
+    public void run()
+    {
+        long retryNs = FIRST_RETRY_NS;
+        while (shard.state() != Shard.State.CLOSED)
+        {
+            final boolean isUp = attempt();
+            store.updateGauge();
+            LockSupport.parkNanos(isUp ? PERIOD_NS : ThreadLocalRandom.current().nextLong(retryNs / 2, retryNs));
+            retryNs = isUp ? FIRST_RETRY_NS : Math.min(PERIOD_NS, 2 * retryNs);
+        }
+    }
+
+    /** Only the first shard can end the node. A further one that this node cannot use must not stop the others. */
+    private boolean attempt()
+    {
+        try
+        {
+            final long id = shard.state() == Shard.State.UP ? 0 : shard.backend.open();
+            if (shard.backend instanceof SqlBackend backend)
+            {
+                follow(backend);
+            }
+            if (id != 0)
+            {
+                shard.onUp();
+                store.onOpened(shard, id);
+            }
+            return true;
+        }
+        catch (final RuntimeException ex)
+        {
+            if (shard.number == 0 && !(ex instanceof DatabaseException) && shard.state() != Shard.State.CLOSED)
+            {
+                store.onFatal(ex);
+            }
+            shard.onAway(String.valueOf(ex.getMessage()));
+            return false;
+        }
+    }
+
+    private void follow(final SqlBackend backend)
+    {
+        final long present = backend.database.read(backend::revision);
+        if (present != revision)
+        {
+            if (shard.number == 0)
+            {
+                store.readShardList();
+            }
+            hasLeavingSlots = store.mover.readSlots(backend).stream().anyMatch(SlotRow::isLeaving);
+            revision = present;
+            revisionSinceNs = System.nanoTime();
+        }
+        else if (hasLeavingSlots && System.nanoTime() - revisionSinceNs >= PERIOD_NS / 2)
+        {
+            finishMove(backend);
+        }
+        if (++periods % PURGE_PERIODS == 0)
+        {
+            backend.purgeMarks(periods / PURGE_PERIODS & SlotTable.SLOTS - 1, store.clock.time());
+        }
+    }
+
+    private void finishMove(final SqlBackend backend)
+    {
+        try
+        {
+            store.mover.finishLeaving(backend);
+        }
+        catch (final DatabaseException | CodedException ignored)
+        {
+            // The target may be away, which its own keeper reports. The next period tries again.
+        }
+    }
+}

@@ -1,0 +1,153 @@
+package io.muster.world.store;
+
+import io.muster.codecs.world.SlotTable;
+import io.muster.node.error.ErrorCode;
+import io.muster.world.sql.DatabaseUrl;
+import io.muster.world.sql.Sql;
+import io.muster.world.sql.SqlDatabase;
+
+import java.nio.file.Files;
+import java.sql.SQLException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** One shard in SQLite or PostgreSQL. A group of operations is one transaction. */
+final class SqlBackend implements Backend
+{
+    private static final int POSTGRES_WRITERS = 4;
+    /** For the keeper, a mover and an audit. */
+    private static final int SPARE_CONNECTIONS = 3;
+
+    final SqlDatabase database;
+    final int number;
+
+    private final boolean isSqlite;
+
+    /** The random id of this database; that of the first shard is the id of the store. */
+    private volatile long id;
+    private boolean isMigrated;
+
+    /** @param id from the list of shards; 0 for the first shard. */
+    SqlBackend(final DatabaseUrl url, final String password, final int number, final long id)
+    {
+        this.number = number;
+        this.id = id;
+        isSqlite = url.product() == DatabaseUrl.Product.SQLITE;
+        database = new SqlDatabase(url, password, writers() + Shard.READERS + SPARE_CONNECTIONS);
+    }
+
+    @Override
+    public int writers()
+    {
+        return isSqlite ? 1 : POSTGRES_WRITERS;
+    }
+
+    /** Only the first call migrates, so a database that is replaced later does not become a new, empty store. */
+    @Override
+    public synchronized long open()
+    {
+        if (!isMigrated)
+        {
+            if (number > 0 && isSqlite && !Files.exists(database.url().file()))
+            {
+                throw ErrorCode.DATABASE_UNUSABLE.exception("the shard " + database.url() + " does not exist");
+            }
+            final long found = database.migrate(StoreSchema.SCHEMA);
+            id = id == 0 ? found : id;
+            isMigrated = true;
+        }
+        return database.write((sql) ->
+        {
+            if (number == 0)
+            {
+                sql.update("UPDATE store_shard SET number = 0, store_id = ? WHERE number = ?", id,
+                    StoreSchema.UNCLAIMED);
+            }
+            revision(sql);
+            advanceRevision(sql);
+            return id;
+        });
+    }
+
+    long id()
+    {
+        return id;
+    }
+
+    /** Returns a number that changes with the slots and the list of shards, and checks the identity of the database. */
+    long revision(final Sql sql) throws SQLException
+    {
+        final Long revision = sql.first("SELECT revision FROM store_shard, muster_schema WHERE name = ? AND id = ? " +
+            "AND number = ?", (row) -> row.getLong(1), StoreSchema.SCHEMA.name(), id, number);
+        if (revision == null)
+        {
+            throw ErrorCode.STORE_FOREIGN.exception(database.url() + " is not shard " + number + " of this store");
+        }
+        return revision;
+    }
+
+    static void advanceRevision(final Sql sql) throws SQLException
+    {
+        sql.update("UPDATE store_shard SET revision = revision + 1");
+    }
+
+    @Override
+    public void run(final List<Operation<?>> group, final boolean isWrite)
+    {
+        final SqlDatabase.Work<Void> work = (sql) ->
+        {
+            final List<Operation<?>> here = keepThoseAtHome(sql, group, isWrite);
+            final Map<Long, OwnerRows> rows = new GroupLoader(sql).load(here, isWrite);
+            final GroupSaver saver = new GroupSaver();
+            for (final Operation<?> operation : here)
+            {
+                final OwnerChanges changes = operation.apply(rows.get(operation.owner));
+                if (changes != null)
+                {
+                    saver.add(operation.owner, changes);
+                }
+            }
+            saver.save(sql);
+            return null;
+        };
+        if (isWrite)
+        {
+            database.write(work);
+        }
+        else
+        {
+            database.read(work);
+        }
+    }
+
+    /** A write locks the rows of its slots, so a slot leaves either before the write or after its commit. */
+    private List<Operation<?>> keepThoseAtHome(final Sql sql, final List<Operation<?>> group, final boolean isWrite)
+        throws SQLException
+    {
+        final Map<Integer, Integer> shards = new HashMap<>();
+        sql.forEachKey("SELECT slot, shard FROM store_slots WHERE slot = ?" +
+            (isWrite && !isSqlite ? " FOR SHARE" : ""),
+            group.stream().map((it) -> SlotTable.slotOf(it.owner)).sorted().map((it) -> new Object[]{ it }).toList(),
+            (row) -> shards.put(row.getInt(1), row.getInt(2)));
+        for (final Operation<?> operation : group)
+        {
+            final int shard = shards.get(SlotTable.slotOf(operation.owner));
+            operation.otherShard = shard == number ? null : shard;
+        }
+        return group.stream().filter((operation) -> operation.otherShard == null).toList();
+    }
+
+    /** Deletes the expired marks of one slot. An index on their time would slow down every write. */
+    void purgeMarks(final int slot, final long nowMs)
+    {
+        database.write((sql) -> sql.update("DELETE FROM store_marks WHERE time_ms < ? AND " +
+            StoreSchema.ownersIn(List.of(slot)), nowMs - Mark.KEPT_MS));
+    }
+
+    @Override
+    public void close()
+    {
+        database.close();
+    }
+}
