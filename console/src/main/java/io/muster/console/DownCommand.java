@@ -12,7 +12,8 @@ import picocli.CommandLine.Spec;
     name = "down",
     header = "Stop the cluster that `up` started.",
     description = {
-        "The masters stop after all other nodes. Only processes that `muster up` started are stopped." +
+        "The world nodes stop after the nodes that save through them, and the masters stop last." +
+            " Only processes that `muster up` started are stopped." +
             " The data remain, and the next `up` continues with them."
     },
     footer = {

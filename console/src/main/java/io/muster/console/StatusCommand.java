@@ -22,6 +22,7 @@ import java.io.PrintWriter;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
@@ -89,13 +90,26 @@ public final class StatusCommand implements MusterCommand
             }
             final NodeStatus reported = status.get();
             out.printf(Locale.ROOT,
-                ROW, node, pid, reported.role(), reported.textOrDash(NodeStatus.TERM),
-                    reported.textOrDash(NodeStatus.POSITION),
+                ROW, node, pid, cluster.isBeforeLevelOf(node) ? "waiting" : reported.role(),
+                reported.textOrDash(NodeStatus.TERM), reported.textOrDash(NodeStatus.POSITION),
                 reported.textOrDash(NodeStatus.NODES), reported.textOrDash(NodeStatus.USERS),
                 reported.textOrDash(NodeStatus.INSTANCES));
         }
+        printWaiting(out, cluster);
         printRestarts(out, BackgroundCluster.file(server.data()));
         out.println(cluster.leader().map((leader) -> leader + " leads.").orElse("No master leads."));
+    }
+
+    /** Prints a line if nodes wait for a higher feature level. */
+    static void printWaiting(final PrintWriter out, final LocalCluster cluster)
+    {
+        final List<String> names =
+            cluster.nodes().stream().filter(cluster::waitsForUpgrade).map(LocalNode::name).toList();
+        if (!names.isEmpty())
+        {
+            out.println("Waiting for a higher feature level: " + String.join(", ", names) +
+                ". See ./muster upgrade status.");
+        }
     }
 
     private static void printRestarts(final PrintWriter out, final ClusterFile file)

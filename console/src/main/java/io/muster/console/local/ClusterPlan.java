@@ -179,7 +179,7 @@ public final class ClusterPlan
         return jars.isEmpty() ? this : with(ProcessKind.GAME, "game.jars", NodeConfigWriter.quoted(jars));
     }
 
-    /** Enables capture on all nodes but the masters, each in a directory of its name. */
+    /** Enables capture on all nodes that have it, each in a directory of its name. */
     public ClusterPlan capturing()
     {
         isCapturing = true;
@@ -190,6 +190,13 @@ public final class ClusterPlan
     public ClusterPlan matching()
     {
         add(ProcessKind.MATCH);
+        return this;
+    }
+
+    /** Adds the world nodes, with SQLite databases in {@link #storeFolder}. */
+    public ClusterPlan storing()
+    {
+        add(ProcessKind.WORLD);
         return this;
     }
 
@@ -265,6 +272,12 @@ public final class ClusterPlan
     Path queueFolder()
     {
         return data.resolve("conf").resolve("queues");
+    }
+
+    /** Returns the directory of the SQLite databases, which all world nodes share. */
+    public Path storeFolder()
+    {
+        return data.resolve("store");
     }
 
     /** Returns the file with the secret that all processes of the cluster share. */

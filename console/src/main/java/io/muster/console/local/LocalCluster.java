@@ -83,7 +83,8 @@ public final class LocalCluster implements AutoCloseable
     }
 
     /**
-     * Starts all nodes, and waits until a master leads and all are healthy. After a failure all nodes are killed.
+     * Starts all nodes, and waits until a master leads and each node is healthy or {@link #waitsForUpgrade}. After a
+     * failure all nodes are killed.
      *
      * @throws CodedException FILE_UNWRITABLE, NODE_FAILED, NODE_START_TIMEOUT or LEADER_MISSING.
      */
@@ -105,7 +106,9 @@ public final class LocalCluster implements AutoCloseable
             onStarted.run();
             final ProgressDeadline deadline = deadline(READY_NS);
             awaitAll(deadline, LocalNode::isReady, onStarted);
-            awaitAll(deadline, this::isHealthy, onStarted);
+            // A new cluster has its feature level once the first nodes have registered.
+            awaitAll(deadline, (node) -> !node.spec().kind().isRequired() || isHealthy(node), onStarted);
+            awaitAll(deadline, (node) -> isHealthy(node) || waitsForUpgrade(node), onStarted);
             awaitLeader();
         }
         catch (final RuntimeException | Error ex)
@@ -239,6 +242,20 @@ public final class LocalCluster implements AutoCloseable
         return node.isAlive() && statusClient.isHealthy(node.spec());
     }
 
+    /** True if the feature level of the cluster is too low for the kind of a node, so that it has no work yet. */
+    public boolean isBeforeLevelOf(final LocalNode node)
+    {
+        return !node.spec().kind().isRequired() && node.spec().kind().waitsAt(nodes(ProcessKind.MASTER).stream()
+            .flatMap((master) -> status(master).stream())
+            .mapToLong((status) -> status.number(NodeStatus.FEATURE_LEVEL)).max().orElse(0));
+    }
+
+    /** True if the process runs and replies, but cannot register before {@code upgrade finalize}. */
+    public boolean waitsForUpgrade(final LocalNode node)
+    {
+        return isBeforeLevelOf(node) && status(node).isPresent();
+    }
+
     /** True if the process runs and the answer of its probe is yes. @param path such as {@code /readyz}. */
     public boolean probe(final LocalNode node, final String path)
     {
@@ -321,16 +338,22 @@ public final class LocalCluster implements AutoCloseable
         }
     }
 
-    /** Stops the masters last, so that the other nodes can deregister. */
+    /**
+     * Stops the world nodes after the nodes that save through them, so that the spools drain. Stops the masters last,
+     * so that the other nodes can deregister.
+     */
     public void stopAll()
     {
-        final List<LocalNode> outer =
-            nodes.stream().filter((node) -> node.spec().kind() != ProcessKind.MASTER).toList();
-        outer.forEach(LocalNode::requestStop);
-        outer.forEach(LocalNode::awaitStopped);
-        nodes(ProcessKind.MASTER).forEach(LocalNode::requestStop);
-        nodes(ProcessKind.MASTER).forEach(LocalNode::awaitStopped);
+        final List<ProcessKind> last = List.of(ProcessKind.WORLD, ProcessKind.MASTER);
+        stopTogether(nodes.stream().filter((node) -> !last.contains(node.spec().kind())).toList());
+        last.forEach((kind) -> stopTogether(nodes(kind)));
         nodes.forEach((node) -> FileTrees.delete(node.spec().aeron()));
+    }
+
+    private static void stopTogether(final List<LocalNode> group)
+    {
+        group.forEach(LocalNode::requestStop);
+        group.forEach(LocalNode::awaitStopped);
     }
 
     /** Sends SIGKILL to all running processes. */

@@ -32,7 +32,8 @@ final class NodeConfigWriter
 
     /** The settings that are written here and may be changed. */
     private static final Set<String> DEFAULTS = Set.of("node.mtu", "node.threads", "session.playerHost",
-        "session.drainSettle", "session.connectionsMax", "session.addressConnectionsMax", "match.queueDir");
+        "session.drainSettle", "session.connectionsMax", "session.addressConnectionsMax", "match.queueDir",
+        "store.url", "accounts.url");
 
     private static final int SECRET_BYTES = 32;
 
@@ -134,6 +135,7 @@ final class NodeConfigWriter
             case SESSION -> sessionLines(spec);
             case GAME -> nodeLines(spec);
             case MATCH -> matchLines(spec);
+            case WORLD -> worldLines(spec);
         });
         return lines;
     }
@@ -170,6 +172,15 @@ final class NodeConfigWriter
         final Map<String, String> lines = nodeLines(spec);
         lines.put("match.queueDir", quoted(plan.queueFolder().toString()));
         lines.put("match.ratingFile", quoted(plan.data().resolve("ratings").resolve(spec.name() + ".txt").toString()));
+        return lines;
+    }
+
+    /** A world node has no capture, since its packets contain passwords and tokens. */
+    private Map<String, String> worldLines(final NodeSpec spec)
+    {
+        final Map<String, String> lines = nodeLines(spec);
+        lines.remove("capture.dir");
+        lines.put("store.url", quoted("sqlite:" + plan.storeFolder().resolve("store.db")));
         return lines;
     }
 

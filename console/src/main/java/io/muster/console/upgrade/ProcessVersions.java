@@ -46,7 +46,7 @@ record ProcessVersions(int levelInForce, List<ProcessVersion> masters, List<Proc
             final Optional<NodeStatus> status = cluster.status(master);
             masters.add(new ProcessVersion(master.name(), status.map((it) -> it.text("build")).orElse(""),
                 status.map((it) -> (int)it.number("feature_level_supported")).orElse(0)));
-            inForce = Math.max(inForce, status.map((it) -> (int)it.number("feature_level")).orElse(0));
+            inForce = Math.max(inForce, status.map((it) -> (int)it.number(NodeStatus.FEATURE_LEVEL)).orElse(0));
         }
         final List<ProcessVersion> nodes =
             new RecordFinder(new Replicas(cluster, cluster.nodes(ProcessKind.MASTER)))

@@ -1,7 +1,7 @@
 package io.muster.console.local;
 
-import io.muster.console.host.ClusterFile.ProcessEntry;
 import io.muster.console.host.ClusterFile;
+import io.muster.console.host.ClusterFile.ProcessEntry;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 class ClusterPlanTest
@@ -64,6 +65,15 @@ class ClusterPlanTest
 
         assertEquals(List.of("master-1 1 20017", "session-1 11 20032", "game-2 22 20062"),
             BackgroundCluster.find(folder).nodes().stream().map((node) -> describe(node.spec())).toList());
+    }
+
+    @Test
+    void shouldLetOnlyWorldNodesWaitAtTheFirstFeatureLevel()
+    {
+        assertEquals(List.of(ProcessKind.WORLD),
+            Stream.of(ProcessKind.values()).filter((it) -> it.waitsAt(4)).toList());
+        assertFalse(ProcessKind.WORLD.waitsAt(5));
+        assertFalse(ProcessKind.WORLD.waitsAt(0), "no master replies");
     }
 
     @Test

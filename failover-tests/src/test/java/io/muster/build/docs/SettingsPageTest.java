@@ -8,6 +8,7 @@ import io.muster.match.MatchNode;
 import io.muster.node.log.LogFormat;
 import io.muster.node.settings.Settings;
 import io.muster.session.SessionNode;
+import io.muster.world.WorldNode;
 import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
@@ -107,6 +108,7 @@ class SettingsPageTest
             case SESSION -> SessionNode::new;
             case GAME -> GameNode::new;
             case MATCH -> MatchNode::new;
+            case WORLD -> WorldNode::new;
         };
         final Settings settings = Settings.of(null, SMALL_LIMITS);
         LogFormat.of(settings);

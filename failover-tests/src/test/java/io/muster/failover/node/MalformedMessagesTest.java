@@ -138,7 +138,7 @@ abstract class MalformedMessagesTest
         {
             case MASTER -> "claims_malformed_total";
             case SESSION -> "messages_unknown_total";
-            case GAME, MATCH -> "packets_malformed_total";
+            case GAME, MATCH, WORLD -> "packets_malformed_total";
         };
         return counter(node, counter);
     }

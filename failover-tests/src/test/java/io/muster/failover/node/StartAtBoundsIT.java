@@ -14,6 +14,7 @@ import io.muster.node.error.ErrorCode;
 import io.muster.node.settings.SettingDescription;
 import io.muster.node.settings.Settings;
 import io.muster.session.SessionNode;
+import io.muster.world.WorldNode;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -57,6 +58,7 @@ class StartAtBoundsIT
         ProcessKind.MASTER, Map.of("master.witness", "false"),
         ProcessKind.SESSION, Map.of("capture.dir", "capture", "session.keyFile", "keys"),
         ProcessKind.MATCH, Map.of("capture.dir", "capture"),
+        ProcessKind.WORLD, Map.of("store.url", "sqlite:store.db", "accounts.url", "sqlite:accounts.db"),
         ProcessKind.GAME, Map.of("capture.dir", "capture"));
 
     @TempDir
@@ -159,6 +161,7 @@ class StartAtBoundsIT
             case SESSION -> SessionNode::new;
             case GAME -> GameNode::new;
             case MATCH -> MatchNode::new;
+            case WORLD -> WorldNode::new;
         };
         declaration.apply(settings);
         return settings;

@@ -31,6 +31,8 @@ class NextReleaseIT
 {
     private static final int STEPS = 1_500;
     private static final int SEEDS = 4;
+    /** Each new feature gives a seed another history, so a test continues until it has seen what it needs. */
+    private static final int SEEDS_MAX = 32;
     private static final int HEADER = MessageHeaderEncoder.ENCODED_LENGTH;
 
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
@@ -48,7 +50,7 @@ class NextReleaseIT
             long entries = 0;
             long snapshots = 0;
             boolean haveBothLed = false;
-            for (long seed = 1; seed <= SEEDS; seed++)
+            for (long seed = 1; seed <= SEEDS || !haveBothLed && seed <= SEEDS_MAX; seed++)
             {
                 final NextReleaseAgrees check = new NextReleaseAgrees(build);
                 Simulation.of(seed, STEPS, check).run();
@@ -70,7 +72,7 @@ class NextReleaseIT
         {
             final InvariantViolation violation = assertThrows(InvariantViolation.class, () ->
             {
-                for (long seed = 1; seed <= SEEDS; seed++)
+                for (long seed = 1; seed <= SEEDS_MAX; seed++)
                 {
                     Simulation.of(seed, STEPS, new NextReleaseAgrees(build)).run();
                 }

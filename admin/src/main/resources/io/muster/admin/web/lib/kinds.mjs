@@ -32,6 +32,12 @@ export const KINDS = {
         loadOf: node => node.status.tickets,
         emptied: () => 'Its tickets move to other match nodes, and keep their waiting times.',
         killed: 'Its tickets move to another node.'
+    },
+    world: {
+        unit: 'slot',
+        loadOf: node => node.status.slots,
+        emptied: () => 'Its slots move to other world nodes. Without another one, saves and accounts wait.',
+        killed: 'Its slots move to another node, which answers the repeated requests.'
     }
 };
 

@@ -22,7 +22,7 @@ final class RunCharts
     private static final int CODES_MAX = 5;
     private static final double MS_PER_PERCENT = 10;
     /** The classes c0 to c4 of report.css. */
-    private static final int COLOURS = 5;
+    private static final int COLOURS = 6;
 
     private final TimeAxis axis;
     private final Measurements total;

@@ -56,6 +56,10 @@ final class NodeSteps
         await("wait until " + node + " can stop", isMaster ? ErrorCode.QUORUM_NEEDED : ErrorCode.NODES_NEEDED, () ->
         {
             final LocalCluster cluster = control.cluster();
+            if (cluster.isBeforeLevelOf(node))
+            {
+                return null;
+            }
             final List<LocalNode> others = cluster.nodes(node.spec().kind()).stream()
                 .filter((other) -> !other.name().equals(node.name())).toList();
             final List<String> problems = others.stream().map((other) -> changing.contains(targetOf(other)) ?
@@ -106,7 +110,7 @@ final class NodeSteps
     {
         if (node.spec().kind() != ProcessKind.MASTER)
         {
-            if (!drain.deadline().isZero())
+            if (!drain.deadline().isZero() && !control.cluster().isBeforeLevelOf(node))
             {
                 new DrainStep(new OperationClient(control.cluster()), progress).by(operation.text("by"))
                     .run(OperationTarget.of(node), drain, operation.toString(), operation.id());
@@ -171,7 +175,11 @@ final class NodeSteps
         awaitReady(node);
     }
 
-    /** Waits until a node is ready. @throws CodedException NODE_FAILED or NODE_START_TIMEOUT. */
+    /**
+     * Waits until a node is ready, or lacks only a higher feature level.
+     *
+     * @throws CodedException NODE_FAILED or NODE_START_TIMEOUT.
+     */
     void awaitReady(final LocalNode node)
     {
         await("wait until " + node + " is ready", ErrorCode.NODE_START_TIMEOUT, () ->
@@ -183,7 +191,8 @@ final class NodeSteps
             }
             final LocalCluster cluster = control.cluster();
             final LocalNode restarted = cluster.node(node.spec().kind(), node.spec().number());
-            return cluster.probe(restarted, "/readyz") && cluster.isHealthy(restarted) ? null : node + " is not ready";
+            final boolean isReady = cluster.probe(restarted, "/readyz") && cluster.isHealthy(restarted);
+            return isReady || cluster.waitsForUpgrade(restarted) ? null : node + " is not ready";
         });
     }
 

@@ -64,7 +64,7 @@ public final class ForgedMessages
             case MASTER -> messages.forMaster(node.firstPort());
             case SESSION -> List.of(messages.leaderTerm(node), messages.queryResult(node), messages.output(node));
             case GAME -> List.of(messages.leaderTerm(node), messages.attachSeat(node));
-            case MATCH -> List.of(messages.leaderTerm(node));
+            case MATCH, WORLD -> List.of(messages.leaderTerm(node));
         };
     }
 
