@@ -65,6 +65,11 @@
         </file>
         <file>
             <source>${project.basedir}/systemd/10-shared.conf</source>
+            <outputDirectory>systemd/muster-world@.service.d</outputDirectory>
+            <fileMode>0644</fileMode>
+        </file>
+        <file>
+            <source>${project.basedir}/systemd/10-shared.conf</source>
             <outputDirectory>systemd/muster-admin.service.d</outputDirectory>
             <fileMode>0644</fileMode>
         </file>

@@ -30,6 +30,16 @@ x-process-after-masters: &after-masters
     master-1: { condition: service_healthy }
     master-2: { condition: service_healthy }
 
+# Compose stops these before the world nodes, so that their spools drain.
+x-process-after-worlds: &after-worlds
+  <<: *process
+  depends_on:
+    master-0: { condition: service_healthy }
+    master-1: { condition: service_healthy }
+    master-2: { condition: service_healthy }
+    world-0: { condition: service_started }
+    world-1: { condition: service_started }
+
 name: muster
 
 services:
@@ -51,7 +61,7 @@ services:
     environment: { <<: *environment, MUSTER_NUMBER: '0', MUSTER_HOST: game-0 }
     command: [game]
     healthcheck: { <<: *health, test: [CMD, curl, -fsS, 'http://game-0:8082/readyz'] }
-    <<: *after-masters
+    <<: *after-worlds
     mem_limit: 2304m
 
   game-1:
@@ -61,7 +71,7 @@ services:
     environment: { <<: *environment, MUSTER_NUMBER: '1', MUSTER_HOST: game-1 }
     command: [game]
     healthcheck: { <<: *health, test: [CMD, curl, -fsS, 'http://game-1:8082/readyz'] }
-    <<: *after-masters
+    <<: *after-worlds
     mem_limit: 2304m
 
   master-0:
@@ -136,7 +146,28 @@ services:
     <<: *after-masters
     mem_limit: 2048m
 
+  world-0:
+    volumes:
+      - secrets:/etc/muster/secrets:ro
+      - data:/var/lib/muster
+    environment: { <<: *environment, MUSTER_NUMBER: '0', MUSTER_HOST: world-0 }
+    command: [world]
+    healthcheck: { <<: *health, test: [CMD, curl, -fsS, 'http://world-0:8084/readyz'] }
+    <<: *after-masters
+    mem_limit: 1792m
+
+  world-1:
+    volumes:
+      - secrets:/etc/muster/secrets:ro
+      - data:/var/lib/muster
+    environment: { <<: *environment, MUSTER_NUMBER: '1', MUSTER_HOST: world-1 }
+    command: [world]
+    healthcheck: { <<: *health, test: [CMD, curl, -fsS, 'http://world-1:8084/readyz'] }
+    <<: *after-masters
+    mem_limit: 1792m
+
 volumes:
   # Each process has a directory of its own in it. The web console reads the logs and captures of all.
+  # The world nodes share the SQLite databases in the directory store, so the volume must be on a local disk.
   data:
   secrets:

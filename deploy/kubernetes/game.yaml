@@ -74,6 +74,7 @@ spec:
             capabilities: { drop: [ALL] }
           volumeMounts:
             - { name: secrets, mountPath: /etc/muster/secrets, readOnly: true }
+            - { name: state, mountPath: /var/lib/muster }
             - { name: shm, mountPath: /dev/shm }
             - { name: tmp, mountPath: /tmp }
       volumes:
@@ -86,3 +87,10 @@ spec:
               - { key: cluster.key, path: cluster.key }
         - { name: shm, emptyDir: { medium: Memory, sizeLimit: 512Mi } }
         - { name: tmp, emptyDir: {} }
+  # For the spool, whose writes would be lost with the pod otherwise.
+  volumeClaimTemplates:
+    - metadata: { name: state }
+      spec:
+        accessModes: [ReadWriteOnce]
+        resources:
+          requests: { storage: 2Gi }

@@ -8,6 +8,7 @@ resources:
   - session.yaml
   - game.yaml
   - match.yaml
+  - world.yaml
   - admin.yaml
   - network.yaml
 images:

@@ -25,7 +25,7 @@ spec:
         - podSelector: { matchExpressions: [{ key: role, operator: In, values: [master] }] }
       ports: [{ protocol: UDP }]
     - from:
-        - podSelector: { matchExpressions: [{ key: role, operator: In, values: [session, game, match] }] }
+        - podSelector: { matchExpressions: [{ key: role, operator: In, values: [session, game, match, world] }] }
       ports: [{ protocol: UDP, port: 20000 }, { protocol: UDP, port: 20005 }]
 ---
 # Events, replies and play packets arrive on any free port.
@@ -34,11 +34,12 @@ kind: NetworkPolicy
 metadata: { name: nodes }
 spec:
   podSelector:
-    matchExpressions: [{ key: role, operator: In, values: [session, game, match] }]
+    matchExpressions: [{ key: role, operator: In, values: [session, game, match, world] }]
   policyTypes: [Ingress]
   ingress:
     - from:
-        - podSelector: { matchExpressions: [{ key: role, operator: In, values: [master, session, game, match] }] }
+        - podSelector:
+            matchExpressions: [{ key: role, operator: In, values: [master, session, game, match, world] }]
       ports: [{ protocol: UDP }]
 ---
 # Players connect from anywhere.

@@ -269,3 +269,81 @@ tests:
       - expr: count by (cluster) (ALERTS{alertname="MusterLogins",alertstate="firing",severity="ticket"})
         eval_time: 45m
         exp_samples: [{labels: '{cluster="bad"}', value: 1}]
+  - interval: 1m
+    input_series:
+      - {series: 'muster_feature_level{cluster="good"}', values: 5x60}
+      - {series: 'muster_feature_level{cluster="bad"}', values: 5x60}
+      - {series: 'muster_feature_level{cluster="not-finalized"}', values: 4x60}
+      - {series: 'up{cluster="not-finalized",job="muster",kind="world",node="world-1"}', values: 1x60}
+      - {series: 'muster_world_slots{cluster="not-finalized",node="world-1"}', values: 0x60}
+      - {series: 'up{cluster="good",job="muster",kind="world",node="world-1"}', values: 1x60}
+      - {series: 'muster_world_slots{cluster="good",node="world-1"}', values: 4096x60}
+      - {series: 'up{cluster="good",job="muster",kind="world",node="world-2"}', values: 1x60}
+      - {series: 'muster_world_slots{cluster="good",node="world-2"}', values: 0x60}
+      - {series: 'muster_draining{cluster="good",node="world-2"}', values: 1x60}
+      - {series: 'up{cluster="bad",job="muster",kind="world",node="world-1"}', values: 1x60}
+      - {series: 'muster_world_slots{cluster="bad",node="world-1"}', values: 4096x60}
+      - {series: 'up{cluster="bad",job="muster",kind="world",node="world-2"}', values: 0x60}
+    promql_expr_test:
+      - expr: count by (cluster) (ALERTS{alertname="MusterWorldNodeDown",alertstate="firing",severity="ticket"})
+        eval_time: 45m
+        exp_samples: [{labels: '{cluster="bad"}', value: 1}]
+  - interval: 1m
+    input_series:
+      - {series: 'muster_feature_level{cluster="good"}', values: 5x60}
+      - {series: 'muster_feature_level{cluster="bad"}', values: 5x60}
+      - {series: 'muster_feature_level{cluster="not-finalized"}', values: 4x60}
+      - {series: 'up{cluster="not-finalized",job="muster",kind="world",node="world-1"}', values: 1x60}
+      - {series: 'muster_world_slots{cluster="not-finalized",node="world-1"}', values: 0x60}
+      - {series: 'muster_feature_level{cluster="without-world-nodes"}', values: 5x60}
+      - {series: 'up{cluster="good",job="muster",kind="world",node="world-1"}', values: 1x60}
+      - {series: 'muster_world_slots{cluster="good",node="world-1"}', values: 4096x60}
+      - {series: 'up{cluster="good",job="muster",kind="world",node="world-2"}', values: 0x60}
+      - {series: 'up{cluster="bad",job="muster",kind="world",node="world-1"}', values: 0x60}
+      - {series: 'up{cluster="bad",job="muster",kind="world",node="world-2"}', values: 0x60}
+    promql_expr_test:
+      - expr: count by (cluster) (ALERTS{alertname="MusterNoWorldNode",alertstate="firing",severity="page"})
+        eval_time: 45m
+        exp_samples: [{labels: '{cluster="bad"}', value: 1}]
+  - interval: 1m
+    input_series:
+      - {series: 'muster_world_store_away{cluster="good"}', values: 0x60}
+      - {series: 'muster_world_store_away{cluster="bad"}', values: 1x60}
+    promql_expr_test:
+      - expr: count by (cluster) (ALERTS{alertname="MusterStoreAway",alertstate="firing",severity="page"})
+        eval_time: 45m
+        exp_samples: [{labels: '{cluster="bad"}', value: 1}]
+  - interval: 1m
+    input_series:
+      - {series: 'muster_world_accounts_away{cluster="good"}', values: 0x60}
+      - {series: 'muster_world_accounts_away{cluster="bad"}', values: 1x60}
+    promql_expr_test:
+      - expr: count by (cluster) (ALERTS{alertname="MusterAccountsAway",alertstate="firing",severity="page"})
+        eval_time: 45m
+        exp_samples: [{labels: '{cluster="bad"}', value: 1}]
+  - interval: 1m
+    input_series:
+      - {series: 'muster_game_spool_oldest_seconds{cluster="good"}', values: 50x60}
+      - {series: 'muster_game_spool_oldest_seconds{cluster="bad"}', values: 70x60}
+    promql_expr_test:
+      - expr: count by (cluster) (ALERTS{alertname="MusterSpoolBehind",alertstate="firing",severity="ticket"})
+        eval_time: 45m
+        exp_samples: [{labels: '{cluster="bad"}', value: 1}]
+  - interval: 1m
+    input_series:
+      - {series: 'muster_game_spool_bytes{cluster="good"}', values: 35x60}
+      - {series: 'muster_game_spool_bytes{cluster="bad"}', values: 45x60}
+      - {series: 'muster_game_spool_limit_bytes{cluster="good"}', values: 100x60}
+      - {series: 'muster_game_spool_limit_bytes{cluster="bad"}', values: 100x60}
+    promql_expr_test:
+      - expr: count by (cluster) (ALERTS{alertname="MusterSpoolFull",alertstate="firing",severity="page"})
+        eval_time: 45m
+        exp_samples: [{labels: '{cluster="bad"}', value: 1}]
+  - interval: 1m
+    input_series:
+      - {series: 'muster_game_spool_parked_owners{cluster="good"}', values: 0x60}
+      - {series: 'muster_game_spool_parked_owners{cluster="bad"}', values: 2x60}
+    promql_expr_test:
+      - expr: count by (cluster) (ALERTS{alertname="MusterOwnersParked",alertstate="firing",severity="ticket"})
+        eval_time: 45m
+        exp_samples: [{labels: '{cluster="bad"}', value: 1}]

@@ -171,6 +171,58 @@ groups:
         annotations:
           summary: More than 85 % of the limit of files is in use
           runbook: docs/monitoring.md#musterfull
+      - alert: MusterWorldNodeDown
+        expr: >-
+          (up{job="muster",kind="world"} unless on (cluster, node) (muster_world_slots > 0 or muster_draining == 1))
+          and on (cluster) max by (cluster) (muster_feature_level) >= 5
+        for: 2m
+        labels: {severity: ticket}
+        annotations:
+          summary: A world node serves no slots, and is not draining
+          runbook: docs/monitoring.md#musterworldnodedown
+      - alert: MusterNoWorldNode
+        expr: >-
+          (count by (cluster) (up{job="muster",kind="world"}) unless sum by (cluster) (muster_world_slots) > 0)
+          and on (cluster) max by (cluster) (muster_feature_level) >= 5
+          unless on (cluster) ALERTS{alertname="MusterNoLeader"}
+        for: 30s
+        labels: {severity: page}
+        annotations:
+          summary: No world node is in service, so saves wait and accounts cannot log in
+          runbook: docs/monitoring.md#musternoworldnode
+      - alert: MusterStoreAway
+        expr: max by (cluster) (muster_world_store_away) > 0
+        for: 30s
+        labels: {severity: page}
+        annotations:
+          summary: A database of the store does not reply, so saves wait and loads fail
+          runbook: docs/monitoring.md#musterstoreaway
+      - alert: MusterAccountsAway
+        expr: max by (cluster) (muster_world_accounts_away) > 0
+        for: 30s
+        labels: {severity: page}
+        annotations:
+          summary: The database of accounts does not reply, so new logins fail
+          runbook: docs/monitoring.md#musteraccountsaway
+      - alert: MusterSpoolBehind
+        expr: muster_game_spool_oldest_seconds > 60
+        for: 1m
+        labels: {severity: ticket}
+        annotations:
+          summary: A write has waited in the spool of a game node for more than a minute
+          runbook: docs/monitoring.md#musterspoolbehind
+      - alert: MusterSpoolFull
+        expr: muster_game_spool_bytes / muster_game_spool_limit_bytes > 0.4
+        labels: {severity: page}
+        annotations:
+          summary: The spool of a game node is 40 % full, and from 50 % the node refuses new games that save
+          runbook: docs/monitoring.md#musterspoolfull
+      - alert: MusterOwnersParked
+        expr: muster_game_spool_parked_owners > 0
+        labels: {severity: ticket}
+        annotations:
+          summary: The store has refused a write for good, and later writes of that player wait
+          runbook: docs/monitoring.md#musterownersparked
       - alert: MusterDrainStuck
         expr: >-
           muster_draining == 1 and (muster_game_instances > 0 or muster_session_users > 0)

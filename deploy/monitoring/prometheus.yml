@@ -19,4 +19,6 @@ scrape_configs:
       - {targets: ['127.0.0.1:20062'], labels: {cluster: local, kind: game, node: game-2}}
       - {targets: ['127.0.0.1:20072'], labels: {cluster: local, kind: match, node: match-1}}
       - {targets: ['127.0.0.1:20082'], labels: {cluster: local, kind: match, node: match-2}}
+      - {targets: ['127.0.0.1:20037'], labels: {cluster: local, kind: world, node: world-1}}
+      - {targets: ['127.0.0.1:20047'], labels: {cluster: local, kind: world, node: world-2}}
       - {targets: ['127.0.0.1:20090'], labels: {cluster: local, kind: admin, node: admin}}

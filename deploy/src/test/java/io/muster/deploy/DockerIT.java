@@ -78,7 +78,7 @@ class DockerIT
             }
         }
 
-        assertEquals(Set.of(0, 1, 2, 10, 11, 20, 21, 30), ids);
+        assertEquals(Set.of(0, 1, 2, 10, 11, 20, 21, 30, 40, 41), ids);
         assertEquals(ids.size(), admin.hosts().size());
     }
 

@@ -10,8 +10,8 @@ import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import io.muster.console.local.ProcessKind;
-import io.muster.node.MasterMembers.ReplicaPort;
 import io.muster.node.MasterMembers;
+import io.muster.node.MasterMembers.ReplicaPort;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -24,6 +24,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -80,6 +81,28 @@ class KubernetesIT
             process.checkStopHook(container.getLifecycle().getPreStop().getExec().getCommand(), "/opt/muster/muster",
                 pod.getTerminationGracePeriodSeconds());
             assertEquals(process.isMaster() ? podName(set, 1) : POD_ADDRESS, process.settings().get("node.statusHost"));
+        }
+    }
+
+    @Test
+    void shouldRunOneWorldNodeWithSqliteAndAcceptADatabaseServer() throws IOException
+    {
+        final StatefulSet set = manifests.get(StatefulSet.class, "world");
+        final Container container = set.getSpec().getTemplate().getSpec().getContainers().get(0);
+        final Map<String, String> environment = environment(container);
+        assertTrue(PackagedProcess.of(environment, container.getArgs()).settings().get("store.url")
+            .startsWith("sqlite:"));
+        assertEquals(1, set.getSpec().getReplicas());
+
+        Pattern.compile("# (MUSTER_\\w+): (\\S+)").matcher(Archive.text("kubernetes/cluster.yaml")).results()
+            .forEach((example) -> environment.put(example.group(1), example.group(2)));
+        final Map<String, String> settings = PackagedProcess.of(environment, container.getArgs()).settings();
+
+        for (final String database : List.of("store", "accounts"))
+        {
+            assertTrue(settings.get(database + ".url").startsWith("postgresql://"), settings::toString);
+            final Path password = Path.of(settings.get(database + ".passwordFile"));
+            assertTrue(container.getVolumeMounts().stream().anyMatch((it) -> password.startsWith(it.getMountPath())));
         }
     }
 

@@ -83,7 +83,8 @@ record PackagedProcess(String kind, Map<String, String> settings)
     /** Returns the paths in the settings that the image does not contain, so that a volume must provide them. */
     List<Path> mountedPaths()
     {
-        return settings.values().stream().filter((value) -> value.matches("/(etc|var/lib)/muster/.*"))
+        return settings.values().stream().map((value) -> value.replaceFirst("^sqlite:", ""))
+            .filter((value) -> value.matches("/(etc|var/lib)/muster/.*"))
             .filter((value) -> !Files.exists(Path.of(value.replace("/etc/muster", Archive.path("conf")))))
             .map(Path::of).toList();
     }
@@ -96,7 +97,7 @@ record PackagedProcess(String kind, Map<String, String> settings)
             .orElseThrow();
         assertEquals(new ListedNode(name, number(isMaster() ? "master.memberId" : "node.id"),
             isMaster() ? member().host() : settings.get("node.statusHost"), httpPort(), 0), listed);
-        if (!kind.equals("match"))
+        if (!List.of("match", "world").contains(kind))
         {
             assertEquals(admin.settings.get("admin.dataDir") + "/" + name,
                 settings.get(isMaster() ? "master.dir" : "capture.dir"));
