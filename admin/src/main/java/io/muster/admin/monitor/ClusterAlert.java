@@ -42,6 +42,7 @@ record ClusterAlert(String target, boolean isCritical, String text, String advic
                     "New players cannot play. Start a " + kind + " node, or cancel its drain."));
             }
         }
+        alerts.addAll(StoreAlerts.of(cluster));
         cluster.processes().forEach((process) -> alerts.addAll(of(cluster, process)));
         alerts.sort(Comparator.comparing((alert) -> !alert.isCritical));
         return alerts;

@@ -145,7 +145,7 @@ public final class ClusterMonitor implements AutoCloseable
             .put("term", now.newest().number(NodeStatus.TERM)).put("failureTolerance", now.failureTolerance());
         final ObjectNode rates = json.putObject("rates");
         RateSample.NAMES.forEach((name) -> rates.put(name, sample.rounded(name)));
-        json.putArray("processes").addAll(now.processes().stream().map((it) -> it.toJson(now.isDrained(it))).toList());
+        json.putArray("processes").addAll(now.processes().stream().map(now::toJson).toList());
         json.putArray("operations").addAll(now.operations());
         json.set("alerts", JSON.valueToTree(Stream.concat(ClusterAlert.of(now).stream(), ofHostsFile.stream())
             .toList()));

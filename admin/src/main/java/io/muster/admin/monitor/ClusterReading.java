@@ -2,6 +2,7 @@ package io.muster.admin.monitor;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.console.local.NodeStatus;
+import io.muster.console.local.ProcessKind;
 import io.muster.console.operate.Operation;
 
 import java.util.Collections;
@@ -47,6 +48,18 @@ record ClusterReading(
         return newest().number(NodeStatus.POSITION);
     }
 
+    /** True if a node runs, but the masters refuse its kind until the feature level is raised. */
+    boolean waitsForUpgrade(final ProcessReading node)
+    {
+        return !node.isDown() && isBeforeLevelOf(node);
+    }
+
+    boolean isBeforeLevelOf(final ProcessReading node)
+    {
+        return ProcessKind.ofWord(node.kind())
+            .filter((kind) -> kind.waitsAt(newest().number(NodeStatus.FEATURE_LEVEL))).isPresent();
+    }
+
     long lagBytes(final ProcessReading master)
     {
         return position() - master.number(NodeStatus.POSITION);
@@ -58,6 +71,13 @@ record ClusterReading(
         final long ready = masters().stream().filter((master) ->
             master.status().path("healthy").asBoolean() && lagBytes(master) <= NodeStatus.BEHIND_BYTES_MAX).count();
         return Math.max(0, ready - (masters().size() / 2 + 1));
+    }
+
+    /** Returns a process as the pages of the console receive it. */
+    ObjectNode toJson(final ProcessReading process)
+    {
+        final ObjectNode json = process.toJson(isDrained(process));
+        return waitsForUpgrade(process) ? json.put("state", "waiting") : json;
     }
 
     /** An empty node is not drained yet while the players that it has moved are reconnecting. */

@@ -18,7 +18,7 @@ record ProcessReading(String name, String kind, JsonNode status, JsonNode row, b
     /** The values that all pages of the console receive every second. */
     private static final Pattern SHOWN = Pattern.compile(
         "\\w+_position|snapshot_\\w+|leadership_term\\w*|digestHex|problem|game_types|jvm_heap_used_bytes|" +
-        "process_resident_bytes|thread_cycle_max_us|disagreements_total|seats_taken|tickets");
+        "process_resident_bytes|thread_cycle_max_us|disagreements_total|seats_taken|tickets|slots");
 
     boolean isMaster()
     {

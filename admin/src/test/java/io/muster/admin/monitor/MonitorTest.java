@@ -96,6 +96,52 @@ class MonitorTest
             ClusterAlert.of(reading).stream().map(ClusterAlert::text).toList());
     }
 
+    private static ProcessReading node(final String name, final boolean isUp, final Map<String, Integer> values)
+    {
+        final ObjectNode status = JsonNodeFactory.instance.objectNode();
+        values.forEach(status::put);
+        return new ProcessReading(
+            name, name.split("-")[0], status, JsonNodeFactory.instance.objectNode().put("up", isUp), true);
+    }
+
+    private static ClusterReading atLevel(final int level, final ProcessReading... nodes)
+    {
+        final ProcessReading leader = reading(0, 1, 0, "leader").newest();
+        ((ObjectNode)leader.status()).put(NodeStatus.FEATURE_LEVEL, level);
+        return new ClusterReading(0, Stream.concat(Stream.of(leader, node("session-1", true, Map.of()),
+            node("game-1", true, Map.of())), Stream.of(nodes)).toList(), Map.of(), List.of());
+    }
+
+    private static List<String> alerts(final ClusterReading reading)
+    {
+        return ClusterAlert.of(reading).stream().map(ClusterAlert::text).toList();
+    }
+
+    @Test
+    void shouldRaiseTheAlertsOfTheStore()
+    {
+        assertEquals(List.of("The store is away", "The database of accounts is away",
+            "The spool of game-2 is filling up", "The spool of game-2 is more than a minute behind",
+            "game-2 has parked owners"), alerts(atLevel(5,
+            node("world-1", true, Map.of("store_away", 1, "accounts_away", 1)),
+            node("world-2", true, Map.of("store_away", 1)),
+            node("game-2", true, Map.of(
+                "spool_bytes", 41, "spool_limit_bytes", 100, "spool_oldest_ms", 60_001, "spool_parked_owners", 1)),
+            node("game-3", true, Map.of("spool_bytes", 39, "spool_limit_bytes", 100, "spool_oldest_ms", 59_000)))));
+    }
+
+    @Test
+    void shouldMissWorldNodesOnlyInAClusterThatCanHaveThem()
+    {
+        final ProcessReading unregistered = node("world-1", false, Map.of());
+
+        assertEquals(List.of(), alerts(atLevel(5)));
+        assertEquals(List.of("No world node is in service"), alerts(atLevel(5, unregistered)));
+        assertEquals(List.of(), alerts(atLevel(5, unregistered, node("world-2", true, Map.of()))));
+        assertEquals(List.of(), alerts(atLevel(4, unregistered)));
+        assertEquals("waiting", atLevel(4, unregistered).toJson(unregistered).path("state").asText());
+    }
+
     @Test
     void shouldKeepAPeakInALongSpan()
     {

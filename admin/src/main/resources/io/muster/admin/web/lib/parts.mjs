@@ -13,7 +13,7 @@ const STATES = {
     busy: ['starting', 'draining', 'offered', 'accepted', 'connecting'],
     warn: ['refused', 'paused', 'reconnecting'],
     bad: ['down', 'unreachable', 'unhealthy', 'failed'],
-    wait: ['away']
+    wait: ['away', 'waiting']
 };
 
 export const shapeOf = word => Object.keys(STATES).find(kind => STATES[kind].includes(word)) ?? 'off';

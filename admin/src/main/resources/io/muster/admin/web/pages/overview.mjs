@@ -45,6 +45,10 @@ function summary()
     {
         return [alert.isCritical ? 'bad' : 'warn', alert.text + '.', alert.advice];
     }
+    if (other?.state === 'waiting')
+    {
+        return ['busy', `${other.name} waits for a higher feature level.`, 'See ./muster upgrade status.'];
+    }
     return other ? ['busy', `${other.name} is ${other.state}.`, tolerance] : ['ok', 'Everything is up.', tolerance];
 }
 
@@ -90,8 +94,10 @@ function attention()
     }
     const room = kind => plural(nodes().filter(node => node.kind === kind && isInService(node))
         .reduce((sum, node) => sum + node.capacity - node.load, 0), KINDS[kind].unit);
+    const worlds = nodes().filter(node => node.kind === 'world');
     return html`<div class="calm">${shape('ok')}<p><b>Nothing.</b> Alerts and running operations appear here.</p></div>
         ${facts([['Room on session nodes', room('session')], ['Room on game nodes', room('game')],
+            worlds.length && ['World nodes in service', `${worlds.filter(isInService).length} of ${worlds.length}`],
             ['Builds', [...new Set(processes.map(process => process.build))].join(', ')]], 'coming')}`;
 }
 
