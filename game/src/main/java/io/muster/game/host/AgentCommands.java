@@ -4,8 +4,11 @@ import io.muster.codecs.ChangeCapacityEncoder;
 import io.muster.codecs.InstanceEndedEncoder;
 import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.codecs.ReportDrainEncoder;
+import io.muster.game.GameType;
 import org.agrona.collections.LongArrayList;
 import org.agrona.concurrent.UnsafeBuffer;
+
+import java.util.List;
 
 /**
  * The game agent's own commands to the master, which precede those of the workers: declarations of games, the node's
@@ -21,6 +24,7 @@ final class AgentCommands
     private final LongArrayList abandoned = new LongArrayList();
 
     private final GameTypeDeclarations declarations;
+    private final CollectionDeclarations collections;
     private final int registeredCapacity;
     private int capacity;
     private int sentCapacity;
@@ -29,9 +33,10 @@ final class AgentCommands
     private int reportedLeft;
 
     /** @param registeredCapacity maximum number of instances in the node's registration. */
-    AgentCommands(final GameTypeDeclarations declarations, final int registeredCapacity)
+    AgentCommands(final List<GameType> types, final int registeredCapacity)
     {
-        this.declarations = declarations;
+        declarations = new GameTypeDeclarations(types);
+        collections = new CollectionDeclarations(types);
         this.registeredCapacity = registeredCapacity;
         capacity = registeredCapacity;
         sentCapacity = registeredCapacity;
@@ -49,8 +54,15 @@ final class AgentCommands
     void linkDown()
     {
         declarations.markSent();
+        collections.linkDown();
         abandoned.clear();
         isLinkUp = false;
+    }
+
+    /** The cluster has a store, so the collections are declared. */
+    void onSlotsChanged()
+    {
+        collections.onSlotsChanged();
     }
 
     /** Sets the capacity to the registered one, or to 0, so that the master sends no new instances. */
@@ -90,7 +102,8 @@ final class AgentCommands
     /** Sends all pending commands. Returns false when the link's window is full; the caller retries later. */
     boolean send(final MasterPort master)
     {
-        return declarations.sendPending(master) && sendCapacity(master) && sendAbandoned(master);
+        return declarations.sendPending(master) && collections.sendPending(master) && sendCapacity(master) &&
+            sendAbandoned(master);
     }
 
     private boolean sendCapacity(final MasterPort master)

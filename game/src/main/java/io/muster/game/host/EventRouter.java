@@ -4,14 +4,17 @@ import io.muster.codecs.BooleanType;
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.NodeDrainingDecoder;
 import io.muster.codecs.NodeGoneDecoder;
+import io.muster.codecs.NodeKind;
 import io.muster.codecs.NodeUpDecoder;
 import io.muster.codecs.OfferSeatDecoder;
 import io.muster.codecs.RefusalCode;
+import io.muster.codecs.SlotsChangedDecoder;
 import io.muster.codecs.StartInstanceDecoder;
 import io.muster.codecs.StopInstanceDecoder;
 import io.muster.codecs.VacateSeatDecoder;
 import io.muster.game.dispatch.WorkerHandle;
 import io.muster.game.dispatch.WorkerPool;
+import io.muster.game.store.StoreChannel;
 import io.muster.node.link.LinkListener;
 import org.agrona.DirectBuffer;
 
@@ -30,19 +33,21 @@ final class EventRouter implements LinkListener
     private final WorkerPool workers;
     private final WorkerWatchdog watchdog;
     private final PlayPort players;
+    private final StoreChannel store;
     private final AgentCommands commands;
     private final HostCounters counters;
 
     EventRouter(
         final WorkerPool workers,
         final WorkerWatchdog watchdog,
-        final PlayPort players,
+        final HostEnvironment environment,
         final AgentCommands commands,
         final HostCounters counters)
     {
         this.workers = workers;
         this.watchdog = watchdog;
-        this.players = players;
+        players = environment.players();
+        store = environment.store();
         this.commands = commands;
         this.counters = counters;
     }
@@ -83,6 +88,11 @@ final class EventRouter implements LinkListener
             case NodeUpDecoder.TEMPLATE_ID -> on(nodeUp.wrapAndApplyHeader(buffer, offset, header));
             case NodeDrainingDecoder.TEMPLATE_ID -> onDraining(buffer, offset, length);
             case NodeGoneDecoder.TEMPLATE_ID -> on(nodeGone.wrapAndApplyHeader(buffer, offset, header));
+            case SlotsChangedDecoder.TEMPLATE_ID ->
+            {
+                commands.onSlotsChanged();
+                store.receive(buffer, offset, length);
+            }
             default -> counters.eventsUnknown.increment();
         }
     }
@@ -98,10 +108,17 @@ final class EventRouter implements LinkListener
         }
     }
 
-    /** The master notifies a game node of session nodes only. */
+    /** The master notifies a game node of session nodes and world nodes. */
     private void on(final NodeUpDecoder event)
     {
-        players.onNodeUp(event.nodeId(), event.playEndpoint());
+        if (event.kindRaw() == NodeKind.WORLD.value())
+        {
+            players.onWorldNodeUp(event.nodeId(), event.playEndpoint());
+        }
+        else
+        {
+            players.onNodeUp(event.nodeId(), event.playEndpoint());
+        }
     }
 
     /** From now on packets to the node are dropped; the workers retain unacknowledged outputs. */

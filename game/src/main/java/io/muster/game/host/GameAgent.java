@@ -4,6 +4,7 @@ import io.muster.game.GameType;
 import io.muster.game.dispatch.WorkerHandle;
 import io.muster.game.dispatch.WorkerPool;
 import io.muster.game.instance.MasterPublisher;
+import io.muster.game.store.StoreChannel;
 import io.muster.game.worker.WorkerChannel;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
@@ -14,6 +15,7 @@ import org.agrona.concurrent.MessageHandler;
 import org.agrona.concurrent.NanoClock;
 
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 
 /**
  * The duty cycle of the game agent. It alone communicates with the master and the session nodes, on behalf of the
@@ -26,6 +28,8 @@ public final class GameAgent implements Agent
 {
     private static final int COMMAND_LIMIT = 64;
     private static final int PACKET_LIMIT = 256;
+    /** The time that a drain waits for the spool after the last instance has ended. */
+    private static final long SPOOL_WAIT_NS = TimeUnit.SECONDS.toNanos(30);
 
     final HostCounters counters;
 
@@ -36,10 +40,13 @@ public final class GameAgent implements Agent
     private final PacketRouter packets;
     private final PlayPort players;
     private final MasterPort master;
+    private final StoreChannel store;
     private final ControlledMessageHandler toMaster = this::onCommand;
     private final MessageHandler toPlayers = this::onPacket;
     /** The worker whose commands are being read. */
     private WorkerHandle sender;
+    private long spoolWaitEndNs;
+    private volatile boolean isStopping;
 
     /** @param types whose attributes and tags are declared to the master. */
     GameAgent(
@@ -53,11 +60,12 @@ public final class GameAgent implements Agent
         this.clock = clock;
         this.counters = counters;
         workers = new WorkerPool(channels);
-        commands = new AgentCommands(new GameTypeDeclarations(types), settings.instancesMax);
-        watchdog = new WorkerWatchdog(workers, commands, counters, environment.reports(), settings);
-        packets = new PacketRouter(workers, counters);
+        commands = new AgentCommands(types, settings.instancesMax);
+        watchdog = new WorkerWatchdog(workers, commands, counters, environment, settings);
+        store = environment.store();
+        packets = new PacketRouter(workers, store, counters);
         players = environment.players();
-        master = environment.linkOf().apply(new EventRouter(workers, watchdog, players, commands, counters));
+        master = environment.linkOf().apply(new EventRouter(workers, watchdog, environment, commands, counters));
     }
 
     /** True while this node is registered at the master. Thread-safe. */
@@ -72,19 +80,34 @@ public final class GameAgent implements Agent
         return counters.draining.get() != 0;
     }
 
+    /**
+     * Prepares for the stop of the workers, after which this agent still carries the last writes. Games that end now
+     * report nothing to the master, which ends their instances when the node deregisters. Thread-safe.
+     */
+    public void beginStop()
+    {
+        isStopping = true;
+    }
+
     /** Communicates with the master first, because its events decide which worker receives players' packets. */
     @Override
     public int doWork()
     {
         final long nowNs = clock.nanoTime();
+        if (isStopping)
+        {
+            commands.acceptInstances(false);
+            commands.send(master);
+            return master.poll(nowNs) + players.poll(packets, PACKET_LIMIT) + store.sendPackets(toPlayers);
+        }
         watchdog.check(nowNs);
-        return sendCommands() + workers.sendWaiting() + master.poll(nowNs) +
-            players.poll(packets, PACKET_LIMIT) + sendPackets();
+        return sendCommands(nowNs) + workers.sendWaiting() + master.poll(nowNs) +
+            players.poll(packets, PACKET_LIMIT) + sendPackets() + store.sendPackets(toPlayers);
     }
 
-    private int sendCommands()
+    private int sendCommands(final long nowNs)
     {
-        if (!commands.send(master) || !commands.reportDrain(master, workers.instances()))
+        if (!commands.send(master) || !commands.reportDrain(master, leftToDrain(nowNs)))
         {
             return 0;
         }
@@ -95,6 +118,17 @@ public final class GameAgent implements Agent
             sent += sender.channel.commands().controlledRead(toMaster, COMMAND_LIMIT);
         }
         return sent;
+    }
+
+    /** Returns the number of instances. After the last instance, waiting writes count as one for a bounded time. */
+    private int leftToDrain(final long nowNs)
+    {
+        if (workers.instances() > 0 || !isDraining())
+        {
+            spoolWaitEndNs = nowNs + SPOOL_WAIT_NS;
+            return workers.instances();
+        }
+        return store.isSettled() || nowNs - spoolWaitEndNs >= 0 ? 0 : 1;
     }
 
     private Action onCommand(

@@ -3,6 +3,7 @@ package io.muster.game.host;
 import io.muster.game.GameType;
 import io.muster.game.instance.InstanceCounters;
 import io.muster.game.instance.InstanceHost;
+import io.muster.game.store.StoreClient;
 import io.muster.game.worker.WorkerAgent;
 import io.muster.game.worker.WorkerChannel;
 import io.muster.node.status.Counters;
@@ -35,7 +36,8 @@ public final class GameHost implements AutoCloseable
             final WorkerChannel channel = WorkerChannel.ofBytes(settings.controlRingBytes, settings.packetRingBytes);
             channels.add(channel);
             workers.add(new WorkerAgent(i, clock, channel, types, new InstanceHost(settings.limits,
-                channel.commands(), channel.toPlayers(), environment.journals().get(), counted, environment.reports()),
+                channel.commands(), channel.toPlayers(), environment.journals().get(),
+                new StoreClient(environment.store(), i), counted, environment.reports()),
                 environment.loader(), counters));
         }
         agent = new GameAgent(clock, channels, types, settings, environment, new HostCounters(counters, counted));

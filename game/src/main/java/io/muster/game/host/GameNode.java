@@ -2,9 +2,14 @@ package io.muster.game.host;
 
 import io.aeron.Aeron;
 import io.muster.codecs.NodeKind;
+import io.muster.game.GameType;
 import io.muster.game.journal.Journal;
 import io.muster.game.report.HostLog;
 import io.muster.game.report.TickReport;
+import io.muster.game.spool.SpoolDirectory;
+import io.muster.game.store.SpoolThread;
+import io.muster.game.store.StoreEnvironment;
+import io.muster.game.store.StorePages;
 import io.muster.game.worker.WorkerAgent;
 import io.muster.node.Node;
 import io.muster.node.NodeProcess;
@@ -29,9 +34,10 @@ import io.muster.node.status.NodeProbes.Load;
 import io.muster.node.status.StatusPage;
 import io.muster.node.thread.NodeThreads;
 import org.agrona.ErrorHandler;
+import org.agrona.concurrent.SystemEpochClock;
 import org.agrona.concurrent.SystemNanoClock;
 
-/** A game node: a media driver, the game agent, workers that run instances, and threads that load games. */
+/** A game node: a media driver, the game agent, workers for instances, threads that load games, and the spool. */
 public final class GameNode implements Node
 {
     private final NodeSettings node;
@@ -73,6 +79,7 @@ public final class GameNode implements Node
         final NodeThreads threads = resources.add(NodeThreads.launch(node, authentication, onFailure));
         final Aeron aeron = Aeron.connect(threads.clientContext());
         resources.add(threads.run(aeron.conductorAgentInvoker(), aeron));
+        final SpoolThread spool = startSpool(threads, onFailure);
         final HostLog log = new HostLog(System.err, game.dumpDir, "game-" + node.nodeId);
         final HostEnvironment environment = new HostEnvironment(
             (listener) -> MasterPort.of(
@@ -80,15 +87,20 @@ public final class GameNode implements Node
             PlayPort.of(new PlayPeers(node, aeron, playEndpoint, counters)),
             resources.add(new LoaderThreads(game.loaders, game.instancesMax)),
             () -> new Journal(capture.createRing(), captureSettings.stateIntervalNs),
+            spool.channel(),
             log);
         final GameHost host =
             new GameHost(game, gameTypes.types(), SystemNanoClock.INSTANCE, counters, environment);
 
+        // These close in the reverse order: games save as they end, and the game agent still carries their writes.
+        resources.add(threads.run(host.agent()));
+        resources.add(spool::awaitSettled);
         host.workers().forEach(
             (worker) -> resources.runAbandonable(worker, threads.idleStrategy(worker::timerNs), onFailure));
-        resources.add(threads.run(host.agent()));
+        resources.add(host.agent()::beginStop);
         final TickReport ticks = new TickReport(host.workers().stream().map(WorkerAgent::slowest).toList());
-        resources.add(new StatusPage(node.status, counters, host.agent()::isRegistered))
+        new StorePages(spool.channel())
+            .addTo(resources.add(new StatusPage(node.status, counters, host.agent()::isRegistered)))
             .settings(node.all::describe).node(new NodeMetrics(node, threads.watch()))
             .problem(log::problem).probes(probes(threads, log))
             .text("game_types", gameTypes::names).text("game_seats", gameTypes::seats)
@@ -96,6 +108,19 @@ public final class GameNode implements Node
             .metrics((text) -> text.metric("muster_game_instances_limit", "game.instancesMax").add(game.instancesMax))
             .start();
         return "game " + node.nodeId + " play=" + playEndpoint + " types=" + gameTypes.names();
+    }
+
+    /** A node whose games never store has no such thread, unless an earlier process has left a spool. */
+    private SpoolThread startSpool(final NodeThreads threads, final ErrorHandler onFailure)
+    {
+        final SpoolThread spool = resources.add(new SpoolThread());
+        final SpoolDirectory disk = new SpoolDirectory(game.spoolDir(node.nodeId));
+        if (disk.exists() || gameTypes.types().stream().anyMatch(GameType::usesStore))
+        {
+            spool.start(new StoreEnvironment(node.nodeId, disk, game.spoolBytesMax, SystemNanoClock.INSTANCE,
+                SystemEpochClock.INSTANCE, GameNode::warn), counters, threads::wake, onFailure);
+        }
+        return spool;
     }
 
     private NodeProbes probes(final NodeThreads threads, final HostLog log)

@@ -24,7 +24,10 @@ public final class GameSettings
     public final long stuckMaxNs;
     /** Directory for thread dumps of stuck workers. */
     public final Path dumpDir;
+    public final long spoolBytesMax;
     public final InstanceLimits limits;
+
+    private final String spoolDir;
 
     public GameSettings(final Settings settings)
     {
@@ -57,11 +60,21 @@ public final class GameSettings
             "game.stuckMax", "30s", "3s", "24h", "the instances of a stuck worker are ended after this time");
         dumpDir = Path.of(settings.text(
             "game.dumpDir", SystemUtil.tmpDirName(), "directory for thread dumps of stuck workers"));
+        spoolDir = settings.text("game.spoolDir", "",
+            "directory of this node for writes that wait for the store; empty: data/spool-ID with the node's id");
+        spoolBytesMax = settings.bytes("game.spoolMax", "256m", "64k", "64g",
+            "writes that wait for the store; at this size games that use the store are paused");
 
         settings.require(Integer.bitCount(controlRingBytes) == 1, "game.controlRing is a power of two");
         settings.require(Integer.bitCount(packetRingBytes) == 1, "game.packetRing is a power of two");
         final OutputLimits outputs = new OutputLimits(outputBytesMax, Math.min(outputBytesMax, detachedOutputBytesMax),
             bufferBytesMax == 0 ? Runtime.getRuntime().maxMemory() / 4 : bufferBytesMax);
         limits = new InstanceLimits(instancesMax, inputsMax, outputs, resendNs, lingerNs, REPLY_INTERVAL_NS);
+    }
+
+    /** Returns the directory of the spool. The default is not a temporary one, since it must survive a reboot. */
+    public Path spoolDir(final int nodeId)
+    {
+        return Path.of(spoolDir.isEmpty() ? "data/spool-" + nodeId : spoolDir);
     }
 }

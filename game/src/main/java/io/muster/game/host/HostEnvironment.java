@@ -2,6 +2,7 @@ package io.muster.game.host;
 
 import io.muster.game.journal.Journal;
 import io.muster.game.report.HostListener;
+import io.muster.game.store.StoreChannel;
 import io.muster.node.link.LinkListener;
 
 import java.util.concurrent.Executor;
@@ -15,6 +16,7 @@ import java.util.function.Supplier;
  * @param players  the connections to session nodes.
  * @param loader   loads games on a thread that may block.
  * @param journals creates the journal of one worker.
+ * @param store    the connection to the spool's thread.
  * @param reports  receives events that an operator must know.
  */
 public record HostEnvironment(
@@ -22,6 +24,17 @@ public record HostEnvironment(
     PlayPort players,
     Executor loader,
     Supplier<Journal> journals,
+    StoreChannel store,
     HostListener reports)
 {
+    /** Creates the environment of a host without a store. */
+    public HostEnvironment(
+        final Function<LinkListener, MasterPort> linkOf,
+        final PlayPort players,
+        final Executor loader,
+        final Supplier<Journal> journals,
+        final HostListener reports)
+    {
+        this(linkOf, players, loader, journals, new StoreChannel(), reports);
+    }
 }

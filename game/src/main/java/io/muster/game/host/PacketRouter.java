@@ -9,6 +9,7 @@ import io.muster.codecs.SeatAckDecoder;
 import io.muster.codecs.frame.Flow;
 import io.muster.codecs.frame.FrameSchema;
 import io.muster.game.dispatch.WorkerPool;
+import io.muster.game.store.StoreChannel;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.Int2IntHashMap;
 
@@ -29,6 +30,7 @@ final class PacketRouter implements FragmentHandler
     static final int STREAMS_MAX = 1024;
 
     private static final Flow RECEIVED = Flow.of("session>game");
+    private static final Flow FROM_WORLD = Flow.of("world>game");
     private static final int NODE_UNKNOWN = 0;
 
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
@@ -36,11 +38,13 @@ final class PacketRouter implements FragmentHandler
 
     private final Int2IntHashMap nodeByStream = new Int2IntHashMap(STREAMS_MAX * 2, 0.55f, NODE_UNKNOWN);
     private final WorkerPool workers;
+    private final StoreChannel store;
     private final HostCounters counters;
 
-    PacketRouter(final WorkerPool workers, final HostCounters counters)
+    PacketRouter(final WorkerPool workers, final StoreChannel store, final HostCounters counters)
     {
         this.workers = workers;
+        this.store = store;
         this.counters = counters;
     }
 
@@ -49,7 +53,7 @@ final class PacketRouter implements FragmentHandler
     {
         if (FRAMES.check(RECEIVED, buffer, offset, length) != RefusalCode.NONE)
         {
-            counters.packetsMalformed.increment();
+            onOtherPacket(buffer, offset, length);
             return;
         }
 
@@ -68,6 +72,18 @@ final class PacketRouter implements FragmentHandler
             length))
         {
             counters.packetsBackPressured.increment();
+        }
+    }
+
+    private void onOtherPacket(final DirectBuffer buffer, final int offset, final int length)
+    {
+        if (FRAMES.check(FROM_WORLD, buffer, offset, length) == RefusalCode.NONE)
+        {
+            store.receive(buffer, offset, length);
+        }
+        else
+        {
+            counters.packetsMalformed.increment();
         }
     }
 

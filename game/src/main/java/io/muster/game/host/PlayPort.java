@@ -4,11 +4,17 @@ import io.aeron.logbuffer.FragmentHandler;
 import io.muster.node.play.PlayPeers;
 import org.agrona.DirectBuffer;
 
-/** The connections to session nodes: {@link PlayPeers} in a node, a fake in tests. */
+/** The connections to session nodes and world nodes: {@link PlayPeers} in a node, a fake in tests. */
 public interface PlayPort extends AutoCloseable
 {
     /** As {@link PlayPeers#onNodeUp}. */
     void onNodeUp(int nodeId, String playEndpoint);
+
+    /** Connects to a world node, whose messages are longer than those of play. */
+    default void onWorldNodeUp(final int nodeId, final String playEndpoint)
+    {
+        onNodeUp(nodeId, playEndpoint);
+    }
 
     /** As {@link PlayPeers#onNodeDown}. */
     void onNodeGone(int nodeId);
@@ -31,6 +37,12 @@ public interface PlayPort extends AutoCloseable
             public void onNodeUp(final int nodeId, final String playEndpoint)
             {
                 peers.onNodeUp(nodeId, playEndpoint);
+            }
+
+            @Override
+            public void onWorldNodeUp(final int nodeId, final String playEndpoint)
+            {
+                peers.onNodeUp(nodeId, playEndpoint, true);
             }
 
             @Override

@@ -4,6 +4,7 @@ import io.muster.game.dispatch.WorkerHandle;
 import io.muster.game.dispatch.WorkerPool;
 import io.muster.game.output.BufferBudget;
 import io.muster.game.report.HostListener;
+import io.muster.game.store.StoreChannel;
 
 import java.util.concurrent.TimeUnit;
 
@@ -24,6 +25,7 @@ final class WorkerWatchdog
     private final AgentCommands commands;
     private final HostCounters counters;
     private final HostListener reports;
+    private final StoreChannel store;
     private final long stuckMaxNs;
     private final long[] cycles;
     private final long[] idleNs;
@@ -35,13 +37,14 @@ final class WorkerWatchdog
         final WorkerPool workers,
         final AgentCommands commands,
         final HostCounters counters,
-        final HostListener reports,
+        final HostEnvironment environment,
         final GameSettings settings)
     {
         this.workers = workers;
         this.commands = commands;
         this.counters = counters;
-        this.reports = reports;
+        reports = environment.reports();
+        store = environment.store();
         stuckMaxNs = settings.stuckMaxNs;
         memory = new BufferBudget(counters.bufferBytes, settings.limits.outputs().nodeBytesMax());
         cycles = new long[workers.count()];
@@ -71,6 +74,7 @@ final class WorkerWatchdog
         reports.onInstancesAbandoned(worker.index, worker.instanceCount());
         counters.instancesAbandoned.getAndAdd(worker.instanceCount());
         worker.forEachInstance(commands::endInstance);
+        store.releaseAll(worker.index);
         workers.restart(worker);
     }
 

@@ -1,16 +1,21 @@
 package io.muster.game.instance;
 
 import io.muster.codecs.AttachSeatDecoder;
+import io.muster.codecs.RefusalCode;
 import io.muster.codecs.SeatAckDecoder;
 import io.muster.codecs.SeatInputDecoder;
 import io.muster.game.GameType;
-import io.muster.game.Player;
 import io.muster.game.LeaveReason;
+import io.muster.game.WriteOutcome;
 import io.muster.game.journal.JournaledGame;
 import io.muster.game.progress.TickHistogram;
 import io.muster.game.runner.GameListener;
 import io.muster.game.runner.GameRunner;
+import io.muster.game.runner.GameWrite;
 import io.muster.game.runner.PreparedGame;
+import io.muster.game.store.InstanceAccounts;
+import io.muster.game.store.SeatOffer;
+import io.muster.game.store.StoreReply;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -24,7 +29,7 @@ import static io.muster.codecs.RefusalCode.OUTPUTS_OVERRUN;
  * effect: it threw, ended, released a player, or exceeded the limit of unacknowledged outputs. An instance that is over
  * remains, without its game, until its players have acknowledged the last outputs or the linger time has passed.
  */
-public final class Instance implements GameListener
+public final class Instance implements GameListener, InstanceAccounts.JoinListener
 {
     private enum State
     {
@@ -46,6 +51,8 @@ public final class Instance implements GameListener
     final GameRunner runner;
     private final Seats seats;
     private final PlayerInputs inputs;
+    /** Null if the game does not use the store. */
+    private final InstanceAccounts accounts;
     private final UnsafeBuffer stateView = new UnsafeBuffer(0, 0);
     private State state = State.RUNNING;
     private long describeTick;
@@ -62,6 +69,7 @@ public final class Instance implements GameListener
         runner = new GameRunner(prepared.setup(), game, this);
         seats = new Seats(prepared.setup().seatsMax(), host.pool(), host.limits().outputs());
         inputs = new PlayerInputs(id, type.inputBytesMax(), seats, host);
+        accounts = type.usesStore() ? new InstanceAccounts(id, prepared.setup(), host.store(), this) : null;
     }
 
     /** Starts the game. Returns false if it threw: then there is no instance, and the caller notifies the master. */
@@ -88,32 +96,69 @@ public final class Instance implements GameListener
     }
 
     /**
-     * Handles an offered seat. A repeated offer to the player who already has the seat is accepted again.
-     *
-     * @param eventSeq of the last mailbox message of the player before the offer.
+     * Handles an offered seat. A repeated offer to the player who already has the seat is accepted again. If the game
+     * uses the store, the account is loaded first, while the game continues.
      */
-    public void offerSeat(final int seatNumber, final Player player, final long eventSeq, final long nowNs)
+    public void offerSeat(final SeatOffer offer, final long nowNs)
     {
-        final long userId = player.userId();
+        final long userId = offer.player().userId();
         final Seat taken = seats.of(userId);
-        if (taken != null && taken.number == seatNumber)
+        if (taken != null && taken.number == offer.seat())
         {
             host.master().seatAccepted(id, userId);
         }
-        else if (state != State.RUNNING || taken != null || !seats.isFree(seatNumber) ||
-            !runner.joinAttempt(seatNumber, player))
+        else if (type.requiresAccount() && !offer.player().hasAccount())
         {
-            host.counters().seatsDeclined.increment();
-            host.master().seatDeclined(id, userId);
+            decline(userId, RefusalCode.ACCOUNT_REQUIRED);
         }
-        else
+        else if (accounts == null || !offer.player().hasAccount() || !isOpenTo(offer))
         {
-            seats.at(seatNumber).take(userId, eventSeq, nowNs);
-            host.counters().seatsTaken.increment();
-            host.master().seatAccepted(id, userId);
-            runner.join(seatNumber, player);
+            join(offer, nowNs);
+        }
+        else if (!accounts.isLoading(offer))
+        {
+            accounts.load(offer, nowNs);
         }
         applyEffects(nowNs);
+    }
+
+    /** Handles a loaded account, or queues the outcome of a write for the next tick. */
+    public void on(final StoreReply reply, final long nowNs)
+    {
+        final WriteOutcome outcome = accounts == null ? null : accounts.on(reply, nowNs);
+        if (outcome != null)
+        {
+            runner.queueOutcome(outcome);
+        }
+        applyEffects(nowNs);
+    }
+
+    @Override
+    public boolean join(final SeatOffer offer, final long nowNs)
+    {
+        final long userId = offer.player().userId();
+        if (!isOpenTo(offer) || !runner.joinAttempt(offer.seat(), offer.player()))
+        {
+            decline(userId, RefusalCode.NONE);
+            return false;
+        }
+        seats.at(offer.seat()).take(userId, offer.eventSeq(), nowNs);
+        host.counters().seatsTaken.increment();
+        host.master().seatAccepted(id, userId);
+        runner.join(offer.seat(), offer.player());
+        return true;
+    }
+
+    private boolean isOpenTo(final SeatOffer offer)
+    {
+        return state == State.RUNNING && seats.of(offer.player().userId()) == null && seats.isFree(offer.seat());
+    }
+
+    @Override
+    public void decline(final long userId, final RefusalCode code)
+    {
+        host.counters().seatsDeclined.increment();
+        host.master().seatDeclined(id, userId, code);
     }
 
     /** Removes a player, on behalf of the master. */
@@ -128,6 +173,10 @@ public final class Instance implements GameListener
                 runner.leave(seat.number, reason);
             }
             applyEffects(nowNs);
+        }
+        else if (accounts != null)
+        {
+            accounts.cancel(userId);
         }
     }
 
@@ -233,13 +282,21 @@ public final class Instance implements GameListener
         }
     }
 
-    /** Runs one tick: passes the queued inputs to the game, and advances it by one step. */
+    /**
+     * Runs one tick: passes the outcomes of writes and the queued inputs to the game, and advances it by one step.
+     * While the spool is full, the tick is skipped.
+     */
     public void tick(final long newTick, final long nowNs)
     {
-        if (state == State.RUNNING)
+        if (accounts != null)
+        {
+            accounts.expire(nowNs);
+        }
+        if (state == State.RUNNING && (accounts == null || !accounts.isPaused()))
         {
             runner.advance(newTick);
             game.advance(newTick);
+            runner.deliverOutcomes();
             inputs.applyTo(runner);
             runner.runTick();
             if (newTick >= describeTick && host.master().describe(id, runner.stage().description()))
@@ -283,6 +340,23 @@ public final class Instance implements GameListener
             }
         }
         game.recordState(seat, key, payload, offset, length);
+    }
+
+    @Override
+    public void onWrite(final GameWrite write)
+    {
+        game.recordWrite(write, WriteOutcome.Cause.NONE);
+        if (accounts == null || !accounts.write(write))
+        {
+            runner.queueOutcome(
+                WriteOutcome.refused(write.number(), write.accountId(), WriteOutcome.Cause.OWNER_FOREIGN));
+        }
+    }
+
+    @Override
+    public void onWriteRefused(final GameWrite write, final WriteOutcome.Cause cause)
+    {
+        game.recordWrite(write, cause);
     }
 
     @Override
@@ -335,6 +409,7 @@ public final class Instance implements GameListener
         if (state == State.RUNNING)
         {
             runner.applyEffects();
+            releaseDocuments();
             if (runner.failure() != null)
             {
                 reportFailure(runner.failure());
@@ -354,6 +429,19 @@ public final class Instance implements GameListener
         }
     }
 
+    /** The players of a game that is over need not wait for its last acknowledgements before they play again. */
+    private void releaseDocuments()
+    {
+        if (accounts != null && runner.isOver())
+        {
+            accounts.releaseAll(true);
+        }
+        else if (accounts != null)
+        {
+            accounts.releaseEnded();
+        }
+    }
+
     private void recordSnapshot()
     {
         if (!game.recordSnapshot(runner))
@@ -364,6 +452,10 @@ public final class Instance implements GameListener
 
     private void vacate(final Seat seat)
     {
+        if (accounts != null)
+        {
+            accounts.onSeatEnded(seat.number);
+        }
         seat.vacate();
         inputs.discard(seat.number);
         host.counters().seatsTaken.getAndAdd(-1);
@@ -378,6 +470,10 @@ public final class Instance implements GameListener
     private void close()
     {
         state = State.GONE;
+        if (accounts != null)
+        {
+            accounts.releaseAll(false);
+        }
         for (int i = 0; i < seats.count(); i++)
         {
             if (seats.at(i).isTaken())

@@ -3,6 +3,8 @@ package io.muster.game.instance;
 import io.muster.game.journal.Journal;
 import io.muster.game.output.BufferBudget;
 import io.muster.game.output.BufferPool;
+import io.muster.game.store.StoreChannel;
+import io.muster.game.store.StoreClient;
 import org.agrona.ErrorHandler;
 import org.agrona.concurrent.ringbuffer.RingBuffer;
 
@@ -17,6 +19,7 @@ public record InstanceHost(
     MasterPublisher master,
     PlayPublisher players,
     Journal journal,
+    StoreClient store,
     InstanceCounters counters,
     ErrorHandler failures)
 {
@@ -29,10 +32,23 @@ public record InstanceHost(
         final RingBuffer commands,
         final RingBuffer toPlayers,
         final Journal journal,
+        final StoreClient store,
         final InstanceCounters counters,
         final ErrorHandler failures)
     {
         this(limits, new BufferPool(new BufferBudget(counters.bufferBytes, limits.outputs().nodeBytesMax())),
-            new MasterPublisher(commands), new PlayPublisher(toPlayers, counters), journal, counters, failures);
+            new MasterPublisher(commands), new PlayPublisher(toPlayers, counters), journal, store, counters, failures);
+    }
+
+    /** Creates the context of a worker without a store. */
+    public InstanceHost(
+        final InstanceLimits limits,
+        final RingBuffer commands,
+        final RingBuffer toPlayers,
+        final Journal journal,
+        final InstanceCounters counters,
+        final ErrorHandler failures)
+    {
+        this(limits, commands, toPlayers, journal, new StoreClient(new StoreChannel(), 0), counters, failures);
     }
 }

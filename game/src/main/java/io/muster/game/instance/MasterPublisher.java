@@ -106,8 +106,14 @@ public final class MasterPublisher
 
     public void seatDeclined(final long instanceId, final long userId)
     {
+        seatDeclined(instanceId, userId, RefusalCode.NONE);
+    }
+
+    /** @param code the host's reason, or NONE if the game has declined the player. */
+    public void seatDeclined(final long instanceId, final long userId, final RefusalCode code)
+    {
         seatDeclined.wrapAndApplyHeader(message, MESSAGE_OFFSET, header).instanceId(instanceId).userId(userId)
-            .code(RefusalCode.NONE);
+            .code(code);
         send(seatDeclined.encodedLength());
     }
 

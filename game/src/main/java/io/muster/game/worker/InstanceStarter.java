@@ -60,6 +60,10 @@ final class InstanceStarter
         {
             notStarted(instanceId, GAME_NODES_FULL);
         }
+        else if (!host.store().hasRoomFor(wheel.type()))
+        {
+            notStarted(instanceId, RefusalCode.STORE_BEHIND);
+        }
         else
         {
             prepare(instanceId, wheel, new GameSetup(

@@ -7,17 +7,21 @@ import io.muster.codecs.OfferSeatDecoder;
 import io.muster.codecs.StartInstanceDecoder;
 import io.muster.codecs.StopInstanceDecoder;
 import io.muster.codecs.VacateSeatDecoder;
+import io.muster.game.Account;
+import io.muster.game.Player;
 import io.muster.game.instance.Instance;
-import io.muster.game.instance.InstanceRegistry;
 import io.muster.game.instance.InstanceHost;
+import io.muster.game.instance.InstanceRegistry;
 import io.muster.game.journal.MessageConverter;
+import io.muster.game.store.SeatOffer;
+import io.muster.game.store.StoreReply;
 import io.muster.game.worker.LoadingInstances.LoadingInstance;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.MessageHandler;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.ringbuffer.RingBuffer;
 
-/** Receives the master's events for the instances of one worker, and the loss of session nodes. */
+/** Receives the master's events and the store's replies for one worker, and the loss of session nodes. */
 final class MasterAdapter implements MessageHandler
 {
     private static final int EVENT_LIMIT = 64;
@@ -53,7 +57,7 @@ final class MasterAdapter implements MessageHandler
     int poll(final long newNowNs)
     {
         nowNs = newNowNs;
-        return host.master().hasRoom() ? startLoaded() + events.read(this, EVENT_LIMIT) : 0;
+        return host.master().hasRoom() ? startLoaded() + pollStore() + events.read(this, EVENT_LIMIT) : 0;
     }
 
     @Override
@@ -101,6 +105,26 @@ final class MasterAdapter implements MessageHandler
             loaded.forEachOffer((offer) -> on(offerSeat.wrapAndApplyHeader(offer, 0, header)));
         }
         return 1;
+    }
+
+    /** A reply for an instance that has ended is dropped: that instance has released its documents. */
+    private int pollStore()
+    {
+        for (int count = 0; count < EVENT_LIMIT; count++)
+        {
+            final StoreReply reply = host.store().poll();
+            if (reply == null)
+            {
+                return count;
+            }
+            final Instance instance = instances.byId(reply.instanceId());
+            if (instance != null)
+            {
+                instance.on(reply, nowNs);
+                removeIfGone(instance);
+            }
+        }
+        return EVENT_LIMIT;
     }
 
     private void onEvent(final MutableDirectBuffer buffer, final int index, final int length)
@@ -179,11 +203,11 @@ final class MasterAdapter implements MessageHandler
         {
             final String name = event.name();
             event.wrapJoinData(bytes);
+            final Player visitor = MessageConverter.player(event.userId(), name, event.partyId(), event.team(), bytes);
+            // A master below level 5 sends the null value, which is negative.
+            final Player player = event.accountId() > 0 ? visitor.withAccount(new Account(event.accountId())) : visitor;
             instance.offerSeat(
-                event.seat(),
-                MessageConverter.player(event.userId(), name, event.partyId(), event.team(), bytes),
-                event.eventSeq(),
-                nowNs);
+                new SeatOffer(event.seat(), player, event.eventSeq(), Math.max(0, event.fence())), nowNs);
             removeIfGone(instance);
         }
     }

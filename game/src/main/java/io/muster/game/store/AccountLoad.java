@@ -1,0 +1,90 @@
+package io.muster.game.store;
+
+import io.muster.codecs.Keyword;
+import io.muster.codecs.MessageHeaderEncoder;
+import io.muster.codecs.OwnerReadDecoder;
+import io.muster.codecs.ReadOwnerEncoder;
+import io.muster.codecs.RefusalCode;
+import io.muster.codecs.world.SlotTable;
+import io.muster.game.Account;
+import io.muster.game.Document;
+import org.agrona.ExpandableArrayBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** The state of one load: the pages that have arrived, and the request for the next page. */
+final class AccountLoad
+{
+    final Holding holding;
+    /** The owner's writes in this node's spool at the start of the load, or null. */
+    final OwnerLane lane;
+    /** The code with which the load ends at its deadline. */
+    RefusalCode waitingFor = RefusalCode.SAVE_PENDING;
+    long deadlineNs;
+    /** The time at which the request is sent, or sent again. */
+    long dueNs;
+    long pauseNs;
+    long requestId;
+    /** The world node whose reply is awaited, or NO_NODE. */
+    int nodeId = SlotTable.NO_NODE;
+    int attempts;
+    int refusals;
+
+    private final long[] collections;
+    private final long finishedMin;
+    private final Map<String, Long> balances = new HashMap<>();
+    private final List<Document> documents = new ArrayList<>();
+
+    AccountLoad(final Holding holding, final long[] collections, final OwnerLane lane)
+    {
+        this.holding = holding;
+        this.collections = collections;
+        this.lane = lane;
+        finishedMin = lane == null ? 0 : lane.finished + lane.writes.size();
+    }
+
+    /** True while writes that were made before the load have no result. Later writes do not delay the load. */
+    boolean isBehindWrites()
+    {
+        return lane != null && lane.finished < finishedMin;
+    }
+
+    byte[] request(final int senderId)
+    {
+        final Document last = documents.isEmpty() ? null : documents.get(documents.size() - 1);
+        final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();
+        final ReadOwnerEncoder request = new ReadOwnerEncoder()
+            .wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder()).requestId(requestId).owner(holding.owner)
+            .fence(holding.fence).afterCollection(last == null ? Keyword.NONE : Keyword.of(last.collection()))
+            .nodeId(senderId);
+        final ReadOwnerEncoder.CollectionsEncoder group = request.collectionsCount(collections.length);
+        Arrays.stream(collections).forEach((collection) -> group.next().collection(collection));
+        final int length = request.afterName(last == null ? "" : last.name()).limit();
+        return Arrays.copyOf(buffer.byteArray(), length);
+    }
+
+    void add(final OwnerReadDecoder page)
+    {
+        for (final OwnerReadDecoder.BalancesDecoder balance : page.balances())
+        {
+            balances.put(balance.asset(), balance.amount());
+        }
+        final UnsafeBuffer contents = new UnsafeBuffer(0, 0);
+        for (final OwnerReadDecoder.DocumentsDecoder document : page.documents())
+        {
+            final String name = document.name();
+            document.wrapContents(contents);
+            documents.add(new Document(Keyword.text(document.collection()), name, document.version(), contents));
+        }
+    }
+
+    Account account()
+    {
+        return new Account(holding.owner, balances, documents);
+    }
+}

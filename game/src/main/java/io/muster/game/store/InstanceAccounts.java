@@ -1,0 +1,258 @@
+package io.muster.game.store;
+
+import io.muster.codecs.Keyword;
+import io.muster.codecs.RefusalCode;
+import io.muster.codecs.world.StoreLimits;
+import io.muster.game.Player;
+import io.muster.game.WriteOutcome;
+import io.muster.game.runner.GameSetup;
+import io.muster.game.runner.GameWrite;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.LongStream;
+
+/**
+ * The accounts of one instance whose game uses the store: those that are loading, those that have a seat, and those
+ * that have left, to which the game may still write. Owned by the worker's thread.
+ * <p>
+ * Each load is followed by exactly one release, however the offer or the seat ends.
+ */
+public final class InstanceAccounts
+{
+    /** Accounts that have left. A write to an account that has left earlier is refused with OWNER_FOREIGN. */
+    static final int DEPARTED_MAX = 16_384;
+    /** The spool's thread ends a load earlier, unless its disk hangs. */
+    static final long LOAD_MAX_NS = TimeUnit.SECONDS.toNanos(15);
+
+    /** More than the bytes of a write or a change beside its contents. */
+    private static final int OVERHEAD_BYTES = 128;
+
+    private final long instanceId;
+    private final long serial;
+    private final StoreClient client;
+    private final StoreChannel channel;
+    private final JoinListener listener;
+    private final long[] collections;
+    private final List<LoadingOffer> loading = new ArrayList<>();
+    private final Holding[] bySeat;
+    /** The seats that have ended, and whose release follows the game's last write. */
+    private final List<Holding> ending = new ArrayList<>();
+    private final Map<Long, Holding> departed = new LinkedHashMap<>();
+
+    /** The instance, which decides about the offers. */
+    public interface JoinListener
+    {
+        /** Asks the game, and seats the player if it agrees. @return false if the player was declined. */
+        boolean join(SeatOffer offer, long nowNs);
+
+        void decline(long userId, RefusalCode code);
+    }
+
+    private record LoadingOffer(SeatOffer offer, Holding holding, long deadlineNs)
+    {
+    }
+
+    public InstanceAccounts(
+        final long instanceId, final GameSetup setup, final StoreClient client, final JoinListener listener)
+    {
+        this.instanceId = instanceId;
+        this.client = client;
+        this.listener = listener;
+        channel = client.channel;
+        serial = client.nextInstanceSerial();
+        bySeat = new Holding[setup.seatsMax()];
+        collections = LongStream.concat(LongStream.of(StoreLimits.RATINGS),
+            setup.type().collections().stream().mapToLong((it) -> Keyword.of(it.name()))).toArray();
+    }
+
+    /** Starts to load the account of an offer for a free seat. The listener receives the result. */
+    public void load(final SeatOffer offer, final long nowNs)
+    {
+        cancel(offer.player().userId());
+        if (!channel.hasWorldNodes)
+        {
+            listener.decline(offer.player().userId(), RefusalCode.NO_WORLD_NODE);
+        }
+        else if (channel.hasReached(SpoolLevel.NO_JOINS))
+        {
+            listener.decline(offer.player().userId(), RefusalCode.STORE_BEHIND);
+        }
+        else
+        {
+            final Holding holding = new Holding(client, instanceId, serial, offer.player().accountId(), offer.fence());
+            loading.add(new LoadingOffer(offer, holding, nowNs + LOAD_MAX_NS));
+            channel.submit((agent) -> agent.load(holding, collections));
+        }
+    }
+
+    /** True if the account of this very offer is loading, so that the offer is a repetition. */
+    public boolean isLoading(final SeatOffer offer)
+    {
+        return loading.stream().anyMatch((it) -> it.offer.fence() == offer.fence() &&
+            it.offer.player().userId() == offer.player().userId());
+    }
+
+    /** Forgets the offer of a user that has left during the load, if there is one. */
+    public void cancel(final long userId)
+    {
+        for (int i = loading.size() - 1; i >= 0; i--)
+        {
+            if (loading.get(i).offer.player().userId() == userId)
+            {
+                release(loading.remove(i).holding);
+            }
+        }
+    }
+
+    /** Handles the end of a load. @return the outcome of a write of this instance, or null. */
+    public WriteOutcome on(final StoreReply reply, final long nowNs)
+    {
+        if (reply.outcome != null)
+        {
+            return reply.holding.instanceSerial == serial ? reply.outcome : null;
+        }
+        for (int i = 0; i < loading.size(); i++)
+        {
+            if (loading.get(i).holding == reply.holding)
+            {
+                onLoaded(loading.remove(i), reply, nowNs);
+                break;
+            }
+        }
+        return null;
+    }
+
+    private void onLoaded(final LoadingOffer loaded, final StoreReply reply, final long nowNs)
+    {
+        final SeatOffer offer = loaded.offer;
+        if (reply.code != RefusalCode.NONE || bySeat[offer.seat()] != null)
+        {
+            decline(loaded, reply.code);
+            return;
+        }
+        // The game may write in joinAttempt. If it declines, it has not taken the loaded documents over, so its later
+        // writes keep the fence of the account's earlier seat.
+        bySeat[offer.seat()] = loaded.holding;
+        final Player player = offer.player().withAccount(reply.account);
+        if (!listener.join(new SeatOffer(offer.seat(), player, offer.eventSeq(), offer.fence()), nowNs))
+        {
+            bySeat[offer.seat()] = null;
+            release(loaded.holding);
+        }
+    }
+
+    /** Hands a write to the spool. @return false if the account has had no seat here. */
+    public boolean write(final GameWrite write)
+    {
+        final Holding holding = holdingOf(write.accountId());
+        if (holding != null)
+        {
+            final int bytes =
+                write.changes().stream().mapToInt((it) -> OVERHEAD_BYTES + it.contents().capacity()).sum();
+            channel.submitWrite(bytes, (agent) -> agent.write(holding, write));
+        }
+        return holding != null;
+    }
+
+    private Holding holdingOf(final long accountId)
+    {
+        for (final Holding holding : bySeat)
+        {
+            if (holding != null && holding.owner == accountId)
+            {
+                return holding;
+            }
+        }
+        return departed.get(accountId);
+    }
+
+    /** Records the end of a seat. Its documents stay held until {@link #releaseEnded}, since the game may save them. */
+    public void onSeatEnded(final int seat)
+    {
+        final Holding holding = bySeat[seat];
+        if (holding != null)
+        {
+            bySeat[seat] = null;
+            ending.add(holding);
+            departed.remove(holding.owner);
+            departed.put(holding.owner, holding);
+            if (departed.size() > DEPARTED_MAX)
+            {
+                departed.remove(departed.keySet().iterator().next());
+            }
+        }
+    }
+
+    /** Releases the documents of the seats that have ended. To be called when no method of the game runs. */
+    public void releaseEnded()
+    {
+        while (!ending.isEmpty())
+        {
+            release(ending.remove(ending.size() - 1));
+        }
+    }
+
+    /**
+     * Releases all documents, because the game is not called any more.
+     *
+     * @param isDeclining false if the master learns of the end of the instance instead.
+     */
+    public void releaseAll(final boolean isDeclining)
+    {
+        for (int seat = 0; seat < bySeat.length; seat++)
+        {
+            onSeatEnded(seat);
+        }
+        releaseEnded();
+        for (final LoadingOffer offer : loading)
+        {
+            release(offer.holding);
+            if (isDeclining)
+            {
+                listener.decline(offer.offer.player().userId(), RefusalCode.NONE);
+            }
+        }
+        loading.clear();
+    }
+
+    /** Declines the offers whose loads take too long. */
+    public void expire(final long nowNs)
+    {
+        while (!loading.isEmpty() && nowNs - loading.get(0).deadlineNs >= 0)
+        {
+            decline(loading.remove(0), RefusalCode.STORE_BEHIND);
+        }
+    }
+
+    /** True if the instance must not tick, because it could add to a full spool. Visitors alone cannot. */
+    public boolean isPaused()
+    {
+        if (!channel.hasReached(SpoolLevel.PAUSED))
+        {
+            return false;
+        }
+        for (final Holding holding : bySeat)
+        {
+            if (holding != null)
+            {
+                return true;
+            }
+        }
+        return !departed.isEmpty();
+    }
+
+    private void decline(final LoadingOffer offer, final RefusalCode code)
+    {
+        release(offer.holding);
+        listener.decline(offer.offer.player().userId(), code);
+    }
+
+    private void release(final Holding holding)
+    {
+        channel.submitWrite(OVERHEAD_BYTES, (agent) -> agent.release(holding));
+    }
+}

@@ -1,0 +1,383 @@
+package io.muster.game.store;
+
+import io.muster.codecs.MessageHeaderDecoder;
+import io.muster.codecs.OwnerReadDecoder;
+import io.muster.codecs.OwnerWrittenDecoder;
+import io.muster.codecs.RefusalCode;
+import io.muster.codecs.SlotsChangedDecoder;
+import io.muster.game.Change;
+import io.muster.game.runner.GameWrite;
+import io.muster.game.spool.Spool;
+import io.muster.game.spool.SpoolEntry;
+import io.muster.node.error.CodedException;
+import io.muster.node.error.ErrorCode;
+import io.muster.node.status.Counters;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.Agent;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+/**
+ * The duty cycle of the spool's thread. It starts no thread and reads only the given clocks, so a simulation can run it
+ * step by step.
+ * <p>
+ * All writes that arrive during one sync share the next sync. A new spool is created only when the cluster has a store,
+ * so a node of a cluster without world nodes needs no directory.
+ */
+public final class StoreAgent implements Agent
+{
+    private static final int TASKS_MAX = 1_024;
+    private static final long BUSY_TIMER_NS = TimeUnit.MILLISECONDS.toNanos(5);
+    /** The interval of syncs that no write waits for, of attempts on a failing disk, and of the search for the age. */
+    private static final long INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(500);
+
+    private final MessageHeaderDecoder header = new MessageHeaderDecoder();
+    private final WriteMessages messages = new WriteMessages();
+    private final Set<Holding> held = new LinkedHashSet<>();
+    private final StoreChannel channel;
+    private final StoreEnvironment environment;
+    private final StoreCounters counters;
+    private final WorldRoutes routes;
+    /** These three are null until the spool is open. */
+    private Spool spool;
+    private OwnerWrites writes;
+    private AccountLoads loads;
+    private long nowNs;
+    private long diskDueNs;
+    private long ageDueNs;
+    private long appendedBytes;
+    private boolean isSyncDue;
+    private boolean isDiskFailing;
+
+    /**
+     * Opens the spool if it exists, and queues its writes.
+     *
+     * @throws CodedException if that spool cannot be used.
+     */
+    public StoreAgent(final StoreChannel channel, final StoreEnvironment environment, final Counters counters)
+    {
+        this.channel = channel;
+        this.environment = environment;
+        this.counters = new StoreCounters(counters);
+        this.counters.limitBytes.setRelease(environment.bytesMax());
+        routes = new WorldRoutes(channel, environment.nodeId(), environment.epochClock().time());
+        nowNs = environment.clock().nanoTime();
+        diskDueNs = nowNs;
+        ageDueNs = nowNs;
+        if (environment.disk().exists())
+        {
+            try
+            {
+                open();
+            }
+            catch (final IOException ex)
+            {
+                throw ErrorCode.SPOOL_UNWRITABLE.exception("the spool cannot be opened: " + ex, ex);
+            }
+            publish();
+        }
+        channel.isServed = true;
+    }
+
+    /** The seats of an earlier process have ended, so their deferred releases now follow their writes. */
+    private void open() throws IOException
+    {
+        final List<SpoolEntry> recovered = new ArrayList<>();
+        spool = new Spool(environment.disk(), environment.segmentBytes(), recovered);
+        writes = new OwnerWrites(spool, routes, counters, environment);
+        loads = new AccountLoads(spool, routes, counters, this::hold);
+        recovered.sort(Comparator.comparing(SpoolEntry::isDeferred));
+        recovered.forEach((entry) -> writes.add(entry, null, 0));
+        if (!recovered.isEmpty())
+        {
+            environment.log().accept("the spool has " + recovered.size() + " writes from before the restart");
+        }
+    }
+
+    /** Returns how long the thread may sleep without a task. */
+    public long timerNs()
+    {
+        if (spool == null)
+        {
+            return Long.MAX_VALUE;
+        }
+        if (writes.isWaiting() || !loads.isEmpty())
+        {
+            return BUSY_TIMER_NS;
+        }
+        return spool.isDirty() || isDiskFailing ? INTERVAL_NS : Long.MAX_VALUE;
+    }
+
+    /** Begins with the disk, so that the threads that this cycle wakes do not wait for a sync. */
+    @Override
+    public int doWork()
+    {
+        nowNs = environment.clock().nanoTime();
+        int work = spool == null ? 0 : useDisk();
+        for (int i = 0; i < TASKS_MAX && !channel.tasks.isEmpty(); i++)
+        {
+            channel.tasks.remove().accept(this);
+            work++;
+        }
+        if (spool != null)
+        {
+            work += loads.poll(nowNs) + writes.send(nowNs);
+            publish();
+        }
+        return work;
+    }
+
+    private int useDisk()
+    {
+        final boolean isIntervalOver = nowNs - diskDueNs >= 0;
+        if (isDiskFailing && !isIntervalOver)
+        {
+            return 0;
+        }
+        try
+        {
+            final boolean hasReclaimed = spool.reclaim();
+            isSyncDue |= hasReclaimed || isDiskFailing || writes.awaitsSync() || isIntervalOver && spool.isDirty();
+            if (!isSyncDue)
+            {
+                spool.write();
+                return 0;
+            }
+            sync();
+            return 1;
+        }
+        catch (final IOException ex)
+        {
+            onDiskFailure(ex);
+            return 0;
+        }
+        finally
+        {
+            nowNs = environment.clock().nanoTime();
+        }
+    }
+
+    private void sync() throws IOException
+    {
+        spool.sync();
+        writes.onSynced();
+        counters.syncs.incrementRelease();
+        diskDueNs = nowNs + INTERVAL_NS;
+        isSyncDue = false;
+        setDiskFailing(false);
+        publish();
+        channel.unsyncedBytes.addAndGet(-appendedBytes);
+        appendedBytes = 0;
+    }
+
+    private void onDiskFailure(final Exception failure)
+    {
+        if (!isDiskFailing)
+        {
+            environment.log().accept(ErrorCode.SPOOL_UNWRITABLE.code() + " the spool cannot be written, so accounts " +
+                "cannot play games that use the store; check game.spoolDir and its disk: " + failure);
+        }
+        setDiskFailing(true);
+        diskDueNs = nowNs + INTERVAL_NS;
+    }
+
+    private void setDiskFailing(final boolean isFailing)
+    {
+        if (isDiskFailing && !isFailing)
+        {
+            environment.log().accept("the spool can be written again");
+        }
+        isDiskFailing = isFailing;
+        counters.diskFailing.setRelease(isFailing ? 1 : 0);
+    }
+
+    private void publish()
+    {
+        if (!writes.isWaiting())
+        {
+            counters.oldestMs.setRelease(0);
+        }
+        else if (nowNs - ageDueNs >= 0)
+        {
+            ageDueNs = nowNs + INTERVAL_NS;
+            counters.oldestMs.setRelease(Math.max(0, environment.epochClock().time() - writes.oldestMs()));
+        }
+        writes.publishGauges();
+        channel.hasWaitingWrites = writes.isWaiting();
+        channel.level = isDiskFailing ? SpoolLevel.PAUSED :
+            SpoolLevel.of(writes.bytes(), environment.bytesMax(), counters.oldestMs.get());
+        counters.level.setRelease(channel.level.ordinal());
+    }
+
+    void onMessage(final DirectBuffer message)
+    {
+        final int templateId = header.wrap(message, 0).templateId();
+        if (templateId == SlotsChangedDecoder.TEMPLATE_ID)
+        {
+            routes.on(new SlotsChangedDecoder().wrapAndApplyHeader(message, 0, header));
+            if (tryOpen())
+            {
+                writes.onTableChanged(nowNs);
+            }
+        }
+        else if (spool != null && templateId == OwnerReadDecoder.TEMPLATE_ID)
+        {
+            loads.on(new OwnerReadDecoder().wrapAndApplyHeader(message, 0, header), nowNs);
+        }
+        else if (spool != null && templateId == OwnerWrittenDecoder.TEMPLATE_ID)
+        {
+            writes.on(new OwnerWrittenDecoder().wrapAndApplyHeader(message, 0, header), nowNs);
+        }
+    }
+
+    /** A spool that cannot be created holds no writes, so the node continues for visitors and other games. */
+    private boolean tryOpen()
+    {
+        if (spool == null)
+        {
+            try
+            {
+                open();
+                setDiskFailing(false);
+            }
+            catch (final IOException | CodedException ex)
+            {
+                onDiskFailure(ex);
+            }
+        }
+        return spool != null;
+    }
+
+    void load(final Holding holding, final long[] collections)
+    {
+        if (tryOpen())
+        {
+            loads.start(new AccountLoad(holding, collections, writes.hurry(holding.owner)), nowNs);
+        }
+        else
+        {
+            counters.loadsFailed.incrementRelease();
+            holding.client.replies.add(new StoreReply(holding, RefusalCode.STORE_BEHIND, null, null));
+        }
+    }
+
+    private void hold(final Holding holding)
+    {
+        holding.storeId = routes.storeId;
+        holding.deferredRelease = append(holding, WriteMessages.LAST_NUMBER, List.of());
+        held.add(holding);
+    }
+
+    void write(final Holding holding, final GameWrite write)
+    {
+        writes.add(append(holding, ++holding.lastNumber, write.changes()), holding, write.number());
+    }
+
+    /**
+     * Ends a load, and spools a release if a ReadOwner may have been sent. The release has the seat's next number, and
+     * not that of the deferred release, because the game may still write to a player who has left.
+     */
+    void release(final Holding holding)
+    {
+        if (spool != null)
+        {
+            loads.cancel(holding);
+        }
+        if (held.remove(holding))
+        {
+            writes.add(append(holding, ++holding.lastNumber, List.of()), null, 0);
+            spool.remove(holding.deferredRelease);
+            holding.deferredRelease = null;
+        }
+    }
+
+    void releaseAll(final int worker)
+    {
+        if (spool != null)
+        {
+            Stream.concat(held.stream(), loads.holdings().stream()).filter((it) -> it.client.worker == worker).toList()
+                .forEach(this::release);
+        }
+    }
+
+    private SpoolEntry append(final Holding holding, final long number, final List<Change> changes)
+    {
+        return spool.append(holding.owner, holding.storeId, environment.epochClock().time(),
+            number == WriteMessages.LAST_NUMBER, messages.encode(holding, number, changes));
+    }
+
+    void onAppended(final int bytes)
+    {
+        if (spool == null)
+        {
+            channel.unsyncedBytes.addAndGet(-bytes);
+        }
+        else
+        {
+            appendedBytes += bytes;
+            isSyncDue = true;
+        }
+    }
+
+    /** Returns the parked owners, those that were parked first. */
+    public List<ParkedOwner> parked()
+    {
+        return spool == null ? List.of() : writes.parked();
+    }
+
+    /** Sends the first write of a parked owner again. @return the owner as it was, or nothing if it is not parked. */
+    public List<ParkedOwner> retry(final long owner)
+    {
+        return spool == null ? List.of() : writes.retry(owner);
+    }
+
+    /** Drops the first write of a parked owner. @return the owner as it was, or nothing if it is not parked. */
+    public List<ParkedOwner> skip(final long owner)
+    {
+        isSyncDue = spool != null;
+        return spool == null ? List.of() : writes.skip(owner);
+    }
+
+    /** Syncs the last writes, which the next process sends. */
+    @Override
+    public void onClose()
+    {
+        try
+        {
+            while (!channel.tasks.isEmpty())
+            {
+                channel.tasks.remove().accept(this);
+            }
+            if (spool != null)
+            {
+                sync();
+            }
+            if (counters.writes.get() > 0)
+            {
+                environment.log().accept(counters.writes.get() + " writes stay in the spool until the next start");
+            }
+        }
+        catch (final IOException ex)
+        {
+            throw ErrorCode.SPOOL_UNWRITABLE.exception("the last writes are lost, since the spool cannot be written: " +
+                ex, ex);
+        }
+        finally
+        {
+            environment.disk().close();
+        }
+    }
+
+    @Override
+    public String roleName()
+    {
+        return "game-spool";
+    }
+}

@@ -1,0 +1,40 @@
+package io.muster.game.store;
+
+import io.muster.game.GameType;
+
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+
+/** One worker's end of the {@link StoreChannel}. */
+public final class StoreClient
+{
+    final StoreChannel channel;
+    final int worker;
+    /** The spool's thread adds the replies. */
+    final Queue<StoreReply> replies = new ConcurrentLinkedQueue<>();
+
+    private long instanceSerial;
+
+    public StoreClient(final StoreChannel channel, final int worker)
+    {
+        this.channel = channel;
+        this.worker = worker;
+    }
+
+    /** Returns the next reply, or null. */
+    public StoreReply poll()
+    {
+        return replies.poll();
+    }
+
+    /** True unless the spool is too full for a new instance of a game type. */
+    public boolean hasRoomFor(final GameType type)
+    {
+        return !channel.hasReached(SpoolLevel.NO_INSTANCES) || !type.usesStore();
+    }
+
+    long nextInstanceSerial()
+    {
+        return ++instanceSerial;
+    }
+}

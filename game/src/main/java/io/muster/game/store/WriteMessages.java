@@ -1,0 +1,73 @@
+package io.muster.game.store;
+
+import io.muster.codecs.BooleanType;
+import io.muster.codecs.ChangeKind;
+import io.muster.codecs.Keyword;
+import io.muster.codecs.MessageHeaderDecoder;
+import io.muster.codecs.MessageHeaderEncoder;
+import io.muster.codecs.WriteOwnerDecoder;
+import io.muster.codecs.WriteOwnerEncoder;
+import io.muster.game.Change;
+import io.muster.game.journal.MessageConverter;
+import org.agrona.ExpandableArrayBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+
+/** The WriteOwner messages in the spool. Each has its header, so a later build can read it. */
+final class WriteMessages
+{
+    /**
+     * The number of a deferred release. It follows every write that its seat can have made, so the spool need not keep
+     * the last number of each seat.
+     */
+    static final long LAST_NUMBER = 1L << 52;
+
+    private final MessageHeaderEncoder header = new MessageHeaderEncoder();
+    private final WriteOwnerEncoder encoder = new WriteOwnerEncoder();
+    private final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();
+
+    /** Encodes a write. A write without changes is a release. */
+    byte[] encode(final Holding holding, final long number, final List<Change> changes)
+    {
+        final WriteOwnerEncoder.ChangesEncoder group = encoder.wrapAndApplyHeader(buffer, 0, header).requestId(0)
+            .owner(holding.owner).writer(holding.fence).number(number).fence(holding.fence)
+            .instanceId(holding.instanceId).nodeId(0)
+            .isRelease(changes.isEmpty() ? BooleanType.TRUE : BooleanType.FALSE).changesCount(changes.size());
+        for (final Change change : changes)
+        {
+            group.next().collection(MessageConverter.collectionOf(change)).expectedVersion(change.expectedVersion())
+                .delta(change.delta()).kind(MessageConverter.kindOf(change)).name(change.name())
+                .putContents(change.contents(), 0, change.contents().capacity());
+        }
+        return Arrays.copyOf(buffer.byteArray(), encoder.limit());
+    }
+
+    /** Sets the fields that differ between two attempts. */
+    static void address(final byte[] message, final long requestId, final int senderId)
+    {
+        new WriteOwnerEncoder().wrap(new UnsafeBuffer(message), MessageHeaderEncoder.ENCODED_LENGTH)
+            .requestId(requestId).nodeId(senderId);
+    }
+
+    static WriteOwnerDecoder decode(final byte[] message)
+    {
+        return new WriteOwnerDecoder().wrapAndApplyHeader(new UnsafeBuffer(message), 0, new MessageHeaderDecoder());
+    }
+
+    /** Describes the changes of a write for an operator, without the contents of documents. */
+    static List<String> describe(final WriteOwnerDecoder write)
+    {
+        final List<String> lines = new ArrayList<>();
+        for (final WriteOwnerDecoder.ChangesDecoder change : write.changes())
+        {
+            final String name = change.name();
+            final int bytes = change.skipContents();
+            lines.add(change.kind() == ChangeKind.ADD ? "ADD " + name + " " + change.delta() :
+                change.kind() + " " + Keyword.text(change.collection()) + "/" + name + " " + bytes + " bytes");
+        }
+        return lines;
+    }
+}
