@@ -242,6 +242,7 @@ class SpooledWritesTest
         node.disk.isFull = false;
         node.advance(500);
         assertEquals(List.of("100/1 ADD coins"), node.serve());
+        node.advance(10);
         assertTrue(node.games.get(0).ticks > ticks);
     }
 

@@ -168,6 +168,7 @@ final class StoreFixture implements MasterPort
 
     void advance(final int ms)
     {
+        work();
         for (int i = 0; i < ms; i += 5)
         {
             nowMs += 5;
