@@ -133,7 +133,7 @@ final class NodeConfigWriter
         {
             case MASTER -> masterLines(spec);
             case SESSION -> sessionLines(spec);
-            case GAME -> nodeLines(spec);
+            case GAME -> gameLines(spec);
             case MATCH -> matchLines(spec);
             case WORLD -> worldLines(spec);
         });
@@ -164,6 +164,13 @@ final class NodeConfigWriter
         lines.put("session.drainSettle", "500ms");
         lines.put("session.connectionsMax", PLAYERS_MAX);
         lines.put("session.addressConnectionsMax", PLAYERS_MAX);
+        return lines;
+    }
+
+    private Map<String, String> gameLines(final NodeSpec spec)
+    {
+        final Map<String, String> lines = nodeLines(spec);
+        lines.put("game.spoolDir", quoted(plan.data().resolve("spool").resolve(spec.name()).toString()));
         return lines;
     }
 

@@ -4,11 +4,15 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.List;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -58,6 +62,36 @@ class NodeConfigWriterTest
         new NodeConfigWriter(other).write();
 
         assertNotEquals(Files.readString(plan.keyFile()), Files.readString(other.keyFile()));
+    }
+
+    @Test
+    void shouldGiveWorldNodesOneStoreAndEachGameNodeItsOwnSpool() throws Exception
+    {
+        final NodeConfigWriter writer = new NodeConfigWriter(plan.capturing());
+        writer.write();
+
+        assertEquals(List.of("\"sqlite:" + escaped("store/store.db")), values(ProcessKind.WORLD, "store.url"));
+        assertEquals(List.of(), values(ProcessKind.WORLD, "capture.dir"));
+        assertEquals(List.of('"' + escaped("spool/game-1"), '"' + escaped("spool/game-2")),
+            values(ProcessKind.GAME, "game.spoolDir"));
+        assertFalse(writer.isFixed("store.url"), "up --set may name a database server");
+    }
+
+    /** Returns a path in the data directory as it stands after the opening quotation mark. */
+    private String escaped(final String path)
+    {
+        return NodeConfigWriter.quoted(plan.data().resolve(path).toString()).substring(1);
+    }
+
+    private List<String> values(final ProcessKind kind, final String setting) throws IOException
+    {
+        final List<String> lines = new ArrayList<>();
+        for (final NodeSpec spec : plan.nodes(kind))
+        {
+            lines.addAll(Files.readAllLines(spec.config()));
+        }
+        return lines.stream().filter((line) -> line.startsWith(setting + " = ")).map((line) -> line.split(" = ")[1])
+            .distinct().toList();
     }
 
     @Test

@@ -82,6 +82,27 @@ class NodeOperationsIT
         assertEquals("session-2 is ready.\n", operator.run("start session-2"));
     }
 
+    @Test
+    void shouldServeAnAccountWhileWorldNodesAreDrainedReplacedAndRolled()
+    {
+        final HeroAccount hero = new HeroAccount(operator);
+        final LocalNode first = cluster().node(ProcessKind.WORLD, 1);
+
+        assertTrue(operator.run("drain world-1 --yes").contains("the node serves no slots"));
+        Await.until(COMMAND_S, () -> first + " can stop", () -> cluster().probe(first, "/stopsafe"));
+        assertTrue(operator.execute("drain world-2 --yes").hasError(ErrorCode.LAST_NODE));
+        hero.earnACoin();
+        operator.run("drain world-1 --cancel");
+        operator.awaitReady();
+        operator.run("replace world-2 --by world-1 --yes");
+        operator.expectError(4, ErrorCode.NODES_NEEDED.code(), "stop world-1 --yes");
+        hero.earnACoin();
+        operator.run("start world-2");
+        operator.run("roll world" + QUICKLY);
+
+        assertEquals(2, hero.coins());
+    }
+
     private String leave(final LocalNode node)
     {
         return operator.run("leave --self --config data/conf/" + node + ".conf");

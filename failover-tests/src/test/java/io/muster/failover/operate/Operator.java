@@ -61,7 +61,8 @@ public record Operator(Path folder)
     private static final int PROMOTIONS_MAX = 5;
     private static final int PLAYERS = 20;
     /** Commands that get a process of their own. */
-    private static final Pattern AS_PROCESS = Pattern.compile("(up|down|bots|roll|leave|backup|match rerun)\\b.*");
+    private static final Pattern AS_PROCESS =
+        Pattern.compile("(up|down|bots|roll|leave|backup|restore|match rerun)\\b.*");
 
     /** Starts the cluster with {@link #PATIENT} timeouts. Returns the output. */
     String up(final PortBlock ports)

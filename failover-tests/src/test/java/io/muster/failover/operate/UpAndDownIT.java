@@ -6,6 +6,7 @@ import io.muster.client.simulation.load.ResponseKind;
 import io.muster.console.load.page.ReportPage;
 import io.muster.console.load.run.LoadRun;
 import io.muster.console.load.run.LoadSource;
+import io.muster.console.local.LocalNode;
 import io.muster.console.local.PortBlock;
 import io.muster.console.local.ProcessKind;
 import io.muster.failover.MusterProcess;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -85,6 +87,31 @@ class UpAndDownIT
         final LoadRun run = ReportPage.read(folder.resolve("replay.html")).get(0);
         assertEquals(20, run.total(LoadSource::players));
         assertTrue(run.timeline().total().histogramUs(ResponseKind.INPUT).getTotalCount() > 0, bots::text);
+    }
+
+    @Test
+    void shouldKeepCoinsAcrossARestartAndGoBackToABackup() throws IOException
+    {
+        final HeroAccount hero = new HeroAccount(operator);
+        operator.up(ports);
+        hero.earnACoin();
+        final JsonNode backup = new ObjectMapper().readTree(operator.run("backup run --to backups --json"));
+        assertEquals("[\"store/accounts.db\",\"store/store.db\"]", backup.path("databases").toString());
+        final String restore = "restore " + backup.path("directory").asText() + " --into data --set-aside --members ";
+        hero.earnACoin();
+        final String members = operator.cluster().nodes(ProcessKind.MASTER).stream().map(LocalNode::spec)
+            .map((spec) -> spec.number() + "=" + spec.host() + ":" + spec.firstPort()).collect(Collectors.joining(","));
+
+        operator.run("down");
+        operator.up(ports);
+        assertEquals(2, hero.coins());
+
+        operator.run("down");
+        operator.run(restore + members + " --replace-store");
+        operator.up(ports);
+        assertEquals(1, hero.coins());
+        hero.earnACoin();
+        assertEquals(2, hero.coins());
     }
 
     @Test

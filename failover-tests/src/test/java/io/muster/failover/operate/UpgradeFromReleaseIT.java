@@ -8,11 +8,14 @@ import io.muster.console.local.PortBlock;
 import io.muster.console.local.ProcessKind;
 import io.muster.failover.MusterProcess;
 import io.muster.failover.upgrade.MusterBuilds;
+import io.muster.master.engine.settings.FeatureLevel;
 import io.muster.node.Await;
+import io.muster.node.BuildVersion;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -20,10 +23,12 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 
 import static io.muster.failover.operate.Operator.COMMAND_S;
 import static io.muster.failover.operate.Operator.QUICKLY;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** A cluster that a release has started, with the settings files and JVM flags of that release, gets this build. */
 @Tag("upgrades")
@@ -53,6 +58,7 @@ class UpgradeFromReleaseIT
     }
 
     @Test
+    @Timeout(value = 15, unit = TimeUnit.MINUTES) // May build the release, and starts two clusters.
     void shouldRollFromTheReleaseToThisBuildWhilePlayersPlay() throws IOException
     {
         final Path release = MusterBuilds.released(RELEASE);
@@ -82,6 +88,33 @@ class UpgradeFromReleaseIT
             cluster.nodes(ProcessKind.MASTER).stream().map((master) -> "data/" + master.name()).toList();
         operator.run("down");
         operator.run("replay verify " + String.join(" ", masters));
+        gainWorldNodesAndFinalize();
+        operator.run("down");
+        operator.run("replay verify " + String.join(" ", masters));
+    }
+
+    /** A roll adds no nodes, so the world nodes come with the next start. They wait, and are in nobody's way. */
+    private void gainWorldNodesAndFinalize()
+    {
+        final String up = operator.up(ports);
+        assertTrue(up.contains("Waiting for a higher feature level: world-1, world-2."), up);
+        final String status = operator.run("status");
+        assertEquals(ProcessKind.WORLD.count(),
+            status.lines().filter((it) -> it.contains(" waiting ")).count(), status);
+        operator.run("roll world" + QUICKLY);
+        operator.whilePlayersPlay(() ->
+        {
+            final String next = operator.run("upgrade status");
+            assertTrue(next.contains("feature level 4. All processes support " + FeatureLevel.NEWEST), next);
+            operator.run("backup run --to backups");
+            operator.run("upgrade finalize " + BuildVersion.NAME + " --confirm " + BuildVersion.NAME);
+            operator.awaitReady();
+        });
+
+        final HeroAccount hero = new HeroAccount(operator);
+        hero.earnACoin();
+        assertEquals(1, hero.coins());
+        operator.cluster().nodes().forEach((node) -> assertEquals(0, operator.restarts(node.name()), node::name));
     }
 
     private static String leaseOf(final LocalCluster cluster, final LocalNode master)

@@ -1,6 +1,7 @@
 package io.muster.console.operate.watch;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.muster.console.local.ProcessKind;
 import io.muster.console.operate.Operation;
 import io.muster.console.operate.OperationText;
 
@@ -55,6 +56,11 @@ final class DrainText
     private static String done(final Operation drain, final DrainedNode node)
     {
         final double seconds = (drain.number("endedMs") - drain.number("beganMs")) / MS_PER_S;
+        if (node.kind() == ProcessKind.WORLD)
+        {
+            // The master moves all slots in the step that begins the drain, and does not count them.
+            return String.format(Locale.ROOT, "Drained in %.1f s: the node serves no slots.", seconds);
+        }
         return node.isSession() ? String.format(Locale.ROOT,
             "Drained in %.1f s: %d players moved, %d left by themselves, %d lost." +
             " The longest was without a connection for %.2f s.", seconds, drain.number("moved"),
