@@ -1,0 +1,579 @@
+package io.muster.world.account;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.muster.codecs.Keyword;
+import io.muster.codecs.RefusalCode;
+import io.muster.codecs.world.NameKey;
+import io.muster.node.error.CodedException;
+import io.muster.node.error.ErrorCode;
+import io.muster.world.account.AccountNode.Answer;
+import io.muster.world.account.AccountNode.Revoked;
+import io.muster.world.link.Outbox;
+import io.muster.world.store.Change;
+import io.muster.world.store.Write;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+
+import static io.muster.codecs.CredentialKind.DEVICE;
+import static io.muster.codecs.CredentialKind.EMAIL;
+import static io.muster.codecs.CredentialKind.NAME;
+import static io.muster.codecs.CredentialKind.TOKEN;
+import static io.muster.codecs.RefusalCode.ACCOUNTS_AWAY;
+import static io.muster.codecs.RefusalCode.ACCOUNTS_TOO_MANY;
+import static io.muster.codecs.RefusalCode.ACCOUNT_BANNED;
+import static io.muster.codecs.RefusalCode.ACCOUNT_LOGGED_OUT;
+import static io.muster.codecs.RefusalCode.ACCOUNT_REQUIRED;
+import static io.muster.codecs.RefusalCode.ACCOUNT_UNKNOWN;
+import static io.muster.codecs.RefusalCode.CREDENTIALS_TOO_MANY;
+import static io.muster.codecs.RefusalCode.CREDENTIAL_LAST;
+import static io.muster.codecs.RefusalCode.CREDENTIAL_MALFORMED;
+import static io.muster.codecs.RefusalCode.CREDENTIAL_PRESENT;
+import static io.muster.codecs.RefusalCode.CREDENTIAL_TAKEN;
+import static io.muster.codecs.RefusalCode.CREDENTIAL_WRONG;
+import static io.muster.codecs.RefusalCode.GUESSES_TOO_MANY;
+import static io.muster.codecs.RefusalCode.NAME_EMPTY;
+import static io.muster.codecs.RefusalCode.NAME_TAKEN;
+import static io.muster.codecs.RefusalCode.NONE;
+import static io.muster.codecs.RefusalCode.OWNER_DELETED;
+import static io.muster.codecs.RefusalCode.PASSWORD_NONE;
+import static io.muster.codecs.RefusalCode.PASSWORD_WEAK;
+import static io.muster.codecs.RefusalCode.STORE_AWAY;
+import static io.muster.codecs.RefusalCode.TOKEN_EXPIRED;
+import static io.muster.codecs.RefusalCode.TOKEN_FOREIGN;
+import static io.muster.world.account.AccountFixture.PASSWORD;
+import static io.muster.world.account.AccountFixture.secretOf;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+/** The behaviour of accounts, which is the same on every database. */
+@Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+abstract class AccountContract
+{
+    private static final String NEW_PASSWORD = "another long password";
+    private static final long HOME = 0x0A00_0001L;
+    private static final int RACES = 5;
+
+    AccountFixture world;
+    AccountNode node;
+    private AccountOperations operator;
+
+    /** Returns the settings of an empty database. */
+    abstract Map<String, String> newDatabase();
+
+    @BeforeEach
+    void startNode()
+    {
+        world = new AccountFixture(newDatabase());
+        node = world.start();
+        operator = node.accounts.operations();
+    }
+
+    @AfterEach
+    void stopNodes()
+    {
+        world.close();
+    }
+
+    @Test
+    void shouldKeepTheAccountOfADeviceOverARestart()
+    {
+        expect(ACCOUNT_UNKNOWN, world.login(DEVICE, false, "", "", secretOf("phone")));
+        final Answer created = expect(NONE, world.device("phone", ""));
+        assertTrue(created.isCreated());
+        assertTrue(created.name().matches("Player-\\w{8}"), created.name());
+        assertEquals(NameKey.ofFolded(created.name().toLowerCase(Locale.ROOT)), created.nameKey());
+        node.close();
+
+        node = world.start();
+        final Answer again = expect(NONE, world.device("phone", "Ignored"));
+        assertEquals(List.of(created.accountId(), created.name(), false),
+            List.of(again.accountId(), again.name(), again.isCreated()));
+        assertEquals(created.accountId(), expect(NONE, world.token(created)).accountId());
+        assertEquals(1, node.counters.sample("muster_world_logins_total", "", "kind", "TOKEN", "result", "ACCEPTED")
+            .get());
+    }
+
+    @Test
+    void shouldReserveTheNameOfAnAccount()
+    {
+        expect(NONE, world.device("phone", "Straße"));
+        expect(NAME_TAKEN, AccountNode.checkName("STRASSE"));
+        expect(NONE, AccountNode.checkName("Weg"));
+        expect(NAME_TAKEN, world.device("tablet", "strasse"));
+        expect(NAME_TAKEN, world.signUp("strasse"));
+        assertEquals(1, world.count("accounts"));
+    }
+
+    @Test
+    void shouldRefuseMalformedCredentialsAndCreateNothing()
+    {
+        expect(CREDENTIAL_MALFORMED, world.login(DEVICE, true, "", "", "x".repeat(15)));
+        expect(CREDENTIAL_MALFORMED, world.login(DEVICE, true, "", "", "x".repeat(65)));
+        expect(CREDENTIAL_MALFORMED, world.login(TOKEN, true, "", "", ""));
+        for (final String address : List.of("", "ada", "a@b@c", "a b@c", "a\0@c"))
+        {
+            expect(CREDENTIAL_MALFORMED, world.login(EMAIL, true, "", address, PASSWORD));
+        }
+        expect(NAME_EMPTY, world.signUp(""));
+        expect(PASSWORD_WEAK, world.login(NAME, true, "Ada", "", "Password123"));
+        assertEquals(0, world.count("accounts"));
+    }
+
+    @Test
+    void shouldLogInByAnAddressInAnyCaseAndTreatItAsText()
+    {
+        final long id = expect(NONE, world.login(EMAIL, true, "Ada", "o'Hara';--@Example.org", PASSWORD)).accountId();
+        assertEquals(id, expect(NONE, world.login(EMAIL, false, "", "O'HARA';--@example.org", PASSWORD)).accountId());
+        expect(CREDENTIAL_WRONG, world.login(EMAIL, true, "Bob", "o'hara';--@example.org", NEW_PASSWORD));
+        expect(CREDENTIAL_WRONG, world.password("Ada", PASSWORD));
+    }
+
+    @Test
+    void shouldTreatAnUnknownNameLikeAWrongPassword()
+    {
+        expect(NONE, world.signUp("Ada"));
+        final Answer wrong = expect(CREDENTIAL_WRONG, world.password("Ada", NEW_PASSWORD));
+        assertEquals(2, node.counters.value("password_hashes_total"));
+        assertEquals(wrong, node.ask(world.password("Bob", NEW_PASSWORD)));
+        assertEquals(3, node.counters.value("password_hashes_total"));
+    }
+
+    @Test
+    void shouldHashAgainOnlyWhenTheParametersRise()
+    {
+        expect(NONE, world.signUp("Ada"));
+        assertTrue(world.dump().contains("$argon2id$v=19$m=8,t=2,p=1$"));
+        assertEquals(NONE, world.start("hashMemory", "16k").ask(world.password("Ada", PASSWORD)).code());
+        expect(NONE, world.password("Ada", PASSWORD));
+        assertTrue(world.dump().contains("$argon2id$v=19$m=16,t=2,p=1$"));
+    }
+
+    @Test
+    void shouldEndATokenByTimeAndByNumber()
+    {
+        final Answer oldest = expect(NONE, world.device("phone", "Ada"));
+        IntStream.range(1, Tokens.TOKENS_MAX).forEach((i) -> expect(NONE, world.device("phone", "")));
+        assertEquals(oldest.token(), expect(NONE, world.token(oldest)).token());
+        final Answer newest = expect(NONE, world.device("phone", ""));
+        expect(TOKEN_EXPIRED, world.token(oldest));
+        assertEquals(Tokens.TOKENS_MAX, world.count("account_tokens"));
+
+        expect(TOKEN_FOREIGN, world.login(TOKEN, false, "", "", "B" + newest.token().substring(1)));
+        expect(TOKEN_EXPIRED, world.login(TOKEN, false, "", "", newest.token().substring(0, 48) + "A".repeat(16)));
+        world.nowMs.addAndGet(TimeUnit.DAYS.toMillis(30) - 1);
+        expect(NONE, world.token(newest));
+        world.nowMs.incrementAndGet();
+        expect(TOKEN_EXPIRED, world.token(newest));
+    }
+
+    @Test
+    void shouldLinkAndUnlinkCredentials()
+    {
+        final Answer ada = expect(NONE, world.device("phone", "Ada"));
+        final Credential phone = expect(NONE, world.describe(ada)).credentials().get(0);
+        expect(CREDENTIAL_LAST, world.unlink(ada, phone));
+        expect(PASSWORD_NONE, world.changePassword(ada, PASSWORD, NEW_PASSWORD));
+        expect(NONE, world.link(ada, EMAIL, "ada@example.org", PASSWORD));
+        expect(CREDENTIAL_PRESENT, world.link(ada, EMAIL, "second@example.org", PASSWORD));
+        expect(CREDENTIAL_WRONG, world.link(ada, NAME, "", NEW_PASSWORD));
+        expect(CREDENTIAL_MALFORMED, world.link(ada, TOKEN, "", ada.token()));
+
+        final Answer after = expect(NONE, world.unlink(ada, phone));
+        assertEquals(List.of("ada@example.org"), after.credentials().stream().map(Credential::subject).toList());
+        assertEquals(after, node.ask(world.unlink(ada, phone)));
+        expect(TOKEN_EXPIRED, world.token(ada));
+        expect(ACCOUNT_UNKNOWN, world.login(DEVICE, false, "", "", secretOf("phone")));
+        assertEquals(ada.accountId(), node.ask(world.login(EMAIL, false, "", "ada@example.org", PASSWORD)).accountId());
+    }
+
+    @Test
+    void shouldRefuseForeignAndTooManyCredentials()
+    {
+        final Answer ada = expect(NONE, world.login(EMAIL, true, "Ada", "ada@example.org", PASSWORD));
+        final Answer bob = expect(NONE, world.device("phone", "Bob"));
+        expect(CREDENTIAL_TAKEN, world.link(ada, DEVICE, "", secretOf("phone")));
+        expect(CREDENTIAL_TAKEN, world.link(bob, EMAIL, "ada@example.org", NEW_PASSWORD));
+        expect(PASSWORD_NONE, world.changePassword(bob, NEW_PASSWORD, PASSWORD));
+        expect(NONE, world.unlink(bob, expect(NONE, world.describe(ada)).credentials().get(0)));
+        IntStream.range(1, AccountCalls.CREDENTIALS_MAX)
+            .forEach((i) -> expect(NONE, world.link(ada, DEVICE, "", secretOf("number " + i))));
+        expect(CREDENTIALS_TOO_MANY, world.link(ada, NAME, "", PASSWORD));
+        expect(ACCOUNT_REQUIRED, world.describe(Answer.of(NONE, 0, "")));
+    }
+
+    @Test
+    void shouldLogOutEverywhereWhenThePasswordChanges()
+    {
+        final Answer ada = expect(NONE, world.signUp("Ada"));
+        expect(CREDENTIAL_WRONG, world.changePassword(ada, NEW_PASSWORD, NEW_PASSWORD));
+        expect(PASSWORD_WEAK, world.changePassword(ada, PASSWORD, "short"));
+        expect(NONE, world.changePassword(ada, PASSWORD, NEW_PASSWORD));
+
+        assertRevoked(ada, 1, ACCOUNT_LOGGED_OUT, node.revocation());
+        expect(TOKEN_EXPIRED, world.token(ada));
+        expect(CREDENTIAL_WRONG, world.password("Ada", PASSWORD));
+        expect(NONE, world.describe(expect(NONE, world.password("Ada", NEW_PASSWORD))));
+    }
+
+    @Test
+    void shouldRefuseTheCallsOfAConnectionThatWasLoggedOutOrBanned()
+    {
+        final Answer stale = expect(NONE, world.signUp("Ada"));
+        operator.logOut(stale.accountId()).join();
+        final Answer banned = expect(NONE, world.signUp("Bob"));
+        operator.ban(banned.accountId(), "cheating", 0).join();
+
+        Map.of(stale, ACCOUNT_LOGGED_OUT, banned, ACCOUNT_BANNED).forEach((login, code) ->
+        {
+            expect(code, world.describe(login));
+            expect(code, world.link(login, DEVICE, "", secretOf("thief")));
+            expect(code, world.unlink(login, operator.describe(login.accountId()).join().credentials().get(0)));
+            expect(code, world.changePassword(login, PASSWORD, NEW_PASSWORD));
+            expect(code, world.logOutEverywhere(login));
+            expect(code, world.delete(login));
+        });
+    }
+
+    @Test
+    void shouldGiveTheSameReplyToARequestOnTwoNodesAtOnce()
+    {
+        final AccountNode other = world.start();
+        for (int i = 0; i < RACES; i++)
+        {
+            final Answer guest = race(other, world.device("number " + i, "Guest" + i));
+            assertEquals(2, race(other, world.link(guest, EMAIL, i + "@example.org", PASSWORD)).credentials().size());
+            race(other, world.changePassword(guest, PASSWORD, NEW_PASSWORD));
+            final Answer named = race(other, world.signUp("Named" + i));
+            race(other, world.logOutEverywhere(named));
+            final Answer unnamed = race(other, world.login(EMAIL, true, "", i + "@example.com", PASSWORD));
+            race(other, world.delete(unnamed));
+            assertTrue(guest.isCreated() && named.isCreated() && unnamed.isCreated());
+        }
+        assertEquals(3 * RACES, world.count("accounts WHERE key_epoch = 1"));
+        assertEquals(3 * RACES, world.count("accounts"));
+        assertEquals(0, world.count("account_guesses"));
+    }
+
+    /** Sends a request to two nodes at once, and then once more. */
+    private Answer race(final AccountNode other, final Outbox.Encoding request)
+    {
+        node.send(request);
+        other.send(request);
+        final List<Answer> answers = List.of(node.answer(), other.answer(), node.ask(request));
+        assertEquals(NONE, answers.get(0).code());
+        assertEquals(1, answers.stream().map((it) ->
+            List.of(it.code(), it.accountId(), it.name(), it.isCreated(), it.credentials())).distinct().count(),
+            answers::toString);
+        return answers.get(0);
+    }
+
+    @Test
+    void shouldLetNoRefusalUndoTheWritesOfOthers()
+    {
+        expect(NONE, world.device("first", "Taken"));
+        IntStream.range(0, 60).forEach((i) -> node.send(world.device("number " + i, i % 3 == 0 ? "Taken" : "")));
+        assertEquals(Map.of(NONE, 40L, NAME_TAKEN, 20L), codesOf(60));
+        assertEquals(41, world.count("accounts"));
+    }
+
+    @Test
+    void shouldDelayGuessesOnAllNodesAndLockNobodyOut()
+    {
+        world.network = HOME;
+        final Answer ada = expect(NONE, world.signUp("Ada"));
+        expect(NONE, world.link(ada, DEVICE, "", secretOf("phone")));
+        final List<Long> delaysMs = new ArrayList<>();
+        for (int guess = 0; guess < 12; guess++)
+        {
+            world.network++;
+            final Answer answer = node.ask(world.password("Ada", "guess " + guess));
+            if (answer.code() == GUESSES_TOO_MANY)
+            {
+                delaysMs.add(answer.untilMs() - world.nowMs.getAndSet(answer.untilMs()));
+                expect(CREDENTIAL_WRONG, world.password("Ada", "guess " + guess));
+            }
+        }
+        assertEquals(List.of(1_000L, 2_000L, 4_000L, 8_000L, 16_000L, 32_000L, 60_000L), delaysMs);
+
+        node = world.start();
+        expect(GUESSES_TOO_MANY, world.password("Ada", PASSWORD));
+        expect(NONE, world.token(ada));
+        world.network = HOME;
+        expect(NONE, world.password("Ada", PASSWORD));
+        world.network = HOME + 1;
+        expect(GUESSES_TOO_MANY, world.password("Ada", "one more guess"));
+        expect(NONE, world.device("phone", ""));
+    }
+
+    @Test
+    void shouldCountARepeatedGuessOnce()
+    {
+        final AccountNode other = world.start();
+        expect(NONE, world.signUp("Ada"));
+        final Outbox.Encoding guess = world.password("Ada", NEW_PASSWORD);
+        for (int i = 0; i < 2 * RACES; i++)
+        {
+            other.send(guess);
+            expect(CREDENTIAL_WRONG, guess);
+            assertEquals(CREDENTIAL_WRONG, other.answer().code());
+        }
+        assertEquals(1, world.count("account_guesses"));
+    }
+
+    @Test
+    void shouldAnswerOnlyFiveOfManyGuessesThatArriveTogether()
+    {
+        expect(NONE, world.signUp("Ada"));
+        IntStream.range(0, 30).forEach((i) -> node.send(world.password("Ada", "guess " + i)));
+        assertEquals(Map.of(CREDENTIAL_WRONG, 5L, GUESSES_TOO_MANY, 25L), codesOf(30));
+    }
+
+    @Test
+    void shouldLimitTheFailuresOfANetworkButNotItsDevices()
+    {
+        node = world.start("networkFailuresMax", "2");
+        final Answer ada = expect(NONE, world.signUp("Ada"));
+        final Outbox.Encoding repeated = world.password("Bob", PASSWORD);
+        IntStream.range(0, 3).forEach((i) -> expect(CREDENTIAL_WRONG, repeated));
+        expect(CREDENTIAL_WRONG, world.password("Ada", NEW_PASSWORD));
+        final long untilMs = expect(GUESSES_TOO_MANY, world.password("Cy", PASSWORD)).untilMs();
+
+        expect(NONE, world.token(ada));
+        expect(NONE, world.device("phone", ""));
+        world.network = HOME;
+        expect(CREDENTIAL_WRONG, world.password("Cy", PASSWORD));
+        world.network = AccountFixture.LOOPBACK;
+        world.nowMs.set(untilMs);
+        expect(NONE, world.password("Ada", PASSWORD));
+    }
+
+    @Test
+    void shouldLimitTheNewAccountsOfANetworkButNotOfLoopback()
+    {
+        node = world.start("networkAccountsMax", "2");
+        IntStream.range(0, 3).forEach((i) -> expect(NONE, world.device("bot " + i, "")));
+        world.network = HOME;
+        expect(NONE, world.device("phone", ""));
+        expect(NONE, world.signUp("Ada"));
+        expect(ACCOUNTS_TOO_MANY, world.signUp("Bob"));
+        final long untilMs = expect(ACCOUNTS_TOO_MANY, world.device("tablet", "")).untilMs();
+        expect(NONE, world.device("phone", ""));
+        world.nowMs.set(untilMs);
+        expect(NONE, world.device("tablet", ""));
+    }
+
+    @Test
+    void shouldTellOnlyTheOwnerTheReasonAndTheEndOfABan()
+    {
+        final Answer ada = expect(NONE, world.signUp("Ada"));
+        final long endMs = world.nowMs.get() + 60_000;
+        assertEquals(Account.State.BANNED, operator.ban(ada.accountId(), "rude", endMs).join().state());
+        assertRevoked(ada, 1, ACCOUNT_BANNED, node.revocation());
+        for (final Outbox.Encoding login : List.of(world.token(ada), world.password("Ada", PASSWORD)))
+        {
+            final Answer refused = expect(ACCOUNT_BANNED, login);
+            assertEquals(List.of("rude", endMs), List.of(refused.detail(), refused.untilMs()));
+        }
+        expect(CREDENTIAL_WRONG, world.password("Ada", NEW_PASSWORD));
+
+        world.nowMs.set(endMs);
+        expect(TOKEN_EXPIRED, world.token(ada));
+        expect(NONE, world.password("Ada", PASSWORD));
+        operator.ban(ada.accountId(), "", 0).join();
+        assertEquals(0, expect(ACCOUNT_BANNED, world.password("Ada", PASSWORD)).untilMs());
+        operator.unban(ada.accountId()).join();
+        expect(NONE, world.password("Ada", PASSWORD));
+    }
+
+    @Test
+    void shouldRepeatTheRevocationOfADeadNodeUntilTheMasterConfirmsIt()
+    {
+        final Answer ada = expect(NONE, world.device("phone", "Ada"));
+        node.isLinked = false;
+        expect(NONE, world.logOutEverywhere(ada));
+        node.close();
+
+        node = world.start();
+        final Revoked command = node.revocation();
+        assertRevoked(ada, 1, ACCOUNT_LOGGED_OUT, command);
+        assertEquals(command, node.sweep().revocation());
+        node.confirm(command);
+        while (node.counters.value("account_revocations_pending") != 0)
+        {
+            node.sweep();
+        }
+        assertEquals(0, world.count("account_revocations"));
+    }
+
+    @Test
+    void shouldNotPileUpRevocationsWhileTheLinkIsDown()
+    {
+        node.isLinked = false;
+        expect(NONE, world.logOutEverywhere(expect(NONE, world.device("phone", "Ada"))));
+        IntStream.range(0, 10).forEach((i) -> node.sweep());
+        node.isLinked = true;
+        node.revocation();
+        assertTrue(node.revocations.size() <= 1, node.revocations::toString);
+    }
+
+    @Test
+    void shouldFinishADeletionOnAnotherNodeWhenTheStoreIsBack()
+    {
+        final Answer ada = expect(NONE, world.login(EMAIL, true, "Ada Byron", "ada@example.org", PASSWORD));
+        store(ada, 1, Change.add("coins", 5, "win"));
+        world.store.setAway(true);
+        expect(NONE, world.delete(ada));
+        assertRevoked(ada, 1, OWNER_DELETED, node.revocation());
+        assertEquals(Account.State.DELETING, operator.delete(ada.accountId()).join().state());
+        assertFalse(world.dump().matches("(?s).*(Ada Byron|example|argon2).*"), world::dump);
+        expect(OWNER_DELETED, world.token(ada));
+        node.close();
+
+        world.store.setAway(false);
+        node = world.start();
+        assertEquals(Account.State.DELETED, node.accounts.operations().describe(ada.accountId()).join().state());
+        assertEquals(OWNER_DELETED, world.store.read(ada.accountId(), 0, null).join().code());
+        assertNotEquals(ada.accountId(),
+            expect(NONE, world.login(EMAIL, true, "Ada Byron", "ada@example.org", PASSWORD)).accountId());
+    }
+
+    @Test
+    void shouldFindAnAccountAndGiveAGuestAPassword()
+    {
+        final Answer ada = expect(NONE, world.login(EMAIL, true, "Ada", "ada@example.org", PASSWORD));
+        for (final String text : List.of("ADA", "Ada@Example.org", Long.toString(ada.accountId())))
+        {
+            assertEquals(List.of(ada.accountId()), operator.find(text).join().stream().map(Account::id).toList());
+        }
+        Stream.of("", "%", "' OR ''='", "\0", "9".repeat(30))
+            .forEach((text) -> assertEquals(List.of(), operator.find(text).join()));
+
+        final Answer guest = expect(NONE, world.device("phone", "Bob"));
+        assertRefused(PASSWORD_WEAK, operator.setPassword(guest.accountId(), "12345678"));
+        operator.setPassword(guest.accountId(), NEW_PASSWORD).join();
+        expect(TOKEN_EXPIRED, world.token(guest));
+        assertEquals(guest.accountId(), expect(NONE, world.password("bob", NEW_PASSWORD)).accountId());
+    }
+
+    @Test
+    void shouldRefuseInvalidOperations()
+    {
+        final long id = expect(NONE, world.device("phone", "Ada")).accountId();
+        assertRefused(ACCOUNT_UNKNOWN, operator.ban(id + 1, "", 0));
+        assertThrows(IllegalArgumentException.class, () -> operator.ban(id, "ä".repeat(81), 0));
+        assertThrows(IllegalArgumentException.class, () -> operator.ban(id, "", world.nowMs.get()));
+        assertEquals(Account.State.DELETED, operator.delete(id).join().state());
+        assertRefused(OWNER_DELETED, operator.setPassword(id, PASSWORD));
+        assertRefused(OWNER_DELETED, operator.export(id));
+    }
+
+    @Test
+    void shouldExportEverythingAndKeepNoSecretAnywhere()
+    {
+        final Answer ada = expect(NONE, world.device("phone", "Ada"));
+        expect(NONE, world.link(ada, EMAIL, "ada@example.org", PASSWORD));
+        expect(CREDENTIAL_WRONG, world.login(EMAIL, false, "", "ada@example.org", NEW_PASSWORD));
+        store(ada, 1, Change.put(Keyword.of("saves"), "a", -1, "ä".getBytes(StandardCharsets.UTF_8)));
+        store(ada, 2, Change.put(Keyword.of("saves"), "b", -1, new byte[] {-1}));
+        LongStream.range(3, 1_004).forEach((number) -> store(ada, number, Change.add("coins", 1, "win")));
+
+        final JsonNode export = operator.export(ada.accountId()).join();
+        assertEquals(List.of("Ada", "1001", "ä", "/w==", "1", "true"), Stream.of("/account/name", "/balances/coins",
+            "/documents/0/text", "/documents/1/base64", "/ledger/1000/entry", "/isLedgerComplete")
+            .map((path) -> export.at(path).asText()).toList());
+        assertEquals(Set.of("", "ada@example.org"), Set.copyOf(export.findValuesAsText("subject")));
+        assertFalse(export.toString().contains("argon2"));
+        final String everything = export + world.dump() + node.warnings;
+        Stream.of(PASSWORD, NEW_PASSWORD, secretOf("phone"), ada.token())
+            .forEach((secret) -> assertFalse(everything.contains(secret), secret));
+        world.store.setAway(true);
+        assertRefused(STORE_AWAY, operator.export(ada.accountId()));
+    }
+
+    @Test
+    void shouldRefuseLoginsWhileTheDatabaseIsAwayAndRecover()
+    {
+        final Answer ada = expect(NONE, world.signUp("Ada"));
+        final List<String> tables = List.of("accounts", "muster_schema");
+        tables.forEach((it) -> world.sql((sql) -> sql.update("ALTER TABLE " + it + " RENAME TO away_" + it)));
+        expectOutage(ada);
+        tables.forEach((it) -> world.sql((sql) -> sql.update("ALTER TABLE away_" + it + " RENAME TO " + it)));
+        expectRecovery(ada);
+    }
+
+    void expectOutage(final Answer login)
+    {
+        expect(ACCOUNTS_AWAY, world.token(login));
+        assertEquals(1, node.sweep().counters.value("accounts_away"));
+        expect(ACCOUNTS_AWAY, world.password("Ada", PASSWORD));
+        expect(ACCOUNTS_AWAY, world.describe(login));
+        expect(ACCOUNTS_AWAY, AccountNode.checkName("Bob"));
+        assertTrue(operator.find("Ada").isCompletedExceptionally(), "refused without a thread of the database");
+    }
+
+    void expectRecovery(final Answer login)
+    {
+        while (node.counters.value("accounts_away") != 0)
+        {
+            node.sweep();
+        }
+        expect(NONE, world.token(login));
+        assertTrue(node.warnings.get(0).startsWith("M0520"), node.warnings::toString);
+        assertEquals("the database of accounts is back", node.warnings.get(node.warnings.size() - 1));
+    }
+
+    @Test
+    void shouldRefuseANewerSchema()
+    {
+        world.sql((sql) -> sql.update("UPDATE muster_schema SET version = version + 1"));
+        assertEquals(ErrorCode.DATABASE_TOO_NEW, assertThrows(CodedException.class, world::start).error());
+    }
+
+    Answer expect(final RefusalCode code, final Outbox.Encoding request)
+    {
+        final Answer answer = node.ask(request);
+        assertEquals(code, answer.code(), node.warnings::toString);
+        return answer;
+    }
+
+    private Map<RefusalCode, Long> codesOf(final int answers)
+    {
+        return Stream.generate(node::answer).limit(answers)
+            .collect(Collectors.groupingBy(Answer::code, Collectors.counting()));
+    }
+
+    private void store(final Answer login, final long number, final Change change)
+    {
+        assertTrue(
+            world.store.write(new Write(login.accountId(), 1, number, 0, 0, false, List.of(change))).join().isApplied());
+    }
+
+    private static void assertRevoked(final Answer login, final int keyEpoch, final RefusalCode code, final Revoked sent)
+    {
+        assertEquals(new Revoked(sent.commandId(), login.accountId(), keyEpoch, code), sent);
+    }
+
+    private static void assertRefused(final RefusalCode code, final CompletableFuture<?> operation)
+    {
+        assertEquals(code, AccountRefusal.of(assertThrows(CompletionException.class, operation::join)).code());
+    }
+}
