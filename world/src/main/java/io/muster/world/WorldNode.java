@@ -21,6 +21,8 @@ import io.muster.node.status.NodeProbes;
 import io.muster.node.status.NodeProbes.Load;
 import io.muster.node.status.StatusPage;
 import io.muster.node.thread.NodeThreads;
+import io.muster.world.account.AccountSettings;
+import io.muster.world.account.Accounts;
 import io.muster.world.link.AeronWorldBackend;
 import io.muster.world.link.Outbox;
 import io.muster.world.store.DatabaseStore;
@@ -28,7 +30,7 @@ import io.muster.world.store.StoreSettings;
 import org.agrona.ErrorHandler;
 import org.agrona.concurrent.SystemNanoClock;
 
-/** A world node: a media driver, the store, the world agent, and its status page. It never captures packets. */
+/** A world node: a media driver, the store, accounts, the agent and a status page. It never captures packets. */
 public final class WorldNode implements Node
 {
     private final Counters counters = new Counters();
@@ -36,12 +38,14 @@ public final class WorldNode implements Node
     private final NodeSettings node;
     private final LinkSettings link;
     private final WorldSettings world;
+    private final AccountSettings accountSettings;
 
     public WorldNode(final Settings settings)
     {
         node = new NodeSettings(settings, "world");
         link = new LinkSettings(settings, node);
         world = new WorldSettings(settings);
+        accountSettings = new AccountSettings(settings);
     }
 
     public static void main(final String[] args)
@@ -64,12 +68,16 @@ public final class WorldNode implements Node
         final Aeron aeron = Aeron.connect(threads.clientContext());
         resources.add(threads.run(aeron.conductorAgentInvoker(), aeron));
         final Outbox outbox = new Outbox(threads::wake);
-        final WorldFeatures features = new WorldFeatures(outbox, store);
+        final Accounts accounts = resources.add(
+            new Accounts(accountSettings, store, outbox, counters, System::currentTimeMillis, WorldNode::warn))
+            .start(onFailure);
+        final WorldFeatures features = new WorldFeatures(outbox, store, accounts.messages());
         final WorldAgent agent = new WorldAgent(node.nodeId, SystemNanoClock.INSTANCE,
             (listener) -> new AeronWorldBackend(
                 new MasterLink(link, aeron, registration, listener, counters, Capture.DISABLED.createRing()),
                 new PlayPeers(node, aeron, playEndpoint, counters)),
-            () -> new DatabaseIds(store.storeId(), 0, store.locationId(), world.replacedStoreId),
+            () -> new DatabaseIds(
+                store.storeId(), accounts.id(), store.locationId() ^ accounts.locationId(), world.replacedStoreId),
             outbox, features, counters);
         resources.add(threads.run(agent));
         resources.add(new StatusPage(node.status, counters, agent::isRegistered))

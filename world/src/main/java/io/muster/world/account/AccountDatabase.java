@@ -70,6 +70,11 @@ final class AccountDatabase implements AutoCloseable
         return id;
     }
 
+    long locationId()
+    {
+        return database.locationId();
+    }
+
     boolean isAway()
     {
         return away.get() != 0;

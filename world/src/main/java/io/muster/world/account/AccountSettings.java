@@ -54,8 +54,7 @@ public final class AccountSettings
         steam = new SteamSettings(settings);
     }
 
-    /** Returns the URL of the database. It contains no password. */
-    public DatabaseUrl url()
+    DatabaseUrl url()
     {
         return DatabaseUrl.parse("accounts.url", url);
     }

@@ -30,6 +30,8 @@ public final class Accounts implements AutoCloseable
     private final AccountMessages messages;
     private final AccountOperations operations;
 
+    private long locationId;
+
     /**
      * Reads the files of the settings. The database counts as away until {@link #start}.
      *
@@ -67,6 +69,7 @@ public final class Accounts implements AutoCloseable
     public Accounts start(final ErrorHandler onFailure)
     {
         database.reconnect();
+        locationId = database.locationId();
         sweeper.scheduleWithFixedDelay(() ->
         {
             try
@@ -95,6 +98,12 @@ public final class Accounts implements AutoCloseable
     public long id()
     {
         return database.id();
+    }
+
+    /** Returns the number by which a copy of an SQLite file differs from the file; 0 for a server. */
+    public long locationId()
+    {
+        return locationId;
     }
 
     public AccountMessages messages()

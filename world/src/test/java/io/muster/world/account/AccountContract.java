@@ -563,13 +563,13 @@ abstract class AccountContract
 
     private void store(final Answer login, final long number, final Change change)
     {
-        assertTrue(
-            world.store.write(new Write(login.accountId(), 1, number, 0, 0, false, List.of(change))).join().isApplied());
+        final Write write = new Write(login.accountId(), 1, number, 0, 0, false, List.of(change));
+        assertTrue(world.store.write(write).join().isApplied());
     }
 
-    private static void assertRevoked(final Answer login, final int keyEpoch, final RefusalCode code, final Revoked sent)
+    private static void assertRevoked(final Answer login, final int epoch, final RefusalCode code, final Revoked sent)
     {
-        assertEquals(new Revoked(sent.commandId(), login.accountId(), keyEpoch, code), sent);
+        assertEquals(new Revoked(sent.commandId(), login.accountId(), epoch, code), sent);
     }
 
     private static void assertRefused(final RefusalCode code, final CompletableFuture<?> operation)
