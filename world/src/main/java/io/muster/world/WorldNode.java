@@ -25,6 +25,9 @@ import io.muster.world.account.AccountSettings;
 import io.muster.world.account.Accounts;
 import io.muster.world.link.AeronWorldBackend;
 import io.muster.world.link.Outbox;
+import io.muster.world.operator.AccountPages;
+import io.muster.world.operator.OperatorPages;
+import io.muster.world.operator.StorePages;
 import io.muster.world.store.DatabaseStore;
 import io.muster.world.store.StoreSettings;
 import org.agrona.ErrorHandler;
@@ -80,8 +83,11 @@ public final class WorldNode implements Node
                 store.storeId(), accounts.id(), store.locationId() ^ accounts.locationId(), world.replacedStoreId),
             outbox, features, counters);
         resources.add(threads.run(agent));
-        resources.add(new StatusPage(node.status, counters, agent::isRegistered))
-            .settings(node.all::describe).node(new NodeMetrics(node, threads.watch())).metrics(store::writeTo)
+        final StatusPage page = resources.add(new StatusPage(node.status, counters, agent::isRegistered));
+        final OperatorPages commands = new OperatorPages(page, agent::wasAccepted);
+        new AccountPages(accounts.operations(), store).addTo(commands);
+        new StorePages(store, accounts::isAway).addTo(commands);
+        page.settings(node.all::describe).node(new NodeMetrics(node, threads.watch())).metrics(store::writeTo)
             .text("store_url", storeSettings.url()::toString)
             .probes(new NodeProbes(threads.watch(), counters, new Load("slots", Long.MAX_VALUE),
                 () -> problemOf(store, agent)))

@@ -106,6 +106,12 @@ public final class Accounts implements AutoCloseable
         return locationId;
     }
 
+    /** True while the database cannot be reached. Any thread may call this method. */
+    public boolean isAway()
+    {
+        return database.isAway();
+    }
+
     public AccountMessages messages()
     {
         return messages;

@@ -1,0 +1,148 @@
+package io.muster.world.operator;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.muster.codecs.RefusalCode;
+import io.muster.node.error.CodedException;
+import io.muster.node.error.ErrorCode;
+import io.muster.world.account.Account;
+import io.muster.world.account.AccountOperations;
+import io.muster.world.store.Store;
+
+import java.util.Locale;
+import java.util.concurrent.CompletableFuture;
+
+import static io.muster.world.operator.OperatorPages.await;
+
+/** The commands that find, show and change accounts. */
+public final class AccountPages
+{
+    private final AccountOperations accounts;
+    private final Holdings holdings;
+
+    public AccountPages(final AccountOperations accounts, final Store store)
+    {
+        this.accounts = accounts;
+        holdings = new Holdings(store);
+    }
+
+    public void addTo(final OperatorPages pages)
+    {
+        pages.add("/accounts/find", this::find);
+        pages.add("/accounts/show", this::show);
+        pages.add("/accounts/documents", (arguments) -> holdings.documents(livingId(arguments)));
+        pages.add("/accounts/ledger", (arguments) -> holdings.ledger(livingId(arguments), arguments));
+        pages.add("/accounts/grant", (arguments) -> holdings.grant(livingId(arguments), arguments));
+        pages.add("/accounts/ban", this::ban);
+        pages.add("/accounts/unban", (arguments) -> changed(accounts.unban(idOf(arguments)), "unbanned"));
+        pages.add("/accounts/logout", (arguments) -> changed(accounts.logOut(idOf(arguments)), "logged out"));
+        pages.add("/accounts/delete", this::delete);
+        pages.add("/accounts/export", (arguments) -> await(accounts.export(idOf(arguments))));
+    }
+
+    private ObjectNode find(final JsonNode arguments)
+    {
+        final ObjectNode page = JsonNodeFactory.instance.objectNode();
+        page.putArray("items").addAll(
+            await(accounts.find(arguments.path("text").asText())).stream().map(AccountPages::jsonOf).toList());
+        return page;
+    }
+
+    /** An account can be examined and banned while the store is away. */
+    private ObjectNode show(final JsonNode arguments)
+    {
+        final Account account = await(accounts.describe(idOf(arguments)));
+        try
+        {
+            return jsonOf(account).setAll(isLiving(account) ? holdings.summary(account.id()) : Holdings.none());
+        }
+        catch (final CodedException ex)
+        {
+            return jsonOf(account).put("storeProblem", OperatorPages.sentenceOf(ex));
+        }
+    }
+
+    private ObjectNode ban(final JsonNode arguments)
+    {
+        final String reason = arguments.path("reason").asText();
+        if (reason.isBlank())
+        {
+            throw ErrorCode.OPTION_INVALID.exception("a ban needs a reason");
+        }
+        try
+        {
+            return changed(accounts.ban(idOf(arguments), reason, arguments.path("untilMs").asLong()), "banned");
+        }
+        catch (final IllegalArgumentException ex)
+        {
+            throw ErrorCode.OPTION_INVALID.exception(ex.getMessage(), ex);
+        }
+    }
+
+    private ObjectNode delete(final JsonNode arguments)
+    {
+        final Account account = await(accounts.delete(idOf(arguments)));
+        return resultOf(account, account.state() == Account.State.DELETED ? "deleted" : "deleting");
+    }
+
+    private static ObjectNode changed(final CompletableFuture<Account> change, final String outcome)
+    {
+        return resultOf(await(change), outcome);
+    }
+
+    private static ObjectNode resultOf(final Account account, final String outcome)
+    {
+        return JsonNodeFactory.instance.objectNode().put("id", account.id()).put("outcome", outcome);
+    }
+
+    /** The store accepts any owner, so the database of accounts must confirm the id first. */
+    private long livingId(final JsonNode arguments)
+    {
+        final Account account = await(accounts.describe(idOf(arguments)));
+        if (!isLiving(account))
+        {
+            throw OperatorPages.errorOf(RefusalCode.OWNER_DELETED);
+        }
+        return account.id();
+    }
+
+    private static boolean isLiving(final Account account)
+    {
+        return account.state() == Account.State.ACTIVE || account.state() == Account.State.BANNED;
+    }
+
+    private static long idOf(final JsonNode arguments)
+    {
+        return arguments.path("id").asLong();
+    }
+
+    private static ObjectNode jsonOf(final Account account)
+    {
+        final ObjectNode json = JsonNodeFactory.instance.objectNode().put("id", account.id())
+            .put("name", account.name()).put("state", account.state().name().toLowerCase(Locale.ROOT))
+            .put("createdMs", account.createdMs()).put("lastLoginMs", account.lastLoginMs());
+        if (account.state() == Account.State.BANNED)
+        {
+            json.put("banReason", account.banReason()).put("banUntilMs", account.banUntilMs());
+        }
+        final ArrayNode credentials = json.putArray("credentials");
+        account.credentials().forEach((credential) -> credentials.addObject()
+            .put("kind", credential.kind().name().toLowerCase(Locale.ROOT)).put("issuer", credential.issuer())
+            .put("subject", masked(credential.subject())).put("createdMs", credential.createdMs()));
+        return json;
+    }
+
+    /** Keeps enough for a player to recognize: the first letter and the domain of an address, or else the end. */
+    static String masked(final String subject)
+    {
+        final int at = subject.lastIndexOf('@');
+        if (at > 0)
+        {
+            return subject.substring(0, subject.offsetByCodePoints(0, 1)) + "***" + subject.substring(at);
+        }
+        final int shown = Math.min(4, subject.codePointCount(0, subject.length()) / 3);
+        return subject.isEmpty() ? "" : "***" + subject.substring(subject.offsetByCodePoints(subject.length(), -shown));
+    }
+}
