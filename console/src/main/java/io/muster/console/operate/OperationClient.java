@@ -72,10 +72,16 @@ public final class OperationClient implements Operations
      */
     public Operation resume(final long id, final OperationSteps steps)
     {
+        return run(takeOver(id), steps);
+    }
+
+    /** Becomes the executor of a paused operation. @throws CodedException OPERATION_TAKEN or OPERATION_ENDED. */
+    public Operation takeOver(final long id)
+    {
         final Operation operation = find(id);
         requireAccepted(update(id, "&state=running&done=" + operation.number("done") + "&total=" +
             operation.number("total") + "&phase=" + OperationRequest.encode(operation.text("phase"))), id);
-        return new OperationExecutor(this, operation).run(steps);
+        return operation;
     }
 
     /**

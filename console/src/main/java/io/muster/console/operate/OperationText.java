@@ -20,7 +20,7 @@ public final class OperationText
     }
 
     /** Cuts a text to the limit of a field of the log, between two characters. */
-    static String shorten(final String text, final int bytesMax)
+    public static String shorten(final String text, final int bytesMax)
     {
         String shortened = text;
         while (shortened.getBytes(StandardCharsets.UTF_8).length > bytesMax)

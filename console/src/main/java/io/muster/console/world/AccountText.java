@@ -1,0 +1,103 @@
+package io.muster.console.world;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.muster.console.operate.OperationText;
+
+import java.io.PrintWriter;
+import java.util.stream.Collectors;
+
+import static io.muster.console.world.WorldText.printable;
+import static io.muster.console.world.WorldText.section;
+import static io.muster.console.world.WorldText.table;
+import static io.muster.console.world.WorldText.time;
+
+/** Prints the replies about accounts for people. */
+final class AccountText
+{
+    private static final int PREVIEW_BYTES_MAX = 60;
+
+    private AccountText()
+    {
+    }
+
+    static void matches(final JsonNode page, final PrintWriter out)
+    {
+        if (page.path("items").isEmpty())
+        {
+            out.println("No account matches. Give a whole id, name, e-mail address or external subject.");
+        }
+        table(out, page.path("items"), "id name state created=@createdMs lastLogin=@lastLoginMs");
+    }
+
+    static void account(final JsonNode account, final PrintWriter out)
+    {
+        final JsonNode isOnline = account.path("isOnline");
+        out.println("Account " + account.path("id") + ", " + printable(account.path("name").asText()) + ": " +
+            account.path("state").asText() + ", " + (isOnline.isNull() ? "no master says whether it is online" :
+            isOnline.asBoolean() ? "online as user " + account.at("/user/id") : "offline"));
+        out.println("Created " + time(account.path("createdMs").asLong()) +
+            ", last login " + time(account.path("lastLoginMs").asLong()));
+        if (account.path("state").asText().equals("banned"))
+        {
+            out.println("Banned " + banEnd(account.path("banUntilMs").asLong()) + ": " +
+                printable(account.path("banReason").asText()));
+        }
+        section(out, "Credentials", account.path("credentials"), "kind issuer subject linked=@createdMs");
+        if (account.has("storeProblem"))
+        {
+            out.println();
+            out.println("Balances and ratings cannot be read: " + account.path("storeProblem").asText());
+            return;
+        }
+        section(out, "Balances", account.path("balances"), "asset amount");
+        section(out, "Ratings", account.path("ratings"), "queue mean deviation games");
+    }
+
+    static String banEnd(final long untilMs)
+    {
+        return untilMs == 0 ? "without an end" : "until " + time(untilMs);
+    }
+
+    static void documents(final JsonNode page, final PrintWriter out)
+    {
+        if (page.path("items").isEmpty())
+        {
+            out.println("The account has no documents.");
+        }
+        final JsonNode rows = page.path("items").deepCopy();
+        rows.forEach((document) -> ((ObjectNode)document).put("contents", previewOf(document)));
+        table(out, rows, "collection name version bytes contents");
+    }
+
+    private static String previewOf(final JsonNode document)
+    {
+        final String text = document.path("text").asText("(binary)");
+        final String preview =
+            OperationText.shorten(text.substring(0, Math.min(text.length(), PREVIEW_BYTES_MAX + 1)), PREVIEW_BYTES_MAX);
+        return preview.length() < text.length() ? preview + "..." : preview;
+    }
+
+    static void ledger(final JsonNode page, final PrintWriter out)
+    {
+        if (page.path("items").isEmpty())
+        {
+            out.println("The ledger has no entries.");
+        }
+        table(out, page.path("items"), "entry time=@timeMs asset change=delta balance instance=instanceId reason");
+        if (page.has("next"))
+        {
+            out.println("For older entries add: --after " + page.path("next").asText());
+        }
+    }
+
+    /** Returns the sentence about the result of a grant. */
+    static String grant(final JsonNode result)
+    {
+        return (result.path("outcome").asText().equals("repeated") ?
+            "This key was granted before, so nothing was changed. Now: " : "Granted. Now: ") +
+            result.path("balances").valueStream()
+                .map((balance) -> balance.path("amount") + " " + printable(balance.path("asset").asText()))
+                .collect(Collectors.joining(", "));
+    }
+}

@@ -1,0 +1,30 @@
+package io.muster.console.world;
+
+import io.muster.console.command.MusterCommand;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/** Sends the refused write of a parked owner again. */
+@Command(
+    name = "retry",
+    header = "Send the refused write of a parked owner again, after its cause is corrected.",
+    footer = "  ./muster store retry 4711")
+final class RetryCommand implements MusterCommand
+{
+    @Mixin
+    private WorldOptions options;
+
+    @Mixin
+    private ReasonOption reason;
+
+    @Mixin
+    private OwnerArgument owner;
+
+    @Override
+    public Integer call()
+    {
+        options.printChange(options.call(WorldCall.RETRY, reason.addTo(owner.arguments())),
+            "The write is sent again. If it is refused again, ./muster store parked lists the owner");
+        return 0;
+    }
+}

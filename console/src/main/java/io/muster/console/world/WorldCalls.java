@@ -1,0 +1,94 @@
+package io.muster.console.world;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.muster.console.find.Records;
+import io.muster.console.find.Replicas;
+import io.muster.console.local.LocalCluster;
+import io.muster.console.local.ProcessKind;
+import io.muster.console.operate.OperationClient;
+import io.muster.node.error.CodedException;
+import io.muster.node.error.ErrorCode;
+
+import java.util.List;
+import java.util.function.Supplier;
+
+/** Carries out the calls of operators on a cluster whose status pages this process can reach. */
+public final class WorldCalls
+{
+    private final Supplier<LocalCluster> cluster;
+    private final WorldNodes worldNodes;
+    private final Spools spools;
+    private final OperationClient operations;
+    private final AuditedChanges changes;
+
+    /** @param cluster returns the processes that are known at present. */
+    public WorldCalls(final Supplier<LocalCluster> cluster, final OperationClient operations)
+    {
+        this.cluster = cluster;
+        this.operations = operations;
+        worldNodes = new WorldNodes(cluster);
+        spools = new Spools(cluster);
+        changes = new AuditedChanges(operations);
+    }
+
+    /**
+     * Returns the reply to a call, as the contract of the admin API describes it.
+     *
+     * @param arguments the {@code id} of the account as a number, and the query or the body of the endpoint.
+     * @throws CodedException the reason for which the call has no result.
+     */
+    public ObjectNode call(final WorldCall call, final ObjectNode arguments, final Requester requester)
+    {
+        final String page = "/accounts/" + call.word();
+        final long id = arguments.path("id").asLong();
+        return switch (call)
+        {
+            case FIND, DOCUMENTS, LEDGER -> worldNodes.ask(page, arguments);
+            case SHOW -> withUser(worldNodes.ask(page, arguments), id);
+            case GRANT -> changes.run(call, arguments, requester,
+                () -> worldNodes.ask(page, arguments.deepCopy().put("keyHash", requester.keyHash())));
+            case BAN, UNBAN, LOGOUT, EXPORT, DELETE ->
+                changes.run(call, arguments, requester, () -> worldNodes.ask(page, arguments));
+            case STATUS -> status();
+            case AUDIT -> worldNodes.ask("/store/audit", arguments);
+            case PARKED -> spools.parked();
+            case RETRY, SKIP -> changes.run(call, arguments, requester, () -> spools.change(call, id));
+        };
+    }
+
+    /** Returns the addition of a shard, whose arguments are those of its endpoint. Nothing has changed yet. */
+    public ShardAddition shardAddition(final JsonNode arguments, final Requester requester)
+    {
+        return new ShardAddition(worldNodes, operations, arguments, requester);
+    }
+
+    /** Only the masters know who is online. Without them {@code isOnline} is null, and the rest is still shown. */
+    private ObjectNode withUser(final ObjectNode account, final long id)
+    {
+        try
+        {
+            final List<ObjectNode> users = new Records(new Replicas(cluster.get(),
+                cluster.get().nodes(ProcessKind.MASTER))).find("users", "account=" + id, null, 1);
+            users.forEach((user) -> account.set("user", user));
+            return account.put("isOnline", !users.isEmpty());
+        }
+        catch (final CodedException ex)
+        {
+            if (ex.error() != ErrorCode.REPLICAS_UNREACHABLE)
+            {
+                throw ex;
+            }
+            return account.putNull("isOnline");
+        }
+    }
+
+    private ObjectNode status()
+    {
+        final StoreReport report = new StoreReport();
+        worldNodes.all().forEach((node) -> worldNodes.ask(node, "/store/status", JsonNodeFactory.instance.objectNode())
+            .ifPresentOrElse((status) -> report.add(node.name(), status), () -> report.addSilent(node.name())));
+        return report.toJson().set("spools", spools.status());
+    }
+}
