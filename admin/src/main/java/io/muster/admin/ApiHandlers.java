@@ -14,6 +14,8 @@ import io.muster.console.match.MatchNodes;
 import io.muster.console.operate.OperationClient;
 import io.muster.console.report.ClusterReport;
 import io.muster.console.settings.KnownSettings;
+import io.muster.console.world.WorldCall;
+import io.muster.console.world.WorldCalls;
 import io.muster.node.error.ErrorCode;
 import io.muster.replay.backup.BackupText;
 import io.vertx.core.json.JsonArray;
@@ -46,6 +48,7 @@ final class ApiHandlers
     private final RecordReads records;
     private final OperationCalls operations;
     private final TokenCalls tokens;
+    private final WorldEndpoints world;
 
     ApiHandlers(final LocalCluster cluster, final TokenFile tokenFile, final AdminSettings settings,
         final ClusterMonitor monitor, final NanoClock clock)
@@ -60,6 +63,7 @@ final class ApiHandlers
         records = new RecordReads(monitor);
         operations = new OperationCalls(cluster, client, settings);
         tokens = new TokenCalls(tokenFile, client);
+        world = new WorldEndpoints(new WorldCalls(monitor::cluster, client));
     }
 
     private static ApiReply readContract()
@@ -114,7 +118,8 @@ final class ApiHandlers
             case "revokeToken" -> tokens::revoke;
             case "getCaller" -> this::caller;
             case "checkOperation" -> operations::check;
-            default -> readerOf(id).andThen(ApiReply::of);
+            case "addShard" -> world::addShard;
+            default -> WorldCall.of(id).map(world::handlerOf).orElseGet(() -> readerOf(id).andThen(ApiReply::of));
         };
     }
 

@@ -61,10 +61,12 @@ record ApiProblem(int status, ErrorCode error, String detail, long retryAfterMs)
         {
             case TOKEN_INVALID -> UNAUTHORIZED;
             case ROLE_MISSING -> FORBIDDEN;
-            case MASTER_UNKNOWN, NODE_UNKNOWN, TARGET_UNKNOWN, OPERATION_UNKNOWN, SETTING_UNKNOWN -> NOT_FOUND;
+            case MASTER_UNKNOWN, NODE_UNKNOWN, TARGET_UNKNOWN, OPERATION_UNKNOWN, SETTING_UNKNOWN, ACCOUNT_NOT_FOUND,
+                OWNER_NOT_PARKED -> NOT_FOUND;
             case KEY_REUSED -> UNPROCESSABLE;
             case STATE_CHANGED -> PRECONDITION_FAILED;
-            case NOBODY_LEADS, REPLICAS_UNREACHABLE, RESULT_UNKNOWN, NOT_UP -> UNAVAILABLE;
+            case NOBODY_LEADS, REPLICAS_UNREACHABLE, RESULT_UNKNOWN, NOT_UP, WORLD_NODES_SILENT,
+                WORLD_DATABASE_AWAY, STORE_AWAY -> UNAVAILABLE;
             default -> error.exitStatus() == ErrorCode.OPTION_INVALID.exitStatus() ? BAD_REQUEST : CONFLICT;
         };
     }

@@ -89,8 +89,10 @@ final class ApiRouter
             case "endSession" -> route.addHandler((context) -> changeSession(context, credentials::endSession));
             default ->
             {
-                final Function<ApiRequest, ApiReply> handler = route.getOperation().getHttpMethod() == HttpMethod.POST ?
-                    handlers.changeHandlerOf(model) : handlers.handlerOf(model);
+                final boolean isChange = route.getOperation().getHttpMethod() == HttpMethod.POST &&
+                    !model.getBoolean("x-changes-nothing", false);
+                final Function<ApiRequest, ApiReply> handler =
+                    isChange ? handlers.changeHandlerOf(model) : handlers.handlerOf(model);
                 route.addHandler((context) -> serve(context, handler));
             }
         }

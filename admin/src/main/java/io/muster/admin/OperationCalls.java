@@ -100,13 +100,19 @@ final class OperationCalls
                 .orElseGet(() -> begin(request, (plain) ->
                     plain.withBy(request.caller().name()).withKey(key).withParameters(
                         plain.kind() == OperationKind.ROLL ? parameters + " " + plain.parameters() : parameters)));
-            return ApiReply.created(operation.isActive() ? HttpURLConnection.HTTP_ACCEPTED : HttpURLConnection.HTTP_OK,
-                operation.row(), PATH + operation.id());
+            return replyOf(operation);
         }
         finally
         {
             keysInUse.remove(key);
         }
+    }
+
+    /** Returns 202 with an operation that continues, or 200 with one that has ended. */
+    static ApiReply replyOf(final Operation operation)
+    {
+        return ApiReply.created(operation.isActive() ? HttpURLConnection.HTTP_ACCEPTED : HttpURLConnection.HTTP_OK,
+            operation.row(), PATH + operation.id());
     }
 
     /** Returns the target and the options, for the audit and to recognize repetitions. */
@@ -234,11 +240,16 @@ final class OperationCalls
     /** Carries out an operation on a thread of its own. The log contains its progress and its result. */
     private Operation runInBackground(final Operation begun, final OperationSteps steps)
     {
+        return runInBackground(begun, () -> operations.run(begun, steps));
+    }
+
+    static Operation runInBackground(final Operation begun, final Runnable execution)
+    {
         final Thread thread = new Thread(() ->
         {
             try
             {
-                operations.run(begun, steps);
+                execution.run();
             }
             catch (final CodedException ex)
             {

@@ -394,6 +394,240 @@ paths:
           schema: {type: string, enum: [users, instances, nodes, operations]}
         - {$ref: "#/components/parameters/where"}
       responses: *record
+  /v1/accounts/search:
+    post:
+      operationId: findAccounts
+      summary: Finds accounts by id, name, e-mail address, or the subject of an issuer or of Steam.
+      description: Changes nothing. It is a POST, since proxies log URLs.
+      x-role: operator
+      x-changes-nothing: true
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              required: [text]
+              properties:
+                text: {type: string, minLength: 1, maxLength: 320, description: "The whole value, not a part."}
+            examples:
+              name: {value: {text: ada}}
+              e-mail: {value: {text: ada@example.com}}
+      responses:
+        "200": {$ref: "#/components/responses/Records"}
+        default: {$ref: "#/components/responses/Problem"}
+  /v1/accounts/{id}:
+    get:
+      operationId: getAccount
+      summary: An account with its masked credentials, ban, balances and ratings, and its user while it is online.
+      x-role: operator
+      parameters:
+        - {$ref: "#/components/parameters/id"}
+      responses:
+        "200": {$ref: "#/components/responses/Record"}
+        default: {$ref: "#/components/responses/Problem"}
+  /v1/accounts/{id}/documents:
+    get:
+      operationId: listDocuments
+      summary: All documents of an account. Each has `text` if it is UTF-8, and otherwise `base64`.
+      x-role: operator
+      parameters:
+        - {$ref: "#/components/parameters/id"}
+      responses:
+        "200": {$ref: "#/components/responses/Records"}
+        default: {$ref: "#/components/responses/Problem"}
+  /v1/accounts/{id}/ledger:
+    get:
+      operationId: listLedger
+      summary: The movements of an account's currency and items, newest first.
+      x-role: operator
+      parameters:
+        - {$ref: "#/components/parameters/id"}
+        - {$ref: "#/components/parameters/limit"}
+        - {$ref: "#/components/parameters/after"}
+      responses:
+        "200": {$ref: "#/components/responses/Records"}
+        default: {$ref: "#/components/responses/Problem"}
+  /v1/accounts/{id}/grant:
+    post:
+      operationId: grantAssets
+      summary: Gives currency and items, or takes them with negative amounts.
+      description: |
+        All amounts are applied or none, and once for each Idempotency-Key, whichever token sends it. The number of an
+        order is a good key.
+      x-role: operator
+      parameters: &accountChange
+        - {$ref: "#/components/parameters/id"}
+        - {$ref: "#/components/parameters/key"}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              required: [assets]
+              properties:
+                assets:
+                  type: object
+                  minProperties: 1
+                  maxProperties: 32
+                  description: Amounts other than 0, by the names of assets.
+                  additionalProperties: {type: integer, minimum: -9007199254740991, maximum: 9007199254740991}
+                reason: {$ref: "#/components/schemas/Reason"}
+            examples:
+              grant: {value: {assets: {coins: 500, sword: 1}, reason: order 4711}}
+              take: {value: {assets: {coins: -500}, reason: refund of order 4711}}
+      responses:
+        "200": {$ref: "#/components/responses/Record"}
+        default: {$ref: "#/components/responses/Problem"}
+  /v1/accounts/{id}/ban:
+    post:
+      operationId: banAccount
+      summary: Logs an account out, and refuses its logins. The player is shown the reason and the end.
+      x-role: operator
+      parameters: *accountChange
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              required: [reason]
+              properties:
+                reason: {$ref: "#/components/schemas/Reason"}
+                untilMs: {type: integer, minimum: 1, description: The end in epoch milliseconds. By default none.}
+            examples:
+              ban: {value: {reason: cheating}}
+      responses:
+        "200": {$ref: "#/components/responses/Record"}
+        default: {$ref: "#/components/responses/Problem"}
+  /v1/accounts/{id}/unban:
+    post:
+      operationId: unbanAccount
+      summary: Ends a ban.
+      x-role: operator
+      parameters: *accountChange
+      requestBody: &reason
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              properties:
+                reason: {$ref: "#/components/schemas/Reason"}
+            examples:
+              reason: {value: {reason: ticket 815}}
+      responses:
+        "200": {$ref: "#/components/responses/Record"}
+        default: {$ref: "#/components/responses/Problem"}
+  /v1/accounts/{id}/logout:
+    post:
+      operationId: logOutAccount
+      summary: Logs an account out everywhere, and revokes its tokens.
+      x-role: operator
+      parameters: *accountChange
+      requestBody: *reason
+      responses:
+        "200": {$ref: "#/components/responses/Record"}
+        default: {$ref: "#/components/responses/Problem"}
+  /v1/accounts/{id}/export:
+    post:
+      operationId: exportAccount
+      summary: Returns all data of an account, and records that in the audit. Credentials are not masked.
+      x-role: admin
+      parameters: *accountChange
+      requestBody: *reason
+      responses:
+        "200": {$ref: "#/components/responses/Record"}
+        default: {$ref: "#/components/responses/Problem"}
+  /v1/accounts/{id}/delete:
+    post:
+      operationId: deleteAccount
+      summary: Deletes an account with its credentials, documents, balances and ledger, for good.
+      x-role: admin
+      parameters: *accountChange
+      requestBody: *reason
+      responses:
+        "200": {$ref: "#/components/responses/Record"}
+        default: {$ref: "#/components/responses/Problem"}
+  /v1/store:
+    get:
+      operationId: getStore
+      summary: Shards, statistics and slow operations of the store, and the spool of each game node.
+      x-role: viewer
+      responses:
+        "200": {$ref: "#/components/responses/Record"}
+        default: {$ref: "#/components/responses/Problem"}
+  /v1/store/audit:
+    get:
+      operationId: auditLedger
+      summary: Compares every balance with the ledger. It reads the whole ledger.
+      x-role: operator
+      responses:
+        "200": {$ref: "#/components/responses/Record"}
+        default: {$ref: "#/components/responses/Problem"}
+  /v1/store/parked:
+    get:
+      operationId: listParkedOwners
+      summary: Accounts whose writes wait in a spool, because the store has refused the first one for good.
+      x-role: operator
+      responses:
+        "200": {$ref: "#/components/responses/Records"}
+        default: {$ref: "#/components/responses/Problem"}
+  /v1/store/parked/{id}/retry:
+    post:
+      operationId: retryParkedOwner
+      summary: Sends the refused write of a parked owner again.
+      x-role: operator
+      parameters: *accountChange
+      requestBody: *reason
+      responses:
+        "200": {$ref: "#/components/responses/Record"}
+        default: {$ref: "#/components/responses/Problem"}
+  /v1/store/parked/{id}/skip:
+    post:
+      operationId: skipParkedWrite
+      summary: Drops the refused write of a parked owner, so that its later writes continue.
+      x-role: admin
+      parameters: *accountChange
+      requestBody: *reason
+      responses:
+        "200": {$ref: "#/components/responses/Record"}
+        default: {$ref: "#/components/responses/Problem"}
+  /v1/store/shards:
+    post:
+      operationId: addShard
+      summary: Adds a database to the store, and moves a share of the slots to it.
+      description: The reply is an operation; GET its Location for the progress.
+      x-role: admin
+      parameters:
+        - {$ref: "#/components/parameters/key"}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              properties:
+                url:
+                  type: string
+                  maxLength: 200
+                  description: As store.url, without a password. With SQLite by default the next file beside the first.
+                resume: {type: integer, minimum: 1, description: The id of an addition that is paused or has failed.}
+                reason: {$ref: "#/components/schemas/Reason"}
+            examples:
+              sqlite: {value: {reason: more players}}
+              postgresql: {value: {url: "postgresql://db-2:5432/muster?user=muster"}}
+              resume: {value: {resume: 12}}
+      responses:
+        "200": {$ref: "#/components/responses/Record"}
+        "202": {$ref: "#/components/responses/Record"}
+        default: {$ref: "#/components/responses/Problem"}
   /v1/session:
     get:
       operationId: getCaller
@@ -489,6 +723,11 @@ components:
         application/problem+json:
           schema: {$ref: "#/components/schemas/Problem"}
   schemas:
+    Reason:
+      type: string
+      maxLength: 160
+      pattern: "^[^\\x00-\\x1f]*$"
+      description: For the audit, which is never erased. Put no personal data into it.
     Problem:
       type: object
       required: [type, title, status, code, detail]

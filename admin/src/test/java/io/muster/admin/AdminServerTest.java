@@ -147,6 +147,25 @@ class AdminServerTest
     }
 
     @Test
+    void shouldCheckGrantsAndKeepSearchesOutOfTheAudit() throws Exception
+    {
+        for (final String assets : List.of("{}", "{\"coins\": 1.5}", "{\"coins\": 9007199254740992}"))
+        {
+            assertProblem(400, "M0370", post("/v1/accounts/7/grant", "{\"assets\": " + assets + "}", token));
+        }
+        assertProblem(400, "M0370", post("/v1/accounts/7/ban", "{\"reason\": \"a\\nb\"}", token));
+        assertProblem(400, "M0370", get("/v1/accounts/7/ledger?after=x"));
+        assertProblem(400, "M0370", get("/v1/accounts/ada"));
+
+        for (int i = 0; i <= CHANGES_MAX; i++)
+        {
+            assertProblem(503, "M0590", post("/v1/accounts/search", "{\"text\": \"ada@example.com\"}", token));
+        }
+
+        assertTrue(AUDIT.toString().contains("/v1/accounts/search") && !AUDIT.toString().contains("ada@"));
+    }
+
+    @Test
     void shouldRefuseDrillsByDefault() throws Exception
     {
         final HttpResponse<String> drill = post("{\"kind\": \"drill\", \"target\": \"game-1\"}", token);
@@ -351,7 +370,13 @@ class AdminServerTest
     private static HttpResponse<String> post(final String body, final String other)
         throws IOException, InterruptedException
     {
-        return CLIENT.send(HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + server.port() + "/v1/operations"))
+        return post("/v1/operations", body, other);
+    }
+
+    private static HttpResponse<String> post(final String path, final String body, final String other)
+        throws IOException, InterruptedException
+    {
+        return CLIENT.send(HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + server.port() + path))
             .header("Authorization", "Bearer " + other)
             .header("Idempotency-Key", UUID.randomUUID().toString())
             .header("Content-Type", "application/json")

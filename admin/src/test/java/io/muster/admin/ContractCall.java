@@ -49,6 +49,12 @@ record ContractCall(String method, String path, String body, Role role)
                     method, concrete, new JsonObject(request).encode(), roleOf(operation, request)));
             });
         }
+        else if (body.isEmpty() && operation.containsKey("requestBody"))
+        {
+            map(map(map(map(operation, "requestBody"), "content"), "application/json"), "examples").values()
+                .forEach((example) -> calls.add(
+                    new ContractCall(method, concrete, new JsonObject(map(asMap(example), "value")).encode(), role)));
+        }
         else
         {
             calls.add(new ContractCall(method, concrete, body, role));

@@ -14,6 +14,7 @@ import { openPalette } from './lib/palette.mjs';
 import { facts, head, loading, state } from './lib/parts.mjs';
 import { here, href, opening, route } from './lib/route.mjs';
 import { dismissToast, drawToasts, toast } from './lib/toast.mjs';
+import * as accountsPage from './pages/accounts.mjs';
 import * as apiPage from './pages/api.mjs';
 import * as auditPage from './pages/audit.mjs';
 import * as drillsPage from './pages/drills.mjs';
@@ -31,7 +32,7 @@ import * as usersPage from './pages/users.mjs';
 
 const GROUPS = {
     Cluster: { overview: overviewPage, masters: mastersPage, nodes: nodesPage, operations: operationsPage },
-    Players: { instances: instancesPage, users: usersPage, matches: matchesPage },
+    Players: { instances: instancesPage, users: usersPage, accounts: accountsPage, matches: matchesPage },
     History: { timeline: timelinePage, replay: replayPage, audit: auditPage },
     Tools: { drills: drillsPage, api: apiPage, play: playPage }
 };

@@ -4,6 +4,7 @@ import io.muster.client.Client;
 import io.muster.client.ClientSettings;
 import io.muster.client.PlayerState;
 import io.muster.client.SessionNode;
+import io.muster.client.account.Credential;
 import io.muster.console.local.LocalCluster;
 import io.muster.console.local.LocalNode;
 import io.muster.console.local.ProcessKind;
@@ -42,6 +43,15 @@ public final class TestCluster implements AutoCloseable
     {
         final TestPlayer player = login(client, name);
         players.add(player);
+        return player;
+    }
+
+    /** Returns a player that is logged in to an account, or has been refused. */
+    public TestPlayer login(final String name, final Credential credential)
+    {
+        final TestPlayer player = new TestPlayer(client, name, credential);
+        players.add(player);
+        await(() -> player.isWelcome() || isClosed(player), player);
         return player;
     }
 

@@ -2,10 +2,11 @@ package io.muster.failover.node;
 
 import io.muster.client.Client;
 import io.muster.client.FoundInstance;
+import io.muster.client.InstanceFilter;
 import io.muster.client.Output;
 import io.muster.client.Player;
 import io.muster.client.PlayerListener;
-import io.muster.client.InstanceFilter;
+import io.muster.client.account.Credential;
 import io.muster.client.state.Identity;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.SeatReason;
@@ -41,6 +42,14 @@ public final class TestPlayer implements PlayerListener
         name = identity.name();
         player = client.player(identity, this);
         player.login(name);
+    }
+
+    /** Creates a player that logs in to an account, which is created if the credential is new. */
+    TestPlayer(final Client client, final String name, final Credential credential)
+    {
+        this.name = name;
+        player = client.player(this);
+        player.account().loginOrCreate(credential, name);
     }
 
     public Player player()

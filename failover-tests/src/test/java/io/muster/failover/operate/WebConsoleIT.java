@@ -3,6 +3,8 @@ package io.muster.failover.operate;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.microsoft.playwright.Route;
 import io.muster.admin.access.TokenFile;
+import io.muster.client.PlayerState;
+import io.muster.client.account.Credential;
 import io.muster.client.simulation.PlayerSimulation;
 import io.muster.console.host.ClusterFile;
 import io.muster.console.local.LocalCluster;
@@ -11,6 +13,8 @@ import io.muster.console.local.PortBlock;
 import io.muster.console.local.ProcessKind;
 import io.muster.console.remote.AdminClient;
 import io.muster.console.remote.LocalAdminApi;
+import io.muster.failover.node.TestCluster;
+import io.muster.failover.node.TestPlayer;
 import io.muster.node.Await;
 import io.muster.node.status.AccessToken;
 import org.agrona.CloseHelper;
@@ -318,7 +322,7 @@ class WebConsoleIT
         {
             hostile.signIn(token);
             for (final String page : List.of("overview", "masters", "nodes", "operations", "instances", "users",
-                "matches", "timeline", "replay", "audit", "drills"))
+                "accounts", "matches", "timeline", "replay", "audit", "drills"))
             {
                 assertEquals(0, hostile.open(page).expect("main", "onerror").page.locator("img").count(), page);
                 if (page.matches("nodes|instances|users"))
@@ -365,6 +369,33 @@ class WebConsoleIT
 
     @Test
     @Order(8)
+    void shouldFindChangeExportAndDeleteAnAccount() throws IOException
+    {
+        try (TestCluster players = new TestCluster(cluster))
+        {
+            final TestPlayer ida = players.login("Ida", Credential.email("ida@example.com", "a horse with a staple"));
+            final String id = Long.toString(ida.player().account().id());
+            tab.open("users/" + ida.player().userId()).click(".detail a[href*=accounts]").expect(".detail", "as user")
+                .open("accounts").enter("text", "ida@example.com").expect(".detail", "i\\*+@example.com")
+                .press("grant", id).page.fill("[name=asset]", HOSTILE);
+            tab.page.fill("[name=amount]", "500");
+            tab.check("grant").confirm().expect("[aria-label=Ledger]", "onerror.*\\+500").expect(".detail", "onerror");
+            assertEquals(0, tab.page.locator("img").count());
+            tab.press("grant", id).page.fill("[name=asset]", "coins");
+            tab.enter("amount", "-1").expectToast("M0593").expect("[aria-label=Shards]", "4,096").inspect("accounts");
+            assertFalse(tab.page.url().contains("example"));
+
+            tab.press("ban", id).enter("reason", "cheating").expectToast(": done").expect(".detail", "cheating");
+            players.await(() -> ida.player().state() == PlayerState.CLOSED, ida);
+            tab.press("unban", id).confirm().expect(".detail", "active");
+            assertTrue(Files.readString(tab.page.waitForDownload(() -> tab.press("export", id).confirm()).path())
+                .contains("ida@example.com"));
+            tab.press("delete", id).enter("typed", id).expectToast(": done").expect(".detail", "deleted");
+        }
+    }
+
+    @Test
+    @Order(9)
     void shouldCountOperationsAndKeepTheElectionsWhenTheAdminProcessIsKilled()
     {
         final String metrics = metrics();

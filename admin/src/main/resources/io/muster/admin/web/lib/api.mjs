@@ -89,6 +89,12 @@ export function read(path, intervalMs = RETRY_MS)
     return entry.result;
 }
 
+/** Makes the next reads of some paths request newer results. */
+export function expireReads(prefix)
+{
+    reads.forEach((entry, path) => path.startsWith(prefix) && (entry.dueAt = 0));
+}
+
 /** Drops the results that no page has used since the last call. */
 export function dropUnusedReads()
 {

@@ -19,7 +19,8 @@ function entries(pages, text)
         ...masters().map(({ name }) => action('Promote ' + name, 'promote', name)),
         ...nodes().map(({ name }) => action('Drain ' + name, 'drain', name))
     ].filter(({ name }) => name.toLowerCase().includes(text.toLowerCase()));
-    const byId = [to('Instance ' + text, 'instances/' + text), to('User ' + text, 'users/' + text)];
+    const byId = [to('Instance ' + text, 'instances/' + text), to('User ' + text, 'users/' + text),
+        to('Account ' + text, 'accounts/' + text)];
     const all = /^\d+$/.test(text) ? [...byId, ...named] : [...named, to('User ' + text, 'users', `name="${text}"`)];
     return all.slice(0, ENTRIES_MAX);
 }

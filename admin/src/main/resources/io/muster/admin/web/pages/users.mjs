@@ -56,6 +56,7 @@ function present(user, messages)
     return html`<p class="row-actions left">${link(href('matches', { id: user.id }), 'Explain its ticket', 'btn small')}
         ${button('Kick…', 'kick', user.id, 'small danger')}</p>
         ${facts([user.name && ['Name', user.name], ['State', userState(user)], ['Seat', seatOf(user)],
+            user.account && ['Account', link(href('accounts/' + user.account), user.account)],
             user.node ? ['Node', nodeLink(user.node)] : ['Away for', span(user.awayMs)],
             latest && ['Connection', latest.peer],
             messages?.packets.length && ['Last packet', when(messages.packets[0].timeMs)]])}

@@ -1,0 +1,57 @@
+package io.muster.admin;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.muster.console.operate.Operation;
+import io.muster.console.world.Requester;
+import io.muster.console.world.ShardAddition;
+import io.muster.console.world.WorldCall;
+import io.muster.console.world.WorldCalls;
+import io.muster.node.error.ErrorCode;
+
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** The endpoints of accounts and the store. */
+record WorldEndpoints(WorldCalls calls)
+{
+    Function<ApiRequest, ApiReply> handlerOf(final WorldCall call)
+    {
+        return (request) -> ApiReply.of(calls.call(call, argumentsOf(request), requesterOf(request)));
+    }
+
+    /** Replies when the operation has begun. A thread of its own moves the slots. */
+    ApiReply addShard(final ApiRequest request)
+    {
+        final ShardAddition addition = calls.shardAddition(request.body(), requesterOf(request));
+        final Operation begun = addition.begin();
+        OperationCalls.runInBackground(begun, () -> addition.run((line) -> {}));
+        return OperationCalls.replyOf(begun);
+    }
+
+    /** Takes only the parameters of the contract, since the query of a request may have any others. */
+    private static ObjectNode argumentsOf(final ApiRequest request)
+    {
+        final ObjectNode arguments =
+            request.body().isObject() ? request.body().deepCopy() : JsonNodeFactory.instance.objectNode();
+        Stream.of("id", "limit", "after").filter(request.parameters()::containsKey)
+            .forEach((name) -> arguments.put(name, numberOf(request, name)));
+        return arguments;
+    }
+
+    private static long numberOf(final ApiRequest request, final String name)
+    {
+        final String text = request.parameter(name, "");
+        if (!text.matches("[0-9]{1,18}"))
+        {
+            throw ErrorCode.API_REQUEST_INVALID.exception(name + " must be a whole number");
+        }
+        return Long.parseLong(text);
+    }
+
+    private static Requester requesterOf(final ApiRequest request)
+    {
+        return new Requester(request.caller().name(),
+            "via=" + request.via() + " role=" + request.caller().role().word(), request.key());
+    }
+}

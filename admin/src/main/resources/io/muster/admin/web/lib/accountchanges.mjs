@@ -1,0 +1,150 @@
+// The changes of accounts and of parked owners, each with its confirmation.
+
+import { call, changed, expireReads, nowMs, read, world } from './api.mjs';
+import { ask } from './dialog.mjs';
+import { html } from './html.mjs';
+import { select } from './parts.mjs';
+import { toast } from './toast.mjs';
+
+const HOUR_MS = 3_600_000;
+
+const field = (name, label, more) => html`<label class="field ${name === 'reason' && 'grow'}">${label}
+    <input name="${name}" autocomplete="off" ${more}></label>`;
+const quoted = text => /^[\w=+.-]+$/.test(text) ? text : `'${text.replaceAll('\'', '\'\\\'\'')}'`;
+const nameOf = id => read('/v1/accounts/' + id, 5_000).data?.name || 'account ' + id;
+
+async function post({ title, path, body, onDone }, key)
+{
+    let reply = {};
+    toast(() => ({ title, ...reportOf(reply, body.assets && key) }));
+    reply = await call('POST', path, body, { 'Idempotency-Key': key });
+    expireReads('/v1/accounts/');
+    expireReads('/v1/store');
+    if (reply.data)
+    {
+        onDone?.(reply.data);
+    }
+    changed();
+}
+
+function reportOf({ data, problem }, grantKey)
+{
+    if (problem)
+    {
+        const advice = problem.status < 500 ? '' : 'It may have been applied' +
+            (grantKey ? `; ./muster account grant --key ${grantKey} repeats it safely.` : '; see Audit.');
+        return { kind: 'bad', text: `${problem.code} ${problem.detail}. ${advice}` };
+    }
+    return data ? { kind: 'ok', text: `${data.operation}: done` } : { kind: 'busy', text: 'Sending…' };
+}
+
+/** Returns an action that asks first. A question also has a `path`, and optionally a `body` and `onDone`. */
+const asking = questionOf => id =>
+{
+    const key = crypto.getRandomValues(new Uint32Array(2)).join('-').padEnd(8, '-');
+    ask(values =>
+    {
+        const question = questionOf(id, values);
+        const reason = values.reason?.trim() || undefined;
+        return {
+            ...question,
+            fields: [question.fields, field('reason', 'Reason', html`maxlength="160"`)],
+            checks: [[Boolean(world.cluster.leader), 'A master leads, and records the audit', world.cluster.leader],
+                ...question.checks ?? []],
+            command: question.command + (reason ? ' --reason ' + quoted(reason) : ''),
+            run: () => post({ ...question, body: { ...question.body, reason } }, key)
+        };
+    });
+};
+
+const grant = asking((id, { asset = '', amount = '' }) => ({
+    title: amount.startsWith('-') ? 'Take from ' + nameOf(id) : 'Grant to ' + nameOf(id),
+    notice: 'A game that is running sees the new balance with its next write of this asset.',
+    fields: [field('asset', 'Asset', html`placeholder="coins" maxlength="48"`),
+        field('amount', 'Amount', html`placeholder="500 or -500"`)],
+    checks: [[Boolean(asset.trim()), 'The asset has a name'],
+        [/^-?[1-9]\d{0,14}$/.test(amount), 'The amount is a whole number other than 0']],
+    steps: ['The balance changes, unless it would fall below zero.', 'The ledger gets an entry with the reason.'],
+    keeps: ['All other balances, and all documents.'],
+    command: `./muster account grant ${id} ${quoted(`${asset.trim()}=${amount}`)}`,
+    path: `/v1/accounts/${id}/grant`,
+    body: { assets: { [asset.trim()]: Number(amount) } }
+}));
+
+const ban = asking((id, { hours = '24', reason = '' }) => ({
+    title: 'Ban ' + nameOf(id),
+    notice: 'The player is shown the reason and the end at each login.',
+    fields: select('hours', 'For', [[24, 'a day'], [1, 'an hour'], [168, 'a week'], [720, '30 days'], ['', 'ever']]),
+    checks: [[Boolean(reason.trim()), 'The ban has a reason']],
+    steps: ['The account is logged out everywhere, and loses its seat.', 'Its logins are refused.'],
+    keeps: ['Its name, documents, balances and ratings.'],
+    command: `./muster account ban ${id}` + (hours && ` --for ${hours}h`),
+    path: `/v1/accounts/${id}/ban`,
+    body: { untilMs: hours ? Math.round(nowMs() + hours * HOUR_MS) : undefined }
+}));
+
+const unban = asking(id => ({
+    title: 'Unban ' + nameOf(id),
+    notice: 'The player can log in again at once.',
+    steps: ['The ban ends.'],
+    keeps: ['The entry of the ban in the audit.'],
+    command: `./muster account unban ${id}`,
+    path: `/v1/accounts/${id}/unban`
+}));
+
+const logOut = asking(id => ({
+    title: 'Log out ' + nameOf(id),
+    notice: 'The player must log in with a credential again.',
+    steps: ['The account is logged out everywhere, and loses its seat.', 'Its tokens are revoked.'],
+    keeps: ['Its credentials, and all that it owns.'],
+    command: `./muster account logout ${id}`,
+    path: `/v1/accounts/${id}/logout`
+}));
+
+function download(name, value)
+{
+    const href = URL.createObjectURL(new Blob([JSON.stringify(value, null, 2)], { type: 'application/json' }));
+    Object.assign(document.createElement('a'), { href, download: name }).click();
+    URL.revokeObjectURL(href);
+}
+
+const exportAccount = asking(id => ({
+    title: 'Export ' + nameOf(id),
+    notice: 'The file contains personal data, but no password or token.',
+    steps: [`The browser saves account-${id}.json.`],
+    keeps: ['Everything.'],
+    command: `./muster account export ${id}`,
+    path: `/v1/accounts/${id}/export`,
+    onDone: data => download(`account-${id}.json`, data)
+}));
+
+const deleteAccount = asking(id => ({
+    title: 'Delete ' + nameOf(id),
+    notice: 'This cannot be undone.',
+    steps: ['The account is logged out everywhere.', 'Its credentials, documents, balances and ledger are deleted.'],
+    keeps: ['Its id, which is never used again.', 'Backups, captures and the log, until they expire.'],
+    typed: id,
+    command: `./muster account delete ${id} --confirm ${id}`,
+    path: `/v1/accounts/${id}/delete`
+}));
+
+const retry = asking(id => ({
+    title: 'Retry the write of ' + id,
+    notice: 'The owner is parked again if the store still refuses the write.',
+    steps: ['The game node sends the refused write again.', 'Later writes follow in their order.'],
+    keeps: ['Every write.'],
+    command: `./muster store retry ${id}`,
+    path: `/v1/store/parked/${id}/retry`
+}));
+
+const skipWrite = asking(id => ({
+    title: 'Skip the write of ' + id,
+    notice: 'The player loses what the refused write contains.',
+    steps: ['The game node drops the refused write, and logs it.', 'Later writes follow in their order.'],
+    keeps: ['All other writes.'],
+    typed: id,
+    command: `./muster store skip ${id} --confirm ${id}`,
+    path: `/v1/store/parked/${id}/skip`
+}));
+
+export const changes = { grant, ban, unban, logOut, export: exportAccount, delete: deleteAccount, retry, skipWrite };

@@ -1,0 +1,130 @@
+// Finds accounts, and shows one with its credentials, balances, ratings, documents and ledger.
+
+import { changes } from '../lib/accountchanges.mjs';
+import { call, hasRole, read } from '../lib/api.mjs';
+import { inform } from '../lib/dialog.mjs';
+import { bytes, number, when } from '../lib/format.mjs';
+import { html } from '../lib/html.mjs';
+import { icon } from '../lib/icons.mjs';
+import {
+    button, copyable, detail, emptyState, errorState, facts, forOperators, head, link, loaded, panel, quiet, state,
+    table, withDetail
+} from '../lib/parts.mjs';
+import { here, href, route, withQuery } from '../lib/route.mjs';
+import { storePanel } from '../lib/store.mjs';
+
+export const title = 'Accounts';
+export const key = 'c';
+
+const READ_MS = 5_000;
+const LEDGER_ROWS = 20;
+const PREVIEW_MAX = 60;
+const SHAPES = { active: 'ok', banned: 'bad', deleting: 'busy', deleted: 'off' };
+
+/** The result of the latest search. Its text is personal, so the address and the history do not have it. */
+let found = null;
+
+const ofAccount = (id, part = '') => read(`/v1/accounts/${id}${part}`, READ_MS);
+const stateOf = account => state(account.state, SHAPES[account.state]);
+const timeOf = ms => ms ? when(ms) : '–';
+
+export function view({ open, params })
+{
+    const id = hasRole('operator') && open;
+    const account = id && ofAccount(id);
+    const hasData = account?.data && !account.data.state.startsWith('delet');
+    return html`${head(title, 'Players that Muster remembers, and the store that keeps what they own.')}
+        ${withDetail([panel('Find an account', forOperators(search)),
+            hasData && panel('Documents', loaded(ofAccount(id, '/documents'), documents)),
+            hasData && ledgerPanel(id, params.after), storePanel()],
+        id && detail(html`Account ${copyable(id)}`, loaded(account, describe)))}`;
+}
+
+const search = () => html`<form class="query" data-action="findAccounts"><label class="query-field">${icon('search')}
+    <input name="text" required maxlength="320" autocomplete="off" aria-label="Account" data-key="/"
+    placeholder="whole id, name, e-mail address or subject"></label><button class="btn primary">Find</button></form>
+    ${found && loaded(found, matches)}`;
+
+const matches = ({ items }) => !items.length ?
+    emptyState('No account matches', 'Parts of a name are not found. Visitors have no account; see Users.') :
+    table('Accounts', [
+        ['Id', account => link(href('accounts/' + account.id), account.id, 'row-link')],
+        ['Name', account => account.name],
+        ['State', stateOf],
+        ['Last login', account => timeOf(account.lastLoginMs), 'p2']
+    ], items);
+
+async function findAccounts({ text })
+{
+    const pending = found = {};
+    Object.assign(pending, await call('POST', '/v1/accounts/search', { text: text.trim() || text }));
+    if (pending === found && pending.data?.items.length === 1)
+    {
+        location.hash = href('accounts/' + pending.data.items[0].id);
+    }
+}
+
+function describe(account)
+{
+    const { id, user, isOnline, credentials } = account;
+    const isBanned = account.state === 'banned';
+    return html`${account.state !== 'deleted' && html`<p class="row-actions left">${button('Grant…', 'grant', id)}
+        ${isBanned ? button('Unban…', 'unban', id) : button('Ban…', 'ban', id)}
+        ${button('Log out…', 'logOut', id)}${button('Export…', 'export', id, 'small', 'admin')}
+        ${button('Delete…', 'delete', id, 'small danger', 'admin')}</p>`}
+        ${facts([['Name', account.name], ['State', stateOf(account)],
+            isBanned && ['Banned for', account.banReason],
+            isBanned && ['Ban ends', account.banUntilMs ? when(account.banUntilMs, false) : 'never'],
+            ['Online', user ? link(href('users/' + user.id), 'as user ' + user.id) : isOnline === null ? '–' : 'no'],
+            ['Created', timeOf(account.createdMs)], ['Last login', timeOf(account.lastLoginMs)]])}
+        ${part('Credentials', credentials.map(({ kind, issuer, subject }) =>
+            [kind, [issuer, subject].filter(Boolean).join(' ') || quiet('secret')]))}
+        ${account.storeProblem ? errorState({ code: 'M0591', detail: account.storeProblem }) : holdings(account)}`;
+}
+
+const part = (heading, pairs) =>
+    html`<h3>${heading}</h3>${pairs.length ? facts(pairs) : html`<p>${quiet('none')}</p>`}`;
+
+const holdings = ({ balances, ratings }) => [
+    part('Balances', balances.map(({ asset, amount }) => [asset, number(amount)])),
+    part('Ratings', ratings.map(({ queue, mean, deviation, games }) =>
+        [queue, `${number(mean)} ± ${number(deviation)}, ${number(games)} games`]))];
+
+const previewOf = ({ text }) => text === undefined ? quiet('binary') :
+    text.length > PREVIEW_MAX ? text.slice(0, PREVIEW_MAX) + '…' : text;
+
+const documents = ({ items }) => table('Documents', [
+    ['Collection', document => document.collection],
+    ['Name', document => document.name, 'text'],
+    ['Version', document => number(document.version), 'num p2'],
+    ['Size', document => bytes(document.bytes), 'num p2'],
+    ['Contents', previewOf, 'text'],
+    ['Action', document => button('Show', 'showDocument', `${document.collection}/${document.name}`), 'num']
+], items);
+
+function showDocument(path)
+{
+    const { text, base64 } = ofAccount(route().open, '/documents').data.items
+        .find(({ collection, name }) => `${collection}/${name}` === path);
+    inform(path, html`${base64 && quiet('In Base64:')}<pre class="lines">${text ?? base64}</pre>`);
+}
+
+function ledgerPanel(id, after)
+{
+    const page = ofAccount(id, withQuery('/ledger', { limit: LEDGER_ROWS, after }));
+    return panel('Ledger', loaded(page, ledger), 'newest first',
+        [after && link(here({ after: '' }), 'Newest', 'more'),
+            page.data?.next && link(here({ after: page.data.next }), 'Older', 'more')]);
+}
+
+const ledger = ({ items }) => table('Ledger', [
+    ['Entry', entry => entry.entry, 'p2'],
+    ['Time', entry => when(entry.timeMs)],
+    ['Asset', entry => entry.asset],
+    ['Change', ({ delta }) => (delta > 0 ? '+' : '') + number(delta), 'num'],
+    ['Balance', entry => number(entry.balance), 'num'],
+    ['Reason', entry => entry.reason, 'text'],
+    ['Instance', ({ instanceId }) => instanceId ? link(href('instances/' + instanceId), instanceId) : '–', 'p2']
+], items);
+
+export const actions = { ...changes, findAccounts, showDocument };

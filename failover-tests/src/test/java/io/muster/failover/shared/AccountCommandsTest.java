@@ -1,0 +1,74 @@
+package io.muster.failover.shared;
+
+import io.muster.client.PlayerState;
+import io.muster.client.account.Credential;
+import io.muster.codecs.RefusalCode;
+import io.muster.console.remote.AdminClient;
+import io.muster.failover.node.TestPlayer;
+import io.muster.failover.operate.Operator;
+import io.muster.node.error.ErrorCode;
+import org.junit.jupiter.api.Test;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+/** The commands {@code account} and {@code store}, directly and through the admin API. */
+@OnSharedCluster
+class AccountCommandsTest
+{
+    private static final Credential LOGIN = Credential.email("ida@example.com", "a horse with a staple");
+
+    private final SharedCluster cluster;
+    private final Operator operator;
+
+    AccountCommandsTest(final SharedCluster cluster)
+    {
+        this.cluster = cluster;
+        operator = cluster.operator;
+    }
+
+    @Test
+    void shouldGrantToBanExportAndDeleteAnAccount()
+    {
+        final AdminClient api = operator.awaitApi();
+        final TestPlayer ida = cluster.players.login("Ida", LOGIN);
+        final long id = ida.player().account().id();
+        // The API may read from a replica that is slightly behind.
+        cluster.players.await(() -> api.get("/v1/accounts/" + id).path("isOnline").asBoolean(), ida);
+
+        shouldGrantOnce(id);
+        assertMatches("Account " + id + ", Ida: active.*i\\*+@example.com.*coins +500.*",
+            operator.runRemote("account show ida"));
+        assertMatches(".*\n2 .* sword +1 +1 .*--after 2\n", operator.runRemote("account ledger ida --limit 1"));
+        assertMatches("Every world node reaches.* write .*explains every balance.*",
+            operator.runRemote("store status --audit"));
+
+        operator.runRemote("account ban ida --for 1h --reason cheating --yes");
+        cluster.players.await(() -> ida.player().state() == PlayerState.CLOSED, ida);
+        assertEquals(RefusalCode.ACCOUNT_BANNED,
+            cluster.players.login("Ida", LOGIN).player().account().refusal().orElseThrow().code());
+        operator.run("account unban ida");
+        assertMatches(".*\"ida@example.com\".*\"coins\" : 500.*",
+            operator.runRemote("account export ida --reason asked"));
+        operator.runRemote("account delete ida@example.com --confirm " + id);
+
+        assertTrue(operator.execute("account grant " + id + " coins=1").hasError(ErrorCode.ACCOUNT_NOT_FOUND));
+        final String audit = operator.run("audit --where target=" + id);
+        assertMatches(".*delete via=api.*asked.*unban via=cli.*cheating.*grant coins=500.*", audit);
+        assertFalse(audit.contains("example.com"), audit);
+    }
+
+    private void shouldGrantOnce(final long id)
+    {
+        final String key = " --key order-" + id;
+        assertMatches("Granted. Now: 500 coins, 1 sword .*", operator.run("account grant Ida coins=500 sword=1" + key));
+        assertMatches("This key was granted before.*", operator.runRemote("account grant Ida sword=1 coins=500" + key));
+        assertTrue(operator.execute("account grant Ida coins=501" + key).hasError(ErrorCode.KEY_REUSED));
+    }
+
+    private static void assertMatches(final String pattern, final String text)
+    {
+        assertTrue(text.matches("(?s)" + pattern), text);
+    }
+}
