@@ -307,6 +307,12 @@ public enum ErrorCode
         "./muster store parked lists the parked owners"),
     SHARD_NOT_ADDED(595, ErrorCode.OTHER_RESULT, "the addition of a shard has stopped; all data remains usable",
         "correct the cause, then continue with ./muster store add-shard --resume"),
+    STORE_SHARDS_ITSELF(610, ErrorCode.REFUSED, "Couchbase shards by itself, so a store in it has no further shards",
+        "add a server to the Couchbase cluster, and rebalance it"),
+    DURABILITY_UNAVAILABLE(611, ErrorCode.SYSTEM, "a Couchbase bucket lacks the durability level of store.url",
+        "use Couchbase Server 6.5 or later and a bucket of the type Couchbase, or lower durability= in the URL"),
+    AUDIT_UNAVAILABLE(612, ErrorCode.REFUSED, "the audit of the whole ledger needs SQLite or PostgreSQL",
+        "./muster account export shows the balances and the ledger of one account"),
     COMMAND_BUG(299, ErrorCode.DEFECT, "an unexpected error occurred in the muster command; this is a bug of Muster",
         "please report it with the stack trace");
 

@@ -17,6 +17,11 @@ interface Backend extends AutoCloseable
      */
     long open();
 
+    /** Throws like {@link #open} if the database is away or is another one. The store calls this once a second. */
+    default void check()
+    {
+    }
+
     /** Returns the number of threads that should write at the same time. */
     int writers();
 

@@ -56,7 +56,13 @@ public final class DatabaseStore implements Store
         this.onFailure = onFailure;
         shardsAway = counters.counter("store_away", "shards of the store that this node cannot use");
         log = new StoreLog(lines, settings.slowAfterMs());
-        startShard(0, settings.url(), new SqlBackend(settings.url(), settings.password(), 0, 0));
+        startShard(0, settings.url(), isCouchbase() ? new CouchbaseBackend(settings.url(), settings.password()) :
+            new SqlBackend(settings.url(), settings.password(), 0, 0));
+    }
+
+    private boolean isCouchbase()
+    {
+        return settings.url().product() == DatabaseUrl.Product.COUCHBASE;
     }
 
     /**
@@ -198,6 +204,10 @@ public final class DatabaseStore implements Store
      */
     public LedgerAudit audit()
     {
+        if (isCouchbase())
+        {
+            throw ErrorCode.AUDIT_UNAVAILABLE.exception("the store cannot list the owners in " + settings.url());
+        }
         return operate(() ->
             new LedgerAuditor().audit(shards.all().stream().map((shard) -> (SqlBackend)shard.backend).toList()));
     }
@@ -225,7 +235,7 @@ public final class DatabaseStore implements Store
         {
             return backend;
         }
-        throw ErrorCode.SHARD_REFUSED.exception("shards and audits need SQLite or PostgreSQL");
+        throw ErrorCode.STORE_SHARDS_ITSELF.exception("Couchbase distributes " + settings.url() + " by itself");
     }
 
     /** Returns the state and the statistics of the shards, without asking a database. */

@@ -56,6 +56,7 @@ final class ShardKeeper implements Runnable
             {
                 follow(backend);
             }
+            shard.backend.check();
             if (id != 0)
             {
                 shard.onUp();

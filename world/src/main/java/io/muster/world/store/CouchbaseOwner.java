@@ -1,0 +1,194 @@
+package io.muster.world.store;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.muster.world.sql.DatabaseException;
+
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Predicate;
+
+/**
+ * Runs one operation on the documents of its owner in Couchbase.
+ * <p>
+ * One document holds the owner's whole state, so one compare-and-set commits a write with its mark and its ledger
+ * entries. To bound that document, a write first copies old entries and marks into documents of their own, and its
+ * compare-and-set then drops them. Only committed rows are copied. So a copy is right even if its writer loses the
+ * compare-and-set or crashes, and every row is in at least one place at all times.
+ */
+final class CouchbaseOwner
+{
+    /** Entries of a page of the ledger. One write adds fewer, so the owner's document never holds two pages. */
+    static final int PAGE_ENTRIES = 64;
+    /** Marks of seats, operators and match nodes that a write leaves in the owner's document beside its own. */
+    static final int MARKS_KEPT = 32;
+
+    /** Lost compare-and-sets after which the operation fails as in an outage, and its sender repeats it. */
+    private static final int ATTEMPTS_MAX = 64;
+    private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(1);
+
+    private final CouchbaseBucket bucket;
+    private final Operation<?> operation;
+
+    private OwnerRows rows;
+    private long cas;
+    /** The pages that have left the owner's document. For a tombstone: all pages that may exist. */
+    private long pages;
+    private boolean hasMovedMarks;
+    private long firstPageCopied = Long.MAX_VALUE;
+
+    CouchbaseOwner(final CouchbaseBucket bucket, final Operation<?> operation)
+    {
+        this.bucket = bucket;
+        this.operation = operation;
+    }
+
+    void run()
+    {
+        for (int attempt = 1; attempt <= ATTEMPTS_MAX; attempt++)
+        {
+            load();
+            final OwnerChanges changes = operation.apply(rows);
+            if (changes == null || save(changes))
+            {
+                if (rows.head.isErased() && operation.kind.isWrite())
+                {
+                    removePages();
+                }
+                return;
+            }
+            LockSupport.parkNanos(ThreadLocalRandom.current().nextLong(attempt * PAUSE_NS));
+        }
+        throw new DatabaseException(
+            DatabaseException.Failure.CONTENDED, "other nodes keep changing owner " + operation.owner, null);
+    }
+
+    private void load()
+    {
+        final CouchbaseBucket.Versioned stored = bucket.get(ownerKey());
+        final JsonNode json = stored.json();
+        cas = stored.cas();
+        rows = json == null ? new OwnerRows() : OwnerJson.rowsOf(json);
+        pages = json == null ? 0 : json.required("pages").asLong();
+        hasMovedMarks = json != null && json.required("hasMovedMarks").asBoolean();
+
+        final OwnerQuery query = operation.query();
+        if (!rows.head.isErased())
+        {
+            if (hasMovedMarks && query.writer() != null)
+            {
+                rows.marks.computeIfAbsent(query.writer(), this::loadMark);
+            }
+            if (query.entriesMax() > 0 && query.beforeEntry() > 1)
+            {
+                loadPages(Math.min(query.beforeEntry() - 1, rows.head.entries()), query.entriesMax());
+            }
+        }
+    }
+
+    private Mark loadMark(final long writer)
+    {
+        final JsonNode json = bucket.get(markKey(writer)).json();
+        return json == null ? null : OwnerJson.markOf(json);
+    }
+
+    private void loadPages(final long newestEntry, final int entriesMax)
+    {
+        final long lastPage = Math.min(pages - 1, (newestEntry - 1) / PAGE_ENTRIES);
+        for (long page = Math.max(0, newestEntry - entriesMax) / PAGE_ENTRIES; page <= lastPage; page++)
+        {
+            final JsonNode json = bucket.get(pageKey(page)).json();
+            if (json == null)
+            {
+                throw new DatabaseException(DatabaseException.Failure.REJECTED, pageKey(page) + " is missing", null);
+            }
+            rows.ledger.addAll(OwnerJson.entriesOf(json));
+        }
+    }
+
+    private boolean save(final OwnerChanges changes)
+    {
+        if (changes.head().isErased())
+        {
+            pages = rows.head.entries() / PAGE_ENTRIES;
+        }
+        else
+        {
+            movePage();
+            moveMarks();
+        }
+        rows.merge(changes);
+        return bucket.set(ownerKey(), cas, OwnerJson.of(rows).put("pages", pages).put("hasMovedMarks", hasMovedMarks));
+    }
+
+    private void movePage()
+    {
+        if (rows.ledger.size() >= PAGE_ENTRIES)
+        {
+            final List<LedgerEntry> page = rows.ledger.subList(0, PAGE_ENTRIES);
+            final JsonNode json = OwnerJson.of(page);
+            firstPageCopied = Math.min(firstPageCopied, pages);
+            // An existing page is replaced, since after a restore it may be from a history that the owner has lost.
+            copy(pageKey(pages++), json, Duration.ZERO, (existing) -> false);
+            page.clear();
+        }
+    }
+
+    private void moveMarks()
+    {
+        for (final Mark mark : rows.marks.values().stream().filter((it) -> !it.isOfPlayer())
+            .sorted(Comparator.comparingLong(Mark::timeMs).reversed()).skip(MARKS_KEPT).toList())
+        {
+            // A slow node must not replace a mark by an earlier one of the same writer.
+            copy(markKey(mark.writer()), OwnerJson.of(mark), Duration.ofMillis(Mark.KEPT_MS),
+                (existing) -> OwnerJson.markOf(existing).number() >= mark.number());
+            rows.marks.remove(mark.writer());
+            hasMovedMarks = true;
+        }
+    }
+
+    private void copy(final String key, final JsonNode json, final Duration lifetime, final Predicate<JsonNode> isDone)
+    {
+        long expected = CouchbaseBucket.ABSENT;
+        while (!bucket.set(key, expected, json, lifetime))
+        {
+            final CouchbaseBucket.Versioned existing = bucket.get(key);
+            if (existing.json() != null && isDone.test(existing.json()))
+            {
+                return;
+            }
+            expected = existing.cas();
+        }
+    }
+
+    /**
+     * Deletes the pages of an erased owner. A write that overlaps the erasure can copy a page after its deletion. That
+     * write then finds the tombstone and deletes the page again; if its node crashes, the repeat deletes the last page.
+     */
+    private void removePages()
+    {
+        final long first = operation.kind == Operation.Kind.ERASE ? 0 : Math.min(firstPageCopied, pages - 1);
+        for (long page = Math.max(0, first); page < pages; page++)
+        {
+            bucket.remove(pageKey(page));
+        }
+    }
+
+    private String ownerKey()
+    {
+        return "muster:owner:" + operation.owner;
+    }
+
+    private String pageKey(final long page)
+    {
+        return "muster:ledger:" + operation.owner + ":" + page;
+    }
+
+    private String markKey(final long writer)
+    {
+        return "muster:mark:" + operation.owner + ":" + writer;
+    }
+}

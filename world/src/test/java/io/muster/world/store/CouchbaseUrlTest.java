@@ -1,0 +1,43 @@
+package io.muster.world.store;
+
+import com.couchbase.client.core.msg.kv.DurabilityLevel;
+import io.muster.node.error.CodedException;
+import io.muster.node.error.ErrorCode;
+import io.muster.world.sql.DatabaseUrl;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+class CouchbaseUrlTest
+{
+    @Test
+    void shouldWaitForReplicasAndTheDiskByDefault()
+    {
+        assertEquals(new CouchbaseUrl("couchbase://db", "game", "a@b", DurabilityLevel.MAJORITY_AND_PERSIST_TO_ACTIVE),
+            parse("couchbase://db/game?user=a%40b"));
+    }
+
+    @Test
+    void shouldLeaveOtherParametersToTheSdk()
+    {
+        assertEquals(
+            new CouchbaseUrl("couchbases://a,b?security.trustCertificate=/ca.pem", "g", "u", DurabilityLevel.MAJORITY),
+            parse("couchbases://a,b/g?durability=majority&security.trustCertificate=/ca.pem&user=u"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = { "", "?user=", "?user=%z", "?user=u&durability=most" })
+    void shouldRefuseWrongParameters(final String parameters)
+    {
+        assertEquals(ErrorCode.DATABASE_URL_INVALID,
+            assertThrows(CodedException.class, () -> parse("couchbase://db/game" + parameters)).error());
+    }
+
+    private static CouchbaseUrl parse(final String url)
+    {
+        return CouchbaseUrl.of(DatabaseUrl.parse("store.url", url));
+    }
+}
