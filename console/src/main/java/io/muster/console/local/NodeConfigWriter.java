@@ -188,6 +188,7 @@ final class NodeConfigWriter
         final Map<String, String> lines = nodeLines(spec);
         lines.remove("capture.dir");
         lines.put("store.url", quoted("sqlite:" + plan.storeFolder().resolve("store.db")));
+        lines.put("accounts.url", quoted("sqlite:" + plan.storeFolder().resolve("accounts.db")));
         return lines;
     }
 
