@@ -3,6 +3,8 @@ package io.muster.codecs;
 import io.muster.codecs.frame.Flow;
 import io.muster.codecs.frame.MessageTrimmer;
 import io.muster.codecs.frame.MessageVisitor;
+import io.muster.codecs.match.PlayerAttributes;
+import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -126,6 +128,20 @@ class MessageTrimmerTest
         assertEquals(0, later.getShort(MessageHeaderEncoder.templateIdEncodingOffset(), LITTLE_ENDIAN));
         assertEquals(RefusalCode.TEMPLATE_UNKNOWN,
             FRAMES.check(Flow.ANY, later, 0, later.capacity()));
+    }
+
+    /** An earlier build stores and forwards these bytes as they came, so they are part of its digest. */
+    @Test
+    void shouldLeaveTheAttributesOfAPlayerAsTheyAre()
+    {
+        final DirectBuffer attributes = new PlayerAttributes().number("skill", 7).encode();
+        final int length = new BackfillSeatEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder())
+            .region("").putAttributes(attributes, 0, attributes.capacity()).limit();
+
+        final UnsafeBuffer converted = trimmed(copy(length), 4);
+
+        assertEquals(0, attributes.compareTo(
+            new UnsafeBuffer(converted, converted.capacity() - attributes.capacity(), attributes.capacity())));
     }
 
     /** The next build may append fields, groups and data to any message. */

@@ -71,11 +71,12 @@ final class TrimsSource
         block.data().forEach((data) -> since(data.sinceVersion(), trim(data)));
     }
 
+    /** Only an enclosed message is converted. The master of every build stores the attributes of players unread. */
     private static String trim(final Data data)
     {
         final String method = switch (data.content())
         {
-            case MESSAGE -> "nested";
+            case MESSAGE -> data.name().equals("attributes") ? "data" : "nested";
             case CREDENTIAL -> "credential";
             default -> "data";
         };

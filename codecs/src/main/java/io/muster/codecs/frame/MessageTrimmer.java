@@ -59,7 +59,7 @@ public final class MessageTrimmer
     /**
      * Converts a message, and the messages within it. A malformed message is copied unchanged.
      *
-     * @param result receives the message. It may be the source at the same offset if the message is not malformed.
+     * @param result receives the message. It may be the source at the same offset if no part of it is malformed.
      * @return the length of the result, which is at most that of the message.
      */
     public int trim(
@@ -195,12 +195,36 @@ public final class MessageTrimmer
         final boolean isOuterLater = isLater;
         final int lengthAt = to;
         copy(lengthBytes);
+        final int start = from;
         end = from + length;
         message();
+        if (isMalformed)
+        {
+            from = start;
+            to = lengthAt + lengthBytes;
+            keepMalformed(length);
+        }
         target.putShort(lengthAt, (short)(to - lengthAt - lengthBytes), LITTLE_ENDIAN);
         end = outerEnd;
         version = outerVersion;
         isLater = isOuterLater;
+    }
+
+    /**
+     * Copies a malformed message within another one, such as a player's request, so that the rest is still converted.
+     * If the earlier build takes its version for a later one, so must this build: the reason for the refusal depends
+     * on that.
+     */
+    private void keepMalformed(final int length)
+    {
+        final int header = to;
+        final boolean wasLater = FrameSchema.versionOf(source, from) > versionMax;
+        isMalformed = false;
+        copy(length);
+        if (wasLater)
+        {
+            target.putShort(header + VERSION_OFFSET, Short.MAX_VALUE, LITTLE_ENDIAN);
+        }
     }
 
     private long dataLength(final int lengthBytes)
