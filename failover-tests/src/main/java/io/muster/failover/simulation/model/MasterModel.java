@@ -34,6 +34,7 @@ public final class MasterModel
     final ForeignMessages foreign;
     final ModelEventSender events;
     final ModelOperations operations;
+    final ModelWorld world;
     long nextUserId = 1;
     long nextInstanceId = 1;
     int featureLevel = FeatureLevel.FIRST;
@@ -53,10 +54,11 @@ public final class MasterModel
     {
         this.settings = settings;
         foreign = new ForeignMessages(this);
-        events = new ModelEventSender(settings.outboxBytesMax(), foreign);
+        events = new ModelEventSender(settings.outboxBytesMax(), foreign, () -> featureLevel);
         final ModelUsers modelUsers = new ModelUsers(this);
         operations = new ModelOperations(this, modelUsers);
         final ModelNodes modelNodes = new ModelNodes(this, modelUsers, operations.drains());
+        world = new ModelWorld(this, modelNodes, modelUsers);
         batches = new ModelBatches(this, modelNodes, modelUsers);
         deadlines = new ModelDeadlines(this, modelNodes, modelUsers);
     }
@@ -81,6 +83,7 @@ public final class MasterModel
         final EntryTime entry = begin(entryTimestampMs, position, null);
         enter(entry);
         deadlines.enforce();
+        world.tick();
         recordFacts(position);
     }
 
@@ -164,6 +167,7 @@ public final class MasterModel
         {
             final ModelUser user = users.get(userId);
             user.clientId = command.isClientIdRevoked() == BooleanType.TRUE ? 0 : user.clientId;
+            user.keyEpoch = command.isClientIdRevoked() == BooleanType.TRUE ? 0 : user.keyEpoch;
             batches.revokeKeys(user);
         }
         return ApplyResult.APPLIED;

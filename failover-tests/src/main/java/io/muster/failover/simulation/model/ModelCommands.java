@@ -11,10 +11,12 @@ import io.muster.codecs.InstanceStartedDecoder;
 import io.muster.codecs.JoinDecoder;
 import io.muster.codecs.LeaveDecoder;
 import io.muster.codecs.MessageHeaderDecoder;
+import io.muster.codecs.OfferStoreDecoder;
 import io.muster.codecs.PlaceMatchDecoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.RegisterNodeDecoder;
 import io.muster.codecs.ReportDrainDecoder;
+import io.muster.codecs.RevokeAccountDecoder;
 import io.muster.codecs.SeatAcceptedDecoder;
 import io.muster.codecs.SeatDeclinedDecoder;
 import io.muster.codecs.SeatReleasedDecoder;
@@ -23,6 +25,7 @@ import io.muster.codecs.UserDetachDecoder;
 import io.muster.codecs.UserEnterDecoder;
 import io.muster.codecs.UserLeaveDecoder;
 import io.muster.codecs.UserRequestDecoder;
+import io.muster.master.engine.settings.FeatureLevel;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -70,9 +73,9 @@ final class ModelCommands
             case InstanceEndedDecoder.TEMPLATE_ID -> requests.ended(from, buffer.getLong(at));
             case SeatAcceptedDecoder.TEMPLATE_ID -> requests.accepted(from, buffer.getLong(at), second(buffer, at));
             case SeatDeclinedDecoder.TEMPLATE_ID ->
-                requests.removeUser(from, buffer.getLong(at), second(buffer, at), true);
+                decline(from, new SeatDeclinedDecoder().wrapAndApplyHeader(buffer, offset, header));
             case SeatReleasedDecoder.TEMPLATE_ID ->
-                requests.removeUser(from, buffer.getLong(at), second(buffer, at), false);
+                requests.removeUser(from, buffer.getLong(at), second(buffer, at), false, RefusalCode.SEAT_DECLINED);
             case DescribeInstanceDecoder.TEMPLATE_ID ->
                 describe(from, describe.wrapAndApplyHeader(buffer, offset, header));
             case ReportDrainDecoder.TEMPLATE_ID -> from.drainLeft = buffer.getInt(at);
@@ -80,6 +83,10 @@ final class ModelCommands
                 matches.on(new PlaceMatchDecoder().wrapAndApplyHeader(buffer, offset, header));
             case CommandPartDecoder.TEMPLATE_ID ->
                 matches.on(from, new CommandPartDecoder().wrapAndApplyHeader(buffer, offset, header));
+            case OfferStoreDecoder.TEMPLATE_ID ->
+                model.world.on(from, new OfferStoreDecoder().wrapAndApplyHeader(buffer, offset, header));
+            case RevokeAccountDecoder.TEMPLATE_ID ->
+                model.world.on(new RevokeAccountDecoder().wrapAndApplyHeader(buffer, offset, header));
             default -> model.foreign.passOver();
         }
     }
@@ -96,11 +103,23 @@ final class ModelCommands
             users.enterProven(
                 from, command.connectionId(), command.userId(), command.keyGeneration(), command.eventSeq());
         }
+        else if (command.accountId() > 0 && model.featureLevel >= FeatureLevel.WORLD)
+        {
+            model.world.on(from, command);
+        }
         else if (users.enterNamed(
             from, command.connectionId(), command.clientId(), command.eventSeq(), command.name()))
         {
             model.users.get(model.nextUserId - 1).keyGeneration = command.keyGeneration();
         }
+    }
+
+    private void decline(final ModelNode from, final SeatDeclinedDecoder command)
+    {
+        final boolean hasCode = model.featureLevel >= FeatureLevel.WORLD && command.code() != RefusalCode.NONE &&
+            command.code() != RefusalCode.NULL_VAL;
+        requests.removeUser(
+            from, command.instanceId(), command.userId(), true, hasCode ? command.code() : RefusalCode.SEAT_DECLINED);
     }
 
     private void detach(final ModelNode from, final long userId, final long connection)

@@ -44,6 +44,11 @@ final class ModelDrains
             return isForced || node.games.keySet().stream().allMatch((game) ->
                 targetsOf(node).stream().anyMatch((other) -> other.games.containsKey(game)));
         }
+        if (node.kind == NodeKind.WORLD)
+        {
+            return isForced || !node.hasStore || node.isDraining() ||
+                targetsOf(node).stream().anyMatch((other) -> other.hasStore);
+        }
         return targetsOf(node).isEmpty() ? isForced : roomFor(node, targetsOf(node)) >= node.load();
     }
 

@@ -1,62 +1,30 @@
 package io.muster.failover.simulation.model;
 
-import io.muster.codecs.CommandsAppliedEncoder;
-import io.muster.codecs.CommandsWantedEncoder;
 import io.muster.codecs.MessageHeaderEncoder;
-import io.muster.codecs.NodeDownEncoder;
-import io.muster.codecs.NodeDrainingEncoder;
-import io.muster.codecs.NodeGoneEncoder;
-import io.muster.codecs.NodeRegisteredEncoder;
-import io.muster.codecs.NodeUpEncoder;
-import io.muster.codecs.OfferSeatEncoder;
-import io.muster.codecs.StartInstanceEncoder;
-import io.muster.codecs.StopInstanceEncoder;
-import io.muster.codecs.UserEnteredEncoder;
-import io.muster.codecs.UserLeftEncoder;
-import io.muster.codecs.UserMessageEncoder;
-import io.muster.codecs.UserMovedEncoder;
-import io.muster.codecs.UserRefusedEncoder;
-import io.muster.codecs.UserSeatedEncoder;
-import io.muster.codecs.UserUnseatedEncoder;
-import io.muster.codecs.VacateSeatEncoder;
 import io.muster.failover.simulation.event.EventFields;
 import org.agrona.BitUtil;
+
+import java.util.function.IntSupplier;
+
+import static io.muster.codecs.frame.MusterFrames.FRAMES;
 
 /** Sends events to the nodes of the model, and computes their size in the outbox. */
 final class ModelEventSender
 {
-    private static final int TEMPLATES = 256;
     private static final int RECORD_BYTES = 24;
     private static final int ALIGNMENT = 8;
 
-    private final int[] blocks = new int[TEMPLATES];
     private final int bytesMax;
     private final ForeignMessages foreign;
+    private final IntSupplier featureLevel;
     private long position;
     private boolean isAnyOverflowed;
 
-    ModelEventSender(final int bytesMax, final ForeignMessages foreign)
+    ModelEventSender(final int bytesMax, final ForeignMessages foreign, final IntSupplier featureLevel)
     {
+        this.featureLevel = featureLevel;
         this.foreign = foreign;
         this.bytesMax = bytesMax;
-        blocks[NodeRegisteredEncoder.TEMPLATE_ID] = NodeRegisteredEncoder.BLOCK_LENGTH;
-        blocks[CommandsAppliedEncoder.TEMPLATE_ID] = CommandsAppliedEncoder.BLOCK_LENGTH;
-        blocks[CommandsWantedEncoder.TEMPLATE_ID] = CommandsWantedEncoder.BLOCK_LENGTH;
-        blocks[NodeDownEncoder.TEMPLATE_ID] = NodeDownEncoder.BLOCK_LENGTH;
-        blocks[NodeUpEncoder.TEMPLATE_ID] = NodeUpEncoder.BLOCK_LENGTH;
-        blocks[NodeDrainingEncoder.TEMPLATE_ID] = NodeDrainingEncoder.BLOCK_LENGTH;
-        blocks[NodeGoneEncoder.TEMPLATE_ID] = NodeGoneEncoder.BLOCK_LENGTH;
-        blocks[UserEnteredEncoder.TEMPLATE_ID] = UserEnteredEncoder.BLOCK_LENGTH;
-        blocks[UserRefusedEncoder.TEMPLATE_ID] = UserRefusedEncoder.BLOCK_LENGTH;
-        blocks[UserMovedEncoder.TEMPLATE_ID] = UserMovedEncoder.BLOCK_LENGTH;
-        blocks[UserLeftEncoder.TEMPLATE_ID] = UserLeftEncoder.BLOCK_LENGTH;
-        blocks[UserSeatedEncoder.TEMPLATE_ID] = UserSeatedEncoder.BLOCK_LENGTH;
-        blocks[UserUnseatedEncoder.TEMPLATE_ID] = UserUnseatedEncoder.BLOCK_LENGTH;
-        blocks[UserMessageEncoder.TEMPLATE_ID] = UserMessageEncoder.BLOCK_LENGTH;
-        blocks[StartInstanceEncoder.TEMPLATE_ID] = StartInstanceEncoder.BLOCK_LENGTH;
-        blocks[StopInstanceEncoder.TEMPLATE_ID] = StopInstanceEncoder.BLOCK_LENGTH;
-        blocks[OfferSeatEncoder.TEMPLATE_ID] = OfferSeatEncoder.BLOCK_LENGTH;
-        blocks[VacateSeatEncoder.TEMPLATE_ID] = VacateSeatEncoder.BLOCK_LENGTH;
     }
 
     void at(final long logPosition)
@@ -110,7 +78,8 @@ final class ModelEventSender
 
     private int recordBytes(final EventFields event, final int textBytes)
     {
-        return recordBytes(MessageHeaderEncoder.ENCODED_LENGTH + blocks[event.template()] + textBytes);
+        final int blockBytes = FRAMES.blockLength(event.template(), featureLevel.getAsInt());
+        return recordBytes(MessageHeaderEncoder.ENCODED_LENGTH + blockBytes + textBytes);
     }
 
     private static int recordBytes(final int length)

@@ -53,6 +53,9 @@ public final class ModelNode
     boolean isDrainKept;
     /** The last report of the node since it is drained, or -1. */
     int drainLeft;
+    /** True for a world node that is up and has the databases of the cluster. */
+    boolean hasStore;
+    long locationId;
     private final Map<Long, List<OutboxEvent>> eventsByIncarnation = new TreeMap<>();
     private List<OutboxEvent> sentEvents = new ArrayList<>();
     private long firstSeq;
@@ -174,10 +177,11 @@ public final class ModelNode
         return carried.size() + instances.size();
     }
 
-    /** True if this node receives events about the other one: only session nodes talk to other nodes. */
+    /** True if this node receives events about the other one: session and world nodes talk to the others. */
     boolean isNotifiedOf(final ModelNode other)
     {
-        return kind == NodeKind.SESSION || other.kind == NodeKind.SESSION;
+        return kind == NodeKind.SESSION || other.kind == NodeKind.SESSION ||
+            kind == NodeKind.WORLD != (other.kind == NodeKind.WORLD);
     }
 
     @Override

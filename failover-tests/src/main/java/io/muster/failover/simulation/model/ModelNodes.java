@@ -86,6 +86,7 @@ final class ModelNodes
     private void markDown(final ModelNode node)
     {
         node.isUp = false;
+        node.hasStore = false;
         node.lastContactMs = model.nowMs;
         new ArrayList<>(node.carried).forEach(users::detach);
         new ArrayList<>(node.instances.values()).forEach((instance) ->

@@ -7,6 +7,7 @@ import io.muster.codecs.DeadlineAction;
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.OperationKind;
 import io.muster.codecs.OperationState;
+import io.muster.codecs.RefusalCode;
 import io.muster.codecs.TargetKind;
 import io.muster.codecs.UpdateOperationDecoder;
 import io.muster.codecs.frame.FrameSchema;
@@ -75,6 +76,7 @@ public final class ModelOperations
                 case PROMOTE, DEMOTE, ROLL, FINALIZE, RESTORE, DRILL -> "cluster";
                 case DRAIN, REPLACE, START, STOP, RESTART ->
                     targetKind == TargetKind.MASTER ? "cluster" : targetKind == TargetKind.NODE ? "node " + target : "";
+                case ADD_SHARD -> "shards";
                 default -> "";
             };
         }
@@ -202,7 +204,7 @@ public final class ModelOperations
         operation.state = user == null ? OperationState.REFUSED : OperationState.DONE;
         if (user != null)
         {
-            users.kick(user);
+            users.kick(user, RefusalCode.LOGGED_OUT);
         }
     }
 

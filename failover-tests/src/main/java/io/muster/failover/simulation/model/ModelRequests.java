@@ -260,12 +260,13 @@ final class ModelRequests
     }
 
     /** @param isOffer true if the game declined an offered seat, false if it removed a user from a seat. */
-    void removeUser(final ModelNode from, final long instanceId, final long userId, final boolean isOffer)
+    void removeUser(
+        final ModelNode from, final long instanceId, final long userId, final boolean isOffer, final RefusalCode code)
     {
         final ModelUser user = offered(from, instanceId, userId);
         if (user != null && user.isAccepted != isOffer)
         {
-            users.closeSeat(user, SeatReason.REMOVED_BY_GAME, RefusalCode.SEAT_DECLINED);
+            users.closeSeat(user, SeatReason.REMOVED_BY_GAME, code);
             users.free(user);
         }
     }

@@ -15,6 +15,9 @@ public final class ModelUser
     final String name;
     final Map<Long, UserFacts> facts = new TreeMap<>();
     long clientId;
+    /** 0 for a visitor. */
+    long accountId;
+    int keyEpoch;
     ModelNode session;
     long connectionId;
     long detachedMs;

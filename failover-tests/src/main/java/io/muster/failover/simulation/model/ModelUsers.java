@@ -52,7 +52,7 @@ final class ModelUsers
         {
             refuse(from, connection, RefusalCode.NAME_EMPTY);
         }
-        else if (existing != null && existing.clientId != client)
+        else if (existing != null && (existing.accountId != 0 || existing.clientId != client))
         {
             refuse(from, connection, RefusalCode.NAME_TAKEN);
         }
@@ -86,16 +86,16 @@ final class ModelUsers
         }
     }
 
-    void kick(final ModelUser user)
+    void kick(final ModelUser user, final RefusalCode code)
     {
         if (user.session != null)
         {
-            refuse(user.session, user.connectionId, RefusalCode.LOGGED_OUT);
+            refuse(user.session, user.connectionId, code);
         }
         remove(user);
     }
 
-    private void refuse(final ModelNode from, final long connection, final RefusalCode code)
+    void refuse(final ModelNode from, final long connection, final RefusalCode code)
     {
         model.events.send(from, EventFields.of(UserRefusedEncoder.TEMPLATE_ID, connection, code.value()));
     }

@@ -1,5 +1,6 @@
 package io.muster.failover.simulation.model;
 
+import io.muster.codecs.ClusterSetting;
 import org.junit.jupiter.api.Test;
 
 import java.util.List;
@@ -50,10 +51,31 @@ class EngineModelTest
         }
     }
 
+    @Test
+    void shouldFollowTheModelFromLevelFourToAccountsAndWorldNodes()
+    {
+        for (long seed = 201; seed <= 200 + RUNS / 4; seed++)
+        {
+            final RandomEngineRun randomRun =
+                new RandomEngineRun(seed, receivedKinds, RandomEngineRun.SETTINGS.with(ClusterSetting.NODES_MAX, 7));
+            run(randomRun, seed, STEPS / 8, STEPS);
+            randomRun.addWorld();
+            run(randomRun, seed, STEPS, STEPS / 2);
+        }
+
+        assertTrue(receivedKinds.containsAll(List.of("AccountRevoked", "CollectionDeclared", "NodeDown STORE_FOREIGN",
+            "Refused STORE_AWAY", "SlotsChanged", "UserRefused ACCOUNT_BANNED")), receivedKinds::toString);
+    }
+
     private void run(final long seed, final int stepsBetweenSnapshots)
     {
-        final RandomEngineRun randomRun = new RandomEngineRun(seed, receivedKinds);
-        for (int step = 1; step <= STEPS; step++)
+        run(new RandomEngineRun(seed, receivedKinds), seed, STEPS, stepsBetweenSnapshots);
+    }
+
+    private static void run(
+        final RandomEngineRun randomRun, final long seed, final int steps, final int stepsBetweenSnapshots)
+    {
+        for (int step = 1; step <= steps; step++)
         {
             try
             {

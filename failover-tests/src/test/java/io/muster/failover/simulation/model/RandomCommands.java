@@ -1,15 +1,19 @@
 package io.muster.failover.simulation.model;
 
 import io.muster.codecs.CreateEncoder;
+import io.muster.codecs.DeclareCollectionEncoder;
 import io.muster.codecs.GameTypes;
 import io.muster.codecs.InstanceEndedEncoder;
 import io.muster.codecs.InstanceNotStartedEncoder;
 import io.muster.codecs.InstanceStartedEncoder;
 import io.muster.codecs.JoinEncoder;
+import io.muster.codecs.Keyword;
 import io.muster.codecs.LeaveEncoder;
 import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.codecs.NodeKind;
+import io.muster.codecs.OfferStoreEncoder;
 import io.muster.codecs.RefusalCode;
+import io.muster.codecs.RevokeAccountEncoder;
 import io.muster.codecs.SeatAcceptedEncoder;
 import io.muster.codecs.SeatDeclinedEncoder;
 import io.muster.codecs.SeatReleasedEncoder;
@@ -29,12 +33,14 @@ final class RandomCommands
 {
     private static final String[] NAMES = { "", "ann", "bob", "cid", "dan", "eve", "fay", "gus", "hal", "ida", "jim" };
     private static final long UNKNOWN_USER_ID = 99;
+    private static final int ACCOUNTS = 6;
     private static final int FLOOD = 80;
     private static final int UNKNOWN_TEMPLATE_ID = 60_000;
     private static final byte[] NO_BYTES = new byte[0];
 
     private final Random random;
     private final MasterModel model;
+    private boolean usesAccounts;
 
     RandomCommands(final Random random, final MasterModel model)
     {
@@ -42,12 +48,26 @@ final class RandomCommands
         this.model = model;
     }
 
+    /** From now on also draws the commands of accounts and the store. */
+    void useAccounts()
+    {
+        usesAccounts = true;
+    }
+
     /** Adds a command to the next batch of a node. */
     void add(final ScriptedNode from)
     {
         final ModelUser user = anyUser(from);
         final long userId = user == null ? UNKNOWN_USER_ID : user.id;
-        if (from.kind == NodeKind.SESSION)
+        if (from.kind == NodeKind.WORLD)
+        {
+            ofWorld(from);
+        }
+        else if (usesAccounts && random.nextInt(8) == 0)
+        {
+            ofAccount(from, userId, instanceId(user));
+        }
+        else if (from.kind == NodeKind.SESSION)
         {
             ofSession(from, userId, user);
         }
@@ -55,6 +75,39 @@ final class RandomCommands
         {
             ofGame(from, userId, instanceId(user));
         }
+    }
+
+    private void ofWorld(final ScriptedNode from)
+    {
+        if (random.nextInt(8) == 0)
+        {
+            from.add((buffer, header) -> new RevokeAccountEncoder().wrapAndApplyHeader(buffer, 0, header)
+                .accountId(1 + random.nextInt(ACCOUNTS)).keyEpoch(random.nextInt(3)).code(RefusalCode.ACCOUNT_BANNED)
+                .limit());
+            return;
+        }
+        from.add((buffer, header) -> new OfferStoreEncoder().wrapAndApplyHeader(buffer, 0, header)
+            .storeId(rarelyOther(10)).accountsId(random.nextBoolean() ? 0 : rarelyOther(20)).locationId(rarelyOther(30))
+            .replacedStoreId(random.nextBoolean() ? 0 : 10 + 10 * random.nextInt(2) + random.nextInt(2)).limit());
+    }
+
+    private long rarelyOther(final long id)
+    {
+        return random.nextInt(20) == 0 ? id + 1 : id;
+    }
+
+    /** Accounts have the names of visitors. */
+    private void ofAccount(final ScriptedNode from, final long userId, final long instanceId)
+    {
+        final int account = 1 + random.nextInt(ACCOUNTS);
+        from.add((buffer, header) -> from.kind == NodeKind.SESSION ?
+            new UserEnterEncoder().wrapAndApplyHeader(buffer, 0, header).connectionId(random.nextInt(30))
+                .accountId(account).keyEpoch(random.nextInt(3)).name(NAMES[account]).limit() :
+            random.nextBoolean() ?
+                new SeatDeclinedEncoder().wrapAndApplyHeader(buffer, 0, header).instanceId(instanceId).userId(userId)
+                    .code(RefusalCode.STORE_AWAY).limit() :
+                new DeclareCollectionEncoder().wrapAndApplyHeader(buffer, 0, header).collection(Keyword.of("saves"))
+                    .bytesMax(account).limit());
     }
 
     private void ofSession(final ScriptedNode from, final long userId, final ModelUser user)

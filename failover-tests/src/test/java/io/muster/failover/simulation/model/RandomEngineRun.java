@@ -4,10 +4,13 @@ import io.muster.codecs.BooleanType;
 import io.muster.codecs.ClusterSetting;
 import io.muster.codecs.DeregisterNodeEncoder;
 import io.muster.codecs.MessageHeaderEncoder;
+import io.muster.codecs.NodeKind;
+import io.muster.codecs.RaiseFeatureLevelEncoder;
 import io.muster.codecs.RevokeKeysEncoder;
 import io.muster.master.engine.Engine;
 import io.muster.master.engine.command.ApplyResult;
 import io.muster.master.engine.settings.EngineSettings;
+import io.muster.master.engine.settings.FeatureLevel;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -32,12 +35,12 @@ final class RandomEngineRun
         .with(ClusterSetting.START_TIMEOUT_MS, 2_000);
 
     private final List<Engine> replicas = new ArrayList<>();
-    private final List<ScriptedNode> nodes = List.of(
+    private final List<ScriptedNode> nodes = new ArrayList<>(List.of(
         new ScriptedNode(1, 1_000),
         new ScriptedNode(2, 1_000),
         new ScriptedNode(3, 1, "arena", "chess2"),
         new ScriptedNode(4, 1, "arena"),
-        new ScriptedNode(5, 3, "arena"));
+        new ScriptedNode(5, 3, "arena")));
     private final EngineSettings settings;
     private final Random random;
     private final MasterModel model;
@@ -104,6 +107,21 @@ final class RandomEngineRun
         // The other nodes read their events later, so their outboxes grow.
         nodes.stream().filter((it) -> model.node(it.id) != null && random.nextInt(4) != 0).forEach(comparison::receive);
         comparison.compareState();
+    }
+
+    /** Raises the feature level and adds two world nodes, for which the settings must have room. */
+    void addWorld()
+    {
+        final ScriptedNode early = new ScriptedNode(6, NodeKind.WORLD, 1);
+        early.addRegistration("localhost");
+        assertEquals(ApplyResult.REGISTRATION_MALFORMED, apply(early.batch(1, 1, 0)));
+
+        final UnsafeBuffer buffer = new UnsafeBuffer(new byte[64]);
+        final int length = new RaiseFeatureLevelEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder())
+            .featureLevel(FeatureLevel.WORLD).limit();
+        assertEquals(ApplyResult.APPLIED, apply(new UnsafeBuffer(buffer, 0, length)));
+        nodes.addAll(List.of(early, new ScriptedNode(7, NodeKind.WORLD, 1)));
+        commands.useAccounts();
     }
 
     /** Returns the first replica. */

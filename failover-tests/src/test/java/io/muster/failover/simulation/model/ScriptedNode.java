@@ -34,10 +34,15 @@ final class ScriptedNode
     /** @param games none for a session node. A game has two seats if its name ends with 2, and otherwise four. */
     ScriptedNode(final int id, final int capacity, final String... games)
     {
+        this(id, games.length == 0 ? NodeKind.SESSION : NodeKind.GAME, capacity, games);
+    }
+
+    ScriptedNode(final int id, final NodeKind kind, final int capacity, final String... games)
+    {
         this.id = id;
         this.capacity = capacity;
         this.games = List.of(games);
-        kind = games.length == 0 ? NodeKind.SESSION : NodeKind.GAME;
+        this.kind = kind;
     }
 
     /** Adds a command to the next batch. @param encoding writes it at index 0, and returns its length. */
