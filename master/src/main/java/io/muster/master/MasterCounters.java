@@ -32,6 +32,7 @@ final class MasterCounters
     final AtomicCounter hasLog;
     final AtomicCounter recorded;
     final AtomicCounter historyId;
+    final AtomicCounter storeId;
     final AtomicCounter applied;
     final AtomicCounter witnessed;
     final ProbeCounters probes;
@@ -73,6 +74,7 @@ final class MasterCounters
         hasLog = counters.counter("has_log", "1 if this replica's disk had a log at startup");
         recorded = counters.counter("recorded_position", "log position that this replica has recorded");
         historyId = counters.counter("history_id", "id of the log's history; a restored cluster has a new one");
+        storeId = counters.counter("store_id", "id of the cluster's store; 0 if it has none");
         applied = counters.counter("applied_position", "log position that this replica has applied");
         witnessed = counters.counter(
             "witnessed_position", "log position that another replica has applied with the same result");

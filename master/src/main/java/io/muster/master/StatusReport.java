@@ -86,6 +86,7 @@ final class StatusReport
         counters.commitPosition.setRelease(commitPosition());
         counters.applied.setRelease(appliedPosition);
         counters.historyId.setRelease(engine.settings().clusterId());
+        counters.storeId.setRelease(engine.store().storeId());
         counters.witnessed.setRelease(witness.witnessed());
         counters.probes.witnessDelayMs.setRelease(witnessDelayMs(appliedPosition, nowNs));
         counters.probes.clusterLock.setRelease(engine.leaderChange().lockHolder());

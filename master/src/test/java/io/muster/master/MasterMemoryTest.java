@@ -49,6 +49,12 @@ class MasterMemoryTest
     }
 
     @Test
+    void shouldReachTheNewestLevelWithTheInstalledFlag()
+    {
+        assertEquals(Optional.empty(), memory.shortage(EngineSettings.DEFAULT, FeatureLevel.NEWEST));
+    }
+
+    @Test
     void shouldCountATableOnlyFromItsFirstLevel()
     {
         final long before = memory.bytesMax(EngineSettings.DEFAULT, LATER);

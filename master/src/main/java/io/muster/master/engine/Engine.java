@@ -94,6 +94,7 @@ public final class Engine
     private final LeaderChange leaderChange;
     private final QueryHandler answers;
     private final NodeView nodes;
+    private final StoreDirectory store;
     private final Schema1Log schema1;
     private SnapshotReader snapshot;
 
@@ -111,7 +112,7 @@ public final class Engine
         events = new Events(directories);
 
         final Placement placement = new Placement(directories, operations);
-        final StoreDirectory store = new StoreDirectory(directories.tables(), clock);
+        store = new StoreDirectory(directories.tables(), clock);
         final SeatAssigner seats = new SeatAssigner(directories, events, features, store::nextFence);
         final UserCommands users = new UserCommands(directories, events, seats, features, clock);
         final GameCommands games = new GameCommands(directories, seats);
@@ -506,6 +507,12 @@ public final class Engine
         schema1.finishRestore(snapshot.version());
         events.mailboxes().countReplies();
         snapshot = null;
+    }
+
+    /** Returns the ids of the cluster's databases, to be read only. */
+    public StoreDirectory store()
+    {
+        return store;
     }
 
     /** Returns the bridge to logs of schema 1. */

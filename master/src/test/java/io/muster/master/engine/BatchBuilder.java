@@ -1,20 +1,25 @@
 package io.muster.master.engine;
 
+import io.muster.codecs.BooleanType;
 import io.muster.codecs.ChangeCapacityEncoder;
 import io.muster.codecs.CommandBatchEncoder;
 import io.muster.codecs.CreateEncoder;
+import io.muster.codecs.DeclareCollectionEncoder;
 import io.muster.codecs.DeregisterNodeEncoder;
 import io.muster.codecs.GameTypes;
 import io.muster.codecs.InstanceEndedEncoder;
 import io.muster.codecs.InstanceNotStartedEncoder;
 import io.muster.codecs.InstanceStartedEncoder;
 import io.muster.codecs.JoinEncoder;
+import io.muster.codecs.Keyword;
 import io.muster.codecs.LeaveEncoder;
 import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.codecs.NodeKind;
+import io.muster.codecs.OfferStoreEncoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.RegisterNodeEncoder;
 import io.muster.codecs.ReportDrainEncoder;
+import io.muster.codecs.RevokeAccountEncoder;
 import io.muster.codecs.SeatAcceptedEncoder;
 import io.muster.codecs.SeatDeclinedEncoder;
 import io.muster.codecs.SeatReleasedEncoder;
@@ -94,7 +99,7 @@ public final class BatchBuilder
         return register(nodeId, NodeKind.GAME, capacity, games);
     }
 
-    private BatchBuilder register(final int nodeId, final NodeKind kind, final int capacity, final String... games)
+    BatchBuilder register(final int nodeId, final NodeKind kind, final int capacity, final String... games)
     {
         registerNode.wrapAndApplyHeader(buffer, room(), header)
             .capacity(capacity)
@@ -321,8 +326,13 @@ public final class BatchBuilder
     /** Adds a SeatDeclined. */
     public BatchBuilder declined(final long instanceId, final long userId)
     {
-        seatDeclined.wrapAndApplyHeader(buffer, room(), header).instanceId(instanceId).userId(userId)
-            .code(RefusalCode.NONE);
+        return declined(instanceId, userId, RefusalCode.NONE);
+    }
+
+    /** Adds a SeatDeclined with a reason of the game node. */
+    public BatchBuilder declined(final long instanceId, final long userId, final RefusalCode code)
+    {
+        seatDeclined.wrapAndApplyHeader(buffer, room(), header).instanceId(instanceId).userId(userId).code(code);
         return add(seatDeclined.encodedLength());
     }
 
@@ -358,6 +368,38 @@ public final class BatchBuilder
     public BatchBuilder describe(final long instanceId, final String... texts)
     {
         return add(DescriptionWriter.describe(buffer, room(), instanceId, texts));
+    }
+
+    /** Adds the login of an account. The key of its name is the hash code. */
+    public BatchBuilder enterAccount(
+        final long connectionId, final long accountId, final int keyEpoch, final String name)
+    {
+        enter(connectionId, 0, name, name.hashCode());
+        userEnter.accountId(accountId).keyEpoch(keyEpoch);
+        return this;
+    }
+
+    /** Adds an OfferStore. */
+    public BatchBuilder offerStore(
+        final long storeId, final long accountsId, final long locationId, final long replacedId)
+    {
+        return add(new OfferStoreEncoder().wrapAndApplyHeader(buffer, room(), header).storeId(storeId)
+            .accountsId(accountsId).locationId(locationId).replacedStoreId(replacedId).encodedLength());
+    }
+
+    /** Adds the declaration of a public collection that only games write. */
+    public BatchBuilder collection(final String name, final int bytesMax)
+    {
+        return add(new DeclareCollectionEncoder().wrapAndApplyHeader(buffer, room(), header)
+            .collection(Keyword.of(name)).bytesMax(bytesMax).isPublic(BooleanType.TRUE).isWritable(BooleanType.FALSE)
+            .encodedLength());
+    }
+
+    /** Adds the ban of an account. */
+    public BatchBuilder revoke(final long commandId, final long accountId, final int keyEpoch)
+    {
+        return add(new RevokeAccountEncoder().wrapAndApplyHeader(buffer, room(), header).commandId(commandId)
+            .accountId(accountId).keyEpoch(keyEpoch).code(RefusalCode.ACCOUNT_BANNED).encodedLength());
     }
 
     private int room()

@@ -1,7 +1,10 @@
 package io.muster.master.engine;
 
+import io.muster.codecs.AccountRevokedDecoder;
+import io.muster.codecs.CollectionDeclaredDecoder;
 import io.muster.codecs.CommandsAppliedDecoder;
 import io.muster.codecs.CommandsWantedDecoder;
+import io.muster.codecs.Keyword;
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.NodeDownDecoder;
 import io.muster.codecs.NodeDrainingDecoder;
@@ -14,6 +17,7 @@ import io.muster.codecs.RefusedDecoder;
 import io.muster.codecs.ResyncDecoder;
 import io.muster.codecs.SeatClosedDecoder;
 import io.muster.codecs.SeatGrantedDecoder;
+import io.muster.codecs.SlotsChangedDecoder;
 import io.muster.codecs.StartInstanceDecoder;
 import io.muster.codecs.StopInstanceDecoder;
 import io.muster.codecs.UserEnteredDecoder;
@@ -27,6 +31,9 @@ import io.muster.codecs.VacateSeatDecoder;
 import io.muster.codecs.frame.RefusalSentences;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
+
+import java.util.ArrayList;
+import java.util.List;
 
 /** Formats events as short lines: the name of the message and its fields in the order of the schema. */
 public final class EventText
@@ -76,8 +83,26 @@ public final class EventText
                 of(new OfferSeatDecoder().wrapAndApplyHeader(buffer, offset, HEADER));
             case VacateSeatDecoder.TEMPLATE_ID ->
                 of(new VacateSeatDecoder().wrapAndApplyHeader(buffer, offset, HEADER));
+            case SlotsChangedDecoder.TEMPLATE_ID ->
+                of(new SlotsChangedDecoder().wrapAndApplyHeader(buffer, offset, HEADER));
+            case CollectionDeclaredDecoder.TEMPLATE_ID ->
+                of(new CollectionDeclaredDecoder().wrapAndApplyHeader(buffer, offset, HEADER));
+            case AccountRevokedDecoder.TEMPLATE_ID -> "AccountRevoked " +
+                new AccountRevokedDecoder().wrapAndApplyHeader(buffer, offset, HEADER).commandId();
             default -> throw new AssertionError("template id " + HEADER.templateId());
         };
+    }
+
+    private static String of(final SlotsChangedDecoder event)
+    {
+        final List<Integer> nodeIds = new ArrayList<>();
+        event.nodes().forEach((node) -> nodeIds.add(node.nodeId()));
+        return "SlotsChanged " + event.epoch() + " store " + event.storeId() + " " + nodeIds;
+    }
+
+    private static String of(final CollectionDeclaredDecoder event)
+    {
+        return "CollectionDeclared " + Keyword.text(event.collection()) + " " + event.bytesMax();
     }
 
     private static String of(final NodeUpDecoder event)
@@ -100,7 +125,9 @@ public final class EventText
             " request " + event.requestSeq() + " event " + event.eventSeq() +
             " in " + event.instanceId() + " on " + event.gameNodeId() +
             " attachment " + event.attachment() + " " + event.gameType() +
-            " seat " + event.seat() + "/" + event.seatsMax() + " resumed " + event.resumed();
+            " seat " + event.seat() + "/" + event.seatsMax() + " resumed " + event.resumed() +
+            (event.accountId() <= 0 ? "" :
+            " account " + event.accountId() + " epoch " + event.keyEpoch() + " rating " + event.ratingKey());
     }
 
     private static String of(final UserRefusedDecoder event)
@@ -187,7 +214,8 @@ public final class EventText
     private static String of(final OfferSeatDecoder event)
     {
         return "OfferSeat " + event.instanceId() + " user " + event.userId() + " seat " + event.seat() +
-            " " + event.name();
+            " " + event.name() +
+            (event.accountId() > 0 ? " account " + event.accountId() + " fence " + event.fence() : "");
     }
 
     private static String of(final VacateSeatDecoder event)

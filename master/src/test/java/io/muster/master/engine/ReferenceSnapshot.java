@@ -1,6 +1,7 @@
 package io.muster.master.engine;
 
 import io.muster.codecs.MessageHeaderDecoder;
+import io.muster.master.engine.settings.FeatureLevel;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -33,6 +34,7 @@ final class ReferenceSnapshot
 
     /**
      * Creates the state: two session nodes, a game node, and users that play, wait, left their seat, or were refused.
+     * From version 5 on it also has a world node, a collection, a revocation, and an account with a fence.
      */
     static TestLog scene()
     {
@@ -46,6 +48,11 @@ final class ReferenceSnapshot
         session.send((it) -> it.join(3, 1, 1));
         game.send((it) -> it.accepted(1, 3).released(1, 3));
         session.send((it) -> it.detach(4, 14));
+
+        log.raiseFeatureLevel(FeatureLevel.NEWEST);
+        TestNode.world(log, 3).up().send((it) -> it.offerStore(10, 20, 30, 0).revoke(1, 66, 1));
+        game.send((it) -> it.collection("saves", 100));
+        session.send((it) -> it.leave(2, 12).enterAccount(12, 77, 3, "bob").create(5, 1, "chess2", 0));
         return log;
     }
 

@@ -2,6 +2,9 @@ package io.muster.master.engine;
 
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.master.engine.command.ApplyResult;
+import io.muster.master.engine.findrecords.FindRecordsBuilder;
+import io.muster.master.engine.findrecords.QueryResult;
+import io.muster.master.engine.settings.FeatureLevel;
 import io.muster.master.engine.snapshot.SnapshotException;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -67,6 +70,27 @@ class SnapshotCompatibilityTest
             log.advance(TestLog.SETTINGS.graceMs());
             assertEquals(0, log.engine().users(), "version " + version);
         }
+    }
+
+    @Test
+    void shouldRestoreTheTablesOfAccountsAndTheStore()
+    {
+        for (int version = FeatureLevel.WORLD; version <= VERSION; version++)
+        {
+            final Engine restored = TestLog.restore(TestLog.SETTINGS, ReferenceSnapshot.read(version));
+
+            assertEquals(List.of("1 store=10 accounts=20 epoch=1 nodes=1 fence=1740800000000000"),
+                QueryResult.of(restored, new FindRecordsBuilder("store"), 0).rows);
+            assertEquals(List.of("saves"), column(restored, new FindRecordsBuilder("collections"), "name"));
+            assertEquals(List.of("66"), column(restored, new FindRecordsBuilder("revocations"), "account"));
+            assertEquals(List.of("bob"),
+                column(restored, new FindRecordsBuilder("users").equal("account", 77), "name"));
+        }
+    }
+
+    private static List<String> column(final Engine engine, final FindRecordsBuilder query, final String name)
+    {
+        return QueryResult.of(engine, query.columns(name), 0).rows;
     }
 
     @Test

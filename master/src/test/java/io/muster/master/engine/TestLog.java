@@ -55,6 +55,14 @@ public final class TestLog
         replicas.add(restored);
     }
 
+    /** Creates a log with one replica at a feature level. */
+    public static TestLog atLevel(final int featureLevel)
+    {
+        final TestLog log = new TestLog();
+        log.raiseFeatureLevel(featureLevel);
+        return log;
+    }
+
     /** Returns the first replica. */
     public Engine engine()
     {

@@ -44,6 +44,12 @@ public final class TestNode
         return new TestNode(log, nodeId, NodeKind.GAME, capacity, games);
     }
 
+    /** Creates a world node that has not registered. */
+    public static TestNode world(final TestLog log, final int nodeId)
+    {
+        return new TestNode(log, nodeId, NodeKind.WORLD, 1);
+    }
+
     /** Changes the build of the node, before it registers. */
     public TestNode build(final int featureLevel)
     {
@@ -72,17 +78,7 @@ public final class TestNode
         incarnation++;
         commandSeq = 0;
         heardSeq = 0;
-        return send((it) ->
-        {
-            if (kind == NodeKind.SESSION)
-            {
-                it.registerSession(nodeId);
-            }
-            else
-            {
-                it.registerGame(nodeId, capacity, games);
-            }
-        });
+        return send((it) -> it.register(nodeId, kind, capacity, games));
     }
 
     /** Sends the next commands, each once. */

@@ -68,6 +68,12 @@ public final class Node
         table.slab().putText(slot, NodeFields.BUILD, name, 0, length);
     }
 
+    /** True if the node has named its build. */
+    public boolean hasBuild()
+    {
+        return table.slab().getLong(slot, NodeFields.BUILD.offset()) != 0;
+    }
+
     /** Returns the highest feature level that the node supports. */
     public int featureLevel()
     {

@@ -93,7 +93,7 @@ public final class UserDirectory
 
     /**
      * Sets the account of a user, and the key epoch of its login. The key epoch takes the place of the client's id,
-     * which only visitors have: a longer record would need more memory in masters that are already installed.
+     * which only visitors have: a longer record would need more memory at the earlier feature level too.
      */
     public void setAccount(final int user, final long accountId, final int keyEpoch)
     {

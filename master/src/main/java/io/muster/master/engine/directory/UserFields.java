@@ -3,6 +3,7 @@ package io.muster.master.engine.directory;
 import io.muster.codecs.ClusterSetting;
 import io.muster.codecs.UserRecordDecoder;
 import io.muster.master.engine.index.IndexDefinition;
+import io.muster.master.engine.settings.FeatureLevel;
 import io.muster.master.engine.slab.Field;
 import io.muster.master.engine.table.TableDefinition;
 
@@ -19,6 +20,7 @@ public final class UserFields
         new TableDefinition("users", UserRecordDecoder.TEMPLATE_ID, UserRecordDecoder.BLOCK_LENGTH)
             .limit(ClusterSetting.USERS_MAX)
             .recordBytes(256)
+            .recordBytes(280, FeatureLevel.WORLD)
             .firstLevel(4);
 
     /** The id, which is never reused. */

@@ -168,7 +168,8 @@ public final class Schema1Log
             replies.convert();
             setLevelOfNodes(VERSION);
         }
-        isActive = nodes.first() != null && nodes.first().isOfSchema1();
+        // A later node can claim any level, but only it has the name of a build.
+        isActive = nodes.first() != null && nodes.first().isOfSchema1() && !nodes.first().hasBuild();
         timestampMs = clock.timestampMs();
         nowMs = clock.nowMs();
     }

@@ -31,6 +31,8 @@ public final class TableDefinition
     private int recordsMin;
     private int recordBytes;
     private int firstLevel;
+    private int laterRecordBytes;
+    private int laterLevel = Integer.MAX_VALUE;
 
     /**
      * Creates a definition without fields.
@@ -71,6 +73,14 @@ public final class TableDefinition
     public TableDefinition recordBytes(final int bytes)
     {
         recordBytes = bytes;
+        return this;
+    }
+
+    /** Declares a higher bound from a feature level on, which fills a new field or index. */
+    public TableDefinition recordBytes(final int bytes, final int fromLevel)
+    {
+        laterRecordBytes = bytes;
+        laterLevel = fromLevel;
         return this;
     }
 
@@ -197,10 +207,15 @@ public final class TableDefinition
         return limit == null ? recordsMin : Math.max(recordsMin, Math.toIntExact(settings[limit.value()]));
     }
 
-    /** Returns the most memory of a record, in bytes. */
+    /** Returns the most memory of a record at any feature level, in bytes. */
     public int recordBytes()
     {
-        return recordBytes;
+        return Math.max(recordBytes, laterRecordBytes);
+    }
+
+    int recordBytesAt(final int featureLevel)
+    {
+        return featureLevel < laterLevel ? recordBytes : laterRecordBytes;
     }
 
     /** Returns the first feature level with this table. */

@@ -52,7 +52,7 @@ public final class Tables
     {
         return tables.stream().map(Table::definition)
             .filter((definition) -> definition.firstLevel() <= featureLevel)
-            .mapToLong((definition) -> (long)definition.recordsMax(settings) * definition.recordBytes())
+            .mapToLong((definition) -> (long)definition.recordsMax(settings) * definition.recordBytesAt(featureLevel))
             .sum();
     }
 

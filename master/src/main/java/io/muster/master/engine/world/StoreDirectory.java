@@ -59,6 +59,12 @@ public final class StoreDirectory
             Stream.of(STORE_ID, ACCOUNTS_ID).map((id) -> store.slab().get(slot, id)).filter((id) -> id != 0).toList();
     }
 
+    /** Returns the id of the cluster's store, or 0 if it has none. */
+    public long storeId()
+    {
+        return get(STORE_ID);
+    }
+
     long get(final Field field)
     {
         final int slot = table.find(RECORD_ID);

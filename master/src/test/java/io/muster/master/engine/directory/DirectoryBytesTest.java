@@ -36,6 +36,7 @@ class DirectoryBytesTest
             name.wrap(("a name that is rather long " + i).getBytes(StandardCharsets.UTF_8));
             final int user = users.open(i, name, i);
             users.setNameKey(user, i * 0x9E37_79B9_7F4A_7C15L, i);
+            users.setAccount(user, i * 0x9E37_79B9_7F4A_7C15L >>> 11, 0);
             users.attach(user, node, i);
             users.seat(user, i, 0); // In an instance of its own, for the highest number of groups.
             expect(users.table(), i);

@@ -48,12 +48,12 @@ class FindRecordsHandlerTest
     void shouldFindUsers()
     {
         assertEquals(List.of(
-            "1 name=ann node=1 instance=1 seat=0 state=seated away-ms=0",
-            "2 name=bob node=1 instance=1 seat=1 state=seated away-ms=0",
-            "3 name=cid node=1 instance=2 seat=0 state=offered away-ms=0",
-            "4 name=dan node=0 instance=0 seat=0 state=seatless away-ms=1000"), rows(users()));
-        assertEquals(List.of("2 name=bob node=1 instance=1 seat=1 state=seated away-ms=0"), rows(users().text("name",
-            "bob")));
+            "1 name=ann node=1 instance=1 seat=0 state=seated away-ms=0 account=0",
+            "2 name=bob node=1 instance=1 seat=1 state=seated away-ms=0 account=0",
+            "3 name=cid node=1 instance=2 seat=0 state=offered away-ms=0 account=0",
+            "4 name=dan node=0 instance=0 seat=0 state=seatless away-ms=1000 account=0"), rows(users()));
+        assertEquals(List.of("2 name=bob node=1 instance=1 seat=1 state=seated away-ms=0 account=0"),
+            rows(users().text("name", "bob")));
         assertEquals(2, rows(users().equal("state", "seated").equal("instance", 1)).size());
         assertEquals(1, rows(users().equal("node", -1)).size());
         assertEquals(1, rows(users().range("detached-ms", 1, Long.MAX_VALUE)).size());

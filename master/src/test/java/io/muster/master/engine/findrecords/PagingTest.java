@@ -91,7 +91,7 @@ class PagingTest
 
         assertEquals(RefusalCode.QUERY_TOO_DEAR,
             QueryResult.of(log.engine(), new FindRecordsBuilder("users").orderBy("id"), 1).code);
-        assertEquals(List.of("7 name=user-7 node=1 instance=0 seat=0 state=seatless away-ms=0"),
+        assertEquals(List.of("7 name=user-7 node=1 instance=0 seat=0 state=seatless away-ms=0 account=0"),
             QueryResult.of(log.engine(), new FindRecordsBuilder("users").equal("id", 7).orderBy("id"), 1).rows);
 
         final FindRecordsBuilder common = new FindRecordsBuilder("users").equal("node", SESSION).limit(5);

@@ -51,7 +51,7 @@ class AddedTableTest
         parties.open(8, 1400);
         parties.open(9, 1600);
 
-        final Directories restored = newDirectories();
+        final Directories restored = new Directories(TestLog.SETTINGS);
         final PartyDirectory restoredParties = new PartyDirectory(restored.tables());
         restore(restored);
 
