@@ -5,9 +5,6 @@ import com.zaxxer.hikari.HikariDataSource;
 import io.muster.node.error.ErrorCode;
 import io.muster.world.sql.DatabaseException.Failure;
 
-import java.io.IOException;
-import java.nio.channels.FileChannel;
-import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.concurrent.locks.Lock;
@@ -102,24 +99,6 @@ public final class SqlDatabase implements AutoCloseable
     public long locationId()
     {
         return isSqlite ? SqliteFile.locationOf(url.file()) : 0;
-    }
-
-    /** Writes a snapshot of an SQLite database into a new file, and forces the file to the disk. */
-    public void copyTo(final Path file) throws IOException
-    {
-        SqliteFile.create(file);
-        try (Connection connection = dataSource().getConnection())
-        {
-            new Sql(connection, true).update("VACUUM INTO ?", file.toAbsolutePath().toString());
-        }
-        catch (final SQLException ex)
-        {
-            throw SqlErrors.of(url, ex, false);
-        }
-        try (FileChannel channel = FileChannel.open(file))
-        {
-            channel.force(true);
-        }
     }
 
     /**

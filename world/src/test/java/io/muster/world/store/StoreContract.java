@@ -1,0 +1,440 @@
+package io.muster.world.store;
+
+import io.muster.codecs.ChangeKind;
+import io.muster.codecs.Keyword;
+import io.muster.codecs.RefusalCode;
+import io.muster.codecs.WriteResult;
+import io.muster.codecs.world.StoreLimits;
+import io.muster.codecs.world.Writers;
+import io.muster.node.status.Counters;
+import io.muster.world.sql.DatabaseUrl;
+import org.agrona.CloseHelper;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.Timeout;
+
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+
+import static io.muster.codecs.world.StoreLimits.ABSENT;
+import static io.muster.codecs.world.StoreLimits.ANY_VERSION;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+/** The behaviour that every backend must have. The tests share two nodes on one store, and each has its own owners. */
+@Timeout(120)
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+abstract class StoreContract
+{
+    static final long SAVES = Keyword.of("saves");
+    static final long HOLDER_LOST_AFTER_MS = 60_000;
+    static final long WRITER = Writers.ofOperator(1);
+
+    final AtomicLong nowMs = new AtomicLong(1_700_000_000_000L);
+
+    Store store;
+    Store otherNode;
+    long owner;
+
+    private long number;
+
+    /** Opens the store of one node. All nodes share the same data. */
+    abstract Store openNode();
+
+    DatabaseStore open(final DatabaseUrl url, final String password)
+    {
+        return new DatabaseStore(new StoreSettings(url, password, HOLDER_LOST_AFTER_MS, Long.MAX_VALUE), nowMs::get,
+            new Counters(), (line) -> {}, (thrownByAwait) -> {}).awaitOpen();
+    }
+
+    @BeforeEach
+    void chooseOwner()
+    {
+        if (store == null)
+        {
+            store = openNode();
+            otherNode = openNode();
+        }
+        owner += 1_000;
+        number = 0;
+    }
+
+    @AfterAll
+    void closeNodes()
+    {
+        CloseHelper.closeAll(store, otherNode);
+    }
+
+    @Test
+    void shouldReadNothingOfANewOwner()
+    {
+        assertEquals(new OwnerState(RefusalCode.NONE, Map.of(), List.of()), read());
+        assertEquals(List.of(), ledger());
+    }
+
+    @Test
+    void shouldShowAWriteToAnotherNode()
+    {
+        final WriteOutcome outcome = write(put("a", ABSENT, "one"), Change.add("coins", 5, "win"));
+
+        assertEquals(new WriteOutcome(WriteResult.STORED, RefusalCode.NONE, 1, Map.of("coins", 5L)), outcome);
+        assertEquals(List.of("a@1=one"), textsOf(otherNode.read(owner, 0, null).join()));
+        assertEquals(Map.of("coins", 5L), otherNode.read(owner, 0, Set.of()).join().balances());
+    }
+
+    @Test
+    void shouldReadOnlyTheNamedCollectionsInOrder()
+    {
+        write(put("b", ABSENT, "2"), put("a", ABSENT, "1"), Change.put(Keyword.of("bag"), "c", ABSENT, new byte[0]));
+
+        assertEquals(List.of("a@1=1", "b@1=2"), textsOf(store.read(owner, 0, Set.of(SAVES, 0L)).join()));
+        assertEquals(List.of("c@1=", "a@1=1", "b@1=2"), textsOf(read()));
+        assertEquals(List.of(), textsOf(store.read(owner, 0, Set.of()).join()));
+    }
+
+    @Test
+    void shouldKeepAnyTextAndAnyBytes()
+    {
+        final String name = "'; DROP TABLE x --\"{a,b}\\?é😀";
+        final byte[] contents = new byte[StoreLimits.DOCUMENT_BYTES_MAX];
+        new Random(1).nextBytes(contents);
+        write(put(name, ABSENT, ""), Change.add(name, 1, name), Change.add("007", 1, ""), Change.add("NULL", 1, ""));
+        write(Change.put(SAVES, name, 1, contents), Change.add(name, 1, ""), Change.add("NULL", 1, ""));
+
+        assertEquals(name, read().documents().get(0).name());
+        assertArrayEquals(contents, read().documents().get(0).contents());
+        assertEquals(Map.of(name, 2L, "007", 1L, "NULL", 2L), read().balances());
+        assertEquals(name, ledger().get(4).reason());
+    }
+
+    @Test
+    void shouldChangeNothingIfOneChangeConflicts()
+    {
+        write(put("a", ABSENT, "one"));
+
+        final WriteOutcome outcome = write(Change.add("coins", 5, ""), put("b", ABSENT, "x"), put("a", ABSENT, "two"));
+
+        assertEquals(
+            new WriteOutcome(WriteResult.CONFLICT, RefusalCode.VERSION_CONFLICT, 0, Map.of("coins", 0L)), outcome);
+        assertEquals(List.of("a@1=one"), textsOf(read()));
+        assertEquals(List.of(), ledger());
+    }
+
+    @Test
+    void shouldNeverUseAVersionTwice()
+    {
+        write(put("a", ABSENT, "same"));
+        write(Change.delete(SAVES, "a", 1));
+        assertEquals(List.of(), textsOf(read()));
+        write(put("a", ABSENT, "same"));
+
+        assertEquals(WriteResult.CONFLICT, write(put("a", 1, "stale")).result());
+        assertEquals(WriteResult.CONFLICT, write(Change.delete(SAVES, "a", 1)).result());
+        assertEquals(3, write(put("a", 2, "new")).version());
+    }
+
+    @Test
+    void shouldApplyARepeatedWriteOnce()
+    {
+        final Write first = writeOf(WRITER, 1, put("a", ABSENT, "one"), Change.add("coins", 5, ""));
+        store.write(first).join();
+
+        assertEquals(new WriteOutcome(WriteResult.DUPLICATE, RefusalCode.NONE, 1, Map.of("coins", 5L)),
+            otherNode.write(first).join());
+        store.write(writeOf(WRITER, 2, Change.add("coins", 1, ""))).join();
+        assertEquals(WriteResult.DUPLICATE, store.write(first).join().result());
+        assertEquals(Map.of("coins", 6L), read().balances());
+    }
+
+    @Test
+    void shouldRefuseARepeatAgainAlthoughItCouldSucceedNow()
+    {
+        final Write spend = writeOf(7, 1, Change.add("coins", -3, ""));
+        assertEquals(RefusalCode.BALANCE_TOO_LOW, store.write(spend).join().code());
+        write(Change.add("coins", 5, ""));
+
+        assertEquals(new WriteOutcome(WriteResult.REFUSED, RefusalCode.BALANCE_TOO_LOW, 0, Map.of("coins", 5L)),
+            store.write(spend).join());
+    }
+
+    @Test
+    void shouldRefuseOtherContentsUnderTheSameId()
+    {
+        store.write(writeOf(WRITER, 1, Change.add("coins", 5, ""))).join();
+
+        assertEquals(WriteOutcome.refused(RefusalCode.WRITE_DIVERGED),
+            store.write(writeOf(WRITER, 1, Change.add("coins", 6, ""))).join());
+        assertEquals(Map.of("coins", 5L), read().balances());
+    }
+
+    @Test
+    void shouldKeepBalancesWithinTheirRange()
+    {
+        write(Change.add("coins", StoreLimits.BALANCE_MAX, ""));
+
+        assertEquals(RefusalCode.BALANCE_TOO_HIGH, write(Change.add("coins", 1, "")).code());
+        assertEquals(RefusalCode.BALANCE_TOO_HIGH, write(Change.add("coins", Long.MAX_VALUE, "")).code());
+        assertEquals(RefusalCode.BALANCE_TOO_LOW, write(Change.add("coins", Long.MIN_VALUE, "")).code());
+        assertEquals(Map.of("coins", 0L), write(Change.add("coins", -StoreLimits.BALANCE_MAX, "")).balances());
+        assertEquals(Map.of(), read().balances());
+    }
+
+    @Test
+    void shouldLetOneOfManySpendTheLastCoin()
+    {
+        write(Change.add("coins", 1, ""));
+
+        final List<WriteOutcome> outcomes = joinAll(LongStream.rangeClosed(1, 20).mapToObj((writer) ->
+            (writer % 2 == 0 ? store : otherNode).write(writeOf(writer, 1, Change.add("coins", -1, "")))).toList());
+
+        assertEquals(1, outcomes.stream().filter(WriteOutcome::isApplied).count());
+        assertEquals(19, outcomes.stream().filter((it) -> it.code() == RefusalCode.BALANCE_TOO_LOW).count());
+    }
+
+    @Test
+    void shouldApplyOnceWhatTwoNodesGetAtTheSameTime()
+    {
+        final List<Write> writes = LongStream.range(owner, owner + 50).mapToObj(
+            (it) -> new Write(it, WRITER, 1, 0, 0, false, List.of(Change.add("coins", 1, "")))).toList();
+
+        final List<WriteOutcome> outcomes =
+            joinAll(writes.stream().flatMap((it) -> Stream.of(store.write(it), otherNode.write(it))).toList());
+
+        assertEquals(50, outcomes.stream().filter((it) -> it.result() == WriteResult.STORED).count());
+        outcomes.forEach((outcome) -> assertEquals(Map.of("coins", 1L), outcome.balances()));
+    }
+
+    @Test
+    void shouldPageThroughTheLedger()
+    {
+        store.write(new Write(owner, 7, 1, 0, 99, false, List.of(Change.add("coins", 5, "win")))).join();
+        write(Change.add("coins", -2, "shop"), Change.add("coins", 0, "nothing"), Change.add("sword", 1, "shop"));
+
+        assertEquals(List.of(
+            new LedgerEntry(3, nowMs.get(), "sword", 1, 1, "mint", "shop", 0),
+            new LedgerEntry(2, nowMs.get(), "coins", -2, 3, "sink", "shop", 0)),
+            store.ledger(owner, Long.MAX_VALUE, 2).join());
+        assertEquals(List.of(new LedgerEntry(1, nowMs.get(), "coins", 5, 5, "mint", "win", 99)),
+            store.ledger(owner, 2, 2).join());
+    }
+
+    @Test
+    void shouldRefuseMalformedChanges()
+    {
+        for (final Change change : List.of(put("", ABSENT, ""), put("x".repeat(49), ABSENT, ""), put("a\0", ABSENT, ""),
+            put("\uD800", ABSENT, ""), put("a", -2, ""), Change.put(0, "a", ABSENT, new byte[0]),
+            Change.add("coins", 1, "x".repeat(49)), new Change(ChangeKind.NULL_VAL, SAVES, "a", 0, 0, new byte[0])))
+        {
+            assertEquals(RefusalCode.WRITE_MALFORMED, write(Change.add("gems", 1, ""), change).code());
+        }
+        assertEquals(RefusalCode.WRITE_MALFORMED, write(
+            Stream.generate(() -> Change.add("gems", 1, "")).limit(33).toArray(Change[]::new)).code());
+        assertEquals(RefusalCode.WRITE_MALFORMED, store.write(writeOf(7, 0, Change.add("gems", 1, ""))).join().code());
+        assertEquals(RefusalCode.DOCUMENT_TOO_LARGE, write(put("a", ABSENT, "x".repeat(65_537))).code());
+        assertEquals(Map.of(), read().balances());
+    }
+
+    @Test
+    void shouldLimitTheBytesOfAnOwner()
+    {
+        write(IntStream.range(0, 16).mapToObj((i) -> put("d" + i, ABSENT, "x".repeat(65_536))).toArray(Change[]::new));
+
+        assertEquals(RefusalCode.OWNER_FULL, write(put("more", ABSENT, "x")).code());
+        assertTrue(write(put("more", ABSENT, "x"), put("d0", ANY_VERSION, "x".repeat(65_535))).isApplied());
+    }
+
+    @Test
+    void shouldLimitTheDocumentsAndBalancesOfAnOwner()
+    {
+        final List<Change> changes = Stream.concat(
+            IntStream.range(0, StoreLimits.OWNER_DOCUMENTS_MAX).mapToObj((i) -> put("d" + i, ABSENT, "")),
+            IntStream.range(0, StoreLimits.OWNER_BALANCES_MAX).mapToObj((i) -> Change.add("a" + i, 1, ""))).toList();
+        for (int from = 0; from < changes.size(); from += StoreLimits.CHANGES_MAX)
+        {
+            assertTrue(write(changes.subList(from, from + StoreLimits.CHANGES_MAX).toArray(Change[]::new)).isApplied());
+        }
+
+        assertEquals(RefusalCode.OWNER_FULL, write(put("more", ABSENT, "")).code());
+        assertEquals(RefusalCode.OWNER_FULL, write(Change.add("more", 1, "")).code());
+        assertTrue(write(put("more", ABSENT, ""), Change.delete(SAVES, "d0", ANY_VERSION), Change.add("more", 1, ""),
+            Change.add("a0", -1, "")).isApplied());
+    }
+
+    @Test
+    void shouldLetALaterSeatWaitForTheLastSave()
+    {
+        assertEquals(RefusalCode.NONE, load(10).code());
+        assertEquals(RefusalCode.NONE, load(10).code());
+        assertEquals(RefusalCode.SAVE_PENDING, load(11).code());
+
+        writeAsSeat(10, true, put("a", ANY_VERSION, "last"));
+
+        assertEquals(List.of("a@1=last"), textsOf(load(11)));
+        assertEquals(RefusalCode.SEAT_FENCED, load(10).code());
+    }
+
+    @Test
+    void shouldFenceTheSavesOfAnEarlierSeatButNotItsGrants()
+    {
+        load(10);
+        writeAsSeat(10, true);
+        assertTrue(writeAsSeat(10, false, put("a", ANY_VERSION, "after leaving")).isApplied());
+        load(11);
+
+        assertEquals(WriteResult.FENCED, writeAsSeat(10, false, put("a", ANY_VERSION, "stale")).result());
+        assertEquals(WriteResult.FENCED, writeAsSeat(10, true, Change.delete(SAVES, "a", ANY_VERSION)).result());
+        assertTrue(writeAsSeat(10, false, Change.add("coins", 1, "")).isApplied());
+        assertEquals(List.of("a@1=after leaving"), textsOf(read()));
+        assertEquals(RefusalCode.SAVE_PENDING, load(12).code());
+    }
+
+    @Test
+    void shouldReleaseAlsoWithARefusedWrite()
+    {
+        load(10);
+
+        assertEquals(RefusalCode.WRITE_MALFORMED, writeAsSeat(10, true, put("", ABSENT, "")).code());
+        assertEquals(RefusalCode.NONE, load(11).code());
+    }
+
+    @Test
+    void shouldNotHoldForALoadThatArrivesAfterItsRelease()
+    {
+        writeAsSeat(10, true);
+        assertEquals(RefusalCode.SEAT_FENCED, load(10).code());
+
+        load(11);
+        writeAsSeat(11, true);
+        load(11);
+        assertEquals(RefusalCode.NONE, load(12).code());
+    }
+
+    @Test
+    void shouldGiveUpAHolderOnlyAfterItHasBeenSilent()
+    {
+        load(10);
+        nowMs.addAndGet(10 * HOLDER_LOST_AFTER_MS);
+        assertEquals(RefusalCode.SAVE_PENDING, load(11).code());
+        nowMs.addAndGet(HOLDER_LOST_AFTER_MS - 1);
+        writeAsSeat(10, false, put("a", ANY_VERSION, "alive"));
+        nowMs.addAndGet(HOLDER_LOST_AFTER_MS - 1);
+        assertEquals(RefusalCode.SAVE_PENDING, load(12).code());
+
+        nowMs.incrementAndGet();
+
+        assertEquals(List.of("a@1=alive"), textsOf(load(13)));
+        assertEquals(WriteResult.FENCED, writeAsSeat(10, true, put("a", ANY_VERSION, "late")).result());
+    }
+
+    @Test
+    void shouldKeepAnErasedOwnerErased()
+    {
+        write(put("a", ABSENT, "one"), Change.add("coins", 5, ""));
+
+        store.erase(owner).join();
+        otherNode.erase(owner).join();
+
+        assertEquals(RefusalCode.OWNER_DELETED, write(Change.add("coins", 5, "")).code());
+        assertEquals(OwnerState.refused(RefusalCode.OWNER_DELETED), read());
+        assertEquals(RefusalCode.OWNER_DELETED, load(10).code());
+        assertEquals(List.of(), ledger());
+    }
+
+    @Test
+    void shouldForgetOnlyTheOldestWritersOfAPlayer()
+    {
+        final Write grant = writeOf(WRITER, 1, Change.add("coins", 1, ""));
+        store.write(grant).join();
+        for (int i = 0; i <= Mark.PLAYERS_MAX; i++)
+        {
+            nowMs.incrementAndGet();
+            store.write(writeOf(Writers.ofPlayer(i), 1)).join();
+        }
+
+        assertEquals(WriteResult.DUPLICATE, store.write(grant).join().result());
+        assertEquals(WriteResult.DUPLICATE, store.write(writeOf(Writers.ofPlayer(1), 1)).join().result());
+        assertEquals(WriteResult.STORED, store.write(writeOf(Writers.ofPlayer(0), 1)).join().result());
+    }
+
+    @Test
+    void shouldRunTheOperationsOfEachOwnerInTheirOrder()
+    {
+        final Random random = new Random(29);
+        final long[] balances = new long[40];
+        final List<Runnable> checks = new ArrayList<>();
+        for (int i = 1; i <= 2_000; i++)
+        {
+            final int index = random.nextInt(balances.length);
+            final long delta = random.nextInt(-5, 6);
+            final boolean isCovered = balances[index] + delta >= 0;
+            final long expected = balances[index] + (isCovered ? delta : 0);
+            balances[index] = expected;
+            final CompletableFuture<Map<String, Long>> seen = delta == 0 ?
+                store.read(owner + index, 0, null).thenApply(OwnerState::balances) :
+                store.write(new Write(owner + index, WRITER, i, 0, 0, false, List.of(Change.add("coins", delta, ""))))
+                .thenApply(WriteOutcome::balances);
+            checks.add(() -> assertEquals(expected, seen.join().getOrDefault("coins", 0L)));
+        }
+
+        checks.forEach(Runnable::run);
+    }
+
+    static Change put(final String name, final long expectedVersion, final String text)
+    {
+        return Change.put(SAVES, name, expectedVersion, text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    static List<String> textsOf(final OwnerState state)
+    {
+        assertEquals(RefusalCode.NONE, state.code());
+        return state.documents().stream().map((it) -> it.name() + "@" + it.version() + "=" +
+            new String(it.contents(), StandardCharsets.UTF_8)).toList();
+    }
+
+    static <T> List<T> joinAll(final List<CompletableFuture<T>> futures)
+    {
+        return futures.stream().map(CompletableFuture::join).toList();
+    }
+
+    Write writeOf(final long writer, final long writeNumber, final Change... changes)
+    {
+        return new Write(owner, writer, writeNumber, 0, 0, false, List.of(changes));
+    }
+
+    WriteOutcome write(final Change... changes)
+    {
+        return store.write(writeOf(WRITER, ++number, changes)).join();
+    }
+
+    OwnerState read()
+    {
+        return store.read(owner, 0, null).join();
+    }
+
+    OwnerState load(final long fence)
+    {
+        return store.read(owner, fence, Set.of(SAVES)).join();
+    }
+
+    private WriteOutcome writeAsSeat(final long fence, final boolean isRelease, final Change... changes)
+    {
+        return otherNode.write(new Write(owner, fence, ++number, fence, 0, isRelease, List.of(changes))).join();
+    }
+
+    private List<LedgerEntry> ledger()
+    {
+        return store.ledger(owner, Long.MAX_VALUE, 100).join();
+    }
+}
