@@ -34,6 +34,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
+import java.util.function.ToIntBiFunction;
 
 /** Encodes a CommandBatch, command by command. Objects are reused. */
 public final class BatchBuilder
@@ -400,6 +401,13 @@ public final class BatchBuilder
     {
         return add(new RevokeAccountEncoder().wrapAndApplyHeader(buffer, room(), header).commandId(commandId)
             .accountId(accountId).keyEpoch(keyEpoch).code(RefusalCode.ACCOUNT_BANNED).encodedLength());
+    }
+
+    /** Adds any command. @param encoding writes it into zeros at an offset, and returns its length without header. */
+    public BatchBuilder add(final ToIntBiFunction<UnsafeBuffer, Integer> encoding)
+    {
+        buffer.setMemory(end, buffer.capacity() - end, (byte)0);
+        return add(encoding.applyAsInt(buffer, room()));
     }
 
     private int room()

@@ -1,12 +1,15 @@
 package io.muster.master.engine;
 
 import io.muster.codecs.NodeKind;
+import io.muster.codecs.frame.FrameSchema;
 import io.muster.master.engine.command.ApplyResult;
 import io.muster.master.engine.outbox.Outbox;
 import io.muster.master.engine.outbox.OutboxReader;
+import org.agrona.DirectBuffer;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 
 /** The simplest possible node: it sends commands, and reads its outbox in the first replica. */
@@ -42,6 +45,12 @@ public final class TestNode
     public static TestNode game(final TestLog log, final int nodeId, final int capacity, final String... games)
     {
         return new TestNode(log, nodeId, NodeKind.GAME, capacity, games);
+    }
+
+    /** Creates a match node that has not registered. */
+    public static TestNode match(final TestLog log, final int nodeId)
+    {
+        return new TestNode(log, nodeId, NodeKind.MATCH, 1_000);
     }
 
     /** Creates a world node that has not registered. */
@@ -123,6 +132,22 @@ public final class TestNode
             heardSeq = reader.eventSeq();
         }
         return lines;
+    }
+
+    /** Returns the events of one template since the last call, and skips all others. */
+    public <T> List<T> receive(final int templateId, final BiFunction<DirectBuffer, Integer, T> decoding)
+    {
+        final List<T> events = new ArrayList<>();
+        final OutboxReader reader = new OutboxReader(outbox());
+        for (reader.seek(heardSeq + 1); reader.hasEvent(); reader.advance())
+        {
+            if (FrameSchema.templateId(reader.buffer(), reader.offset()) == templateId)
+            {
+                events.add(decoding.apply(reader.buffer(), reader.offset()));
+            }
+            heardSeq = reader.eventSeq();
+        }
+        return events;
     }
 
     /** Returns the number of commands sent in this incarnation. */

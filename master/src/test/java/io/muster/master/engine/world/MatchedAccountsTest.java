@@ -1,0 +1,113 @@
+package io.muster.master.engine.world;
+
+import io.muster.codecs.BackfillSeatDecoder;
+import io.muster.codecs.BooleanType;
+import io.muster.codecs.GameTypes;
+import io.muster.codecs.Keyword;
+import io.muster.codecs.MessageHeaderDecoder;
+import io.muster.codecs.MessageHeaderEncoder;
+import io.muster.codecs.OfferSeatDecoder;
+import io.muster.codecs.PlaceMatchEncoder;
+import io.muster.codecs.PutQueueEncoder;
+import io.muster.codecs.RefusalCode;
+import io.muster.codecs.ReportResultEncoder;
+import io.muster.codecs.ResultsDecoder;
+import io.muster.codecs.TicketEndedDecoder;
+import io.muster.codecs.UserMessageDecoder;
+import io.muster.master.engine.EventText;
+import io.muster.master.engine.TestLog;
+import io.muster.master.engine.TestNode;
+import io.muster.master.engine.settings.FeatureLevel;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+import java.util.ArrayList;
+import java.util.List;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+class MatchedAccountsTest
+{
+    private static final long ANN = 77;
+    private static final long QUEUE = Keyword.of("duel");
+
+    private final MessageHeaderDecoder header = new MessageHeaderDecoder();
+    private final TestLog log = TestLog.atLevel(FeatureLevel.WORLD);
+    private final TestNode session = TestNode.session(log, 1).up();
+    private final TestNode game = TestNode.game(log, 2, 3, "arena").up();
+    private final TestNode match = TestNode.match(log, 3).up();
+    private final long fence = log.timestampMs() * 1_024;
+
+    /** Places an account and a visitor in an instance that asks for more players. */
+    @BeforeEach
+    void place()
+    {
+        session.send((it) -> it.enterAccount(11, ANN, 0, "ann").enter(12, 902, "bob", ANN));
+        match.send((it) -> it.add((buffer, at) -> new PutQueueEncoder()
+            .wrapAndApplyHeader(buffer, at, new MessageHeaderEncoder())
+            .commandId(-1).queue(QUEUE).timeoutMs(60_000).putDefinition(new byte[1], 0, 1).encodedLength()));
+        match.send((it) -> it.add((buffer, at) ->
+        {
+            final PlaceMatchEncoder place = new PlaceMatchEncoder()
+                .wrapAndApplyHeader(buffer, at, new MessageHeaderEncoder()).matchId(9).queue(QUEUE)
+                .putGameType(GameTypes.bytesOf("arena"), 0).seatsMax((short)4).isBackfilled(BooleanType.TRUE);
+            final PlaceMatchEncoder.PlayersEncoder players = place.playersCount(2);
+            List.of(1, 2).forEach((userId) -> players.next().userId(userId).putAttributes(new byte[0], 0, 0));
+            return place.region("").putParameters(new byte[0], 0, 0).encodedLength();
+        }));
+        log.advance(100);
+        log.addRestoredReplica();
+    }
+
+    @Test
+    void shouldNameTheAccountInItsSeatAndForBackfill()
+    {
+        assertEquals(
+            List.of("OfferSeat 1 user 1 seat 0 ann account 77 fence " + fence, "OfferSeat 1 user 2 seat 1 bob"),
+            game.receive(OfferSeatDecoder.TEMPLATE_ID, EventText::of));
+        assertEquals(List.of(List.of(ANN, 0L), List.of(0L, ANN)),
+            match.receive(BackfillSeatDecoder.TEMPLATE_ID, (buffer, offset) ->
+            {
+                final BackfillSeatDecoder seat = new BackfillSeatDecoder().wrapAndApplyHeader(buffer, offset, header);
+                return List.of(seat.accountId(), seat.ratingKey());
+            }));
+    }
+
+    @Test
+    void shouldGiveAResultWithAnAccountAnIdThatFollowsTheClock()
+    {
+        game.send((it) -> it.started(1).accepted(1, 1).accepted(1, 2).add((buffer, at) ->
+        {
+            final ReportResultEncoder report =
+                new ReportResultEncoder().wrapAndApplyHeader(buffer, at, new MessageHeaderEncoder()).instanceId(1);
+            report.seatsCount(2).next().rank((short)1).next().rank((short)2);
+            return report.encodedLength();
+        }));
+
+        final long resultId = log.timestampMs() * 1_024;
+        assertEquals(List.of(List.of(ANN, 0L, resultId, 0L, ANN, resultId)),
+            match.receive(ResultsDecoder.TEMPLATE_ID, (buffer, offset) ->
+            {
+                final List<Long> fields = new ArrayList<>();
+                new ResultsDecoder().wrapAndApplyHeader(buffer, offset, header).rows()
+                    .forEach((row) -> fields.addAll(List.of(row.accountId(), row.ratingKey(), row.resultId())));
+                return fields;
+            }));
+    }
+
+    /** A ticket that waited again would get a new instance, which would decline it again. */
+    @Test
+    void shouldEndTheTicketOfAPlayerWhomTheHostDeclinesAlthoughTheInstanceIsOpen()
+    {
+        session.receive(UserMessageDecoder.TEMPLATE_ID, (buffer, offset) -> offset);
+        game.send((it) -> it.declined(1, 1, RefusalCode.SAVE_PENDING).declined(1, 2));
+
+        assertEquals(List.of("user 1 SAVE_PENDING"), session.receive(UserMessageDecoder.TEMPLATE_ID, (buffer, offset) ->
+        {
+            final UserMessageDecoder event = new UserMessageDecoder().wrapAndApplyHeader(buffer, offset, header);
+            final int at = event.limit() + UserMessageDecoder.messageHeaderLength();
+            return "user " + event.userId() + " " +
+                new TicketEndedDecoder().wrapAndApplyHeader(buffer, at, header).code();
+        }));
+    }
+}

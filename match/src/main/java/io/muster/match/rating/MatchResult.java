@@ -1,0 +1,80 @@
+package io.muster.match.rating;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/** The ranks of one match, from the time that they are read until all its ratings are stored. */
+final class MatchResult
+{
+    /** The number of its last row. */
+    final long seq;
+    /** Rises with each result, also across a restore of the masters; valid if an account has played. */
+    final long id;
+    final long queue;
+    final List<RankedPlayer> players;
+    /** The later results that wait for this one, once for each player that they share with it. */
+    final List<MatchResult> followers = new ArrayList<>();
+    /** The number of its entries in the followers of earlier results. */
+    int blockers;
+    /** The new ratings of its visitors; null until the result is applied. */
+    Map<Long, Rating> visitorRatings;
+
+    /**
+     * A player of a result.
+     *
+     * @param key       of its rating in the queue.
+     * @param accountId 0 for a visitor.
+     */
+    record RankedPlayer(long key, long accountId, int team, int rank)
+    {
+        boolean isVisitor()
+        {
+            return accountId == 0;
+        }
+    }
+
+    MatchResult(final long seq, final long id, final long queue, final List<RankedPlayer> players)
+    {
+        this.seq = seq;
+        this.id = id;
+        this.queue = queue;
+        this.players = List.copyOf(players);
+    }
+
+    /**
+     * Returns the new rating of each player: by Glicko-2 for two players, and by Weng-Lin otherwise. In a match of one
+     * team every player is a side.
+     */
+    Map<RankedPlayer, Rating> rate(final Function<RankedPlayer, Rating> ratingOf, final WengLin teamSystem)
+    {
+        final List<List<RankedPlayer>> teams = List.copyOf(players.stream()
+            .collect(Collectors.groupingBy(RankedPlayer::team, TreeMap::new, Collectors.toList())).values());
+        final List<List<RankedPlayer>> sides = teams.size() > 1 ? teams : players.stream().map(List::of).toList();
+        final int[] ranks =
+            sides.stream().mapToInt((side) -> side.stream().mapToInt(RankedPlayer::rank).min().orElseThrow()).toArray();
+        final List<List<Rating>> before = sides.stream().map((side) -> side.stream().map(ratingOf).toList()).toList();
+        final List<List<Rating>> after = players.size() == 2 ? List.of(duel(before, ranks, 0), duel(before, ranks, 1)) :
+            teamSystem.update(before, ranks);
+
+        final Map<RankedPlayer, Rating> ratings = new LinkedHashMap<>();
+        for (int side = 0; side < sides.size(); side++)
+        {
+            for (int i = 0; i < sides.get(side).size(); i++)
+            {
+                ratings.put(sides.get(side).get(i), after.get(side).get(i));
+            }
+        }
+        return ratings;
+    }
+
+    private static List<Rating> duel(final List<List<Rating>> sides, final int[] ranks, final int side)
+    {
+        return List.of(Glicko2.update(sides.get(side).get(0), sides.get(1 - side),
+            (Integer.compare(ranks[1 - side], ranks[side]) + 1) / 2.0));
+    }
+}
