@@ -8,12 +8,16 @@ import io.muster.codecs.MatchCommandAppliedDecoder;
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.NodeDrainingDecoder;
 import io.muster.codecs.NodeGoneDecoder;
+import io.muster.codecs.NodeKind;
 import io.muster.codecs.NodeUpDecoder;
 import io.muster.codecs.OfferTicketDecoder;
+import io.muster.codecs.OwnerReadDecoder;
+import io.muster.codecs.OwnerWrittenDecoder;
 import io.muster.codecs.QueueChangedDecoder;
 import io.muster.codecs.QueuePartDecoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.ResultsDecoder;
+import io.muster.codecs.SlotsChangedDecoder;
 import io.muster.codecs.WithdrawTicketDecoder;
 import io.muster.codecs.frame.Flow;
 import io.muster.codecs.frame.FrameSchema;
@@ -47,7 +51,7 @@ import static io.muster.codecs.frame.MusterFrames.FRAMES;
  */
 public final class MatchAgent implements Agent, LinkListener
 {
-    private static final Flow PACKETS = Flow.of("session>match");
+    private static final Flow PACKETS = Flow.of("session,world>match");
     private static final int TASKS_MAX = 64;
 
     public final QueueHost host;
@@ -64,18 +68,25 @@ public final class MatchAgent implements Agent, LinkListener
     private final BackfillSeatDecoder backfillSeat = new BackfillSeatDecoder();
     private final ResultsDecoder results = new ResultsDecoder();
     private final MatchCommandAppliedDecoder applied = new MatchCommandAppliedDecoder();
+    private final SlotsChangedDecoder slotsChanged = new SlotsChangedDecoder();
+    private final OwnerReadDecoder ownerRead = new OwnerReadDecoder();
+    private final OwnerWrittenDecoder ownerWritten = new OwnerWrittenDecoder();
     private final FragmentHandler packets = (buffer, offset, length, ignored) -> onPacket(buffer, offset, length);
     private final Queue<Runnable> tasks = new ArrayBlockingQueue<>(TASKS_MAX);
     private final Map<Long, QueueDefinition> initialQueues = new TreeMap<>();
     private final IntHashSet sessionNodes = new IntHashSet();
+    private final IntHashSet worldNodes = new IntHashSet();
     private final TicketClock logClock = new TicketClock();
     private final NanoClock clock;
     private final MatchBackend backend;
+    private final HeldMessages heldOffers;
+    private final HeldMessages heldSeats;
     private MatchCounters counters;
     private long nowNs;
     private long passedNs;
     private long maintainedNs;
     private long requestedResultSeq;
+    private boolean isReadingPaused;
     private int reportedLeft;
 
     /**
@@ -90,6 +101,8 @@ public final class MatchAgent implements Agent, LinkListener
         backend = backendOf.apply(this);
         host = hostOf.apply(backend);
         queues = new QueueRegistry(host, warnings);
+        heldOffers = new HeldMessages(host.accounts, (copy) -> on(offerTicket.wrapAndApplyHeader(copy, 0, header)));
+        heldSeats = new HeldMessages(host.accounts, (copy) -> on(backfillSeat.wrapAndApplyHeader(copy, 0, header)));
         passedNs = clock.nanoTime();
         maintainedNs = passedNs;
     }
@@ -120,7 +133,17 @@ public final class MatchAgent implements Agent, LinkListener
     {
         nowNs = clock.nanoTime();
         host.nowMs = logClock.nowMs(nowNs);
-        return host.commands.flush() + backend.poll(nowNs, packets) + pass() + maintain() + runTask();
+        return host.commands.flush() + host.store.poll(nowNs) + backend.poll(nowNs, packets) + pollRatings() + pass() +
+            maintain() + runTask();
+    }
+
+    private int pollRatings()
+    {
+        if (isReadingPaused && host.ratings.hasRoom())
+        {
+            requestResults();
+        }
+        return host.accounts.poll() + heldOffers.poll(nowNs) + heldSeats.poll(nowNs);
     }
 
     /** A pass with tickets counts as work, so that the link sends its matches before the thread sleeps. */
@@ -136,6 +159,7 @@ public final class MatchAgent implements Agent, LinkListener
             queues.all().get(i).pass();
         }
         counters.tickets.setRelease(host.members);
+        counters.ratings.setRelease(host.ratings.count());
         return Math.min(1, host.members);
     }
 
@@ -175,15 +199,42 @@ public final class MatchAgent implements Agent, LinkListener
         if (FRAMES.check(PACKETS, buffer, offset, length) != RefusalCode.NONE)
         {
             counters.malformed.incrementRelease();
+            return;
         }
-        else if (FrameSchema.templateId(buffer, offset) == OfferTicketDecoder.TEMPLATE_ID)
+        switch (FrameSchema.templateId(buffer, offset))
         {
-            on(offerTicket.wrapAndApplyHeader(buffer, offset, header));
+            case OfferTicketDecoder.TEMPLATE_ID -> onOffer(buffer, offset, length);
+            case WithdrawTicketDecoder.TEMPLATE_ID -> on(withdrawTicket.wrapAndApplyHeader(buffer, offset, header));
+            case OwnerReadDecoder.TEMPLATE_ID -> host.store.on(ownerRead.wrapAndApplyHeader(buffer, offset, header));
+            case OwnerWrittenDecoder.TEMPLATE_ID ->
+                host.store.on(ownerWritten.wrapAndApplyHeader(buffer, offset, header));
+            default -> counters.malformed.incrementRelease();
         }
-        else if (FrameSchema.templateId(buffer, offset) == WithdrawTicketDecoder.TEMPLATE_ID)
+    }
+
+    /** If a ticket is withdrawn while it waits for its rating, its session node withdraws it again after the reply. */
+    private void onOffer(final DirectBuffer buffer, final int offset, final int length)
+    {
+        final OfferTicketDecoder packet = offerTicket.wrapAndApplyHeader(buffer, offset, header);
+        final MatchQueue queue = packet.accountId() > 0 ? queues.get(packet.queue()) : null;
+        if (queue != null && !queue.isRenewal(packet) && awaitsRating(packet.queue(), packet.accountId()))
         {
-            on(withdrawTicket.wrapAndApplyHeader(buffer, offset, header));
+            heldOffers.add(buffer, offset, length, packet.queue(), packet.accountId(), nowNs);
         }
+        else
+        {
+            on(packet);
+        }
+    }
+
+    private boolean awaitsRating(final long queue, final long accountId)
+    {
+        if (accountId <= 0)
+        {
+            return false;
+        }
+        host.accounts.load(queue, accountId);
+        return host.accounts.isExpected(queue, accountId);
     }
 
     /** An offer gets no reply while this node and its sender know different versions, so it is repeated. */
@@ -220,6 +271,11 @@ public final class MatchAgent implements Agent, LinkListener
         queues.clear();
         sessionNodes.forEachInt(backend::onSessionNodeGone);
         sessionNodes.clear();
+        worldNodes.forEachInt(backend::onWorldNodeGone);
+        worldNodes.clear();
+        heldOffers.clear();
+        heldSeats.clear();
+        isReadingPaused = false;
     }
 
     @Override
@@ -233,7 +289,8 @@ public final class MatchAgent implements Agent, LinkListener
             case QueueChangedDecoder.TEMPLATE_ID -> queues.on(queueChanged.wrapAndApplyHeader(buffer, offset, header));
             case QueuePartDecoder.TEMPLATE_ID -> queues.on(queuePart.wrapAndApplyHeader(buffer, offset, header));
             case LogTimeDecoder.TEMPLATE_ID -> on(logTime.wrapAndApplyHeader(buffer, offset, header));
-            case BackfillSeatDecoder.TEMPLATE_ID -> on(backfillSeat.wrapAndApplyHeader(buffer, offset, header));
+            case BackfillSeatDecoder.TEMPLATE_ID -> onSeat(buffer, offset, length);
+            case SlotsChangedDecoder.TEMPLATE_ID -> on(slotsChanged.wrapAndApplyHeader(buffer, offset, header));
             case ResultsDecoder.TEMPLATE_ID -> on(results.wrapAndApplyHeader(buffer, offset, header));
             case MatchCommandAppliedDecoder.TEMPLATE_ID -> on(applied.wrapAndApplyHeader(buffer, offset, header));
             default -> counters.malformed.incrementRelease();
@@ -242,12 +299,23 @@ public final class MatchAgent implements Agent, LinkListener
 
     private void on(final NodeUpDecoder event)
     {
+        if (event.kind() == NodeKind.WORLD)
+        {
+            worldNodes.add(event.nodeId());
+            backend.onWorldNodeUp(event.nodeId(), event.playEndpoint());
+            return;
+        }
         sessionNodes.add(event.nodeId());
         backend.onSessionNodeUp(event.nodeId(), event.playEndpoint());
     }
 
     private void on(final NodeGoneDecoder event)
     {
+        if (worldNodes.remove(event.nodeId()))
+        {
+            backend.onWorldNodeGone(event.nodeId());
+            return;
+        }
         sessionNodes.remove(event.nodeId());
         backend.onSessionNodeGone(event.nodeId());
         queues.all().forEach((queue) -> queue.dropOrphans(event.nodeId()));
@@ -263,6 +331,26 @@ public final class MatchAgent implements Agent, LinkListener
     {
         logClock.onLogTime(event.nowMs(), nowNs);
         host.nowMs = logClock.nowMs(nowNs);
+    }
+
+    private void on(final SlotsChangedDecoder event)
+    {
+        host.accounts.onStore(event.storeId());
+        host.store.on(event);
+    }
+
+    /** The events about running instances keep their order. */
+    private void onSeat(final DirectBuffer buffer, final int offset, final int length)
+    {
+        final BackfillSeatDecoder event = backfillSeat.wrapAndApplyHeader(buffer, offset, header);
+        if (awaitsRating(event.queue(), event.accountId()) || !heldSeats.isEmpty())
+        {
+            heldSeats.add(buffer, offset, length, event.queue(), event.accountId(), nowNs);
+        }
+        else
+        {
+            on(event);
+        }
     }
 
     private void on(final BackfillSeatDecoder event)
@@ -286,12 +374,17 @@ public final class MatchAgent implements Agent, LinkListener
     private void on(final ResultsDecoder event)
     {
         host.ratings.on(event);
-        counters.ratings.setRelease(host.ratings.count());
         counters.resultsMissed.setRelease(host.ratings.missed());
         if (host.ratings.resultSeq() == event.latestSeq())
         {
             counters.registered.setRelease(1);
             requestedResultSeq = -1;
+        }
+        else if (!host.ratings.hasRoom())
+        {
+            // Tickets do not wait for the end of an outage of the store.
+            counters.registered.setRelease(1);
+            isReadingPaused = true;
         }
         else if (host.ratings.resultSeq() != requestedResultSeq)
         {
@@ -301,6 +394,7 @@ public final class MatchAgent implements Agent, LinkListener
 
     private void requestResults()
     {
+        isReadingPaused = false;
         requestedResultSeq = host.ratings.resultSeq();
         host.commands.readResults(requestedResultSeq);
     }

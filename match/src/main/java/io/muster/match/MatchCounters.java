@@ -18,7 +18,7 @@ final class MatchCounters
         registered = counters.counter("registered", "1 while the master knows this node");
         draining = counters.counter("draining", "1 while the node gives up its ranges");
         tickets = counters.counter("tickets", "players in all queues, guest copies included");
-        ratings = counters.counter("ratings", "stored ratings");
+        ratings = counters.counter("ratings", "stored ratings of visitors");
         resultsMissed =
             counters.counter("results_missed_total", "ranks that the master had dropped before this node read them");
         malformed = counters.counter("packets_malformed_total", "messages that were malformed or unknown");

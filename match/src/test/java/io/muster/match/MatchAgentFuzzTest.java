@@ -163,7 +163,7 @@ class MatchAgentFuzzTest implements MatchBackend
         final OfferTicketEncoder offer = new OfferTicketEncoder().wrapAndApplyHeader(buffer, 0, header)
             .userId(userId).eventSeq(nowMs / 2_000).queue(QUEUE).createdMs(nowMs / 2_000 * 2_000).ratingKey(userId)
             .lastMatchId(0).acceptedMatchId(proposedMatchId).nodeId(SESSION_ID).queueVersion(1)
-            .isRouted(BooleanType.TRUE).isGuest(BooleanType.FALSE);
+            .accountId(0).isRouted(BooleanType.TRUE).isGuest(BooleanType.FALSE);
         final OfferTicketEncoder.PartyEncoder party = offer.partyCount(userId <= 2 ? 2 : 0);
         if (userId <= 2)
         {

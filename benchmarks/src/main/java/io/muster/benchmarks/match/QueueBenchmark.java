@@ -141,7 +141,7 @@ final class QueueBenchmark implements MatchBackend
     {
         final DirectBuffer attributes = workload.attributes[(int)(userId % workload.attributes.length)];
         offer.wrapAndApplyHeader(buffer, 0, header).userId(++userId).eventSeq(0).createdMs(host.nowMs).nodeId(2)
-            .isRouted(BooleanType.TRUE).isGuest(BooleanType.FALSE).partyCount(0);
+            .accountId(0).isRouted(BooleanType.TRUE).isGuest(BooleanType.FALSE).partyCount(0);
         offer.putAttributes(attributes, 0, attributes.capacity());
         queue.on(offered.wrapAndApplyHeader(buffer, 0, headerDecoder));
     }

@@ -29,6 +29,8 @@ public final class QueueDefinition
     /** The time in which all players must accept a match; 0 if they are not asked. */
     public final int acceptanceMs;
     public final boolean isBackfilled;
+    /** True if the tickets of visitors are refused. */
+    public final boolean requiresAccount;
     /** The seats of an instance; 0 for as many as the match has players. */
     public final int seats;
     /** The definition with its rule set in the FlexMatch language. */
@@ -45,7 +47,7 @@ public final class QueueDefinition
         final JsonValue root = document.root();
         final boolean isBare = !root.has("ruleSet");
         final JsonValue queue = isBare ? root.get("ruleSet") :
-            root.allow("game parameters timeoutSeconds acceptanceSeconds backfill seats ruleSet");
+            root.allow("game parameters timeoutSeconds acceptanceSeconds backfill seats requireAccount ruleSet");
         final JsonValue ruleSet = translated(isBare ? root : root.get("ruleSet"));
         final int givenTimeoutMs = queue.has("timeoutSeconds") ? queue.get("timeoutSeconds").secondsAsMs() :
             Integer.MAX_VALUE;
@@ -59,6 +61,7 @@ public final class QueueDefinition
         queue.get("parameters").require(parameters.length <= PARAMETER_BYTES_MAX, "has more than 512 bytes");
         acceptanceMs = queue.has("acceptanceSeconds") ? queue.get("acceptanceSeconds").secondsAsMs() : 0;
         isBackfilled = queue.get("backfill").flag();
+        requiresAccount = queue.get("requireAccount").flag();
         seats = queue.get("seats").integer(isBackfilled ? rules.playersMax() : 0, rules.playersMax(),
             MatchShape.PLAYERS_MAX);
         json = isBare ? JsonNodeFactory.instance.objectNode() : root.node().deepCopy();

@@ -35,6 +35,12 @@ public record AeronMatchBackend(MasterLink link, PlayPeers peers) implements Mat
     }
 
     @Override
+    public void onWorldNodeUp(final int nodeId, final String playEndpoint)
+    {
+        peers.onNodeUp(nodeId, playEndpoint, true);
+    }
+
+    @Override
     public void onSessionNodeGone(final int nodeId)
     {
         peers.onNodeDown(nodeId);

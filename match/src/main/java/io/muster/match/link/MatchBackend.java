@@ -6,7 +6,7 @@ import org.agrona.DirectBuffer;
 /** The processes around a match node: Aeron in a node, a simulated network in tests. */
 public interface MatchBackend extends AutoCloseable
 {
-    /** Receives events for the link's listener, and packets of session nodes. */
+    /** Receives events for the link's listener, and packets of session nodes and world nodes. */
     int poll(long nowNs, FragmentHandler packets);
 
     /**
@@ -22,6 +22,17 @@ public interface MatchBackend extends AutoCloseable
     void onSessionNodeUp(int nodeId, String playEndpoint);
 
     void onSessionNodeGone(int nodeId);
+
+    /** Connects to a world node. Only a backend with a limit on the size of packets treats it differently. */
+    default void onWorldNodeUp(final int nodeId, final String playEndpoint)
+    {
+        onSessionNodeUp(nodeId, playEndpoint);
+    }
+
+    default void onWorldNodeGone(final int nodeId)
+    {
+        onSessionNodeGone(nodeId);
+    }
 
     @Override
     void close();

@@ -20,6 +20,7 @@ final class Backfills
     private final MatchQueue queue;
     /** The players of the instance whose events are arriving. They follow each other. */
     private Member first;
+    private long arrivingId;
     private int received;
     private boolean isValid = true;
 
@@ -36,6 +37,12 @@ final class Backfills
         {
             return;
         }
+        if (first != null && (event.instanceId() != arrivingId || event.generation() != first.eventSeq))
+        {
+            // The events have waited for ratings, and this version of the queue was loaded between two of them.
+            reset();
+        }
+        arrivingId = event.instanceId();
         final Member member = new Member();
         member.userId = event.userId();
         member.eventSeq = event.generation();
@@ -52,15 +59,20 @@ final class Backfills
                 byInstance.put(event.instanceId(), ticket);
                 instanceIds.put(ticket, event.instanceId());
             }
-            first = null;
-            received = 0;
-            isValid = true;
+            reset();
         }
+    }
+
+    private void reset()
+    {
+        first = null;
+        received = 0;
+        isValid = true;
     }
 
     private boolean read(final Member member, final BackfillSeatDecoder event)
     {
-        final double rating = queue.host.ratings.of(event.queue(), event.ratingKey()).mean();
+        final double rating = queue.host.ratingOf(event.queue(), event.ratingKey(), event.accountId()).mean();
         event.wrapRegion(region);
         event.wrapAttributes(attributes);
         if (member.team >= queue.rules.shape.teams().size() ||

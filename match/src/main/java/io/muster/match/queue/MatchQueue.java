@@ -84,8 +84,7 @@ public final class MatchQueue
     public void on(final OfferTicketDecoder offer)
     {
         final Member known = members.get(offer.userId());
-        if (known != null && known.eventSeq == offer.eventSeq() && known.createdMs == offer.createdMs() &&
-            known.sessionNodeId == offer.nodeId())
+        if (isSameTicket(known, offer))
         {
             guests -= known.isGuest ? 1 : 0;
             renew(known, offer);
@@ -115,6 +114,18 @@ public final class MatchQueue
         }
     }
 
+    /** True if this queue has the ticket of an offer already. */
+    public boolean isRenewal(final OfferTicketDecoder offer)
+    {
+        return isSameTicket(members.get(offer.userId()), offer);
+    }
+
+    private static boolean isSameTicket(final Member known, final OfferTicketDecoder offer)
+    {
+        return known != null && known.eventSeq == offer.eventSeq() && known.createdMs == offer.createdMs() &&
+            known.sessionNodeId == offer.nodeId();
+    }
+
     private void renew(final Member member, final OfferTicketDecoder offer)
     {
         member.offeredMs = (int)host.nowMs;
@@ -129,8 +140,15 @@ public final class MatchQueue
         member.sessionNodeId = offer.nodeId();
         member.next = null;
         renew(member, offer);
+        if (definition.requiresAccount && offer.accountId() <= 0)
+        {
+            host.invalid.incrementRelease();
+            host.updates.refuse(
+                route.queue, member, RefusalCode.ACCOUNT_REQUIRED, Keyword.text(route.queue) + " needs an account");
+            return false;
+        }
         final int players = parties.add(member.userId, offer.party());
-        final Rating rating = host.ratings.of(route.queue, offer.ratingKey());
+        final Rating rating = host.ratingOf(route.queue, offer.ratingKey(), offer.accountId());
         member.isProvisional = rating.isProvisional();
         offer.wrapAttributes(attributes);
         String problem = !parties.isValid(member.userId) ? "the party is malformed" : rules.problemOfParty(players);

@@ -3,7 +3,10 @@ package io.muster.match.queue;
 import io.muster.codecs.match.TextHash;
 import io.muster.match.link.CommandPublisher;
 import io.muster.match.link.MatchBackend;
+import io.muster.match.link.StoreRequests;
 import io.muster.match.link.UpdatePublisher;
+import io.muster.match.rating.AccountRatings;
+import io.muster.match.rating.Rating;
 import io.muster.match.rating.RatingBook;
 import io.muster.node.capture.CaptureRing;
 import io.muster.node.status.Counters;
@@ -16,6 +19,8 @@ public final class QueueHost
     public final MatchSettings settings;
     public final CommandPublisher commands;
     public final RatingBook ratings;
+    public final StoreRequests store;
+    public final AccountRatings accounts;
     public final AtomicCounter refused;
     /** The time of the log in this duty cycle. */
     public long nowMs;
@@ -35,10 +40,18 @@ public final class QueueHost
         this.ratings = ratings;
         this.capture = capture;
         commands = new CommandPublisher(backend);
+        store = new StoreRequests(backend, nodeId);
+        accounts = new AccountRatings(ratings, store, counters);
         updates = new UpdatePublisher(backend, nodeId);
         placed = counters.counter("matches_placed_total", "matches that the master has seated");
         refused = counters.counter("matches_refused_total", "matches that the master has refused");
         invalid = counters.counter("tickets_refused_total", "tickets that were invalid or found no room");
+    }
+
+    /** Returns the rating of a player. @param accountId 0 or less for a visitor. */
+    Rating ratingOf(final long queue, final long ratingKey, final long accountId)
+    {
+        return accountId > 0 ? accounts.of(queue, accountId) : ratings.of(queue, ratingKey);
     }
 
     /** Returns an id of 52 bits that no other node or incarnation is likely to choose, and no user has. */

@@ -2,31 +2,40 @@ package io.muster.match.rating;
 
 import io.muster.codecs.ResultsDecoder;
 import io.muster.codecs.match.TextHash;
+import io.muster.match.rating.MatchResult.RankedPlayer;
 import org.agrona.collections.Long2ObjectHashMap;
 
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
-import java.util.stream.Collectors;
 
 /**
- * The ratings of all players, by queue. Each result is applied once, in the master's order: by Glicko-2 for two
- * players, and by Weng-Lin otherwise. In a match of one team every player is a side.
+ * The ratings of visitors, by queue, and the order of all results. Each result is applied once, after the earlier
+ * results of its players. So a result that waits for the store holds up only the later results of the same players.
+ * <p>
+ * Results are saved in the master's order. After a restart the node reads again from the first one that was waiting.
  */
 public final class RatingBook
 {
+    /** Rows of results that are not saved yet. Beyond it the node reads no more, and the rows wait in the master. */
+    static final int UNSAVED_ROWS_MAX = 65_536;
+
     private final Long2ObjectHashMap<Rating> ratings = new Long2ObjectHashMap<>();
-    private final List<RankedPlayer> result = new ArrayList<>();
+    private final List<RankedPlayer> rows = new ArrayList<>();
+    private final ArrayDeque<MatchResult> unsaved = new ArrayDeque<>();
+    /** For the key of each player, its last result that is not applied yet. */
+    private final Long2ObjectHashMap<MatchResult> lastResults = new Long2ObjectHashMap<>();
+    /** Results that wait for no other: those of visitors only, and those with an account. */
+    private final ArrayDeque<MatchResult> readyOfVisitors = new ArrayDeque<>();
+    private final ArrayDeque<MatchResult> readyOfAccounts = new ArrayDeque<>();
     private final RatingStore store;
     private final WengLin teamSystem;
     private long resultSeq;
     private long missed;
-
-    private record RankedPlayer(long key, int team, int rank)
-    {
-    }
+    private int unsavedRows;
+    private int waiting;
 
     public RatingBook(final RatingStore store, final WengLin.RankingModel model)
     {
@@ -35,6 +44,7 @@ public final class RatingBook
         resultSeq = store.load(ratings);
     }
 
+    /** Returns the rating of a visitor. */
     public Rating of(final long queue, final long ratingKey)
     {
         return ratings.getOrDefault(keyOf(queue, ratingKey), Rating.NEW_PLAYER);
@@ -57,69 +67,160 @@ public final class RatingBook
         return missed;
     }
 
+    /** Returns the number of ratings of visitors. */
     public int count()
     {
         return ratings.size();
     }
 
+    /** Returns the number of results that wait for the store. */
+    public int waiting()
+    {
+        return waiting;
+    }
+
+    /** True if further rows are read. */
+    public boolean hasRoom()
+    {
+        return unsavedRows < UNSAVED_ROWS_MAX;
+    }
+
     /**
-     * Applies the rows that follow the last one. A master that was restored from a backup has fewer rows, and numbers
+     * Reads the rows that follow the last one. A master that was restored from a backup has fewer rows, and numbers
      * the next ones again.
      */
     public void on(final ResultsDecoder event)
     {
         final long first = Math.min(event.latestSeq(), Math.max(resultSeq, event.oldestSeq() - 1));
+        if (first < resultSeq)
+        {
+            savePosition(first);
+        }
         if (first != resultSeq)
         {
             missed += Math.max(0, first - resultSeq);
             resultSeq = first;
-            result.clear();
+            rows.clear();
         }
+
         long seq = event.firstSeq();
         for (final ResultsDecoder.RowsDecoder row : event.rows())
         {
-            if (seq++ == resultSeq + 1)
+            if (seq++ == resultSeq + 1 && hasRoom())
             {
                 resultSeq++;
-                result.add(new RankedPlayer(keyOf(row.queue(), row.ratingKey()), row.team(), row.rank()));
-                if (row.playersLeft() == 0)
-                {
-                    if (result.size() == row.players() && result.size() > 1)
-                    {
-                        rate();
-                    }
-                    result.clear();
-                }
+                read(row);
             }
         }
+        applyAndSave();
     }
 
-    private void rate()
+    /** Without it, a node that restarts before its next save would take the new rows for old ones. */
+    private void savePosition(final long seq)
     {
-        final List<List<RankedPlayer>> teams = List.copyOf(result.stream()
-            .collect(Collectors.groupingBy(RankedPlayer::team, TreeMap::new, Collectors.toList())).values());
-        final List<List<RankedPlayer>> sides = teams.size() > 1 ? teams : result.stream().map(List::of).toList();
-        final int[] ranks =
-            sides.stream().mapToInt((side) -> side.stream().mapToInt(RankedPlayer::rank).min().orElseThrow()).toArray();
-        final List<List<Rating>> before = sides.stream().map(
-            (side) -> side.stream().map((it) -> ratings.getOrDefault(it.key, Rating.NEW_PLAYER)).toList()).toList();
-        final List<List<Rating>> after = result.size() == 2 ? List.of(duel(before, ranks, 0), duel(before, ranks, 1)) :
-            teamSystem.update(before, ranks);
-        final Map<Long, Rating> changed = new LinkedHashMap<>();
-        for (int side = 0; side < sides.size(); side++)
+        final MatchResult position = new MatchResult(seq, 0, 0, List.of());
+        position.visitorRatings = Map.of();
+        unsaved.add(position);
+    }
+
+    /** A row of feature level 4 has a negative accountId. */
+    private void read(final ResultsDecoder.RowsDecoder row)
+    {
+        final long accountId = Math.max(0, row.accountId());
+        rows.add(new RankedPlayer(
+            keyOf(row.queue(), accountId == 0 ? row.ratingKey() : accountId), accountId, row.team(), row.rank()));
+        if (row.playersLeft() == 0)
         {
-            for (int i = 0; i < sides.get(side).size(); i++)
+            if (rows.size() == row.players() && rows.size() > 1)
             {
-                changed.put(sides.get(side).get(i).key, after.get(side).get(i));
+                add(new MatchResult(resultSeq, row.resultId(), row.queue(), rows));
             }
+            rows.clear();
         }
-        ratings.putAll(changed);
-        store.save(resultSeq, changed);
     }
 
-    private static List<Rating> duel(final List<List<Rating>> sides, final int[] ranks, final int side)
+    private void add(final MatchResult result)
     {
-        return List.of(Glicko2.update(sides.get(side).get(0), sides.get(1 - side),
-            (Integer.compare(ranks[1 - side], ranks[side]) + 1) / 2.0));
+        unsaved.add(result);
+        unsavedRows += result.players.size();
+        waiting++;
+        for (final RankedPlayer player : result.players)
+        {
+            final MatchResult earlier = lastResults.put(player.key(), result);
+            if (earlier != null && earlier != result)
+            {
+                earlier.followers.add(result);
+                result.blockers++;
+            }
+        }
+        releaseIfFree(result);
+    }
+
+    private void releaseIfFree(final MatchResult result)
+    {
+        if (result.blockers == 0)
+        {
+            (result.players.stream().allMatch(RankedPlayer::isVisitor) ? readyOfVisitors : readyOfAccounts).add(result);
+        }
+    }
+
+    private void applyAndSave()
+    {
+        for (MatchResult result = readyOfVisitors.poll(); result != null; result = readyOfVisitors.poll())
+        {
+            apply(result, rate(result, Map.of()));
+        }
+        while (!unsaved.isEmpty() && unsaved.peek().visitorRatings != null)
+        {
+            final MatchResult result = unsaved.poll();
+            unsavedRows -= result.players.size();
+            store.save(result.seq, result.visitorRatings);
+        }
+    }
+
+    private void apply(final MatchResult result, final Map<RankedPlayer, Rating> after)
+    {
+        result.visitorRatings = new LinkedHashMap<>();
+        after.forEach((player, rating) ->
+        {
+            lastResults.remove(player.key(), result);
+            if (player.isVisitor())
+            {
+                result.visitorRatings.put(player.key(), rating);
+            }
+        });
+        ratings.putAll(result.visitorRatings);
+        waiting--;
+        for (final MatchResult follower : result.followers)
+        {
+            follower.blockers--;
+            releaseIfFree(follower);
+        }
+    }
+
+    /** True if a result of an account is not applied yet. */
+    boolean hasWaitingResult(final long queue, final long accountId)
+    {
+        return lastResults.containsKey(keyOf(queue, accountId));
+    }
+
+    /** Returns the next result with an account that may be applied, or null. {@link #onStored} must follow. */
+    MatchResult takeResultOfAccounts()
+    {
+        return readyOfAccounts.poll();
+    }
+
+    /** Returns the ratings after a result. @param accounts the ratings of its accounts before it, by their ids. */
+    Map<RankedPlayer, Rating> rate(final MatchResult result, final Map<Long, Rating> accounts)
+    {
+        return result.rate((player) -> player.isVisitor() ?
+            ratings.getOrDefault(player.key(), Rating.NEW_PLAYER) : accounts.get(player.accountId()), teamSystem);
+    }
+
+    /** Completes a result, whose ratings of accounts are in the store. */
+    void onStored(final MatchResult result, final Map<RankedPlayer, Rating> after)
+    {
+        apply(result, after);
+        applyAndSave();
     }
 }

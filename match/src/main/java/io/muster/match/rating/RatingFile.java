@@ -22,8 +22,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.zip.CRC32C;
 
 /**
- * Stores ratings in a text file: a line for each result, with a checksum. Each start rewrites it with a line for each
- * player.
+ * Stores the ratings of visitors in a text file: a line for each result, with a checksum. Each start rewrites it with a
+ * line for each visitor.
  */
 public final class RatingFile implements RatingStore, AutoCloseable
 {
@@ -57,6 +57,10 @@ public final class RatingFile implements RatingStore, AutoCloseable
             for (final Map.Entry<Long, Rating> entry : ratings.entrySet())
             {
                 out.write(lineOf(resultSeq, Map.of(entry.getKey(), entry.getValue())));
+            }
+            if (ratings.isEmpty() && resultSeq > 0)
+            {
+                out.write(lineOf(resultSeq, Map.of()));
             }
             out.flush();
             stream.getFD().sync();
