@@ -62,7 +62,7 @@ public final class GameSettings
             "game.dumpDir", SystemUtil.tmpDirName(), "directory for thread dumps of stuck workers"));
         spoolDir = settings.text("game.spoolDir", "",
             "directory of this node for writes that wait for the store; empty: data/spool-ID with the node's id");
-        spoolBytesMax = settings.bytes("game.spoolMax", "256m", "64k", "64g",
+        spoolBytesMax = settings.bytes("game.spoolMax", "256m", "64k", "16g",
             "writes that wait for the store; at this size games that use the store are paused");
 
         settings.require(Integer.bitCount(controlRingBytes) == 1, "game.controlRing is a power of two");

@@ -11,9 +11,8 @@ import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.util.HashMap;
 import java.util.Locale;
-import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 import static java.nio.file.StandardOpenOption.CREATE;
@@ -26,9 +25,11 @@ public final class SpoolDirectory implements SpoolDisk
     private static final String SUFFIX = ".spool";
     private static final String LOCK = "spool.lock";
     private static final int DIGITS = 19;
+    /** Open segments. Beyond this limit the oldest is closed, which is never the one that is being written. */
+    private static final int CHANNELS_MAX = 64;
 
     private final Path directory;
-    private final Map<Long, FileChannel> channels = new HashMap<>();
+    private final TreeMap<Long, FileChannel> channels = new TreeMap<>();
     private FileChannel lock;
 
     public SpoolDirectory(final Path directory)
@@ -183,6 +184,10 @@ public final class SpoolDirectory implements SpoolDisk
     {
         if (!channels.containsKey(base))
         {
+            if (channels.size() == CHANNELS_MAX)
+            {
+                channels.pollFirstEntry().getValue().close();
+            }
             channels.put(base, FileChannel.open(fileOf(base), READ, WRITE));
         }
         return channels.get(base);

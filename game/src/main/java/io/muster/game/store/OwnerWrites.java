@@ -145,7 +145,6 @@ final class OwnerWrites
         }
 
         window.onResult(lane);
-        lane.attempt = null;
         lane.failures = 0;
         if (reply.code() == RefusalCode.STORE_REJECTED || reply.code() == RefusalCode.WRITE_DIVERGED)
         {
@@ -171,6 +170,7 @@ final class OwnerWrites
         final OwnerLane lane, final RefusalCode code, final long version, final Map<String, Long> balances)
     {
         final SpooledWrite write = lane.writes.remove();
+        lane.attempt = null;
         lane.finished++;
         count--;
         bytes -= Math.max(COUNTED_BYTES_MIN, write.entry().length());
@@ -204,6 +204,7 @@ final class OwnerWrites
 
     private void park(final OwnerLane lane, final RefusalCode code)
     {
+        lane.attempt = null;
         lane.parkedCode = code;
         lane.parkedMs = environment.epochClock().time();
         parked.add(lane);

@@ -97,7 +97,7 @@ public final class StoreAgent implements Agent
         recovered.forEach((entry) -> writes.add(entry, null, 0));
         if (!recovered.isEmpty())
         {
-            environment.log().accept("the spool has " + recovered.size() + " writes from before the restart");
+            environment.log().accept("writes in the spool from before the restart: " + recovered.size());
         }
     }
 
@@ -361,7 +361,7 @@ public final class StoreAgent implements Agent
             }
             if (counters.writes.get() > 0)
             {
-                environment.log().accept(counters.writes.get() + " writes stay in the spool until the next start");
+                environment.log().accept("writes left in the spool for the next start: " + counters.writes.get());
             }
         }
         catch (final IOException ex)

@@ -5,12 +5,15 @@ import io.muster.node.Preflight;
 import io.muster.node.error.CodedException;
 import io.muster.node.settings.Settings;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 import java.net.ServerSocket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,6 +26,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 class GameNodeTest
 {
+    private static final String TOKEN = "t".repeat(32);
+
     private final AtomicReference<Throwable> failure = new AtomicReference<>();
 
     @Test
@@ -50,6 +55,33 @@ class GameNodeTest
         finally
         {
             node.close();
+        }
+        assertNull(failure.get());
+    }
+
+    @Test
+    void shouldKeepTheSpoolOfAnEarlierProcessAndServeItsPages(@TempDir final Path directory) throws Exception
+    {
+        final Path spool = directory.resolve("spool");
+        try (StoreFixture earlier = new StoreFixture(spool, StoreFixture.STORE_ID))
+        {
+            earlier.seat(5, 100);
+        }
+        final Path token = Files.writeString(Files.createTempFile(directory, "token", ""), TOKEN);
+        final int port = freeTcpPort();
+        try (GameNode node = new GameNode(settings(Map.of("node.statusPort", Integer.toString(port),
+            "node.statusTokenFile", token.toString(), "game.spoolDir", spool.toString(), "game.types", "lobby"))))
+        {
+            node.start(failure::set);
+
+            assertEquals(1, node.counters().value("spool_writes"));
+            assertEquals("[]", post(port, "/store/parked").body());
+            assertEquals("[]", post(port, "/store/skip?owner=5").body());
+            assertEquals(400, post(port, "/store/retry?owner=ada").statusCode());
+        }
+        try (StoreFixture later = new StoreFixture(spool, StoreFixture.STORE_ID))
+        {
+            assertEquals(1, later.serve().size());
         }
         assertNull(failure.get());
     }
@@ -95,6 +127,13 @@ class GameNodeTest
     {
         return HttpClient.newHttpClient().send(
             HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path)).build(),
+            HttpResponse.BodyHandlers.ofString());
+    }
+
+    private static HttpResponse<String> post(final int port, final String path) throws Exception
+    {
+        return HttpClient.newHttpClient().send(HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path))
+            .header("Authorization", "Bearer " + TOKEN).POST(HttpRequest.BodyPublishers.noBody()).build(),
             HttpResponse.BodyHandlers.ofString());
     }
 

@@ -73,6 +73,8 @@ public final class TestMessages
             .team((short)player.team())
             .partyId(player.partyId())
             .eventSeq(eventSeq)
+            .accountId(0)
+            .fence(0)
             .name(name)
             .putJoinData(player.joinData(), 0, player.joinData().capacity())
             .encodedLength());

@@ -78,7 +78,7 @@ final class CapturingGameHost implements AutoCloseable
         final OfferSeatEncoder encoder = new OfferSeatEncoder();
         encoder.wrapAndApplyHeader(buffer, 0, header)
             .instanceId(instanceId).userId(100 * instanceId + seat).seat((short)seat).team((short)0).partyId(0)
-            .eventSeq(0)
+            .eventSeq(0).accountId(0).fence(0)
             .name(name).putJoinData(NOTHING, 0, 0);
         event(encoder.encodedLength());
     }
