@@ -41,7 +41,7 @@ public final class SimulateCommand implements MusterCommand
         names = "--steps",
         paramLabel = "N",
         defaultValue = "" + SimulateOptions.STEPS,
-        description = "players' steps per seed; fewer by default with --match")
+        description = "players' steps per seed; fewer by default with --match and --store")
     @OptionRange(min = 10, max = 1_000_000)
     private int steps;
 
@@ -68,6 +68,9 @@ public final class SimulateCommand implements MusterCommand
     @Option(names = "--match", description = "simulate mostly matchmaking; with --seed, --minutes or --mutants")
     private boolean isMatch;
 
+    @Option(names = "--store", description = "simulate mostly games that save; with --seed, --minutes or --mutants")
+    private boolean isStore;
+
     @Mixin
     private JsonFileOption json;
 
@@ -84,12 +87,17 @@ public final class SimulateCommand implements MusterCommand
         {
             throw new ParameterException(spec.commandLine(), "--only needs --seed, and no --minutes");
         }
+        if (isMatch && isStore)
+        {
+            throw new ParameterException(spec.commandLine(), "give only one of --match and --store");
+        }
         if (isMutants)
         {
-            return new MutantReport(System.out).run(json, isMatch ? "match: " : "");
+            return new MutantReport(System.out).run(json, isMatch ? "match: " : isStore ? "store: " : "");
         }
         final double length = minutes != null ? minutes : seed == null ? 1 : 0;
-        final SimulationFocus focus = isMatch ? SimulationFocus.MATCH : SimulationFocus.ALL;
+        final SimulationFocus focus =
+            isMatch ? SimulationFocus.MATCH : isStore ? SimulationFocus.STORE : SimulationFocus.ALL;
         final int stepsOfSeed = spec.commandLine().getParseResult().hasMatchedOption("--steps") ? steps : focus.steps();
 
         return new SimulationRunner(spec.commandLine().getOut(), json).run(

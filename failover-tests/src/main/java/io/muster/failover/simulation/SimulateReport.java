@@ -35,6 +35,7 @@ final class SimulateReport
         rate(counters.events(), campaign, EVENTS_BAR, "events of the simulated systems");
         out.printf(Locale.ROOT, "%,20d inputs received by games%n", counters.inputs());
         out.printf(Locale.ROOT, "%,20d seats given by matches%n", counters.matchedSeats());
+        out.printf(Locale.ROOT, "%,20d writes of games stored%n", counters.storedWrites());
         out.printf(Locale.ROOT, "%,20d checks of invariants: %s%n%n", counters.checks(), String.join(", ",
             SimulationFocus.invariantNames()));
         for (final SimulatedFault fault : SimulatedFault.values())
@@ -89,6 +90,7 @@ final class SimulateReport
             .put("systemEventsPerMinute", counters.events() / campaign.minutesTaken())
             .put("inputs", counters.inputs())
             .put("seats", counters.matchedSeats())
+            .put("storedWrites", counters.storedWrites())
             .put("invariantChecks", counters.checks());
         final ObjectNode faults = root.putObject("faults");
         for (final SimulatedFault fault : SimulatedFault.values())

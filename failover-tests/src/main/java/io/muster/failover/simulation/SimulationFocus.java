@@ -5,6 +5,7 @@ import io.muster.failover.simulation.invariant.InvariantChecker;
 import io.muster.failover.simulation.match.MatchFeature;
 import io.muster.failover.simulation.mutant.Mutant;
 import io.muster.failover.simulation.runtime.SeededRandom;
+import io.muster.failover.simulation.store.StoreFeature;
 import io.muster.failover.simulation.world.SimulatedFeature;
 
 import java.util.ArrayList;
@@ -17,9 +18,11 @@ public enum SimulationFocus
     /** Any world. Each feature is in a third of them. */
     ALL("", SimulateOptions.STEPS),
     /** Worlds in which players mostly submit tickets. */
-    MATCH(" --match", 1_200);
+    MATCH(" --match", 1_200),
+    /** Worlds in which players with accounts mostly hop between games that save. */
+    STORE(" --store", 1_200);
 
-    private static final List<Supplier<SimulatedFeature>> FEATURES = List.of(MatchFeature::new);
+    private static final List<Supplier<SimulatedFeature>> FEATURES = List.of(MatchFeature::new, StoreFeature::new);
     private static final int FEATURE_ONE_IN = 3;
 
     private final String option;
@@ -34,7 +37,7 @@ public enum SimulationFocus
     /** Returns the focus that searches for a defect, by the prefix of its name. */
     static SimulationFocus of(final Mutant mutant)
     {
-        return mutant.name().startsWith("match: ") ? MATCH : ALL;
+        return mutant.name().startsWith("match: ") ? MATCH : mutant.name().startsWith("store: ") ? STORE : ALL;
     }
 
     /** Returns the names of all invariants, with those of the features. */
@@ -60,6 +63,7 @@ public enum SimulationFocus
                 .filter((feature) -> random.below(FEATURE_ONE_IN) == 0 && !shape.log().isOlderBuild())
                 .map(Supplier::get).toList();
             case MATCH -> List.of(new MatchFeature());
+            case STORE -> List.of(new StoreFeature());
         };
     }
 

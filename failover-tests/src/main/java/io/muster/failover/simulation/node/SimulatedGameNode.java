@@ -5,10 +5,13 @@ import io.muster.failover.simulation.runtime.SeededRandom;
 import io.muster.game.GameType;
 import io.muster.game.host.GameAgent;
 import io.muster.game.host.GameHost;
-import io.muster.game.host.HostEnvironment;
 import io.muster.game.host.GameSettings;
+import io.muster.game.host.HostEnvironment;
 import io.muster.game.journal.Journal;
 import io.muster.game.report.HostListener;
+import io.muster.game.store.StoreAgent;
+import io.muster.game.store.StoreChannel;
+import io.muster.game.store.StoreEnvironment;
 import io.muster.game.worker.WorkerAgent;
 import io.muster.node.link.NodeRegistration;
 import io.muster.node.link.NodeRegistration.GameTypeOffer;
@@ -16,17 +19,28 @@ import io.muster.node.settings.Settings;
 import io.muster.node.status.Counters;
 import org.agrona.DirectBuffer;
 
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
-/** A game node: the real {@link GameAgent} and {@link WorkerAgent}s on simulated ports. */
+/** A game node: the real {@link GameAgent}, {@link WorkerAgent}s and spool on simulated ports and a simulated disk. */
 public final class SimulatedGameNode extends SimulatedNode
 {
+    /** Small, so that segments are reclaimed, and a long outage fills the spool. */
+    private static final long SPOOL_BYTES_MAX = 128 * 1024;
+
+    private final SimulatedSpoolDisk disk = new SimulatedSpoolDisk();
+    /** The last duty cycles of the processes that were killed. */
+    private final Set<Long> killedCycles = new HashSet<>();
     private final List<GameType> types;
     private final GameSettings settings;
     private Counters counters;
     private SimulatedPlayPort packets;
     private GameHost host;
+    private StoreChannel channel;
+    private StoreAgent spool;
+    private long cycles;
 
     /** @param capacity number of instances that the master may place here. */
     public SimulatedGameNode(
@@ -58,20 +72,27 @@ public final class SimulatedGameNode extends SimulatedNode
     {
         counters = new Counters();
         packets = new SimulatedPlayPort(this);
+        channel = new StoreChannel();
+        if (types.stream().anyMatch(GameType::usesStore))
+        {
+            spool = new StoreAgent(channel, new StoreEnvironment(
+                nodeId(), disk, SPOOL_BYTES_MAX, schedule()::nowNs, this::epochMs, (sentence) -> {}), counters);
+        }
         host = new GameHost(settings, types, schedule()::nowNs, counters, new HostEnvironment(
-            (listener) -> new SimulatedMasterPort(this, listener), packets, Runnable::run, Journal::off,
+            (listener) -> new SimulatedMasterPort(this, listener), packets, Runnable::run, Journal::off, channel,
                 new GameFailureReports()));
     }
 
     @Override
     int runAgents(final long nowNs)
     {
+        cycles++;
         int worked = 0;
         for (final WorkerAgent worker : host.workers())
         {
             worked += worker.doWork();
         }
-        return worked + host.agent().doWork();
+        return worked + (spool == null ? 0 : spool.doWork()) + host.agent().doWork();
     }
 
     @Override
@@ -79,12 +100,50 @@ public final class SimulatedGameNode extends SimulatedNode
     {
         host.agent().onClose();
         host.workers().forEach(WorkerAgent::onClose);
+        if (spool != null)
+        {
+            spool.onClose();
+            spool = null;
+        }
     }
 
     @Override
     void onKilled()
     {
         packets.close();
+        if (spool != null)
+        {
+            killedCycles.add(cycles);
+            spool = null;
+            if (random().perMille(500))
+            {
+                disk.losePower(random());
+            }
+        }
+    }
+
+    /** Returns the agent of the spool; null if no game uses the store, and while the process is stopped. */
+    public StoreAgent spool()
+    {
+        return spool;
+    }
+
+    /** True if the process runs, and no write waits in it. */
+    public boolean isSpoolEmpty()
+    {
+        return spool != null && channel.isSettled() && counters.value("spool_writes") == 0;
+    }
+
+    /** Returns the number of duty cycles of all processes so far. */
+    public long cycles()
+    {
+        return cycles;
+    }
+
+    /** True if the process was killed after a duty cycle, and so before the next one has synced its writes. */
+    public boolean wasKilledBeforeSync(final long cycle)
+    {
+        return killedCycles.contains(cycle);
     }
 
     /** Number of instances that run here or wait for their last acknowledgements. */

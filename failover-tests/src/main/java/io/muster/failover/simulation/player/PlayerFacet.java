@@ -1,5 +1,6 @@
 package io.muster.failover.simulation.player;
 
+import io.muster.codecs.RefusalCode;
 import io.muster.failover.simulation.runtime.SeededRandom;
 import org.agrona.DirectBuffer;
 
@@ -14,6 +15,17 @@ public interface PlayerFacet
      * {@link SimulatedPlayer#onEvent} first.
      */
     void onFrame(int templateId, DirectBuffer frame);
+
+    /** Returns the frame that logs the player in instead of Login, or null. */
+    default DirectBuffer login()
+    {
+        return null;
+    }
+
+    /** A request was refused. */
+    default void onRequestRefused(final RefusalCode code)
+    {
+    }
 
     /** Sends what is due, every 100 ms. */
     default void poll()

@@ -14,6 +14,7 @@ import org.agrona.DirectBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.LongFunction;
 
 /**
@@ -69,13 +70,18 @@ public final class SimulatedPlayer implements ConnectionListener
     private void enter()
     {
         state = PlayerState.ENTERING;
-        final boolean isSent = key == null ?
-            frames.writer().login(connection, index + 1, name) :
-            frames.writer().resume(connection, ledger.eventSeq(), key);
+        final boolean isSent = key == null ? logIn() : frames.writer().resume(connection, ledger.eventSeq(), key);
         if (!isSent)
         {
             disconnect();
         }
+    }
+
+    private boolean logIn()
+    {
+        return facets.stream().map(PlayerFacet::login).filter(Objects::nonNull).findFirst()
+            .map((frame) -> frames.writer().copy(connection, frame, frame.capacity()))
+            .orElseGet(() -> frames.writer().login(connection, index + 1, name));
     }
 
     /** Closes its connection; the session node notices at once. */
@@ -139,6 +145,18 @@ public final class SimulatedPlayer implements ConnectionListener
             sinceNs = requests.isEmpty() ? frames.nowNs() : sinceNs;
             requests.send(connection, new PlayerRequest(requestSeq, frame.apply(requestSeq)), frames.nowNs());
         }
+    }
+
+    /** Requests a seat in a new instance. @param gameType in the format of frames. */
+    public void create(final byte[] gameType)
+    {
+        request((requestSeq) -> PlayerRequest.create(requestSeq, gameType, 0));
+    }
+
+    /** Requests a seat in an instance. */
+    public void join(final long instanceId)
+    {
+        request((requestSeq) -> PlayerRequest.join(requestSeq, instanceId));
     }
 
     /** Requests to leave its seat. */
@@ -289,6 +307,7 @@ public final class SimulatedPlayer implements ConnectionListener
 
     void onRequestRefused(final long newEventSeq, final long answeredSeq, final RefusalCode code)
     {
+        facets.forEach((facet) -> facet.onRequestRefused(code));
         if (newEventSeq != 0)
         {
             onEvent(newEventSeq, answeredSeq);
@@ -339,7 +358,7 @@ public final class SimulatedPlayer implements ConnectionListener
     }
 
     /** A frame was refused that was neither a request nor a query. */
-    void onRefused(final RefusalCode code)
+    public void onRefused(final RefusalCode code)
     {
         if (state != PlayerState.ENTERING)
         {

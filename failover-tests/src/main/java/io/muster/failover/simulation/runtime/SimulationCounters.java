@@ -12,6 +12,7 @@ public final class SimulationCounters
     private long checks;
     private long inputs;
     private long matchedSeats;
+    private long storedWrites;
 
     public void count(final SimulatedFault fault)
     {
@@ -48,6 +49,12 @@ public final class SimulationCounters
         matchedSeats++;
     }
 
+    /** Counts a write of a game that the store has applied. */
+    public void storedWrite()
+    {
+        storedWrites++;
+    }
+
     public void add(final SimulationCounters other)
     {
         other.faults.forEach((fault, times) -> faults.merge(fault, times, Long::sum));
@@ -56,6 +63,7 @@ public final class SimulationCounters
         checks += other.checks;
         inputs += other.inputs;
         matchedSeats += other.matchedSeats;
+        storedWrites += other.storedWrites;
     }
 
     public long of(final SimulatedFault fault)
@@ -82,6 +90,11 @@ public final class SimulationCounters
     public long matchedSeats()
     {
         return matchedSeats;
+    }
+
+    public long storedWrites()
+    {
+        return storedWrites;
     }
 
     public long checks()

@@ -1,0 +1,131 @@
+package io.muster.failover.simulation.store;
+
+import io.muster.codecs.RefusalCode;
+import io.muster.codecs.WriteResult;
+import io.muster.failover.simulation.runtime.SeededRandom;
+import io.muster.failover.simulation.world.SimulatedWorld;
+import io.muster.world.store.LedgerEntry;
+import io.muster.world.store.MemoryStore;
+import io.muster.world.store.OwnerState;
+import io.muster.world.store.Store;
+import io.muster.world.store.Write;
+import io.muster.world.store.WriteOutcome;
+
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+
+/**
+ * The database of all simulated world nodes: the real rules of {@link MemoryStore}, behind delays and lost replies.
+ * Delays reorder requests, as different world nodes do. The invariants see each operation when it takes effect.
+ */
+final class SimulatedStore implements Store
+{
+    /** Short, so that the restart of a game node sometimes takes longer. */
+    static final long HOLDER_LOST_AFTER_MS = 3_000;
+
+    private static final long DELAY_MAX_NS = 3 * SimulatedWorld.MS;
+    private static final long STALL_MAX_NS = 2_500 * SimulatedWorld.MS;
+
+    final MemoryStore rows;
+    final EffectOnce effectOnce = new EffectOnce();
+    /** The share of requests and of replies that stall. As many replies are lost. */
+    int faultsPerMille;
+
+    private final OwnerOrder ownerOrder = new OwnerOrder();
+    private final LedgerSumsToZero ledger = new LedgerSumsToZero();
+    private final NoStaleSave noStaleSave = new NoStaleSave();
+    private final SimulatedWorld world;
+    private final SeededRandom random;
+
+    SimulatedStore(final SimulatedWorld world)
+    {
+        this.world = world;
+        random = world.splitRandom();
+        rows = new MemoryStore(world::nowMs, Runnable::run, HOLDER_LOST_AFTER_MS);
+    }
+
+    @Override
+    public CompletableFuture<WriteOutcome> write(final Write write)
+    {
+        return call(WriteOutcome.UNKNOWN, () ->
+        {
+            final WriteOutcome outcome = rows.write(write).join();
+            if (!write.changes().isEmpty() && outcome.result() != WriteResult.UNKNOWN &&
+                outcome.code() != RefusalCode.STORE_REJECTED)
+            {
+                check(write, outcome);
+            }
+            return outcome;
+        });
+    }
+
+    private void check(final Write write, final WriteOutcome outcome)
+    {
+        final Effect effect = effectOnce.effects.get(
+            Integer.parseInt(new String(write.changes().get(0).contents(), StandardCharsets.UTF_8)));
+        effectOnce.onResult(effect, outcome.result());
+        if (effect.code == null)
+        {
+            effect.code = outcome.code();
+            ownerOrder.onFirstResult(effect, outcome.result());
+            noStaleSave.onFirstResult(effect, write, outcome.result());
+            if (effect.isStored())
+            {
+                ledger.onStored(effect, rows);
+                world.counters().storedWrite();
+            }
+        }
+    }
+
+    @Override
+    public CompletableFuture<OwnerState> read(final long owner, final long fence, final Set<Long> collections)
+    {
+        return call(OwnerState.refused(RefusalCode.STORE_AWAY), () ->
+        {
+            final OwnerState state = rows.read(owner, fence, collections).join();
+            if (fence != 0)
+            {
+                noStaleSave.onLoad(owner, fence, state.code(), world.nowMs());
+            }
+            return state;
+        });
+    }
+
+    private <T> CompletableFuture<T> call(final T ifLost, final Supplier<T> operation)
+    {
+        final CompletableFuture<T> reply = new CompletableFuture<>();
+        world.schedule().schedule(delayNs(), () ->
+        {
+            final T result = operation.get();
+            final T received = random.perMille(faultsPerMille) ? ifLost : result;
+            world.schedule().schedule(delayNs(), () -> reply.complete(received));
+        });
+        return reply;
+    }
+
+    private long delayNs()
+    {
+        return random.between(1, random.perMille(faultsPerMille) ? STALL_MAX_NS : DELAY_MAX_NS);
+    }
+
+    @Override
+    public CompletableFuture<List<LedgerEntry>> ledger(final long owner, final long beforeEntry, final int entriesMax)
+    {
+        return rows.ledger(owner, beforeEntry, entriesMax);
+    }
+
+    @Override
+    public CompletableFuture<Void> erase(final long owner)
+    {
+        return rows.erase(owner);
+    }
+
+    @Override
+    public void close()
+    {
+        // The database outlives each world node.
+    }
+}

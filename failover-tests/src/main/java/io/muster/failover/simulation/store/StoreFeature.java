@@ -1,0 +1,163 @@
+package io.muster.failover.simulation.store;
+
+import io.muster.failover.simulation.game.LedgerGameType;
+import io.muster.failover.simulation.node.SimulatedGameNode;
+import io.muster.failover.simulation.node.SimulatedNode;
+import io.muster.failover.simulation.node.SimulatedWorldNode;
+import io.muster.failover.simulation.runtime.SeededRandom;
+import io.muster.failover.simulation.world.SimulatedFeature;
+import io.muster.failover.simulation.world.SimulatedWorld;
+import io.muster.game.GameType;
+import io.muster.world.WorldFeatures;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+/** The store in the simulated world: two world nodes, their database with its faults, and players with accounts. */
+public final class StoreFeature implements SimulatedFeature
+{
+    private static final int FIRST_NODE_ID = 41;
+    private static final int NODES = 2;
+    private static final long MS = SimulatedWorld.MS;
+    private static final long SETTLE_MAX_MS = 30_000;
+
+    final List<SimulatedWorldNode> worldNodes = new ArrayList<>();
+    final List<SimulatedGameNode> gameNodes = new ArrayList<>();
+    /** The latest seat of each account. */
+    final Map<Long, VaultSeat> seats = new HashMap<>();
+    SimulatedWorld world;
+    SimulatedStore store;
+    LedgerGameType innerType;
+    /** The chance of a write for each seat and tick. */
+    int writePercent;
+
+    private final List<AccountFacet> players = new ArrayList<>();
+    private SeededRandom random;
+    private int typesCreated;
+    private boolean isHealed;
+
+    @Override
+    public List<String> invariantNames()
+    {
+        return List.of("EffectOnce", "OwnerOrder", "LedgerSumsToZero", "NoStaleSave", "SpoolsEmpty");
+    }
+
+    /** The world calls this once for each game node, in their order. */
+    @Override
+    public List<GameType> gameTypes()
+    {
+        return List.of(new VaultGame.Type(this, typesCreated++));
+    }
+
+    @Override
+    public void join(final SimulatedWorld newWorld)
+    {
+        world = newWorld;
+        random = world.splitRandom();
+        store = new SimulatedStore(world);
+        innerType = new LedgerGameType(VaultGame.NAME, VaultGame.Type.SEATS, false, world.counters());
+        world.nodes().stream().filter(SimulatedGameNode.class::isInstance).map(SimulatedGameNode.class::cast)
+            .forEach(gameNodes::add);
+        for (int i = 0; i < NODES; i++)
+        {
+            worldNodes.add(new SimulatedWorldNode(FIRST_NODE_ID + i, world.context(), world.splitRandom(),
+                (outbox) -> new WorldFeatures(outbox, store, new SimulatedLogins(outbox))));
+        }
+        worldNodes.forEach(world::add);
+        world.players().addFacet((player) ->
+        {
+            players.add(new AccountFacet(player, world.players()));
+            return players.get(player.index());
+        });
+    }
+
+    @Override
+    public void start()
+    {
+        writePercent = 5 + random.below(25);
+        store.faultsPerMille = random.below(30);
+        worldNodes.forEach((node) -> node.packetFaults(random.below(30)));
+        later(this::injectFault);
+    }
+
+    private void injectFault()
+    {
+        if (isHealed)
+        {
+            return;
+        }
+        switch (random.below(4))
+        {
+            case 0 -> restart(worldNodes.get(random.below(NODES)));
+            case 1 -> restart(gameNodes.get(random.below(gameNodes.size())));
+            case 2 ->
+            {
+                store.rows.setAway(true);
+                later(() -> store.rows.setAway(false));
+            }
+            default ->
+            {
+                final long owner = players.get(random.below(players.size())).accountId;
+                store.rows.setRejected(owner, true);
+                later(() ->
+                {
+                    store.rows.setRejected(owner, false);
+                    retryParked();
+                });
+            }
+        }
+        later(this::injectFault);
+    }
+
+    private static void restart(final SimulatedNode node)
+    {
+        node.kill();
+        node.restartLater(0);
+    }
+
+    private void later(final Runnable step)
+    {
+        world.schedule().schedule(random.between(100 * MS, 5_000 * MS), step);
+    }
+
+    /** Acts as an operator. */
+    void retryParked()
+    {
+        gameNodes.stream().map(SimulatedGameNode::spool).filter(Objects::nonNull)
+            .forEach((spool) -> spool.parked().forEach((parked) -> spool.retry(parked.owner())));
+    }
+
+    @Override
+    public void heal()
+    {
+        isHealed = true;
+        writePercent = 0;
+        innerType.stopFaults();
+        store.faultsPerMille = 0;
+        store.rows.setAway(false);
+        players.forEach((player) -> store.rows.setRejected(player.accountId, false));
+        worldNodes.forEach((node) -> node.packetFaults(0));
+    }
+
+    @Override
+    public void settle()
+    {
+        world.await("SpoolsEmpty", SETTLE_MAX_MS, () ->
+        {
+            retryParked();
+            return gameNodes.stream().allMatch(SimulatedGameNode::isSpoolEmpty);
+        }, "a spool still has writes, " + SETTLE_MAX_MS + " ms after the last fault");
+        store.effectOnce.checkComplete();
+    }
+
+    /** Adds a player for a script, and waits for its login. */
+    AccountFacet login()
+    {
+        final AccountFacet account = players.get(world.players().add().index());
+        world.await("Convergence", 10_000, account.player::isFree, "a player cannot log in");
+        return account;
+    }
+}
