@@ -105,6 +105,9 @@ public final class BotsCommand implements MusterCommand
     @Option(names = "--match", description = "get seats by tickets, in the queues that are named like the games")
     private boolean isMatched;
 
+    @Option(names = "--accounts", description = "log in to new guest accounts, which stay, and check their coins")
+    private boolean hasAccounts;
+
     @Mixin
     private JsonFileOption json;
 
@@ -124,6 +127,7 @@ public final class BotsCommand implements MusterCommand
         final LocalCluster cluster = nodes == null ? BackgroundCluster.find(dataOption.data) : null;
         settings.games = gamesOf(cluster, settings.games);
         settings.inputs = inputs;
+        settings.hasAccounts = hasAccounts;
         settings.queues = !isMatched ? List.of() : games.isEmpty() ? PlayerSimulation.KNOWN_GAMES : games;
         // Only for these games the players know when one is finished.
         settings.gamesMin = settings.scripts.isEmpty() &&
@@ -155,7 +159,8 @@ public final class BotsCommand implements MusterCommand
             throw new ParameterException(spec.commandLine(), option +
                 ": the cluster runs " + String.join(", ", running) + ", not " + String.join(", ", wanted));
         }
-        return wanted.isEmpty() ? running : wanted;
+        return !wanted.isEmpty() ? wanted :
+            running.stream().filter((game) -> !game.equals(PlayerSimulation.UNPLAYED_SAMPLE)).toList();
     }
 
     private List<SessionNode> sessionNodes(final LocalCluster cluster)

@@ -47,6 +47,16 @@ final class ExpectedRefusals
         return code == RefusalCode.NOT_SEATED || isAboutOneInstance(code);
     }
 
+    /** True if the refusal follows from a database that is away. */
+    static boolean withoutDatabase(final RefusalCode code)
+    {
+        return switch (code)
+        {
+            case STORE_AWAY, STORE_BEHIND, SAVE_PENDING, ACCOUNTS_AWAY -> true;
+            default -> false;
+        };
+    }
+
     /** True if another instance may accept the player. */
     static boolean isAboutOneInstance(final RefusalCode code)
     {

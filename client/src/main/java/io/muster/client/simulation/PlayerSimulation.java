@@ -4,6 +4,7 @@ import io.muster.client.Client;
 import io.muster.client.ClientSettings;
 import io.muster.client.Player;
 import io.muster.client.PlayerState;
+import io.muster.client.simulation.account.CoinCounts;
 import io.muster.client.simulation.games.ArenaStrategy;
 import io.muster.client.simulation.games.ConnectFourStrategy;
 import io.muster.client.simulation.games.GameStrategy;
@@ -39,6 +40,9 @@ public final class PlayerSimulation implements AutoCloseable
 
     /** Games whose rules the players know. */
     public static final List<String> KNOWN_GAMES = List.of("connect-four", "arena");
+
+    /** The sample that needs a character, which simulated players do not have. */
+    public static final String UNPLAYED_SAMPLE = "hero-hall";
 
     /** Each check visits all players, which costs more than their messages if it is done at each call. */
     private static final long PLAY_EVERY_NS = TimeUnit.MILLISECONDS.toNanos(5);
@@ -228,7 +232,8 @@ public final class PlayerSimulation implements AutoCloseable
     {
         players.forEach(SimulatedPlayer::closeWaits);
         loadPlayers.forEach(RequestLoadPlayer::closeWaits);
-        return new Verdict(settings, ledgers, results).result(metrics);
+        return new Verdict(settings, ledgers, results).result(
+            metrics, players.stream().map(SimulatedPlayer::coins).reduce(CoinCounts.NONE, CoinCounts::plus));
     }
 
     /** Ends the last interval, and closes all connections without a logout. */
@@ -257,6 +262,16 @@ public final class PlayerSimulation implements AutoCloseable
     GameResults results()
     {
         return results;
+    }
+
+    boolean hasAccounts()
+    {
+        return settings.hasAccounts;
+    }
+
+    boolean mayLackDatabases()
+    {
+        return settings.mayLackDatabases;
     }
 
     boolean hasQueue(final String game)

@@ -1,5 +1,6 @@
 package io.muster.client.simulation;
 
+import io.muster.client.simulation.account.CoinCounts;
 import io.muster.client.simulation.match.TicketCounts;
 
 /**
@@ -20,6 +21,7 @@ import io.muster.client.simulation.match.TicketCounts;
  * @param inputP50Us               round trip of an input until its acknowledgement, median.
  * @param inputP99Us               the same, 99th percentile.
  * @param tickets the outcomes of matchmaking.
+ * @param coins                    of the players with accounts.
  * @param verdict                  {@code ok}, or sentences about all errors.
  */
 public record PlayerSimulationResult(
@@ -37,21 +39,45 @@ public record PlayerSimulationResult(
     long inputP50Us,
     long inputP99Us,
     TicketCounts tickets,
+    CoinCounts coins,
     String verdict)
 {
     /** The verdict of a run without errors. */
     public static final String OK = "ok";
 
-    /** Returns the number of acknowledged commands, inputs and tickets that were lost. */
-    public long lost()
+    /** Creates the result of players without accounts. */
+    public PlayerSimulationResult(
+        final int players,
+        final long gamesFinished,
+        final long gamesDisputed,
+        final long commandsAcknowledged,
+        final long commandsAcknowledgedLost,
+        final long eventsDuplicated,
+        final long inputsSent,
+        final long inputsLost,
+        final long inputsDuplicated,
+        final long controlGapMs,
+        final long playGapMs,
+        final long inputP50Us,
+        final long inputP99Us,
+        final TicketCounts tickets,
+        final String verdict)
     {
-        return commandsAcknowledgedLost + inputsLost + tickets.lost;
+        this(players, gamesFinished, gamesDisputed, commandsAcknowledged, commandsAcknowledgedLost, eventsDuplicated,
+            inputsSent, inputsLost, inputsDuplicated, controlGapMs, playGapMs, inputP50Us, inputP99Us, tickets,
+            CoinCounts.NONE, verdict);
     }
 
-    /** Returns the number of events, inputs and tickets that took effect twice. */
+    /** Returns the number of acknowledged commands, inputs, tickets and coins that were lost. */
+    public long lost()
+    {
+        return commandsAcknowledgedLost + inputsLost + tickets.lost + coins.lost();
+    }
+
+    /** Returns the number of events, inputs, tickets and coins that took effect twice. */
     public long duplicated()
     {
-        return eventsDuplicated + inputsDuplicated + tickets.twice;
+        return eventsDuplicated + inputsDuplicated + tickets.twice + coins.duplicated();
     }
 
     /** True if the run had no errors. */

@@ -23,6 +23,12 @@ public final class PlayerSimulationSettings
     /** Games whose players get their seats from the queue of the same name. The others find or create instances. */
     public List<String> queues = List.of();
 
+    /** True if the players log in to new guest accounts, and check the coins that the sample games grant them. */
+    public boolean hasAccounts;
+
+    /** True if a database may be away during the run, so that logins, joins and reads may be refused for that. */
+    public boolean mayLackDatabases;
+
     /** Texts that players send as inputs in an unknown game; if empty, numbers from 0 to 99. */
     public List<String> inputs = List.of();
 

@@ -7,6 +7,8 @@ import io.muster.client.Player;
 import io.muster.client.PlayerListener;
 import io.muster.client.PlayerState;
 import io.muster.client.UserDescription;
+import io.muster.client.simulation.account.CoinCounts;
+import io.muster.client.simulation.account.SimulatedAccount;
 import io.muster.client.simulation.games.GameStrategy;
 import io.muster.client.simulation.games.InstanceChoice;
 import io.muster.client.simulation.match.SimulatedTicket;
@@ -46,6 +48,8 @@ final class SimulatedPlayer implements PlayerListener
     private final WaitTimers timers;
     private final UserStateCheck stateCheck;
     private final SimulatedTicket ticket;
+    /** Null for a visitor. */
+    private final SimulatedAccount account;
     private PlayerStep step = PlayerStep.IDLE;
     private long stepNs;
     private long restNs;
@@ -74,6 +78,8 @@ final class SimulatedPlayer implements PlayerListener
         player.frameListener(ledger);
         stateCheck = new UserStateCheck(player, timers);
         ticket = new SimulatedTicket(player, simulation.measures().tickets, ledger::addProblem);
+        account = !simulation.hasAccounts() ? null : new SimulatedAccount(player, name, (refusal) ->
+            checkRefusal(false, "a read of the balance was refused", refusal.code(), refusal.getMessage()));
     }
 
     /** Logs in; after a logout as a new user. */
@@ -81,9 +87,21 @@ final class SimulatedPlayer implements PlayerListener
     {
         isStopping = false;
         lastEventSeq = 0;
-        player.login(name);
+        login();
         timers.onLoginStarted(simulation.nowNs());
         become(PlayerStep.LOGGING_IN);
+    }
+
+    private void login()
+    {
+        if (account == null)
+        {
+            player.login(name);
+        }
+        else
+        {
+            account.login(simulation.nowNs());
+        }
     }
 
     /** Finishes the game, leaves it at the given time at the latest, and logs out. */
@@ -128,9 +146,14 @@ final class SimulatedPlayer implements PlayerListener
         if (player.state() == PlayerState.ATTACHED && !isStopping)
         {
             player.close();
-            player.login(name);
+            login();
             onDisconnected(player, RefusalCode.NONE, "");
         }
+    }
+
+    CoinCounts coins()
+    {
+        return account == null ? CoinCounts.NONE : account.counts();
     }
 
     void closeWaits()
@@ -203,6 +226,10 @@ final class SimulatedPlayer implements PlayerListener
         onEvent(requestSeq);
         timers.onOutputsEnded(simulation.nowNs(), reason != SeatReason.GAME_NODE_LOST);
         strategy.finish(ledger.ackedInputSeq());
+        if (account != null)
+        {
+            account.onSeatClosed(strategy);
+        }
         ledger.onInputCheck(instanceId, strategy.inputsLost(), strategy.inputsDuplicated());
         if (reason == SeatReason.INSTANCE_ENDED && strategy.isKnown() && !strategy.isOver())
         {
@@ -225,10 +252,8 @@ final class SimulatedPlayer implements PlayerListener
     {
         final boolean isLeaving = step == PlayerStep.LEAVING;
         onEvent(requestSeq);
-        if (!(isLeaving ? ExpectedRefusals.atLeave(code) : ExpectedRefusals.atSeat(code)))
-        {
-            ledger.addRefusal("a request was refused", code, sentence);
-        }
+        checkRefusal(isLeaving ? ExpectedRefusals.atLeave(code) : ExpectedRefusals.atSeat(code),
+            "a request was refused", code, sentence);
         pause(isLeaving || ExpectedRefusals.isAboutOneInstance(code) ? REST_NS : REST_LONG_NS);
     }
 
@@ -302,6 +327,15 @@ final class SimulatedPlayer implements PlayerListener
         }
     }
 
+    private void checkRefusal(
+        final boolean isExpected, final String what, final RefusalCode code, final String sentence)
+    {
+        if (!isExpected && !(simulation.mayLackDatabases() && ExpectedRefusals.withoutDatabase(code)))
+        {
+            ledger.addRefusal(what, code, sentence);
+        }
+    }
+
     /** Checks that the SDK reports each event once and in order. */
     private void onEvent(final long requestSeq)
     {
@@ -361,7 +395,7 @@ final class SimulatedPlayer implements PlayerListener
 
     private void logOutWhenChecked(final long nowNs)
     {
-        if (stateCheck.isSettled())
+        if (stateCheck.isSettled() && (account == null || account.isSettled(nowNs, stepNs)))
         {
             timers.onRequestSent(nowNs);
             become(PlayerStep.LOGGING_OUT);

@@ -1,5 +1,7 @@
 package io.muster.client.simulation;
 
+import io.muster.client.simulation.account.CoinCounts;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -23,10 +25,11 @@ final class Verdict
         ledgers.forEach((ledger) -> counts.add(ledger.counts));
     }
 
-    PlayerSimulationResult result(final PlayerMetrics metrics)
+    PlayerSimulationResult result(final PlayerMetrics metrics, final CoinCounts coins)
     {
         checkActivity();
         checkErrors();
+        checkCoins(coins);
         ledgers.stream().flatMap((ledger) -> ledger.sentences().stream()).limit(EXAMPLES_MAX).forEach(errors::add);
         return new PlayerSimulationResult(
             settings.players,
@@ -43,6 +46,7 @@ final class Verdict
             metrics.inputUs(50),
             metrics.inputUs(99),
             metrics.tickets,
+            coins,
             errors.isEmpty() ? PlayerSimulationResult.OK : String.join("; ", errors));
     }
 
@@ -71,6 +75,13 @@ final class Verdict
         report(counts.inputsDuplicated, "%d inputs were applied twice");
         report(results.disputed(), "the players of %d games received different results");
         report(counts.problems, "there were %d unexpected refusals or timeouts");
+    }
+
+    private void checkCoins(final CoinCounts coins)
+    {
+        require(!settings.hasAccounts || settings.gamesMin == 0 || coins.granted() > 0, "void: no coin was granted");
+        report(coins.lost(), "%d coins were lost");
+        report(coins.duplicated(), "%d coins were granted twice");
     }
 
     private void require(final boolean holds, final String otherwise)

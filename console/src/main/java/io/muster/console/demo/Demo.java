@@ -16,6 +16,7 @@ import io.muster.console.local.ClusterPlan;
 import io.muster.console.local.LocalCluster;
 import io.muster.console.local.LocalNode;
 import io.muster.console.report.LeaderTracker;
+import io.muster.console.report.LedgerCheck;
 import io.muster.console.report.StatusLine;
 import io.muster.console.report.Verdict;
 
@@ -26,8 +27,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * The demo: starts a cluster, kills the leader, restarts it, and reports what simulated players observed. The main
- * thread runs the schedule and prints; {@link PlayerSimulationThread} runs the players.
+ * The demo: starts a cluster, kills and restarts a world node and the leader, and reports what simulated players
+ * observed. The main thread runs the schedule and prints; {@link PlayerSimulationThread} runs the players.
  */
 final class Demo
 {
@@ -40,6 +41,7 @@ final class Demo
     private final PrintWriter out;
     private final ReportOption report;
     private final ConcurrentRecorder recorder = new ConcurrentRecorder();
+    private final DemoSettings settings;
     private final int players;
     private final int seconds;
     private final int killAt;
@@ -52,6 +54,7 @@ final class Demo
     private boolean isSupervised;
     private LocalNode killed;
     private boolean isRestarted;
+    private DemoWorldKill worldKill;
     private DemoPromotion promotion;
     private long startNs;
     private ProgressLine progress;
@@ -60,6 +63,7 @@ final class Demo
     {
         this.out = out;
         this.report = report;
+        this.settings = settings;
         players = settings.players();
         seconds = settings.seconds();
         killAt = settings.killAt();
@@ -79,7 +83,9 @@ final class Demo
             final long clusterStartNs = System.nanoTime();
             cluster.start();
             print("Ready after " + tenths(System.nanoTime() - clusterStartNs) + " s. " + players + " players play for" +
-                " " + seconds + " s" + (killAt == 0 ? "" : "; the leader is killed at second " + killAt) +
+                " " + seconds + " s" +
+                (settings.killWorldAt() == 0 ? "" : "; a world node is killed at second " + settings.killWorldAt()) +
+                (killAt == 0 ? "" : "; the leader is killed at second " + killAt) +
                 (promoteAt == 0 ? "." : "; another one is promoted at second " + promoteAt + "."));
             play();
             return conclude(json);
@@ -115,9 +121,14 @@ final class Demo
     private void play()
     {
         tracker = new LeaderTracker(cluster, cluster.awaitLeader());
-        final PlayerSimulationSettings settings = playerSettings();
-        report.start(recorder, settings, cluster);
-        simulation = new PlayerSimulationThread(settings);
+        worldKill = new DemoWorldKill(cluster, settings, isSupervised, (event) ->
+        {
+            recorder.mark(event);
+            progress.printLine(status() + "   <- " + event);
+        });
+        final PlayerSimulationSettings playerSettings = playerSettings();
+        report.start(recorder, playerSettings, cluster);
+        simulation = new PlayerSimulationThread(playerSettings);
         progress = new ProgressLine(out);
         startNs = System.nanoTime();
         simulation.start();
@@ -134,6 +145,7 @@ final class Demo
     /** Performs the actions that are due at this second. */
     private void runSchedule(final int elapsedS)
     {
+        worldKill.poll(elapsedS);
         if (killAt > 0 && killed == null && elapsedS >= killAt)
         {
             killLeader();
@@ -162,7 +174,7 @@ final class Demo
 
     private boolean isOver()
     {
-        return simulation.isDone() && isWhole();
+        return simulation.isDone() && isWhole() && worldKill.isBack();
     }
 
     /** True if there is a leader, and no killed master is missing. */
@@ -201,12 +213,13 @@ final class Demo
         final PlayerSimulationSettings settings = new PlayerSimulationSettings();
         settings.sessionNodes = cluster.playerEndpoints().stream().map(SessionNode::of).toList();
         settings.players = players;
+        settings.hasAccounts = true;
         settings.queues = PlayerSimulation.KNOWN_GAMES;
         // Three in ten players play Connect Four.
         settings.games = new ArrayList<>(List.of("connect-four", "arena", "arena", "connect-four", "arena",
             "arena", "connect-four", "arena", "arena", "arena"));
-        cluster.gameTypes().stream().filter((name) -> !PlayerSimulation.KNOWN_GAMES.contains(
-            name)).forEach(settings.games::add);
+        cluster.gameTypes().stream().filter((name) -> !PlayerSimulation.KNOWN_GAMES.contains(name))
+            .filter((name) -> !name.equals(PlayerSimulation.UNPLAYED_SAMPLE)).forEach(settings.games::add);
         settings.finishMaxNs = TimeUnit.SECONDS.toNanos(FINISH_S);
         settings.seed = System.nanoTime();
         return settings;
@@ -221,6 +234,10 @@ final class Demo
         {
             failures.add("the killed master did not rejoin as a follower");
         }
+        if (!worldKill.isBack())
+        {
+            failures.add("the killed world node did not return");
+        }
         if (!simulation.isDone())
         {
             failures.add("the players did not finish in time");
@@ -231,10 +248,12 @@ final class Demo
             promotion.failure().ifPresent(failures::add);
         }
         final PlayerSimulationResult result = simulation.result();
+        final LedgerCheck ledger = LedgerCheck.of(cluster, result.coins());
+        failures.addAll(ledger.failures());
         final Verdict verdict = new Verdict(result, failures);
         json.write(verdict.json());
         report.add(recorder.finish("demo", LoadSource.of("Matched players on one machine.", verdict.text(), result)));
-        print(verdict.summary(killed, promotion == null ? "" : promotion.summary()));
+        print(verdict.summary(killed, (promotion == null ? "" : promotion.summary()) + ledger.summary()));
         if (!verdict.isOk())
         {
             print("The logs of the nodes are in " + cluster.keepFiles() + ".");

@@ -18,9 +18,10 @@ import picocli.CommandLine.Spec;
     header = "See a whole cluster, 200 players, the failover of a killed leader and a promotion.",
     description = {
         "Starts ${bundle:kinds.counts}, as processes on this machine." +
-            " Simulated players play Connect Four and a 20 Hz arena. The leading master is killed and restarted five" +
-            " seconds later. Then another master is promoted, as an operator does before" +
-            " maintenance. At the end the command prints what the players observed, and removes all files."
+            " Simulated players log in to accounts, and earn coins in Connect Four and a 20 Hz arena. A world node" +
+            " and the leading master are killed and restarted. Then another master is promoted, as an operator does" +
+            " before maintenance. At the end the command prints what the players observed, adds up the ledger, and" +
+            " removes all files."
     },
     exitCodeList = {
         "0:the verdict is ok",
@@ -39,6 +40,8 @@ public final class DemoCommand implements MusterCommand
     private static final int PLAYERS_MAX = 10_000;
     private static final int SECONDS_MIN = 5;
     private static final int SECONDS_MAX = 3_600;
+    /** Its lease expires before the leader is killed, so that the wait for the master is measured alone. */
+    private static final int KILL_WORLD_AT = 3;
     private static final int PROMOTE_AT = 20;
 
     @Spec
@@ -67,6 +70,12 @@ public final class DemoCommand implements MusterCommand
     private Integer killAt;
 
     @Option(
+        names = "--kill-world-at",
+        paramLabel = "S",
+        description = "second at which a world node is killed; 0: never (default: 3 if the leader is killed)")
+    private Integer killWorldAt;
+
+    @Option(
         names = "--promote-at",
         paramLabel = "S",
         description = "second at which another master is promoted; 0: never (default: 20 if the run is longer)")
@@ -89,10 +98,12 @@ public final class DemoCommand implements MusterCommand
     {
         final int kill = killAt == null ? Math.min(10, seconds / 2) : killAt;
         final int promote = promoteAt == null ? seconds > PROMOTE_AT ? PROMOTE_AT : 0 : promoteAt;
+        final int killWorld = killWorldAt == null ? kill == 0 ? 0 : KILL_WORLD_AT : killWorldAt;
         requireSecond("--kill-leader-at", kill);
+        requireSecond("--kill-world-at", killWorld);
         requireSecond("--promote-at", promote);
         report.check();
-        final DemoSettings settings = new DemoSettings(players, seconds, kill, promote, games.setting());
+        final DemoSettings settings = new DemoSettings(players, seconds, kill, killWorld, promote, games.setting());
         final Demo demo = new Demo(spec.commandLine().getOut(), settings, report);
         return (hasConsole ? demo.runWithConsole(json) : demo.run(json)) ? 0 : 1;
     }

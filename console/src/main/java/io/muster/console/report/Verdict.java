@@ -3,6 +3,7 @@ package io.muster.console.report;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.client.simulation.PlayerSimulationResult;
+import io.muster.client.simulation.account.CoinCounts;
 import io.muster.client.simulation.match.TicketCounts;
 import io.muster.console.local.LocalNode;
 
@@ -61,6 +62,9 @@ public final class Verdict
             .put("ticketsMatched", result.tickets().matched)
             .put("ticketsLost", result.tickets().lost)
             .put("ticketsTwice", result.tickets().twice)
+            .put("coinsGranted", result.coins().granted())
+            .put("coinsLost", result.coins().lost())
+            .put("coinsDuplicated", result.coins().duplicated())
             .put("verdict", text());
     }
 
@@ -68,7 +72,7 @@ public final class Verdict
      * Returns a summary for the terminal.
      *
      * @param killed    the master that was killed, or null.
-     * @param promotion a line about a promoted master, or nothing.
+     * @param promotion lines about a promoted master and other events, or nothing.
      */
     public String summary(final LocalNode killed, final String promotion)
     {
@@ -76,7 +80,7 @@ public final class Verdict
         return String.format(Locale.ROOT,
             "%n%d players finished %,d games; in %d of them the players reported different results.%n" +
             "Acknowledged requests: %,d, lost: %d. Events delivered twice: %d.%n" +
-            "Inputs: %,d, lost: %d, applied twice: %d.%n" + tickets() +
+            "Inputs: %,d, lost: %d, applied twice: %d.%n" + tickets() + coins() +
             "Time from an input to its output: %.1f ms (median), %.1f ms (p99).%n" +
             "Longest wait for a reply of the master" + condition + ": %,d ms.%n" + promotion +
             "Longest gap in a running arena: %,d ms.%n" +
@@ -87,6 +91,14 @@ public final class Verdict
             result.inputP50Us() / US_PER_MS, result.inputP99Us() / US_PER_MS,
             result.controlGapMs(), result.playGapMs(),
             text());
+    }
+
+    private String coins()
+    {
+        final CoinCounts coins = result.coins();
+        return coins.equals(CoinCounts.NONE) ? "" : String.format(Locale.ROOT,
+            "Coins earned in games: %,d, in the accounts: %,d, lost: %d, granted twice: %d.%n",
+            coins.granted(), coins.held(), coins.lost(), coins.duplicated());
     }
 
     private String tickets()

@@ -75,6 +75,16 @@ final class ArenaInputCheck
         }
     }
 
+    long sent()
+    {
+        return sent;
+    }
+
+    long shown()
+    {
+        return shown;
+    }
+
     long lost()
     {
         return lost;

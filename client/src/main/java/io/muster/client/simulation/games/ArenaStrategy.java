@@ -15,6 +15,7 @@ import java.util.Random;
 public final class ArenaStrategy implements GameStrategy
 {
     private static final int SEATS_MAX = 256;
+    private static final int MOVES_PER_COIN = 20;
     private static final int MOVE_BYTES = MessageHeaderEncoder.ENCODED_LENGTH + ArenaMoveEncoder.BLOCK_LENGTH;
 
     private final Random random;
@@ -134,6 +135,18 @@ public final class ArenaStrategy implements GameStrategy
     public long inputsDuplicated()
     {
         return inputCheck.duplicated();
+    }
+
+    @Override
+    public long coinsEarned()
+    {
+        return inputCheck.shown() / MOVES_PER_COIN;
+    }
+
+    @Override
+    public long coinsInDoubt()
+    {
+        return isOver ? 0 : inputCheck.sent() / MOVES_PER_COIN - coinsEarned();
     }
 
     /** Returns all final positions in the order of the seats. Called once a round, so a text is cheap enough. */

@@ -77,6 +77,16 @@ final class ConnectFourInputCheck
         }
     }
 
+    long sent()
+    {
+        return sent;
+    }
+
+    long shown()
+    {
+        return shown;
+    }
+
     long lost()
     {
         return lost;

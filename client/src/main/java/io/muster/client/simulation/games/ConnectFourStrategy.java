@@ -18,6 +18,7 @@ public final class ConnectFourStrategy implements GameStrategy
     private static final int COLUMNS = 7;
     private static final int ROWS = 6;
     private static final int COLUMN_BITS = ROWS + 1;
+    private static final int WIN_COINS = 10;
     private static final int MOVE_BYTES = MessageHeaderEncoder.ENCODED_LENGTH + ConnectFourMoveEncoder.BLOCK_LENGTH;
 
     /** An acknowledged move that is not on the board after this time is lost; another one continues the game. */
@@ -36,6 +37,7 @@ public final class ConnectFourStrategy implements GameStrategy
     private long discs;
     private int moves;
     private boolean isMyTurn;
+    private boolean isWinner;
     private boolean isMoveMade;
     private long moveSeq;
     private long moveAtNs;
@@ -79,6 +81,7 @@ public final class ConnectFourStrategy implements GameStrategy
         discs = 0;
         moves = -1;
         isMyTurn = false;
+        isWinner = false;
         isMoveMade = false;
         result = null;
     }
@@ -92,6 +95,7 @@ public final class ConnectFourStrategy implements GameStrategy
         moves = board.moves();
         discs = board.discsOfSeat0() | board.discsOfSeat1();
         inputCheck.onShown(player.seat() == 0 ? board.discsOfSeat0() : board.discsOfSeat1());
+        isWinner = outcome == (player.seat() == 0 ? GameOutcome.WON_BY_SEAT_0 : GameOutcome.WON_BY_SEAT_1);
         isMyTurn = outcome == GameOutcome.PLAYING && board.turn() == player.seat();
         if (isMoveMade && !isNew && output.ackedInputSeq() >= moveSeq)
         {
@@ -162,6 +166,20 @@ public final class ConnectFourStrategy implements GameStrategy
     public long inputsDuplicated()
     {
         return inputCheck.duplicated();
+    }
+
+    /** Each disc earns a coin. */
+    @Override
+    public long coinsEarned()
+    {
+        return inputCheck.shown() + (isWinner ? WIN_COINS : 0);
+    }
+
+    @Override
+    public long coinsInDoubt()
+    {
+        final long unseen = inputCheck.sent() - inputCheck.shown();
+        return isOver() || unseen <= 0 ? 0 : unseen + WIN_COINS;
     }
 
     /** Returns a column with a free cell; there is one while the game is running. */

@@ -53,4 +53,16 @@ public interface GameStrategy
 
     /** Returns the number of inputs that were applied too often, after {@link #finish}. */
     long inputsDuplicated();
+
+    /** Returns the coins that the game owes an account for this seat, by the outputs that were received. */
+    default long coinsEarned()
+    {
+        return 0;
+    }
+
+    /** Returns further coins that the game may owe, for inputs whose effect the player has not seen. */
+    default long coinsInDoubt()
+    {
+        return 0;
+    }
 }

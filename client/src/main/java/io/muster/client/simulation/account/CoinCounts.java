@@ -1,0 +1,32 @@
+package io.muster.client.simulation.account;
+
+/**
+ * The coins of simulated players with accounts.
+ *
+ * @param granted    that the games owe the players, by the rules of the samples and the outputs that were received.
+ * @param held       the sum of the balances that the players read at the end.
+ * @param lost       owed, but missing in a balance.
+ * @param duplicated in a balance, but not owed.
+ */
+public record CoinCounts(long granted, long held, long lost, long duplicated)
+{
+    /** The counts of players without accounts. */
+    public static final CoinCounts NONE = new CoinCounts(0, 0, 0, 0);
+
+    /**
+     * Compares the balance of one player with what it has earned.
+     *
+     * @param inDoubt coins for inputs whose effect the player has not seen. They count as granted if they are held.
+     */
+    public static CoinCounts of(final long earned, final long inDoubt, final long balance)
+    {
+        final long granted = Math.max(earned, Math.min(balance, earned + inDoubt));
+        return new CoinCounts(granted, balance, Math.max(0, granted - balance), Math.max(0, balance - granted));
+    }
+
+    public CoinCounts plus(final CoinCounts other)
+    {
+        return new CoinCounts(
+            granted + other.granted, held + other.held, lost + other.lost, duplicated + other.duplicated);
+    }
+}
