@@ -59,6 +59,7 @@ class DemoIT
         assertTrue(Pattern.compile("<- leader (\\d) killed").matcher(out).find(), out);
         assertTrue(Pattern.compile("leader is \\d now").matcher(out).find(), out);
         assertTrue(Pattern.compile("master \\d is back as follower").matcher(out).find(), out);
+        assertTrue(out.contains("<- world-1 killed") && out.contains("The ledger has "), out);
         final Matcher promotion = Pattern.compile("after master-\\d was promoted: ([\\d,]+) ms").matcher(out);
         assertTrue(promotion.find(), out);
         assertTrue(out.endsWith("Verdict: ok\n"), out);
@@ -66,12 +67,13 @@ class DemoIT
         final JsonNode json = new ObjectMapper().readTree(folder.resolve("demo.json").toFile());
         assertEquals("ok", json.path("verdict").asText(), out);
         assertEquals(60, json.path("players").asInt());
-        for (final String name : List.of("gamesFinished", "commandsAcknowledged", "inputsSent", "inputP50Us"))
+        for (final String name : List.of("gamesFinished", "commandsAcknowledged", "inputsSent", "inputP50Us",
+            "coinsGranted"))
         {
             assertTrue(json.path(name).asLong() > 0, json::toPrettyString);
         }
         for (final String name : List.of("gamesDisputed", "commandsAcknowledgedLost", "eventsDuplicated", "inputsLost",
-            "inputsDuplicated"))
+            "inputsDuplicated", "coinsLost", "coinsDuplicated"))
         {
             assertEquals(0, json.path(name).asLong(-1), json::toPrettyString);
         }

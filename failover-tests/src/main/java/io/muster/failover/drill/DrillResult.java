@@ -11,8 +11,9 @@ import io.muster.client.simulation.PlayerSimulationResult;
  * @param controlGapMaxMs the longest of these waits.
  * @param playGapMaxMs    longest time that an attached player of a running arena received no output.
  * @param acknowledged    commands that were acknowledged to players.
- * @param lost            acknowledged commands without effect, and acknowledged inputs that the game does not have.
- * @param duplicated      events received twice, and inputs that the game has more often than they were sent.
+ * @param lost            acknowledged commands without effect, acknowledged inputs that the game does not have, and
+ *                        coins that an account lacks.
+ * @param duplicated      events received twice, and inputs and coins that were applied too often.
  * @param slowdown        round trips before and during a fault that players must not notice.
  * @param verdict         {@code ok}, or sentences that describe what is wrong.
  */

@@ -6,6 +6,7 @@ import io.muster.console.local.JvmCommandLine;
 import io.muster.failover.fault.Fault;
 import io.muster.failover.fault.environment.FaultRequirement;
 import io.muster.failover.fault.environment.SystemTool;
+import io.muster.world.sql.LocalPostgres;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -29,7 +30,8 @@ final class DrillSandbox
 
     /** Requirements that only namespaces of the drill's own can meet. */
     private static final Set<FaultRequirement> NAMESPACES = Set.of(
-        FaultRequirement.NAMESPACES, FaultRequirement.MOUNTS, FaultRequirement.SMALL_SHARED_MEMORY);
+        FaultRequirement.NAMESPACES, FaultRequirement.MOUNTS, FaultRequirement.SMALL_SHARED_MEMORY,
+        FaultRequirement.SMALL_STORE_DISK);
 
     private final boolean isInside = Boolean.getBoolean(INSIDE);
 
@@ -91,10 +93,12 @@ final class DrillSandbox
                 Optional.of("network namespaces require root, unshare (util-linux) and ip (iproute2)");
             case MOUNTS -> isInside ? tool("mkfs.ext4", "e2fsprogs", "-V") :
                 Optional.of("mounting file systems requires root, and unshare (util-linux)");
-            case HOST_NAMES, SMALL_SHARED_MEMORY -> isInside ? Optional.empty() :
+            case HOST_NAMES, SMALL_SHARED_MEMORY, SMALL_STORE_DISK -> isInside ? Optional.empty() :
                 Optional.of("mounting files requires root, and unshare (util-linux)");
             case IPV6 -> Files.exists(IPV6) ? Optional.empty() : Optional.of("the kernel does not support IPv6");
             case COMPILER -> tool("gcc", "gcc and libc6-dev", "--version");
+            case POSTGRESQL -> LocalPostgres.isInstalled() ? Optional.empty() :
+                Optional.of("requires a PostgreSQL server; install postgresql");
             case PYTHON -> tool("python3", "python3", "--version");
         };
     }

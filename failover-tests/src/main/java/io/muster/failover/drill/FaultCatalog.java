@@ -37,6 +37,10 @@ import io.muster.failover.fault.process.PauseNode;
 import io.muster.failover.fault.process.RestoreMasters;
 import io.muster.failover.fault.process.RollNodes;
 import io.muster.failover.fault.process.RollingRestart;
+import io.muster.failover.fault.store.AddShard;
+import io.muster.failover.fault.store.DatabaseOutage;
+import io.muster.failover.fault.store.FullStoreDisk;
+import io.muster.failover.fault.store.KillWorldNode;
 
 import java.util.List;
 import java.util.Optional;
@@ -69,6 +73,12 @@ final class FaultCatalog
         MatchFault.replace(),
         MatchFault.killLeader(),
         MatchFault.killSession(),
+        new KillWorldNode(),
+        DatabaseOutage.ofStore(),
+        DatabaseOutage.restartOfStore(),
+        DatabaseOutage.ofAccounts(),
+        new FullStoreDisk(),
+        new AddShard(),
         RollNodes.uninterrupted(),
         RollNodes.withLostConsole(),
         NetworkPartition.leader(),

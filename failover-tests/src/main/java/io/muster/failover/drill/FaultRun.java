@@ -13,6 +13,7 @@ import io.muster.console.load.run.LoadSource;
 import io.muster.console.local.BackgroundCluster;
 import io.muster.console.local.ClusterPlan;
 import io.muster.console.local.ProcessKind;
+import io.muster.console.report.LedgerCheck;
 import io.muster.failover.fault.Fault;
 import io.muster.failover.fault.IneffectiveFaultException;
 import io.muster.failover.fault.environment.ErrorLogCheck;
@@ -120,7 +121,8 @@ final class FaultRun
     private DrillResult run(final FaultyCluster cluster)
     {
         final ErrorLogCheck logs = new ErrorLogCheck(cluster.processes().nodes(), fault.expectedLogLines());
-        players = new PlayerSimulationThread(playerSettings(cluster));
+        final PlayerSimulationSettings playerSettings = playerSettings(cluster);
+        players = new PlayerSimulationThread(playerSettings);
         progress.showPlayers(players);
         try
         {
@@ -130,6 +132,12 @@ final class FaultRun
             if (!Await.within(END_MS, this::isDone))
             {
                 violations.add("the players did not finish in time");
+            }
+            else if (playerSettings.hasAccounts)
+            {
+                final LedgerCheck ledger = LedgerCheck.of(cluster.processes(), players.result().coins());
+                progress.print(ledger.summary().strip());
+                violations.addAll(ledger.failures());
             }
             violations.addAll(cluster.violations());
             new ReplicaAgreementCheck(cluster, fault.mayDiverge()).violation().ifPresent(violations::add);
@@ -246,6 +254,7 @@ final class FaultRun
         }
         playerSettings.finishMaxNs = TimeUnit.SECONDS.toNanos(FINISH_S);
         playerSettings.seed = System.nanoTime();
+        fault.preparePlayers(playerSettings);
         report.start(recorder, playerSettings, cluster.processes());
         return playerSettings;
     }

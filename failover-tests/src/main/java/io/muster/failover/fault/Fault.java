@@ -1,8 +1,9 @@
 package io.muster.failover.fault;
 
+import io.muster.client.simulation.PlayerSimulationSettings;
 import io.muster.console.local.ClusterPlan;
-import io.muster.failover.fault.environment.FaultyCluster;
 import io.muster.failover.fault.environment.FaultRequirement;
+import io.muster.failover.fault.environment.FaultyCluster;
 
 import java.util.List;
 import java.util.Set;
@@ -41,6 +42,11 @@ public interface Fault
     default List<String> playerEndpoints(final List<String> sessionNodes)
     {
         return sessionNodes;
+    }
+
+    /** Changes the settings of the players, for example so that they have accounts. */
+    default void preparePlayers(final PlayerSimulationSettings players)
+    {
     }
 
     /** Releases what {@link #prepare} has created, after the cluster has stopped. */

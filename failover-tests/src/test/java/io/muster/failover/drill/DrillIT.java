@@ -10,6 +10,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -80,6 +82,14 @@ class DrillIT
         final JsonNode row = drill("stale-term", "--set", "master.witness=false");
 
         assertTrue(row.path("injected").asInt() == 1 && row.path("lost").asInt() > 0, row::toPrettyString);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+        strings = { "world-kill", "store-away", "store-restart", "store-disk-full", "shard-add", "auth-store-away" })
+    void shouldKeepEveryCoinOnce(final String fault) throws Exception
+    {
+        assertNothingIsLost(drill(fault));
     }
 
     private static void assertNothingIsLost(final JsonNode row)

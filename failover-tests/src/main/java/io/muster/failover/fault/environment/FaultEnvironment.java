@@ -20,6 +20,7 @@ public final class FaultEnvironment implements ClusterPlan.NodePlacement, AutoCl
     private final NetworkNamespaces network;
     private final Interposer interposer;
     private MasterDisks disks;
+    private AutoCloseable storeDisk;
 
     /** Creates the network and the interposed library, if they are required. */
     public FaultEnvironment(final Set<FaultRequirement> needs)
@@ -34,6 +35,8 @@ public final class FaultEnvironment implements ClusterPlan.NodePlacement, AutoCl
     public void prepare(final ClusterPlan plan)
     {
         disks = needs.contains(FaultRequirement.MOUNTS) ? new MasterDisks(plan) : null;
+        storeDisk = needs.contains(FaultRequirement.SMALL_STORE_DISK) ?
+            mountSmall(plan.storeFolder().toString()) : null;
         if (network != null)
         {
             // Players are in another network namespace than the session nodes, which only they can reach.
@@ -41,6 +44,13 @@ public final class FaultEnvironment implements ClusterPlan.NodePlacement, AutoCl
             plan.with(ProcessKind.SESSION, "session.host", any).with(ProcessKind.SESSION,
                 "session.plainAllowed", "true");
         }
+    }
+
+    private static AutoCloseable mountSmall(final String folder)
+    {
+        SystemTool.run("mkdir", "-p", folder);
+        SystemTool.run("mount", "-t", "tmpfs", "-o", "size=256m", "none", folder);
+        return () -> SystemTool.succeeds("umount", "--lazy", folder);
     }
 
     NetworkNamespaces network()
@@ -96,6 +106,6 @@ public final class FaultEnvironment implements ClusterPlan.NodePlacement, AutoCl
     @Override
     public void close()
     {
-        CloseHelper.closeAll(disks, interposer, network);
+        CloseHelper.closeAll(disks, storeDisk, interposer, network);
     }
 }

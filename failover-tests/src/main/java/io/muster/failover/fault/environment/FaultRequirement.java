@@ -20,7 +20,13 @@ public enum FaultRequirement
     /** Names for the masters, whose addresses can change; with {@link #NAMESPACES}. */
     HOST_NAMES("root"),
     /** A small {@code /dev/shm} for each session and game node. */
-    SMALL_SHARED_MEMORY("root");
+    SMALL_SHARED_MEMORY("root"),
+
+    /** A small file system for the store. */
+    SMALL_STORE_DISK("root"),
+
+    /** The programs of a PostgreSQL server. */
+    POSTGRESQL("postgresql");
 
     private final List<String> needs;
 
