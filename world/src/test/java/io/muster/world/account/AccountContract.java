@@ -527,7 +527,7 @@ abstract class AccountContract
         expect(ACCOUNTS_AWAY, world.password("Ada", PASSWORD));
         expect(ACCOUNTS_AWAY, world.describe(login));
         expect(ACCOUNTS_AWAY, AccountNode.checkName("Bob"));
-        assertTrue(operator.find("Ada").isCompletedExceptionally(), "refused without a thread of the database");
+        assertTrue(node.accounts.operations().find("Ada").isCompletedExceptionally(), "refused at once");
     }
 
     void expectRecovery(final Answer login)

@@ -1,0 +1,93 @@
+package io.muster.world.account;
+
+import io.muster.codecs.RefusalCode;
+import io.muster.node.error.CodedException;
+import io.muster.node.error.ErrorCode;
+import io.muster.world.sql.LocalPostgres;
+import org.agrona.CloseHelper;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+@Tag("databases")
+class PostgresAccountsIT extends AccountContract
+{
+    private static LocalPostgres postgres;
+    private static int databases;
+
+    @BeforeAll
+    static void startServer()
+    {
+        postgres = new LocalPostgres();
+    }
+
+    @AfterAll
+    static void stopServer()
+    {
+        CloseHelper.close(postgres);
+    }
+
+    @Override
+    Map<String, String> newDatabase()
+    {
+        return Map.of("accounts.url", postgres.createDatabase("accounts_" + ++databases).toString(),
+            "accounts.passwordFile", postgres.passwordFile().toString());
+    }
+
+    @Test
+    void shouldRecoverAfterTheServerWasKilled()
+    {
+        final AccountNode.Answer ada = expect(RefusalCode.NONE, world.signUp("Ada"));
+        postgres.kill();
+        try
+        {
+            expectOutage(ada);
+        }
+        finally
+        {
+            postgres.start();
+        }
+        expectRecovery(ada);
+    }
+
+    @Test
+    void shouldWaitForAServerThatIsAwayAtTheStart()
+    {
+        final AccountNode.Answer ada = expect(RefusalCode.NONE, world.signUp("Ada"));
+        final long id = node.accounts.id();
+        postgres.kill();
+        try
+        {
+            node = world.start();
+            assertEquals(0, node.accounts.id());
+            expectOutage(ada);
+        }
+        finally
+        {
+            postgres.start();
+        }
+        expectRecovery(ada);
+        assertEquals(id, node.accounts.id());
+    }
+
+    @Test
+    void shouldNameAWrongPasswordWithoutPrintingIt(@TempDir final Path directory) throws IOException
+    {
+        final Path file = Files.writeString(Files.createTempFile(directory, "password", ""), "hunter2");
+        final CodedException error =
+            assertThrows(CodedException.class, () -> world.start("passwordFile", file.toString()));
+        assertEquals(ErrorCode.DATABASE_PASSWORD_WRONG, error.error());
+        assertFalse(error.report().contains("hunter2"));
+    }
+}
