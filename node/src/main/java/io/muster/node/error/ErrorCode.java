@@ -313,6 +313,8 @@ public enum ErrorCode
         "use Couchbase Server 6.5 or later and a bucket of the type Couchbase, or lower durability= in the URL"),
     AUDIT_UNAVAILABLE(612, ErrorCode.REFUSED, "the audit of the whole ledger needs SQLite or PostgreSQL",
         "./muster account export shows the balances and the ledger of one account"),
+    BENCH_LEDGER_WRONG(613, ErrorCode.VERDICT, "a ledger does not match the writes of a benchmark",
+        "please report it with the message"),
     COMMAND_BUG(299, ErrorCode.DEFECT, "an unexpected error occurred in the muster command; this is a bug of Muster",
         "please report it with the stack trace");
 
