@@ -77,10 +77,10 @@ record SchemaModel(int schemaId, int version, List<Message> messages)
             return List.copyOf(versions);
         }
 
-        /** True if this block or a group in it has a credential. */
+        /** True if this block or a group in it has a credential or other secret data. */
         boolean hasCredential()
         {
-            return data.stream().anyMatch((it) -> it.content() == Content.CREDENTIAL) ||
+            return data.stream().map(Data::content).anyMatch((it) -> it == Content.CREDENTIAL || it == Content.SECRET) ||
                 groups.stream().anyMatch((group) -> group.block().hasCredential());
         }
 

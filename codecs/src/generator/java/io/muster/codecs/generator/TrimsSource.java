@@ -78,6 +78,7 @@ final class TrimsSource
         {
             case MESSAGE -> data.name().equals("attributes") ? "data" : "nested";
             case CREDENTIAL -> "credential";
+            case SECRET -> "secret";
             default -> "data";
         };
         return "trimmer." + method + "(" + data.lengthType().size() + ");";

@@ -109,7 +109,7 @@ public abstract class FrameSchema
     /** Returns the length of the fixed fields of a message in a version of the schema. */
     public abstract int blockLength(int templateId, int version);
 
-    /** True if a message has data of the type {@code credentialSecret}: a password, a token or a device's secret. */
+    /** True if a message has data whose type ends in {@code Secret}, such as a password, a token or a key. */
     public abstract boolean hasCredential(int templateId);
 
     /** Passes the parts of a message to a trimmer. */

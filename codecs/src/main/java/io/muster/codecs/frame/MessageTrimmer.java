@@ -50,7 +50,10 @@ public final class MessageTrimmer
         this.keepsCredentials = keepsCredentials;
     }
 
-    /** Returns a trimmer that also empties each credential. Check a message first: a malformed one is copied whole. */
+    /**
+     * Returns a trimmer that also empties each credential, and fills other secret data with zeros. Check each message
+     * first, since a malformed one is copied whole.
+     */
     public static MessageTrimmer withoutCredentials(final FrameSchema schema, final int versionMax)
     {
         return new MessageTrimmer(schema, versionMax, false);
@@ -179,6 +182,17 @@ public final class MessageTrimmer
             target.setMemory(to, lengthBytes, (byte)0);
             to += lengthBytes;
             from += lengthBytes + (int)length;
+        }
+    }
+
+    /** Copies other secret data and its length, or as many zeros. */
+    void secret(final int lengthBytes)
+    {
+        final int start = to + lengthBytes;
+        data(lengthBytes);
+        if (!keepsCredentials && !isMalformed)
+        {
+            target.setMemory(start, to - start, (byte)0);
         }
     }
 

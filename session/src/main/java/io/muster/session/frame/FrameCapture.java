@@ -16,9 +16,9 @@ import static io.muster.codecs.frame.MusterFrames.FRAMES;
  * Captures the frames of connections as they are on the socket. The {@code Welcome} of a connection shows its user.
  * Owned by one event loop's thread.
  * <p>
- * Credentials never reach the capture. They are emptied in accepted and in sent frames, and of a refused frame only the
- * header is captured. A player's frame of a later version loses the parts that this version does not know, since any of
- * them could be a credential.
+ * Credentials never reach the capture, nor do keys, which would resume the user of an account. They are blanked in
+ * accepted and in sent frames, and of a refused frame only the header is captured. A player's frame of a later version
+ * loses the parts that this version does not know, since any of them could be a credential.
  */
 public final class FrameCapture
 {
