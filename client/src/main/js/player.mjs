@@ -4,7 +4,7 @@
 import { SessionNodes, pause, pauseAfterFailure, pauseAfterLoss } from './session-nodes.mjs';
 
 /** A reconnect would not help, or would disconnect another connection of the user. */
-const FINAL_CODES = /^(LOGGED_OUT|USER_MOVED|USERS_FULL|NAME_\w+)$/;
+const FINAL_CODES = /^(LOGGED_OUT|USER_MOVED|USERS_FULL|NAME_\w+|ACCOUNT_\w+|OWNER_DELETED)$/;
 const KEY_CODES = ['KEY_EXPIRED', 'KEY_FORGED', 'USER_UNKNOWN'];
 const RESEND_MS = 1_000;
 const INPUTS_MAX = 256;
@@ -16,6 +16,8 @@ export class Player
     /** One of connecting, attached, reconnecting and closed. */
     state = 'connecting';
     userId = 0n;
+    /** The permanent id; 0 for a visitor. */
+    accountId = 0n;
     /** The present seat, with instanceId, gameType, seat, inputSeq, outputSeq and unacknowledged inputs; or null. */
     seat = null;
 
@@ -38,16 +40,24 @@ export class Player
     #requestSeq = 0n;
     /** Requests without a reply, as pairs of a name and values. */
     #requests = [];
+    /** The values of LoginAccount, with the device's secret or the token of the last login; undefined for a visitor. */
+    #login;
+    /** Calls to world nodes without a reply, by callId. */
+    #calls = new Map();
+    #callId = 0n;
+    #repeat;
 
     /**
-     * Connects and logs in as a guest.
+     * Connects and logs in, as a visitor or to the account of a device.
      *
      * @param schema of muster.xml.
      * @param url of any session node.
      * @param listener receives each new message of the server, and `Disconnected` when a connection has ended.
+     * @param deviceSecret 16 to 64 random bytes that the page has stored. Their first login creates the account.
      */
-    constructor(schema, url, name, listener)
+    constructor(schema, url, name, listener, deviceSecret)
     {
+        this.#login = deviceSecret && { kind: 'DEVICE', mayCreate: 'TRUE', name, secret: deviceSecret, attempt: 0 };
         this.#schema = schema;
         this.#url = url;
         this.#listener = listener;
@@ -73,6 +83,18 @@ export class Player
         this.seat.inputs.push(input);
         this.#sendInput(input);
         return true;
+    }
+
+    /** Resolves to a Map of the account's currencies and items, or rejects with an error that has a `code`. */
+    async balances()
+    {
+        const { balances } = await new Promise((resolve, reject) =>
+        {
+            const call = { name: 'ReadBalances', callId: ++this.#callId, attempt: 0, resolve, reject };
+            this.#calls.set(call.callId, call);
+            this.state === 'closed' ? this.#endCalls() : this.#sendIfAttached(call.name, call);
+        });
+        return new Map(balances.map(({ asset, amount }) => [asset, amount]));
     }
 
     /** Closes the connection as a failing network would, and resumes after some time. */
@@ -101,7 +123,43 @@ export class Player
     #enter()
     {
         this.#send('CheckIn', { sdkVersion: 1 });
+        this.#repeat = setInterval(() => this.#repeatCalls(), RESEND_MS);
+        if (this.#login && !this.#key)
+        {
+            return this.#send('LoginAccount', Object.assign(this.#login, { callId: ++this.#callId }));
+        }
         this.#send(this.#key ? 'Resume' : 'Login', { ...this.#identity, eventSeq: this.#eventSeq, key: this.#key });
+    }
+
+    /** Each attempt goes to the next world node. */
+    #repeatCalls()
+    {
+        if (this.#login?.callId && !this.#key)
+        {
+            this.#send('LoginAccount', { ...this.#login, attempt: ++this.#login.attempt });
+        }
+        this.#calls.forEach(call => this.#sendIfAttached(call.name, { ...call, attempt: ++call.attempt }));
+    }
+
+    #onCallReply(reply)
+    {
+        const { callId, code, untilMs } = reply;
+        if (code === 'RATE_LIMITED' || code === 'AUTH_BUSY' || code === 'NO_WORLD_NODE' && untilMs)
+        {
+            return;
+        }
+        const call = this.#calls.get(callId);
+        this.#calls.delete(callId);
+        code ? call?.reject(Object.assign(new Error(code), { code })) : call?.resolve(reply);
+        if (callId === this.#login?.callId && !(code === 'ACCOUNTS_AWAY' && this.userId))
+        {
+            this.#disconnect('closed');
+        }
+    }
+
+    #endCalls()
+    {
+        [...this.#calls.keys()].forEach(callId => this.#onCallReply({ callId, code: 'NOT_LOGGED_IN' }));
     }
 
     #expectMessage(withinMs)
@@ -156,6 +214,13 @@ export class Player
             SessionNodes: () => this.#nodes = new SessionNodes(message, true),
             MoveToNode: () => this.#move = message,
             Welcome: () => this.#onWelcome(message),
+            AccountAccepted: () =>
+            {
+                this.accountId = message.accountId;
+                this.#login = { kind: 'TOKEN', mayCreate: 'FALSE', secret: message.token, attempt: 0 };
+            },
+            BalancesRead: () => this.#onCallReply(message),
+            CallRefused: () => this.#onCallReply(message),
             Resync: () => this.#onResync(),
             SeatGranted: () => this.#sit(message),
             SeatClosed: () => this.seat = null,
@@ -252,6 +317,7 @@ export class Player
     {
         clearInterval(this.#heartbeat);
         clearInterval(this.#resend);
+        clearInterval(this.#repeat);
         clearTimeout(this.#silence);
         if (this.#socket)
         {
@@ -260,6 +326,10 @@ export class Player
         this.#socket = null;
         this.state = state;
         this.seat = state === 'closed' ? null : this.seat;
+        if (state === 'closed')
+        {
+            this.#endCalls();
+        }
         this.#listener({ message: 'Disconnected' });
     }
 

@@ -154,12 +154,12 @@ function write(buffer, begin, layout, values)
     return at;
 }
 
-/** Reads with the sender's block length, so that a later version's longer blocks are understood. */
+/** Reads with the sender's block length, so that the blocks of earlier and later versions are understood. */
 function read(buffer, begin, layout, blockLength, values)
 {
     for (const { name, codec, offset } of layout.fields)
     {
-        values[name] = codec.read(buffer, begin + offset);
+        values[name] = offset < blockLength ? codec.read(buffer, begin + offset) : undefined;
     }
     let at = begin + blockLength;
     for (const group of layout.groups)
