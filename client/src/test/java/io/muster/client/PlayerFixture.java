@@ -1,12 +1,19 @@
 package io.muster.client;
 
+import io.muster.client.account.Credential;
+import io.muster.client.call.CallRefusedException;
 import io.muster.client.fake.FakeServers;
 import io.muster.client.fake.FakeSessionNode;
+import io.muster.client.fake.FakeWorld;
 import io.muster.client.fake.SimulatedClock;
 
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 /** A player that knows the first of two fake session nodes, on a simulated clock. */
 final class PlayerFixture implements AutoCloseable
@@ -31,6 +38,40 @@ final class PlayerFixture implements AutoCloseable
     {
         player.login("ada");
         await(() -> player.state() == PlayerState.ATTACHED);
+    }
+
+    void loginToAccount()
+    {
+        player.account().loginOrCreate(Credential.device(Credential.newDeviceSecret()), "Ada");
+        await(() -> player.state() == PlayerState.ATTACHED);
+    }
+
+    /** Waits until this many calls have arrived, and returns the last of them. */
+    FakeWorld.FakeCall call(final int count)
+    {
+        await(() -> servers.world.calls.size() >= count);
+        return servers.world.calls.get(count - 1);
+    }
+
+    <T> T resultOf(final CompletableFuture<T> future)
+    {
+        await(future::isDone);
+        return future.join();
+    }
+
+    CallRefusedException refusalOf(final CompletableFuture<?> future)
+    {
+        await(future::isDone);
+        return (CallRefusedException)assertThrows(CompletionException.class, future::join).getCause();
+    }
+
+    /** Lets seconds pass in steps that keep the connection alive. */
+    void idle(final int seconds)
+    {
+        for (int i = 0; i < 2 * seconds; i++)
+        {
+            advance(490);
+        }
     }
 
     void joinArena()

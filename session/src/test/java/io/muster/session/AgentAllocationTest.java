@@ -4,9 +4,12 @@ import com.sun.management.ThreadMXBean;
 import io.muster.codecs.BooleanType;
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.MessageHeaderEncoder;
+import io.muster.codecs.PlayerCallDecoder;
+import io.muster.codecs.PlayerReplyEncoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.SeatAttachedEncoder;
 import io.muster.codecs.SeatOutputEncoder;
+import io.muster.codecs.SlotsChangedEncoder;
 import io.muster.codecs.UserEnteredEncoder;
 import io.muster.codecs.UserMessageEncoder;
 import io.muster.codecs.UserRequestDecoder;
@@ -52,6 +55,7 @@ class AgentAllocationTest implements OutboundListener
     private final EchoingBackend backend = new EchoingBackend();
     private final byte[] join = PlayerFrameEncoder.join(1, INSTANCE_ID);
     private final byte[] eventAck = PlayerFrameEncoder.eventAck(1);
+    private final byte[] call = ScriptedWorld.readBalances(1, 0);
     private final UnsafeBuffer joinBuffer = new UnsafeBuffer(join);
     private final UnsafeBuffer eventAckBuffer = new UnsafeBuffer(eventAck);
     private long playerMessages;
@@ -92,6 +96,35 @@ class AgentAllocationTest implements OutboundListener
 
         assertEquals(CYCLES, playerMessages - replies);
         assertTrue(allocated < 1_000, () -> allocated + " bytes for " + CYCLES + " requests");
+    }
+
+    @Test
+    void shouldNotAllocatePerCallAndReply()
+    {
+        final SessionAgent agent = agent();
+        logIn(agent);
+        backend.isStoring = true;
+        sendCalls(agent, WARM_UP_CYCLES);
+        final long replies = playerMessages;
+
+        final ThreadMXBean threads = (ThreadMXBean)ManagementFactory.getThreadMXBean();
+        final long before = threads.getCurrentThreadAllocatedBytes();
+        sendCalls(agent, CYCLES);
+        final long allocated = threads.getCurrentThreadAllocatedBytes() - before;
+
+        assertEquals(CYCLES, playerMessages - replies);
+        assertEquals(WARM_UP_CYCLES + CYCLES, backend.calls);
+        assertTrue(allocated < 1_000, () -> allocated + " bytes for " + CYCLES + " calls");
+    }
+
+    private void sendCalls(final SessionAgent agent, final int cycles)
+    {
+        for (int i = 0; i < cycles; i++)
+        {
+            sendMessage(call);
+            agent.doWork();
+            agent.doWork();
+        }
     }
 
     /** Each request has its reply in the next cycle, and the player acknowledges it. */
@@ -170,6 +203,11 @@ class AgentAllocationTest implements OutboundListener
         private final SeatOutputEncoder output = new SeatOutputEncoder();
         private final MessageHeaderDecoder commandHeader = new MessageHeaderDecoder();
         private final UserMessageEncoder message = new UserMessageEncoder();
+        private final PlayerReplyEncoder playerReply = new PlayerReplyEncoder();
+        private final byte[] callReply = ScriptedWorld.documentWritten(1);
+        private long callerId;
+        private long calls;
+        private boolean isStoring;
         private long answeredSeq;
         private long packets;
         private int outputs;
@@ -190,9 +228,27 @@ class AgentAllocationTest implements OutboundListener
             listener.onPacket(buffer, 0, MessageHeaderEncoder.ENCODED_LENGTH + length);
         }
 
+        private void pollWorld(final BackendListener listener)
+        {
+            if (isStoring)
+            {
+                isStoring = false;
+                final SlotsChangedEncoder event = new SlotsChangedEncoder().wrapAndApplyHeader(buffer, 0, header);
+                event.epoch(1).nodesCount(1).next().nodeId(41);
+                listener.onEvent(SlotsChangedEncoder.TEMPLATE_ID, buffer, 0, event.limit());
+            }
+            if (callerId != 0)
+            {
+                listener.onPacket(buffer, 0, playerReply.wrapAndApplyHeader(buffer, 0, header).connectionId(callerId)
+                    .putMessage(callReply, 0, callReply.length).limit());
+                callerId = 0;
+            }
+        }
+
         @Override
         public int poll(final long nowNs, final BackendListener listener)
         {
+            pollWorld(listener);
             if (isEntering)
             {
                 isEntering = false;
@@ -222,6 +278,12 @@ class AgentAllocationTest implements OutboundListener
         @Override
         public boolean sendPacket(final int nodeId, final DirectBuffer packet, final int offset, final int length)
         {
+            if (commandHeader.wrap(packet, offset).templateId() == PlayerCallDecoder.TEMPLATE_ID)
+            {
+                calls++;
+                callerId = packet.getLong(offset + MessageHeaderEncoder.ENCODED_LENGTH);
+                return true;
+            }
             packets++;
             outputs += length > 60 ? 1 : 0;
             return true;

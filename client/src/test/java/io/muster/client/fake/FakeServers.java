@@ -9,6 +9,7 @@ import io.muster.codecs.InputDecoder;
 import io.muster.codecs.JoinDecoder;
 import io.muster.codecs.Keyword;
 import io.muster.codecs.LeaveDecoder;
+import io.muster.codecs.LoginAccountDecoder;
 import io.muster.codecs.LoginDecoder;
 import io.muster.codecs.LogoutDecoder;
 import io.muster.codecs.MessageHeaderDecoder;
@@ -58,6 +59,9 @@ public final class FakeServers implements AutoCloseable
     /** Conditions of searches, in the order in which they arrived. */
     public final List<String> conditions = new ArrayList<>();
 
+    /** World nodes. */
+    public final FakeWorld world;
+
     boolean isSilent;
     private final FakeReplies replies = new FakeReplies(this);
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
@@ -68,6 +72,7 @@ public final class FakeServers implements AutoCloseable
     /** Starts the given number of session nodes. */
     public FakeServers(final int nodeCount)
     {
+        world = new FakeWorld(this, replies);
         for (int nodeId = 1; nodeId <= nodeCount; nodeId++)
         {
             nodes.add(new FakeSessionNode(nodeId, this));
@@ -166,7 +171,8 @@ public final class FakeServers implements AutoCloseable
                 acked(connection.user, new OutputAckDecoder().wrapAndApplyHeader(frame, 0, header).outputSeq());
             case EventAckDecoder.TEMPLATE_ID ->
                 connection.user.onAck(new EventAckDecoder().wrapAndApplyHeader(frame, 0, header).eventSeq());
-            default -> throw new IllegalStateException("unexpected template " + templateId);
+            case LoginAccountDecoder.TEMPLATE_ID -> world.onLogin(connection, frame);
+            default -> world.onCall(connection, templateId, frame);
         }
     }
 

@@ -1,0 +1,229 @@
+package io.muster.session;
+
+import io.muster.codecs.AccountAcceptedDecoder;
+import io.muster.codecs.AuthenticateDecoder;
+import io.muster.codecs.CallRefusedDecoder;
+import io.muster.codecs.CheckNameDecoder;
+import io.muster.codecs.LoginAccountEncoder;
+import io.muster.codecs.MessageHeaderEncoder;
+import io.muster.codecs.RefusalCode;
+import io.muster.codecs.UserEnterDecoder;
+import io.muster.codecs.WelcomeDecoder;
+import io.muster.session.ring.ConnectionIds;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+
+import static io.muster.session.ScriptedWorld.ACCOUNT_ID;
+import static io.muster.session.ScriptedWorld.loginAccount;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+/** Logins that involve a world node: those to accounts, and those of visitors. */
+class AccountLoginHandlerTest
+{
+    private static final String PASSWORD = "correct horse";
+
+    private final SessionFixture fixture = new SessionFixture("session.heartbeat", "60s");
+    private final ScriptedWorld world = new ScriptedWorld(fixture);
+    private final RawPlayer player = fixture.connect();
+
+    @AfterEach
+    void close()
+    {
+        fixture.close();
+    }
+
+    @Test
+    void shouldEnterTheAccountThatAWorldNodeHasAuthenticated()
+    {
+        world.slots(41);
+        player.sendMessage(loginAccount(1, 0, "  Ada ", PASSWORD));
+        final AuthenticateDecoder question = world.awaitAuthenticate();
+        assertEquals("Ada", question.name());
+        assertEquals("ada@example.com", question.subject());
+        assertEquals(PASSWORD.length(), question.secretLength());
+        assertEquals(0x7F00_0001L, question.networkLow());
+
+        world.authenticated(question.connectionId(), 1, RefusalCode.NONE);
+        final UserEnterDecoder enter = fixture.awaitUserEnter();
+        world.entered(enter.connectionId(), 500);
+
+        assertEquals(List.of(ACCOUNT_ID, 0L, 11L), List.of(enter.accountId(), enter.userId(), enter.nameKeyHigh()));
+        assertEquals(ScriptedWorld.KEY_EPOCH, enter.keyEpoch());
+        assertEquals("Ada", enter.name());
+        final byte[] accepted = fixture.expectMessage(player, AccountAcceptedDecoder.TEMPLATE_ID).bytes();
+        assertTrue(new String(accepted, StandardCharsets.ISO_8859_1).endsWith(ScriptedWorld.TOKEN));
+        assertEquals(ACCOUNT_ID, fixture.expectMessage(player, WelcomeDecoder.TEMPLATE_ID).welcome().accountId());
+    }
+
+    @Test
+    void shouldSendEachAttemptToAnotherNodeAndEnterOnce()
+    {
+        world.slots(41, 42);
+        player.sendMessage(loginAccount(1, 0, "", PASSWORD)).sendMessage(loginAccount(1, 1, "", PASSWORD));
+        final int firstNodeId = fixture.packet().nodeId();
+        fixture.await(() -> !fixture.backend.packets.isEmpty());
+        assertNotEquals(firstNodeId, fixture.backend.packets.peek().nodeId());
+        final long connectionId = world.awaitAuthenticate().connectionId();
+
+        world.authenticated(connectionId, 1, RefusalCode.NONE);
+        world.authenticated(connectionId, 1, RefusalCode.NONE);
+        world.authenticated(connectionId, 1, RefusalCode.AUTH_BUSY);
+        player.sendMessage(loginAccount(1, 2, "", PASSWORD)).sendMessage(loginAccount(2, 0, "", PASSWORD));
+
+        fixture.expectMessage(player, AccountAcceptedDecoder.TEMPLATE_ID);
+        world.expectCallRefused(player, 2, RefusalCode.ALREADY_LOGGED_IN);
+        assertEquals(1, fixture.backend.commands.size());
+    }
+
+    @Test
+    void shouldDropTheReplyToAnEarlierCallOrToAnotherProcess()
+    {
+        world.slots(41);
+        player.sendMessage(loginAccount(2, 0, "", PASSWORD));
+        final long connectionId = world.awaitAuthenticate().connectionId();
+
+        world.authenticated(connectionId, 1, RefusalCode.NONE);
+        world.authenticated(ConnectionIds.of(1, 0, 0), 2, RefusalCode.NONE);
+
+        assertEquals(0, fixture.backend.commands.size());
+    }
+
+    @Test
+    void shouldPassOnTheReasonAndTheEndOfABan()
+    {
+        world.slots(41);
+        player.sendMessage(loginAccount(1, 0, "", PASSWORD));
+        world.authenticated(world.awaitAuthenticate().connectionId(), 1, RefusalCode.ACCOUNT_BANNED);
+
+        final CallRefusedDecoder refused = world.expectCallRefused(player, 1, RefusalCode.ACCOUNT_BANNED);
+
+        assertEquals(99, refused.untilMs());
+        assertEquals("cheating", refused.detail());
+    }
+
+    @Test
+    void shouldRefuseBadNamesAndCredentialsWithoutAWorldNode()
+    {
+        world.slots(41);
+        player.sendMessage(loginAccount(1, 0, "admin", PASSWORD));
+        world.expectCallRefused(player, 1, RefusalCode.NAME_RESERVED);
+
+        final byte[] unknownKind = loginAccount(2, 0, "", PASSWORD);
+        unknownKind[MessageHeaderEncoder.ENCODED_LENGTH + LoginAccountEncoder.kindEncodingOffset()] = 77;
+        player.sendMessage(unknownKind);
+
+        world.expectCallRefused(player, 2, RefusalCode.CREDENTIAL_MALFORMED);
+        assertEquals(0, fixture.backend.packets.size());
+    }
+
+    @Test
+    void shouldTellAClusterWithoutAStoreFromOneWhoseWorldNodesAreDown()
+    {
+        player.sendMessage(loginAccount(1, 0, "", PASSWORD));
+        assertEquals(0, world.expectCallRefused(player, 1, RefusalCode.NO_WORLD_NODE).untilMs());
+
+        world.slots();
+        player.sendMessage(loginAccount(2, 0, "", PASSWORD));
+
+        assertNotEquals(0, world.expectCallRefused(player, 2, RefusalCode.NO_WORLD_NODE).untilMs());
+    }
+
+    @Test
+    void shouldExtendTheDeadlineOfTheConnectionOnce()
+    {
+        world.slots(41);
+        player.sendMessage(loginAccount(1, 0, "", PASSWORD));
+        world.awaitAuthenticate();
+        fixture.advance(29_000);
+        player.sendMessage(loginAccount(1, 1, "", PASSWORD));
+        world.awaitAuthenticate();
+
+        fixture.advance(2_000);
+
+        fixture.expectClosing(player, RefusalCode.LOGIN_TOO_LATE);
+    }
+
+    @Test
+    void shouldResumeAnAccountWithoutAWorldNode()
+    {
+        world.slots(41);
+        final byte[] key = world.logIn(player, 500).key();
+        world.slots();
+
+        final RawPlayer again = fixture.connect().sendMessage(PlayerFrameEncoder.resume(0, key));
+        final UserEnterDecoder enter = fixture.awaitUserEnter();
+        world.entered(enter.connectionId(), 500);
+
+        assertEquals(List.of(500L, 0L), List.of(enter.userId(), enter.accountId()));
+        assertEquals(ACCOUNT_ID, fixture.expectMessage(again, WelcomeDecoder.TEMPLATE_ID).welcome().accountId());
+    }
+
+    @Test
+    void shouldEnterAVisitorOnlyAfterItsNameIsFree()
+    {
+        world.slots(41);
+        player.sendMessage(PlayerFrameEncoder.login(5, "Ada"));
+        final CheckNameDecoder taken = world.awaitCheckName();
+        world.nameChecked(taken, RefusalCode.NAME_TAKEN);
+        fixture.expectRefused(player, RefusalCode.NAME_TAKEN);
+
+        player.sendMessage(PlayerFrameEncoder.login(5, "Bob"));
+        final CheckNameDecoder free = world.awaitCheckName();
+        world.nameChecked(taken, RefusalCode.NONE);
+        assertEquals(0, fixture.backend.commands.size(), "the reply for another name does not count");
+        world.nameChecked(free, RefusalCode.NONE);
+
+        assertEquals("Bob", fixture.awaitUserEnter().name());
+    }
+
+    @Test
+    void shouldRepeatTheCheckOfANameOnTheNextNodeUntilNoneIsLeft()
+    {
+        world.slots(41, 42);
+        player.sendMessage(PlayerFrameEncoder.login(5, "Ada"));
+        final int silentNodeId = fixture.packet().nodeId();
+
+        fixture.advance(1_100);
+        assertNotEquals(silentNodeId, fixture.packet().nodeId());
+        world.slots();
+        fixture.advance(20);
+
+        assertEquals(0, fixture.awaitUserEnter().accountId());
+    }
+
+    @Test
+    void shouldGiveAnEarlierClientACodeThatItKnows()
+    {
+        world.slots(41);
+        final byte[] login = PlayerFrameEncoder.login(5, "Ada");
+        player.sendMessage(login);
+        world.nameChecked(world.awaitCheckName(), RefusalCode.ACCOUNTS_AWAY);
+        fixture.expectRefused(player, RefusalCode.ACCOUNTS_AWAY);
+
+        new MessageHeaderEncoder().wrap(new UnsafeBuffer(login), 0).version(4);
+        player.sendMessage(login);
+        world.nameChecked(world.awaitCheckName(), RefusalCode.ACCOUNTS_AWAY);
+
+        fixture.expectRefused(player, RefusalCode.MASTER_UNAVAILABLE);
+    }
+
+    @Test
+    void shouldForgetTheSlotsThatTheMastersDoNotConfirm()
+    {
+        world.slots(41);
+        fixture.backend.enqueue((listener) -> listener.onRegistered(1_000));
+        fixture.step();
+        player.sendMessage(PlayerFrameEncoder.login(5, "Ada"));
+        world.awaitCheckName();
+
+        fixture.advance(2_100);
+
+        assertEquals("Ada", fixture.awaitUserEnter().name());
+    }
+}
