@@ -35,6 +35,9 @@ public final class HeroHall implements Game
     /** The collection of heroes. Every player may read them. */
     public static final String HEROES = "hall.heroes";
 
+    /** The collection in which clients keep what no game must trust, such as key bindings. Only its owner reads it. */
+    public static final String NOTES = "hall.notes";
+
     /** Maximum number of heroes of an account. A join with one more name is declined. */
     public static final int HEROES_MAX = 5;
 
@@ -59,7 +62,8 @@ public final class HeroHall implements Game
         @Override
         public List<DocumentCollection> collections()
         {
-            return List.of(DocumentCollection.of(HEROES, 64).published());
+            return List.of(
+                DocumentCollection.of(HEROES, 64).published(), DocumentCollection.of(NOTES, 32 * 1024).writable());
         }
 
         @Override
