@@ -8,6 +8,7 @@ import uk.co.real_logic.sbe.ir.Token;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import java.util.TreeSet;
 
 /**
@@ -80,7 +81,7 @@ record SchemaModel(int schemaId, int version, List<Message> messages)
         /** True if this block or a group in it has a credential or other secret data. */
         boolean hasCredential()
         {
-            return data.stream().map(Data::content).anyMatch((it) -> it == Content.CREDENTIAL || it == Content.SECRET) ||
+            return data.stream().map(Data::content).anyMatch(Set.of(Content.CREDENTIAL, Content.SECRET)::contains) ||
                 groups.stream().anyMatch((group) -> group.block().hasCredential());
         }
 
