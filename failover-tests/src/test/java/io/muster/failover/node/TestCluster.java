@@ -2,9 +2,11 @@ package io.muster.failover.node;
 
 import io.muster.client.Client;
 import io.muster.client.ClientSettings;
+import io.muster.client.Player;
 import io.muster.client.PlayerState;
 import io.muster.client.SessionNode;
 import io.muster.client.account.Credential;
+import io.muster.client.state.Identity;
 import io.muster.console.local.LocalCluster;
 import io.muster.console.local.LocalNode;
 import io.muster.console.local.ProcessKind;
@@ -14,6 +16,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 
 /** A cluster of real processes, and a client that is polled while a test waits. */
 public final class TestCluster implements AutoCloseable
@@ -49,10 +52,22 @@ public final class TestCluster implements AutoCloseable
     /** Returns a player that is logged in to an account, or has been refused. */
     public TestPlayer login(final String name, final Credential credential)
     {
-        final TestPlayer player = new TestPlayer(client, name, credential);
+        return attempt(name, (player) -> player.account().loginOrCreate(credential, name));
+    }
+
+    /** Returns a player whose login has ended, with a Welcome or with a refusal. */
+    public TestPlayer attempt(final String label, final Consumer<Player> login)
+    {
+        final TestPlayer player = new TestPlayer(client, label, login);
         players.add(player);
         await(() -> player.isWelcome() || isClosed(player), player);
         return player;
+    }
+
+    /** Returns the identity of a player, as an application would store it. */
+    public Identity identity(final TestPlayer player)
+    {
+        return client.identity(player.player());
     }
 
     /** Returns a player of another client that is logged in. */

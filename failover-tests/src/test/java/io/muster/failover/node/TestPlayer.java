@@ -6,7 +6,6 @@ import io.muster.client.InstanceFilter;
 import io.muster.client.Output;
 import io.muster.client.Player;
 import io.muster.client.PlayerListener;
-import io.muster.client.account.Credential;
 import io.muster.client.state.Identity;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.SeatReason;
@@ -14,6 +13,7 @@ import io.muster.codecs.SeatReason;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 
 /** A player of the Java client that records what it receives. */
 public final class TestPlayer implements PlayerListener
@@ -44,12 +44,12 @@ public final class TestPlayer implements PlayerListener
         player.login(name);
     }
 
-    /** Creates a player that logs in to an account, which is created if the credential is new. */
-    TestPlayer(final Client client, final String name, final Credential credential)
+    /** Creates a player whose login the caller chooses. */
+    TestPlayer(final Client client, final String name, final Consumer<Player> login)
     {
         this.name = name;
         player = client.player(this);
-        player.account().loginOrCreate(credential, name);
+        login.accept(player);
     }
 
     public Player player()
