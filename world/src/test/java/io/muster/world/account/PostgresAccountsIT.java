@@ -1,6 +1,7 @@
 package io.muster.world.account;
 
 import io.muster.codecs.RefusalCode;
+import io.muster.node.Await;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 import io.muster.world.sql.LocalPostgres;
@@ -72,12 +73,14 @@ class PostgresAccountsIT extends AccountContract
             node = world.start();
             assertEquals(0, node.accounts.id());
             expectOutage(ada);
+            node.accounts.start((error) -> node.warnings.add(error.toString()));
         }
         finally
         {
             postgres.start();
         }
-        expectRecovery(ada);
+        Await.until(60, () -> "the node connects by itself", () -> node.counters.value("accounts_away") == 0);
+        expect(RefusalCode.NONE, world.token(ada));
         assertEquals(id, node.accounts.id());
     }
 
