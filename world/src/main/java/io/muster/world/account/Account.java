@@ -16,19 +16,13 @@ import java.util.List;
 public record Account(
     long id,
     String name,
-    State state,
+    AccountState state,
     long createdMs,
     long lastLoginMs,
     String banReason,
     long banUntilMs,
     List<Credential> credentials)
 {
-    /** The state of an account. While it is DELETING, the store may still have its documents. */
-    public enum State
-    {
-        ACTIVE, BANNED, DELETING, DELETED
-    }
-
     public ObjectNode toJson()
     {
         final ObjectNode json = JsonNodeFactory.instance.objectNode().put("id", id).put("name", name)

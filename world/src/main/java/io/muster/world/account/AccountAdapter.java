@@ -187,7 +187,7 @@ final class AccountAdapter implements AccountMessages
             return reply.name(account.name()).limit();
         });
         revocations.send(account.id());
-        if (account.state() == Account.State.DELETING)
+        if (account.state() == AccountState.DELETING)
         {
             deletions.finish(account.id());
         }

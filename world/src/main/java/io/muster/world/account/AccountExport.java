@@ -27,7 +27,7 @@ final class AccountExport
 
     static CompletableFuture<ObjectNode> of(final Account account, final Store store, final long nowMs)
     {
-        AccountRefusal.require(account.state() == Account.State.ACTIVE || account.state() == Account.State.BANNED,
+        AccountRefusal.require(account.state() == AccountState.ACTIVE || account.state() == AccountState.BANNED,
             RefusalCode.OWNER_DELETED);
         final ObjectNode json = JsonNodeFactory.instance.objectNode().put("format", 1).put("exportedMs", nowMs);
         json.set("account", account.toJson());

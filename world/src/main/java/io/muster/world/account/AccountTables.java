@@ -132,8 +132,8 @@ final class AccountTables
     {
         final AccountRow row = get(sql, id);
         final boolean isBanned = row.isBanned(nowMs);
-        final Account.State state = !row.isDeleted() ? isBanned ? Account.State.BANNED : Account.State.ACTIVE :
-            Deletions.isPending(sql, id) ? Account.State.DELETING : Account.State.DELETED;
+        final AccountState state = !row.isDeleted() ? isBanned ? AccountState.BANNED : AccountState.ACTIVE :
+            Deletions.isPending(sql, id) ? AccountState.DELETING : AccountState.DELETED;
         return new Account(id, row.name(), state, row.createdMs(), row.lastLoginMs(), isBanned ? row.banReason() : "",
             isBanned ? row.banEndMs() : 0, credentials(sql, id));
     }

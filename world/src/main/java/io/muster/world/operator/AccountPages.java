@@ -9,6 +9,7 @@ import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 import io.muster.world.account.Account;
 import io.muster.world.account.AccountOperations;
+import io.muster.world.account.AccountState;
 import io.muster.world.store.Store;
 
 import java.util.Locale;
@@ -84,7 +85,7 @@ public final class AccountPages
     private ObjectNode delete(final JsonNode arguments)
     {
         final Account account = await(accounts.delete(idOf(arguments)));
-        return resultOf(account, account.state() == Account.State.DELETED ? "deleted" : "deleting");
+        return resultOf(account, account.state() == AccountState.DELETED ? "deleted" : "deleting");
     }
 
     private static ObjectNode changed(final CompletableFuture<Account> change, final String outcome)
@@ -110,7 +111,7 @@ public final class AccountPages
 
     private static boolean isLiving(final Account account)
     {
-        return account.state() == Account.State.ACTIVE || account.state() == Account.State.BANNED;
+        return account.state() == AccountState.ACTIVE || account.state() == AccountState.BANNED;
     }
 
     private static long idOf(final JsonNode arguments)
@@ -123,7 +124,7 @@ public final class AccountPages
         final ObjectNode json = JsonNodeFactory.instance.objectNode().put("id", account.id())
             .put("name", account.name()).put("state", account.state().name().toLowerCase(Locale.ROOT))
             .put("createdMs", account.createdMs()).put("lastLoginMs", account.lastLoginMs());
-        if (account.state() == Account.State.BANNED)
+        if (account.state() == AccountState.BANNED)
         {
             json.put("banReason", account.banReason()).put("banUntilMs", account.banUntilMs());
         }

@@ -386,7 +386,7 @@ abstract class AccountContract
     {
         final Answer ada = expect(NONE, world.signUp("Ada"));
         final long endMs = world.nowMs.get() + 60_000;
-        assertEquals(Account.State.BANNED, operator.ban(ada.accountId(), "rude", endMs).join().state());
+        assertEquals(AccountState.BANNED, operator.ban(ada.accountId(), "rude", endMs).join().state());
         assertRevoked(ada, 1, ACCOUNT_BANNED, node.revocation());
         for (final Outbox.Encoding login : List.of(world.token(ada), world.password("Ada", PASSWORD)))
         {
@@ -443,14 +443,14 @@ abstract class AccountContract
         world.store.setAway(true);
         expect(NONE, world.delete(ada));
         assertRevoked(ada, 1, OWNER_DELETED, node.revocation());
-        assertEquals(Account.State.DELETING, operator.delete(ada.accountId()).join().state());
+        assertEquals(AccountState.DELETING, operator.delete(ada.accountId()).join().state());
         assertFalse(world.dump().matches("(?s).*(Ada Byron|example|argon2).*"), world::dump);
         expect(OWNER_DELETED, world.token(ada));
         node.close();
 
         world.store.setAway(false);
         node = world.start();
-        assertEquals(Account.State.DELETED, node.accounts.operations().describe(ada.accountId()).join().state());
+        assertEquals(AccountState.DELETED, node.accounts.operations().describe(ada.accountId()).join().state());
         assertEquals(OWNER_DELETED, world.store.read(ada.accountId(), 0, null).join().code());
         assertNotEquals(ada.accountId(),
             expect(NONE, world.login(EMAIL, true, "Ada Byron", "ada@example.org", PASSWORD)).accountId());
@@ -481,7 +481,7 @@ abstract class AccountContract
         assertRefused(ACCOUNT_UNKNOWN, operator.ban(id + 1, "", 0));
         assertThrows(IllegalArgumentException.class, () -> operator.ban(id, "ä".repeat(81), 0));
         assertThrows(IllegalArgumentException.class, () -> operator.ban(id, "", world.nowMs.get()));
-        assertEquals(Account.State.DELETED, operator.delete(id).join().state());
+        assertEquals(AccountState.DELETED, operator.delete(id).join().state());
         assertRefused(OWNER_DELETED, operator.setPassword(id, PASSWORD));
         assertRefused(OWNER_DELETED, operator.export(id));
     }

@@ -1,0 +1,7 @@
+package io.muster.world.account;
+
+/** The state of an account. While it is DELETING, the store may still have its documents. */
+public enum AccountState
+{
+    ACTIVE, BANNED, DELETING, DELETED
+}
