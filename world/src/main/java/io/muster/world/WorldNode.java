@@ -29,7 +29,6 @@ import io.muster.world.operator.AccountPages;
 import io.muster.world.operator.OperatorPages;
 import io.muster.world.operator.StorePages;
 import io.muster.world.store.DatabaseStore;
-import io.muster.world.store.StoreSettings;
 import org.agrona.ErrorHandler;
 import org.agrona.concurrent.SystemNanoClock;
 
@@ -59,13 +58,12 @@ public final class WorldNode implements Node
     @Override
     public String start(final ErrorHandler onFailure)
     {
-        final StoreSettings storeSettings = world.store();
         final String eventEndpoint = Endpoint.of(node.host, Preflight.resolveUdpPort(node.host, node.eventPort));
         final String playEndpoint = Endpoint.of(node.host, Preflight.resolveUdpPort(node.host, node.playPort));
         final NodeRegistration registration = new NodeRegistration(SlotTable.SLOTS, eventEndpoint, playEndpoint,
             new NodeRegistration.WorldPart());
         final DatabaseStore store = resources.add(
-            new DatabaseStore(storeSettings, System::currentTimeMillis, counters, WorldNode::warn, onFailure));
+            new DatabaseStore(world.store(), System::currentTimeMillis, counters, WorldNode::warn, onFailure));
         final NodeThreads threads = resources.add(NodeThreads.launch(node,
             resources.add(new PeerAuthentication(node, counters, WorldNode::warn)), onFailure));
         final Aeron aeron = Aeron.connect(threads.clientContext());
@@ -88,7 +86,6 @@ public final class WorldNode implements Node
         new AccountPages(accounts.operations(), store).addTo(commands);
         new StorePages(store, accounts::isAway).addTo(commands);
         page.settings(node.all::describe).node(new NodeMetrics(node, threads.watch())).metrics(store::writeTo)
-            .text("store_url", storeSettings.url()::toString)
             .probes(new NodeProbes(threads.watch(), counters, new Load("slots", Long.MAX_VALUE),
                 () -> problemOf(store, agent)))
             .start();

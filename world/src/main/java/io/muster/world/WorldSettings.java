@@ -25,14 +25,14 @@ final class WorldSettings
             "couchbase://HOST/BUCKET?user=USER");
         storePasswordFile = settings.text("store.passwordFile", "", "file with the password of all shards");
         final String replaces = settings.text("store.replaces", "",
-            "id of the cluster's present store, if this store takes its place");
+            "id of the cluster's present store or accounts, if the databases of this node take their place");
         holderLostAfterNs = settings.durationNs("store.holderLostAfter", "60s", "1s", "86400s",
             "time for which joins wait for the last saves of a silent game, which are then given up");
         slowAfterNs = settings.durationNs("store.slowAfter", "100ms", "1ms", "60s",
             "time above which an operation of the store is logged");
 
         final boolean isId = replaces.matches("[0-9]{1,16}");
-        settings.require(isId || replaces.isEmpty(), "store.replaces must be the id of a store");
+        settings.require(isId || replaces.isEmpty(), "store.replaces must be an id that ./muster find store shows");
         replacedStoreId = isId ? Long.parseLong(replaces) : 0;
         // The node prints its settings, so a URL with a password must be refused before.
         if (!storeUrl.isEmpty())

@@ -95,7 +95,7 @@ public final class DatabaseStore implements Store
     {
         final Shard shard = new Shard(number, url, backend, router, log, clock);
         shards.add(shard);
-        shard.start(new ShardKeeper(this, shard));
+        shard.start(new ShardKeeper(this, shard), this::onFatal);
     }
 
     /** Starts the shards that have been added since the last call. */
@@ -125,10 +125,10 @@ public final class DatabaseStore implements Store
 
     synchronized void updateGauge()
     {
-        shardsAway.set(shards.all().stream().filter((shard) -> shard.state() == Shard.State.AWAY).count());
+        shardsAway.set(shards.all().stream().filter((it) -> it.availability() == Shard.Availability.AWAY).count());
     }
 
-    void onFatal(final RuntimeException error)
+    void onFatal(final Throwable error)
     {
         opened.completeExceptionally(error);
         onFailure.onError(error);
@@ -243,7 +243,7 @@ public final class DatabaseStore implements Store
     {
         return new StoreStatus(storeId, router.lanes.operations(), shards.slotsToMove(),
             shards.all().stream().map((shard) -> new StoreStatus.ShardStatus(shard.number, shard.url.toString(),
-            shard.state() == Shard.State.AWAY, shard.problem(), shards.slotsOf(shard.number),
+            shard.availability() == Shard.Availability.AWAY, shard.problem(), shards.slotsOf(shard.number),
             shard.statistics.status())).toList(), log.slowOperations());
     }
 
@@ -259,7 +259,7 @@ public final class DatabaseStore implements Store
         {
             final String number = Integer.toString(shard.number);
             text.metric("muster_store_shard_away", "1 while a shard cannot be used")
-                .add(shard.state() == Shard.State.AWAY ? 1 : 0, "shard", number);
+                .add(shard.availability() == Shard.Availability.AWAY ? 1 : 0, "shard", number);
             text.metric("muster_store_shard_slots", "slots of a shard")
                 .add(shards.slotsOf(shard.number), "shard", number);
             shard.statistics.writeTo(text, number);

@@ -49,7 +49,7 @@ final class Router implements AutoCloseable
         {
             shards.get(0).wakeKeeper();
         }
-        if (shard == null || shard.state() == Shard.State.OPENING)
+        if (shard == null || shard.availability() == Shard.Availability.OPENING)
         {
             pause(operation);
         }

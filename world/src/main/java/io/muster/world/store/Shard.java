@@ -3,6 +3,7 @@ package io.muster.world.store;
 import io.muster.node.error.ErrorCode;
 import io.muster.world.sql.DatabaseException;
 import io.muster.world.sql.DatabaseUrl;
+import org.agrona.ErrorHandler;
 import org.agrona.concurrent.EpochClock;
 
 import java.util.ArrayList;
@@ -39,12 +40,13 @@ final class Shard implements AutoCloseable
     private final EpochClock clock;
 
     private volatile Thread keeper;
-    private volatile State state = State.OPENING;
+    private volatile Availability availability = Availability.OPENING;
     private volatile String problem;
     private volatile long reachableSinceMs;
+    private volatile boolean hasWritten;
 
     /** Operations wait while a shard is opened for the first time, and fail at once while it is away or closed. */
-    enum State
+    enum Availability
     {
         OPENING, UP, AWAY, CLOSED
     }
@@ -72,7 +74,8 @@ final class Shard implements AutoCloseable
         return thread;
     }
 
-    synchronized void start(final Runnable keep)
+    /** @param onFailure receives what ends a thread, such as a lack of memory; its lanes would wait for ever. */
+    synchronized void start(final Runnable keep, final ErrorHandler onFailure)
     {
         for (int i = 0; i < backend.writers() + READERS; i++)
         {
@@ -81,18 +84,25 @@ final class Shard implements AutoCloseable
         }
         keeper = daemon("store-" + number + "-keeper", keep);
         workers.add(keeper);
+        workers.forEach((thread) -> thread.setUncaughtExceptionHandler((same, error) -> onFailure.onError(error)));
         workers.forEach(Thread::start);
     }
 
-    State state()
+    Availability availability()
     {
-        return state;
+        return availability;
     }
 
     /** Returns the reason why the shard is away, or null. */
     String problem()
     {
         return problem;
+    }
+
+    /** True if a write has succeeded since the shard was last opened. */
+    boolean hasWritten()
+    {
+        return hasWritten;
     }
 
     void wakeKeeper()
@@ -102,13 +112,14 @@ final class Shard implements AutoCloseable
 
     synchronized void onUp()
     {
-        if (state == State.AWAY)
+        if (availability == Availability.AWAY)
         {
             log.print("shard " + number + " of the store is back");
         }
         reachableSinceMs = clock.time();
+        hasWritten = false;
         problem = null;
-        state = state == State.CLOSED ? state : State.UP;
+        availability = availability == Availability.CLOSED ? availability : Availability.UP;
     }
 
     void onAway(final String reason)
@@ -116,9 +127,9 @@ final class Shard implements AutoCloseable
         synchronized (this)
         {
             problem = reason;
-            if (state == State.UP || state == State.OPENING)
+            if (availability == Availability.UP || availability == Availability.OPENING)
             {
-                state = State.AWAY;
+                availability = Availability.AWAY;
                 statistics.outages.increment();
                 log.print(ErrorCode.STORE_AWAY.code() + " shard " + number + " of the store is away: " + reason);
                 wakeKeeper();
@@ -130,7 +141,7 @@ final class Shard implements AutoCloseable
     void offer(final Operation<?> operation)
     {
         (operation.kind.isWrite() ? writes : reads).add(operation);
-        if (state != State.UP)
+        if (availability != Availability.UP)
         {
             failWaiting();
         }
@@ -154,7 +165,7 @@ final class Shard implements AutoCloseable
     {
         try
         {
-            while (state != State.CLOSED)
+            while (availability != Availability.CLOSED)
             {
                 final List<Operation<?>> group = new ArrayList<>();
                 int weight = 0;
@@ -175,7 +186,7 @@ final class Shard implements AutoCloseable
 
     private void run(final List<Operation<?>> group)
     {
-        if (state != State.UP)
+        if (availability != Availability.UP)
         {
             group.forEach(this::failAsAway);
             return;
@@ -194,6 +205,10 @@ final class Shard implements AutoCloseable
         }
         final long databaseNs = System.nanoTime() - startNs;
         statistics.groups.increment();
+        if (group.get(0).kind == Operation.Kind.WRITE)
+        {
+            hasWritten = true;
+        }
         for (final Operation<?> operation : group)
         {
             if (operation.otherShard != null)
@@ -233,7 +248,7 @@ final class Shard implements AutoCloseable
     {
         synchronized (this)
         {
-            state = State.CLOSED;
+            availability = Availability.CLOSED;
         }
         failWaiting();
         workers.forEach(Thread::interrupt);

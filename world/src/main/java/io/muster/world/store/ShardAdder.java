@@ -15,6 +15,10 @@ final class ShardAdder
     /** Shards of one store. Each costs every world node about ten threads and connections. */
     static final int SHARDS_MAX = 16;
 
+    /** The URL comes through the admin API, and other parameters let the driver load classes or write files. */
+    private static final String PARAMETER = "(user|sslmode|sslrootcert|sslcert|sslkey|currentSchema|targetServerType|" +
+        "connectTimeout|socketTimeout|options)=[^&]*";
+
     private final SqlBackend first;
     private final String password;
 
@@ -35,6 +39,10 @@ final class ShardAdder
         if (url.product() == DatabaseUrl.Product.SQLITE && !url.toString().matches("sqlite:\\w[\\w.-]{0,63}\\.db"))
         {
             throw refusal("an SQLite shard lies beside the first file, and has a URL such as sqlite:store-1.db");
+        }
+        if (!url.toString().matches("[^?]*(\\?" + PARAMETER + "(&" + PARAMETER + ")*)?"))
+        {
+            throw refusal(url + " has a parameter that is not allowed for a shard; docs/store.md lists them");
         }
         try (SqlDatabase added = new SqlDatabase(firstUrl.resolve(url), password, 1))
         {

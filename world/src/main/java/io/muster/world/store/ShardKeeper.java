@@ -14,7 +14,8 @@ import java.util.concurrent.locks.LockSupport;
  */
 final class ShardKeeper implements Runnable
 {
-    private static final long FIRST_RETRY_NS = TimeUnit.MILLISECONDS.toNanos(50);
+    private static final long RETRY_MS_MIN = 50;
+    private static final long RETRY_MS_MAX = 1_000;
     private static final long PERIOD_NS = TimeUnit.SECONDS.toNanos(1);
     /** One slot in this many periods, so a node visits all slots twice a day. */
     private static final int PURGE_PERIODS = 10;
@@ -33,17 +34,44 @@ final class ShardKeeper implements Runnable
         this.shard = shard;
     }
 
+    /**
+     * A database with a full disk may accept the probe and fail the next write. So the pause before a probe keeps
+     * growing until a write has succeeded, or the shard has been up for a whole period.
+     */
     @Override
     public void run()
     {
-        long retryNs = FIRST_RETRY_NS;
-        while (shard.state() != Shard.State.CLOSED)
+        long retryMs = 0;
+        while (!isClosed())
         {
-            final boolean isUp = attempt();
-            store.updateGauge();
-            LockSupport.parkNanos(isUp ? PERIOD_NS : ThreadLocalRandom.current().nextLong(retryNs / 2, retryNs));
-            retryNs = isUp ? FIRST_RETRY_NS : Math.min(PERIOD_NS, 2 * retryNs);
+            if (attempt())
+            {
+                store.updateGauge();
+                LockSupport.parkNanos(PERIOD_NS);
+                retryMs = shard.availability() == Shard.Availability.UP || shard.hasWritten() ? 0 : retryMs;
+            }
+            if (shard.availability() == Shard.Availability.AWAY)
+            {
+                store.updateGauge();
+                pause(ThreadLocalRandom.current().nextLong(retryMs / 2, retryMs + 1));
+                retryMs = Math.min(RETRY_MS_MAX, Math.max(RETRY_MS_MIN, 2 * retryMs));
+            }
         }
+    }
+
+    /** Only closing the shard shortens the pause. */
+    private void pause(final long ms)
+    {
+        final long untilNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(ms);
+        while (untilNs - System.nanoTime() > 0 && !isClosed())
+        {
+            LockSupport.parkNanos(untilNs - System.nanoTime());
+        }
+    }
+
+    private boolean isClosed()
+    {
+        return shard.availability() == Shard.Availability.CLOSED;
     }
 
     /** Only the first shard can end the node. A further one that this node cannot use must not stop the others. */
@@ -51,7 +79,7 @@ final class ShardKeeper implements Runnable
     {
         try
         {
-            final long id = shard.state() == Shard.State.UP ? 0 : shard.backend.open();
+            final long id = shard.availability() == Shard.Availability.UP ? 0 : shard.backend.open();
             if (shard.backend instanceof SqlBackend backend)
             {
                 follow(backend);
@@ -66,7 +94,7 @@ final class ShardKeeper implements Runnable
         }
         catch (final RuntimeException ex)
         {
-            if (shard.number == 0 && !(ex instanceof DatabaseException) && shard.state() != Shard.State.CLOSED)
+            if (shard.number == 0 && !(ex instanceof DatabaseException) && !isClosed())
             {
                 store.onFatal(ex);
             }

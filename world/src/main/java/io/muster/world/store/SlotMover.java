@@ -74,12 +74,12 @@ final class SlotMover
     private SqlBackend backendOf(final int number)
     {
         final Shard shard = number < shards.all().size() ? shards.get(number) : null;
-        if (shard == null || shard.state() == Shard.State.AWAY)
+        if (shard == null || shard.availability() == Shard.Availability.AWAY)
         {
             throw ErrorCode.STORE_AWAY.exception(
                 "shard " + number + " is away" + (shard == null ? "" : ": " + shard.problem()));
         }
-        if (shard.state() == Shard.State.OPENING)
+        if (shard.availability() == Shard.Availability.OPENING)
         {
             shard.backend.open();
         }
@@ -88,16 +88,10 @@ final class SlotMover
 
     private static List<Integer> batchOf(final SqlBackend source, final List<Integer> due)
     {
-        return source.database.read((sql) ->
-        {
-            int count = 0;
-            for (int owners = 0; count < Math.min(due.size(), BATCH_SLOTS_MAX) && owners < BATCH_OWNERS_MAX; count++)
-            {
-                owners += sql.first(
-                    "SELECT count(*) FROM store_owners WHERE slot = ?", (row) -> row.getInt(1), due.get(count));
-            }
-            return due.subList(0, count);
-        });
+        final List<Integer> slots = due.subList(0, Math.min(due.size(), BATCH_SLOTS_MAX));
+        final Integer last = source.database.read((sql) -> sql.first("SELECT slot FROM store_owners WHERE " +
+            StoreSchema.slotIn(slots) + " ORDER BY slot LIMIT 1 OFFSET ?", (row) -> row.getInt(1), BATCH_OWNERS_MAX));
+        return last == null ? slots : slots.subList(0, slots.indexOf(last) + 1);
     }
 
     /** Finishes the moves out of a shard that have begun. */
@@ -121,10 +115,9 @@ final class SlotMover
     {
         source.database.write((sql) ->
         {
-            for (final int slot : lock(sql, slots, "shard = " + source.number))
-            {
-                sql.update("UPDATE store_slots SET shard = ?, is_leaving = TRUE WHERE slot = ?", target, slot);
-            }
+            lock(sql, slots, "shard = " + source.number);
+            sql.update("UPDATE store_slots SET shard = ?, is_leaving = TRUE WHERE shard = ? AND " +
+                StoreSchema.slotIn(slots), target, source.number);
             SqlBackend.advanceRevision(sql);
             return null;
         });
@@ -147,6 +140,7 @@ final class SlotMover
         });
     }
 
+    /** Locks the rows in the order in which writes lock them, so that the two do not deadlock. */
     private static List<Integer> lock(final Sql sql, final List<Integer> slots, final String condition)
         throws SQLException
     {

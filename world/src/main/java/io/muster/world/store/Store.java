@@ -14,8 +14,9 @@ public interface Store extends AutoCloseable
      * Applies all changes of a write or none, once. The store keeps the last number of each writer and owner with its
      * result, also if that was a refusal, so a repeated write has the same outcome. The future never fails.
      *
-     * @return UNKNOWN with STORE_AWAY if the database did not reply. REFUSED with STORE_REJECTED or WRITE_DIVERGED
-     *     leaves the number unused, and needs an operator; every other result is final.
+     * @return UNKNOWN with STORE_AWAY if the database did not reply or the queues are full; the writer then repeats
+     *     this write before it sends its next one. REFUSED with STORE_REJECTED or WRITE_DIVERGED leaves the number
+     *     unused, and needs an operator; every other result is final.
      */
     CompletableFuture<WriteOutcome> write(Write write);
 

@@ -75,6 +75,16 @@ class PostgresStoreIT extends SqlStoreContract
         assertEquals(ErrorCode.DATABASE_UNUSABLE, errorOf(() -> node(LocalPostgres.url(postgres.port(), "missing"))));
     }
 
+    @Test
+    void shouldAllowOnlyKnownParametersForAShard()
+    {
+        final DatabaseStore node = node(newDatabase());
+        final String shard = newShard();
+
+        assertEquals(ErrorCode.SHARD_REFUSED, errorOf(() -> node.addShard(shard + "&socketFactory=example.Factory")));
+        assertEquals(1, node.addShard(shard + "&sslmode=disable"));
+    }
+
     /** The cut at the reply to the commit leaves a stored write that the node does not know of. */
     @Test
     void shouldApplyAWriteOnceWhicheverReplyIsCut() throws IOException
