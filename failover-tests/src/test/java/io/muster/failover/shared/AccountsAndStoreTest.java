@@ -115,8 +115,9 @@ class AccountsAndStoreTest
         resultOf(back.player().account().delete());
         assertEquals(RefusalCode.OWNER_DELETED, refusalOf(back));
 
-        players.await(() -> !filesWith(List.of("LINNEA@example.com")).isEmpty()); // The capture has the last login.
-        assertEquals(List.of(), filesWith(List.of(PASSWORD, NEW_PASSWORD, deviceSecret,
+        // The capture of a session node has the last login, so the search can find what the capture contains.
+        players.await(() -> !filesWith("session-", List.of("LINNEA@example.com")).isEmpty());
+        assertEquals(List.of(), filesWith("", List.of(PASSWORD, NEW_PASSWORD, deviceSecret,
             latin(identity.tokenBytes()), latin(identity.keyBytes()))));
     }
 
@@ -157,11 +158,12 @@ class AccountsAndStoreTest
         assertEquals(code, ((CallRefusedException)cause).code());
     }
 
-    private List<Path> filesWith(final List<String> texts)
+    private List<Path> filesWith(final String partOfPath, final List<String> texts)
     {
         try (Stream<Path> files = Files.walk(operator.folder()))
         {
-            return files.filter(Files::isRegularFile).filter((file) -> contains(file, texts)).toList();
+            return files.filter((file) -> Files.isRegularFile(file) && file.toString().contains(partOfPath))
+                .filter((file) -> contains(file, texts)).toList();
         }
         catch (final IOException ex)
         {
