@@ -53,8 +53,9 @@ final class SimulatedStore implements Store
         return call(WriteOutcome.UNKNOWN, () ->
         {
             final WriteOutcome outcome = rows.write(write).join();
-            if (!write.changes().isEmpty() && outcome.result() != WriteResult.UNKNOWN &&
-                outcome.code() != RefusalCode.STORE_REJECTED)
+            // Releases and the ratings of match nodes are not writes of games.
+            final boolean isOfGame = write.fence() != 0 && !write.changes().isEmpty();
+            if (isOfGame && outcome.result() != WriteResult.UNKNOWN && outcome.code() != RefusalCode.STORE_REJECTED)
             {
                 check(write, outcome);
             }
