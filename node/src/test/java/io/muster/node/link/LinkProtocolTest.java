@@ -1,5 +1,7 @@
 package io.muster.node.link;
 
+import io.muster.codecs.LinkRefusedEncoder;
+import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.node.status.Counters;
 import org.agrona.DirectBuffer;
@@ -275,6 +277,28 @@ class LinkProtocolTest
         assertTrue(link.isRegistered());
         assertTrue(turns < 30, turns + " refusals");
         assertEquals(List.of(), node.downs, "it was never registered");
+    }
+
+    @Test
+    void shouldWaitForTheFeatureLevelOfAWorldNodeAndKeepTrying()
+    {
+        final LinkProtocol world = new LinkProtocol(RecordingNode.settings(),
+            new NodeRegistration(1, "localhost:1", "localhost:2", new NodeRegistration.WorldPart()),
+            node, counters, START_MS);
+        final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();
+        for (final int level : new int[]{ LinkRefusedEncoder.featureLevelNullValue(), 4, 5 })
+        {
+            nowNs += TimeUnit.MINUTES.toNanos(1);
+            world.poll(nowNs, ingress);
+            world.onEgress(nowNs, buffer, 0, new LinkRefusedEncoder()
+                .wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder()).nodeId(RecordingNode.NODE_ID)
+                .incarnation(world.incarnation()).code(RefusalCode.REGISTRATION_MALFORMED).featureLevel(level)
+                .otherEndpoint("").limit());
+
+            assertEquals(level != 5, world.waitsForFinalize(), "level " + level);
+        }
+
+        assertEquals(START_MS + 2, world.incarnation());
     }
 
     @Test

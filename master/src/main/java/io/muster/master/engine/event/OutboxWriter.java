@@ -20,7 +20,8 @@ import java.util.List;
  */
 public final class OutboxWriter
 {
-    private final UnsafeBuffer scratch = new UnsafeBuffer(new byte[Outbox.MESSAGE_BYTES_MAX]);
+    /** An event that just fits at an earlier feature level is longer before it is converted. */
+    private final UnsafeBuffer scratch = new UnsafeBuffer(new byte[2 * Outbox.MESSAGE_BYTES_MAX]);
     private final UnsafeBuffer converted = new UnsafeBuffer(new byte[Outbox.MESSAGE_BYTES_MAX]);
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
     private final FeatureLevel level;

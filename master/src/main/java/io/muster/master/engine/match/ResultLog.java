@@ -1,5 +1,6 @@
 package io.muster.master.engine.match;
 
+import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.codecs.NodeKind;
 import io.muster.codecs.ReadResultsDecoder;
 import io.muster.codecs.ReportResultDecoder;
@@ -11,6 +12,8 @@ import io.muster.master.engine.directory.Node;
 import io.muster.master.engine.directory.NodeDirectory;
 import io.muster.master.engine.event.OutboxWriter;
 import io.muster.master.engine.index.GroupIndex;
+import io.muster.master.engine.outbox.Outbox;
+import io.muster.master.engine.settings.FeatureLevel;
 import io.muster.master.engine.slab.Field;
 import io.muster.master.engine.slab.Slab;
 import io.muster.master.engine.table.Table;
@@ -26,6 +29,10 @@ final class ResultLog
 {
     /** Rows of results. Beyond it the oldest is dropped, and a match node that has not read it counts a gap. */
     private static final int RECORDS_MAX = 65_536;
+    /** Rows that fit into one event. Those of feature level 4 are shorter, so that a whole group fits. */
+    private static final int ROWS_MAX = (Outbox.MESSAGE_BYTES_MAX - MessageHeaderEncoder.ENCODED_LENGTH -
+        ResultsEncoder.BLOCK_LENGTH - ResultsEncoder.RowsEncoder.HEADER_SIZE) /
+        ResultsEncoder.RowsEncoder.sbeBlockLength();
     private static final TableDefinition RESULTS =
         new TableDefinition("results", ResultRecordDecoder.TEMPLATE_ID, ResultRecordDecoder.BLOCK_LENGTH)
             .limit(RECORDS_MAX)
@@ -53,6 +60,7 @@ final class ResultLog
     private final NodeDirectory nodes;
     private final OutboxWriter outboxes;
     private final LongSupplier resultIds;
+    private final FeatureLevel level;
 
     ResultLog(final Directories directories, final OutboxWriter outboxes, final LongSupplier resultIds)
     {
@@ -61,6 +69,7 @@ final class ResultLog
         table = directories.tables().add(RESULTS);
         slab = table.slab();
         nodes = directories.nodes();
+        level = directories.settings().level();
     }
 
     void add(final long queue, final ReportResultDecoder command, final Slab rosters, final GroupIndex byInstance)
@@ -121,7 +130,9 @@ final class ResultLog
 
     private int encode(final long firstSeq)
     {
-        final int count = (int)Math.min(ResultsEncoder.RowsEncoder.countMaxValue(), table.nextId() - firstSeq);
+        final int rowsMax =
+            level.inForce() < FeatureLevel.WORLD ? ResultsEncoder.RowsEncoder.countMaxValue() : ROWS_MAX;
+        final int count = (int)Math.min(rowsMax, table.nextId() - firstSeq);
         final ResultsEncoder.RowsEncoder rows = results.wrapAndApplyHeader(outboxes.scratch(), 0, outboxes.header())
             .firstSeq(firstSeq).oldestSeq(oldestSeq()).latestSeq(table.nextId() - 1).rowsCount(count);
         for (int i = 0; i < count; i++)
