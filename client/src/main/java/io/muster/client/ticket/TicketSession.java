@@ -196,6 +196,7 @@ public final class TicketSession implements PlayerTickets, Facet
         final long matchId = message.state() == TicketState.PROPOSED ? message.matchId() : 0;
         final boolean isNew = matchId != proposedMatchId;
         isConfirmed = true;
+        mayHaveMissedEnd = false; // The ticket has outlived the lost events, so its end will arrive.
         createdMs = message.createdMs();
         proof = message.proof();
         proposedMatchId = matchId;

@@ -3,8 +3,10 @@ package io.muster.failover.simulation.match;
 import io.muster.client.ticket.TicketRequest;
 import io.muster.client.ticket.TicketSession;
 import io.muster.codecs.Keyword;
+import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.TicketState;
+import io.muster.codecs.TicketStatusEncoder;
 import io.muster.codecs.match.PlayerAttributes;
 import io.muster.codecs.match.QueueRoute;
 import io.muster.failover.simulation.node.SimulatedGameNode;
@@ -13,6 +15,7 @@ import io.muster.failover.simulation.world.SimulatedWorld;
 import io.muster.match.json.JsonDocument;
 import io.muster.match.language.QueueDefinition;
 import io.muster.match.queue.QueueInspector;
+import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -96,6 +99,22 @@ class TicketOutcomeTest
         world.run(2_000);
         assertEquals(RefusalCode.TICKET_TIMED_OUT, first.outcome);
         assertEquals(MatchFeature.TIMEOUT_MS, waiting(3_000, "duel").expectedWaitMs);
+    }
+
+    /** The session node learns of the end of a ticket just before the player does, and refuses a repeat as stale. */
+    @Test
+    void shouldWaitForTheRealOutcomeOfATicketThatHasOutlivedAResync()
+    {
+        final TicketFacet player = waiting(0, "duel");
+        player.ticket.onResync();
+        world.run(200);
+
+        final UnsafeBuffer buffer = new UnsafeBuffer(new byte[128]);
+        new TicketStatusEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder())
+            .ticketId(player.request.id()).state(TicketState.REFUSED).code(RefusalCode.TICKET_STALE).detail("");
+        player.onFrame(TicketStatusEncoder.TEMPLATE_ID, buffer);
+
+        assertNull(player.outcome);
     }
 
     @Test
