@@ -72,6 +72,11 @@ final class ModelWorld
             users.refuse(from, command.connectionId(), revocation.code);
             return;
         }
+        if (user != null && user.keyEpoch < command.keyEpoch())
+        {
+            users.kick(user, RefusalCode.ACCOUNT_LOGGED_OUT);
+            user = null;
+        }
         if (user != null)
         {
             users.enterProven(from, command.connectionId(), user.id, user.keyGeneration, command.eventSeq());

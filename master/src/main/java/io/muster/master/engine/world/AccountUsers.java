@@ -50,14 +50,20 @@ final class AccountUsers
         {
             userEvents.userRefused(from, command.connectionId(), refusal);
         }
-        else if (known != UserDirectory.NONE)
+        else if (known == UserDirectory.NONE)
         {
-            users.setAccount(known, command.accountId(), command.keyEpoch());
-            userCommands.enter(known, from, command.connectionId(), command.eventSeq());
+            open(from, command);
+        }
+        else if (users.keyEpoch(known) < command.keyEpoch())
+        {
+            // The login has overtaken a revocation, which would spare this user and leave its old keys valid.
+            userCommands.logOut(known, RefusalCode.ACCOUNT_LOGGED_OUT);
+            open(from, command);
         }
         else
         {
-            open(from, command);
+            users.setAccount(known, command.accountId(), command.keyEpoch());
+            userCommands.enter(known, from, command.connectionId(), command.eventSeq());
         }
     }
 

@@ -39,7 +39,7 @@ class AccountUsersTest
     @Test
     void shouldMoveTheOneUserOfAnAccountToItsSecondLogin()
     {
-        session.exchange((it) -> it.enterAccount(11, ANN, 0, "ann"));
+        session.exchange((it) -> it.enterAccount(11, ANN, 4, "ann"));
         log.addRestoredReplica();
 
         final List<String> events = session.exchange((it) -> it.enterAccount(12, ANN, 4, "ann"));
@@ -85,6 +85,20 @@ class AccountUsersTest
         world.send((it) -> it.revoke(5, ANN, 1).revoke(5, ANN, 1));
 
         assertEquals(List.of(), session.receive());
+        assertEquals(1, log.engine().users());
+    }
+
+    @Test
+    void shouldEndTheKeysOfEarlierLoginsIfALoginOvertakesTheRevocation()
+    {
+        session.exchange((it) -> it.enterAccount(11, ANN, 0, "ann"));
+
+        final List<String> events = session.exchange((it) -> it.enterAccount(12, ANN, 1, "ann"));
+        world.send((it) -> it.revoke(5, ANN, 1));
+
+        assertEquals(List.of("UserRefused 13 USER_UNKNOWN"), session.exchange((it) -> it.resume(13, 1, 0)));
+        assertEquals("UserRefused 11 ACCOUNT_LOGGED_OUT", events.get(0));
+        assertTrue(events.get(1).endsWith("resumed FALSE account " + ANN + " epoch 1 rating 0"), events::toString);
         assertEquals(1, log.engine().users());
     }
 
