@@ -22,6 +22,11 @@ record Mark(long writer, long number, long digest, RefusalCode code, long versio
 
     boolean isOfPlayer()
     {
+        return isPlayer(writer);
+    }
+
+    static boolean isPlayer(final long writer)
+    {
         return writer >= FIRST_PLAYER && writer <= LAST_PLAYER;
     }
 }

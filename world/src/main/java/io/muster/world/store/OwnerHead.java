@@ -28,6 +28,16 @@ record OwnerHead(long version, long entries, Usage usage, Holder holder, boolean
             return documents <= StoreLimits.OWNER_DOCUMENTS_MAX && bytes <= StoreLimits.OWNER_BYTES_MAX &&
                 balances <= StoreLimits.OWNER_BALANCES_MAX;
         }
+
+        /**
+         * True if an amount has grown within the last quarter of its limit. A player must leave that to games and
+         * ratings, or it could prevent the save of a loss.
+         */
+        boolean takesReserve(final Usage before)
+        {
+            return documents > Math.max(before.documents, StoreLimits.OWNER_DOCUMENTS_MAX / 4 * 3) ||
+                bytes > Math.max(before.bytes, StoreLimits.OWNER_BYTES_MAX / 4 * 3);
+        }
     }
 
     /**

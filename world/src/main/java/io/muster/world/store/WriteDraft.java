@@ -74,9 +74,9 @@ final class WriteDraft
     }
 
     /** Applies well-formed changes. @return the first refusal, or NONE. */
-    RefusalCode apply(final List<Change> changes)
+    RefusalCode apply(final Write write)
     {
-        for (final Change change : changes)
+        for (final Change change : write.changes())
         {
             final RefusalCode code = change.kind() == ChangeKind.ADD ? add(change) : putOrDelete(change);
             if (code != RefusalCode.NONE)
@@ -84,7 +84,8 @@ final class WriteDraft
                 return code;
             }
         }
-        return usage.isWithinLimits() ? RefusalCode.NONE : RefusalCode.OWNER_FULL;
+        final boolean isTooMuchForPlayer = Mark.isPlayer(write.writer()) && usage.takesReserve(rows.head.usage());
+        return usage.isWithinLimits() && !isTooMuchForPlayer ? RefusalCode.NONE : RefusalCode.OWNER_FULL;
     }
 
     private RefusalCode add(final Change change)

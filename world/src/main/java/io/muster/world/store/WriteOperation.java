@@ -88,7 +88,7 @@ final class WriteOperation extends Operation<WriteOutcome>
 
         final WriteDraft draft = new WriteDraft(rows, write.instanceId(), nowMs);
         final RefusalCode code = formCode != RefusalCode.NONE ? formCode :
-            isFenced(rows.head) ? RefusalCode.SEAT_FENCED : draft.apply(write.changes());
+            isFenced(rows.head) ? RefusalCode.SEAT_FENCED : draft.apply(write);
         final long version = code == RefusalCode.NONE ? draft.storedVersion() : 0;
         final Mark mark = new Mark(write.writer(), write.number(), digest, code, version, nowMs);
         final OwnerHead.Holder holder = holderAfter(rows.head.holder());

@@ -256,6 +256,35 @@ abstract class StoreContract
     }
 
     @Test
+    void shouldKeepAQuarterOfTheBytesFromThePlayer()
+    {
+        write(IntStream.range(0, 12).mapToObj((i) -> put("d" + i, ABSENT, "x".repeat(65_536))).toArray(Change[]::new));
+
+        assertEquals(RefusalCode.OWNER_FULL, codeForPlayer(put("more", ABSENT, "x")));
+        assertTrue(write(put("more", ABSENT, "xx")).isApplied());
+        assertEquals(RefusalCode.NONE, codeForPlayer(put("more", ANY_VERSION, "y")));
+    }
+
+    @Test
+    void shouldKeepAQuarterOfTheDocumentsFromThePlayer()
+    {
+        for (int from = 0; from < 768; from += StoreLimits.CHANGES_MAX)
+        {
+            assertEquals(RefusalCode.NONE, codeForPlayer(IntStream.range(from, from + StoreLimits.CHANGES_MAX)
+                .mapToObj((i) -> put("d" + i, ABSENT, "")).toArray(Change[]::new)));
+        }
+
+        assertEquals(RefusalCode.OWNER_FULL, codeForPlayer(put("more", ABSENT, "")));
+        assertTrue(write(put("more", ABSENT, "")).isApplied());
+        assertEquals(RefusalCode.NONE, codeForPlayer(put("d0", ANY_VERSION, "x")));
+    }
+
+    private RefusalCode codeForPlayer(final Change... changes)
+    {
+        return store.write(writeOf(Writers.ofPlayer(1), ++number, changes)).join().code();
+    }
+
+    @Test
     void shouldLimitTheDocumentsAndBalancesOfAnOwner()
     {
         final List<Change> changes = Stream.concat(
