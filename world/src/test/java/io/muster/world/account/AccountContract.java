@@ -1,6 +1,7 @@
 package io.muster.world.account;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.muster.codecs.CredentialKind;
 import io.muster.codecs.Keyword;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.world.NameKey;
@@ -196,6 +197,7 @@ abstract class AccountContract
         expect(CREDENTIAL_PRESENT, world.link(ada, EMAIL, "second@example.org", PASSWORD));
         expect(CREDENTIAL_WRONG, world.link(ada, NAME, "", NEW_PASSWORD));
         expect(CREDENTIAL_MALFORMED, world.link(ada, TOKEN, "", ada.token()));
+        expect(CREDENTIAL_MALFORMED, world.link(ada, CredentialKind.SBE_UNKNOWN, "\0", ""));
 
         final Answer after = expect(NONE, world.unlink(ada, phone));
         assertEquals(List.of("ada@example.org"), after.credentials().stream().map(Credential::subject).toList());
