@@ -256,6 +256,7 @@ export class Player
         this.#heartbeat = setInterval(() => this.#send('PlayerHeartbeat', {}), welcome.heartbeatMs / 2);
         this.#requests = this.#requests.filter(([, values]) => values.requestSeq > welcome.requestSeq);
         this.#requests.forEach(request => this.#send(...request));
+        this.#calls.forEach(call => this.#send(call.name, call));
     }
 
     /** The master has dropped messages. The Welcome of a new connection has the seat and the last request. */

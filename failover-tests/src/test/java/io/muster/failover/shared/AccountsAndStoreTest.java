@@ -8,12 +8,16 @@ import io.muster.client.request.InstanceOptions;
 import io.muster.client.state.Identity;
 import io.muster.client.store.PlayerStore;
 import io.muster.codecs.RefusalCode;
+import io.muster.console.local.NodeSpec;
+import io.muster.console.local.ProcessKind;
+import io.muster.failover.MusterProcess;
 import io.muster.failover.node.TestCluster;
 import io.muster.failover.node.TestPlayer;
 import io.muster.failover.operate.Operator;
 import io.muster.game.samples.HeroHall;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -131,6 +135,25 @@ class AccountsAndStoreTest
         assertEquals(RefusalCode.ACCOUNT_BANNED, refusalOf(player));
         assertEquals("cheating", player.player().account().refusal().orElseThrow().detail());
         assertNotEquals(0, player.player().account().refusal().orElseThrow().untilMs());
+    }
+
+    @Test
+    void shouldShowTheCoinsOfADeviceToTheClientForBrowsers(@TempDir final Path folder)
+    {
+        MusterProcess.assumeInstalled("node");
+        final String secret = "device-secret-of-a-browser";
+        final long accountId = create(Credential.device(utf8(secret)), "Nadia").player().account().id();
+        players.logOut();
+        operator.run("account grant " + accountId + " coins=7");
+        final Path root = Path.of(System.getProperty("muster.root"));
+        final NodeSpec node = operator.cluster().nodes(ProcessKind.SESSION).get(0).spec();
+
+        final MusterProcess script = MusterProcess.start(folder, List.of("node", "--experimental-websocket",
+            root.resolve("failover-tests/src/test/js/balances.mjs").toString(),
+            root.resolve("codecs/src/main/sbe/muster.xml").toString(),
+            "ws://" + node.host() + ":" + node.webSocketPort() + "/play", secret)).awaitEnd(60);
+
+        assertEquals(accountId + " 7", script.out().strip(), script::text);
     }
 
     private TestPlayer create(final Credential credential, final String name)
