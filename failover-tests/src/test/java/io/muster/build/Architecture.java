@@ -87,7 +87,7 @@ final class Architecture
             only("uk.co.real_logic.."),
             only("com.googlecode.cqengine..", "benchmarks"),
             only("redis.clients..", "benchmarks"),
-            only("java.sql..", "world", "benchmarks", "failover"),
+            only("java.sql..", "world", "replay", "benchmarks", "failover"),
             only("com.zaxxer..", "world"),
             only("com.couchbase..", "world"),
             only("com.nimbusds..", "world"),

@@ -52,6 +52,10 @@ final class MessageFlow
     /** Converts the commands in logs of schema 1, and so encodes what nodes would send today. */
     private static final String CONVERTER = "Schema1Batch";
 
+    /** The spool of a game node stores writes as their messages, and reads them back. */
+    private static final Pattern SPOOL =
+        Pattern.compile("game (store\\.)?(OwnerWrites|WriteMessages).* \\S+WriteOwnerDecoder");
+
     private static final Pattern USE = Pattern.compile(
         "^ +io\\.muster\\.(\\w+)\\.(\\S+) +-> (io\\.muster\\.codecs\\.(?:\\w+\\.)*\\w+(?:En|De)coder)\\b.*");
 
@@ -70,6 +74,7 @@ final class MessageFlow
         Stream.concat(usesInClasses(tree), usesInSources(tree))
             .filter((use) -> !EXEMPT.contains(use.module) && owners.containsKey(use.codec))
             .filter((use) -> !use.className.contains(PROBE) && !use.className.contains(CONVERTER))
+            .filter((use) -> !SPOOL.matcher(use.module + " " + use.className + " " + use.codec).matches())
             .forEach(uses::add);
     }
 

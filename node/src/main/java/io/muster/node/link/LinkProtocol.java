@@ -10,7 +10,6 @@ import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.codecs.NodeDownDecoder;
 import io.muster.codecs.NodeKind;
 import io.muster.codecs.NodeRegisteredDecoder;
-import io.muster.codecs.OfferStoreDecoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.frame.Flow;
 import io.muster.codecs.frame.FrameSchema;
@@ -34,6 +33,7 @@ public final class LinkProtocol
     /** Maximum length of a command, header included: it must fit into one datagram with the smallest MTU. */
     public static final int COMMAND_BYTES_MAX = 1024;
 
+    private static final int WORLD_NODES_LEVEL = 5;
     private static final Flow RECEIVED = Flow.of("master>node");
     private static final long NO_INCARNATION = 0;
     /** A new leader is reported in two ways: by itself and by the cluster. This is the time limit for the second. */
@@ -208,7 +208,7 @@ public final class LinkProtocol
     {
         return registration.role().kind() == NodeKind.WORLD && refusal.code() == RefusalCode.REGISTRATION_MALFORMED &&
             (refusal.featureLevel() == LinkRefusedDecoder.featureLevelNullValue() ||
-            refusal.featureLevel() < FRAMES.sinceVersion(OfferStoreDecoder.TEMPLATE_ID));
+            refusal.featureLevel() < WORLD_NODES_LEVEL);
     }
 
     /** True while the cluster has no nodes of this kind at its feature level. The link keeps trying to register. */
