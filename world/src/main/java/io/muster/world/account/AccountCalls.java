@@ -63,7 +63,7 @@ final class AccountCalls
     private CompletableFuture<Account> linkPassword(
         final Caller call, final AccountRow account, final CredentialKey key, final byte[] password)
     {
-        final CompletableFuture<String> hashed = !account.hasPassword() ? passwords.hashNew(password) :
+        final CompletableFuture<String> hashed = !account.hasPassword() ? passwords.hashNew(call, password) :
             passwords.verify(call, account, password).thenApply((ignored) -> account.password());
         return hashed.thenCompose((hash) -> change(call, (sql, locked) ->
         {
@@ -113,7 +113,7 @@ final class AccountCalls
             AccountRefusal.require(account.hasPassword(), RefusalCode.PASSWORD_NONE);
             PasswordRules.check(newPassword);
             return passwords.verify(call, account, oldPassword)
-                .thenCompose((ignored) -> passwords.hashNew(newPassword))
+                .thenCompose((ignored) -> passwords.hashNew(call, newPassword))
                 .thenCompose((hash) -> endLogins(call, (sql, locked) ->
                 {
                     AccountTables.setPassword(sql, locked.requirePasswordOf(account).id(), hash);

@@ -94,7 +94,7 @@ final class Logins
             PasswordRules.check(request.secret());
             // The limit also protects the pool, so it is taken before the hash.
             takeCreation(request);
-            return passwords.hashNew(request.secret())
+            return passwords.hashNew(request.call(), request.secret())
                 .thenCompose((hash) -> database.write((sql) -> create(sql, request, email, hash)));
         });
     }

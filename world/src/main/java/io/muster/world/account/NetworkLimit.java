@@ -80,7 +80,7 @@ final class NetworkLimit
         }
     }
 
-    private static long networkOf(final Caller call)
+    static long networkOf(final Caller call)
     {
         return call.networkHigh() ^ call.networkLow();
     }

@@ -8,6 +8,7 @@ import org.agrona.concurrent.status.AtomicCounter;
 
 import java.security.SecureRandom;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 
 /** Hashes and verifies passwords on a bounded pool, within the limits on guessing. */
 final class Passwords implements AutoCloseable
@@ -39,10 +40,17 @@ final class Passwords implements AutoCloseable
     }
 
     /** Checks a new password by the rules, and returns its hash in PHC format. */
+    CompletableFuture<String> hashNew(final Caller call, final byte[] password)
+    {
+        PasswordRules.check(password);
+        return pool.submit(call, hash(newSalt(), password)).thenApply(PasswordHash::toPhc);
+    }
+
+    /** Does the same for an operator. */
     CompletableFuture<String> hashNew(final byte[] password)
     {
         PasswordRules.check(password);
-        return hash(newSalt(), password).thenApply(PasswordHash::toPhc);
+        return pool.submit(hash(newSalt(), password)).thenApply(PasswordHash::toPhc);
     }
 
     /** Returns the hash to store for a verified password: a new one if the parameters have risen. */
@@ -53,7 +61,8 @@ final class Passwords implements AutoCloseable
             (long)stored.memoryKib() * stored.iterations() < (long)settings.hashMemoryKib * settings.hashIterations;
         // A busy pool must not fail a login whose password is right.
         return !isWeaker ? CompletableFuture.completedFuture(account.password()) :
-            hash(newSalt(), password).handle((hash, busy) -> hash == null ? account.password() : hash.toPhc());
+            pool.submit(hash(newSalt(), password))
+                .handle((hash, busy) -> hash == null ? account.password() : hash.toPhc());
     }
 
     /** Verifies the password of an account. The future fails with CREDENTIAL_WRONG or GUESSES_TOO_MANY. */
@@ -62,7 +71,7 @@ final class Passwords implements AutoCloseable
         final PasswordHash stored = PasswordHash.parse(account.password());
         failures.check(call);
         return database.read((sql) -> Guesses.of(sql, account.id(), call, clock.time()).requireNoDelay())
-            .thenCompose((ignored) -> hash(stored, password))
+            .thenCompose((ignored) -> pool.submit(call, hash(stored, password)))
             .thenCompose((given) -> database.write((sql) ->
             {
                 AccountTables.lock(sql, account.id()).requirePasswordOf(account);
@@ -81,7 +90,7 @@ final class Passwords implements AutoCloseable
     <T> CompletableFuture<T> refuseUnknown(final Caller call, final String name, final byte[] password)
     {
         failures.check(call);
-        return hash(newSalt(), password).thenApply((ignored) ->
+        return pool.submit(call, hash(newSalt(), password)).thenApply((ignored) ->
         {
             throw wrong(call, Digests.of(Digests.of(name), Digests.of(password)));
         });
@@ -100,13 +109,13 @@ final class Passwords implements AutoCloseable
         return new PasswordHash(settings.hashMemoryKib, settings.hashIterations, 1, salt, new byte[TAG_BYTES]);
     }
 
-    private CompletableFuture<PasswordHash> hash(final PasswordHash parameters, final byte[] password)
+    private Supplier<PasswordHash> hash(final PasswordHash parameters, final byte[] password)
     {
-        return pool.submit(() ->
+        return () ->
         {
             hashes.increment();
             return parameters.with(password);
-        });
+        };
     }
 
     @Override

@@ -1,12 +1,15 @@
 package io.muster.world.account;
 
 import io.muster.codecs.RefusalCode;
+import io.muster.world.link.Caller;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -52,6 +55,27 @@ class PasswordsTest
                 pool.submit(() -> "third").handle((result, error) -> AccountRefusal.of(error).code()).getNow(null));
             slowHash.complete("first");
             assertEquals("second", waiting.join());
+        }
+    }
+
+    @Test
+    void shouldLeaveRoomForOtherNetworksWhileOneFloodsThePool()
+    {
+        final Caller flooder = new Caller(11, 1, 1, 0, 0, 0xC000_0201L, 0);
+        final Caller other = new Caller(11, 2, 1, 0, 0, 0xC000_0202L, 0);
+        final CompletableFuture<String> slowHash = new CompletableFuture<>();
+        try (BoundedPool pool = new BoundedPool("test", 1, 4))
+        {
+            final List<CompletableFuture<String>> flood =
+                Stream.generate(() -> pool.submit(flooder, slowHash::join)).limit(10).toList();
+            final CompletableFuture<String> login = pool.submit(other, () -> "other");
+            slowHash.complete("done");
+
+            assertEquals("other", login.join());
+            assertEquals(8, flood.stream()
+                .map((it) -> it.exceptionally((error) -> AccountRefusal.of(error).getMessage()).join())
+                .filter("AUTH_BUSY"::equals).count());
+            assertEquals("later", pool.submit(flooder, () -> "later").join());
         }
     }
 
