@@ -68,6 +68,7 @@ public final class WorldNode implements Node
             resources.add(new PeerAuthentication(node, counters, WorldNode::warn)), onFailure));
         final Aeron aeron = Aeron.connect(threads.clientContext());
         resources.add(threads.run(aeron.conductorAgentInvoker(), aeron));
+        store.awaitFirstAttempt();
         final Outbox outbox = new Outbox(threads::wake);
         final Accounts accounts = resources.add(
             new Accounts(accountSettings, store, outbox, counters, System::currentTimeMillis, WorldNode::warn))

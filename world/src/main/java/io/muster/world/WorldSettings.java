@@ -1,6 +1,5 @@
 package io.muster.world;
 
-import io.muster.node.error.ErrorCode;
 import io.muster.node.settings.Settings;
 import io.muster.world.sql.DatabasePassword;
 import io.muster.world.sql.DatabaseUrl;
@@ -20,7 +19,7 @@ final class WorldSettings
 
     WorldSettings(final Settings settings)
     {
-        storeUrl = settings.text("store.url", "",
+        storeUrl = settings.text("store.url", null,
             "database of the store: sqlite:PATH, postgresql://HOST:PORT/DATABASE?user=USER or " +
             "couchbase://HOST/BUCKET?user=USER");
         storePasswordFile = settings.text("store.passwordFile", "", "file with the password of all shards");
@@ -41,13 +40,9 @@ final class WorldSettings
         }
     }
 
-    /** Reads the password. A node needs the URL only for its start, so that it can print its settings without. */
+    /** Returns the settings of the store, with the password from its file. */
     StoreSettings store()
     {
-        if (storeUrl.isEmpty())
-        {
-            throw ErrorCode.SETTING_MISSING.exception("store.url is not given");
-        }
         final DatabaseUrl url = DatabaseUrl.parse("store.url", storeUrl);
         return new StoreSettings(
             url.product() == DatabaseUrl.Product.SQLITE ? DatabaseUrl.ofFile(url.file().toAbsolutePath()) : url,

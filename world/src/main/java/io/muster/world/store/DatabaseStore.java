@@ -1,5 +1,6 @@
 package io.muster.world.store;
 
+import io.muster.node.Await;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.metrics.MetricsText;
@@ -24,6 +25,7 @@ import java.util.function.Supplier;
 public final class DatabaseStore implements Store
 {
     private static final long HOLDER_LOST_AFTER_MS = 60_000;
+    private static final long FIRST_ATTEMPT_MS_MAX = 10_000;
 
     final ShardMap shards = new ShardMap();
     final SlotMover mover = new SlotMover(shards);
@@ -88,6 +90,16 @@ public final class DatabaseStore implements Store
         {
             close();
             throw CodedException.of(ex.getCause());
+        }
+    }
+
+    /** Waits until the first shard has been reached or found away. Throws if the store cannot be used. */
+    public void awaitFirstAttempt()
+    {
+        Await.within(FIRST_ATTEMPT_MS_MAX, () -> shards.get(0).availability() != Shard.Availability.OPENING);
+        if (opened.isCompletedExceptionally())
+        {
+            awaitOpen();
         }
     }
 

@@ -242,15 +242,21 @@ final class Shard implements AutoCloseable
         }
     }
 
-    /** Fails the operations that wait, and gives those that run a moment to commit. */
-    @Override
-    public void close()
+    /** Fails the operations that wait, and all later ones. */
+    void stop()
     {
         synchronized (this)
         {
             availability = Availability.CLOSED;
         }
         failWaiting();
+    }
+
+    /** Gives the operations that run a moment to commit. */
+    @Override
+    public void close()
+    {
+        stop();
         workers.forEach(Thread::interrupt);
         final long deadlineNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(CLOSE_MS_MAX);
         try

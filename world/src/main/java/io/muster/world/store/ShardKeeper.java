@@ -97,6 +97,7 @@ final class ShardKeeper implements Runnable
             if (shard.number == 0 && !(ex instanceof DatabaseException) && !isClosed())
             {
                 store.onFatal(ex);
+                shard.stop();
             }
             shard.onAway(String.valueOf(ex.getMessage()));
             return false;
