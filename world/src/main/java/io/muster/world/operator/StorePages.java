@@ -45,12 +45,16 @@ public final class StorePages
      */
     static String plan(final StoreStatus status, final String given)
     {
+        final List<DatabaseUrl> urls =
+            status.shards().stream().map((shard) -> DatabaseUrl.parse("store.url", shard.url())).toList();
+        if (urls.get(0).product() == DatabaseUrl.Product.COUCHBASE)
+        {
+            throw ErrorCode.STORE_SHARDS_ITSELF.exception("Couchbase distributes " + urls.get(0) + " by itself");
+        }
         if (!given.isEmpty())
         {
             return DatabaseUrl.parse("the URL of the shard", given).toString();
         }
-        final List<DatabaseUrl> urls =
-            status.shards().stream().map((shard) -> DatabaseUrl.parse("store.url", shard.url())).toList();
         if (urls.get(0).product() != DatabaseUrl.Product.SQLITE)
         {
             throw ErrorCode.OPTION_INVALID.exception("give the URL of an empty database; only SQLite has a default");

@@ -32,6 +32,18 @@ class StorePagesTest
             assertThrows(CodedException.class, () -> StorePages.plan(status, "db-2")).error());
     }
 
+    @Test
+    void shouldPlanNoShardInCouchbase()
+    {
+        final StoreStatus status = statusOf(0, "couchbase://db/game?user=u");
+
+        for (final String url : List.of("", "couchbase://db/other?user=u"))
+        {
+            assertEquals(ErrorCode.STORE_SHARDS_ITSELF,
+                assertThrows(CodedException.class, () -> StorePages.plan(status, url)).error());
+        }
+    }
+
     private static StoreStatus statusOf(final int slotsToMove, final String... urls)
     {
         return new StoreStatus(1, 0, slotsToMove, IntStream.range(0, urls.length)
