@@ -377,12 +377,15 @@ class WebConsoleIT
             final String id = Long.toString(ida.player().account().id());
             tab.open("users/" + ida.player().userId()).click(".detail a[href*=accounts]").expect(".detail", "as user")
                 .open("accounts").enter("text", "ida@example.com").expect(".detail", "i\\*+@example.com")
-                .press("grant", id).page.fill("[name=asset]", HOSTILE);
+                .press("grant", id).page.fill("[name=asset]", "coins");
             tab.page.fill("[name=amount]", "500");
-            tab.check("grant").confirm().expect("[aria-label=Ledger]", "onerror.*\\+500").expect(".detail", "onerror");
+            tab.check("grant").confirm().expect("[aria-label=Ledger]", "coins\\+500")
+                .expect("[aria-label=Shards]", "4,096").inspect("accounts");
+            tab.press("grant", id).page.fill("[name=asset]", HOSTILE);
+            tab.enter("amount", "-1").expectToast("M0593").press("grant", id).page.fill("[name=asset]", HOSTILE);
+            tab.enter("amount", "1").expectToast(": done").expect("[aria-label=Ledger]", "onerror")
+                .expect(".detail", "onerror");
             assertEquals(0, tab.page.locator("img").count());
-            tab.press("grant", id).page.fill("[name=asset]", "coins");
-            tab.enter("amount", "-1").expectToast("M0593").expect("[aria-label=Shards]", "4,096").inspect("accounts");
             assertFalse(tab.page.url().contains("example"));
 
             tab.press("ban", id).enter("reason", "cheating").expectToast(": done").expect(".detail", "cheating");
