@@ -534,6 +534,16 @@ paths:
       responses:
         "200": {$ref: "#/components/responses/Record"}
         default: {$ref: "#/components/responses/Problem"}
+  /v1/accounts/{id}/reset-password:
+    post:
+      operationId: resetPassword
+      summary: Gives an account a random password, and logs it out everywhere. Only this reply contains the password.
+      x-role: admin
+      parameters: *accountChange
+      requestBody: *reason
+      responses:
+        "200": {$ref: "#/components/responses/Record"}
+        default: {$ref: "#/components/responses/Problem"}
   /v1/accounts/{id}/export:
     post:
       operationId: exportAccount

@@ -16,8 +16,8 @@ import picocli.CommandLine.Spec;
     },
     subcommands = {
         FindAccountCommand.class, ShowAccountCommand.class, DocumentsCommand.class, LedgerCommand.class,
-        GrantCommand.class, BanCommand.class, UnbanCommand.class, LogOutCommand.class, ExportAccountCommand.class,
-        DeleteAccountCommand.class
+        GrantCommand.class, BanCommand.class, UnbanCommand.class, LogOutCommand.class, ResetPasswordCommand.class,
+        ExportAccountCommand.class, DeleteAccountCommand.class
     },
     exitCodeList = {
         "0:done",

@@ -19,10 +19,12 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
+import java.util.stream.LongStream;
 import java.util.zip.CRC32C;
 
 /**
@@ -33,6 +35,8 @@ final class AuditedChanges
 {
     private static final Duration TIMEOUT = Duration.ofMinutes(5);
     private static final int SUMMARY_BYTES_MAX = 160;
+    /** Attempts with one key that can be found again. Later ones are recorded with random keys. */
+    private static final int ATTEMPTS_MAX = 16;
     private static final ObjectWriter SORTED =
         new ObjectMapper().writer().with(JsonNodeFeature.WRITE_PROPERTIES_SORTED);
 
@@ -62,14 +66,20 @@ final class AuditedChanges
         try
         {
             final OperationRequest request = requestOf(call, arguments, requester);
-            final Optional<Operation> earlier = earlier(request, key);
+            final List<Operation> earlier = attemptsOf(request, key);
+            final Optional<Operation> done = earlier.stream().filter(Operation::isDone).findFirst();
             // The store recognizes a repeated grant by itself, and an export changes nothing. Any other repetition
             // could undo a later change, or skip a second write.
-            if (earlier.filter(Operation::isDone).isPresent() && call != WorldCall.GRANT && call != WorldCall.EXPORT)
+            if (done.isPresent() && call != WorldCall.GRANT && call != WorldCall.EXPORT)
             {
-                return arguments.objectNode().put("outcome", "repeated").put("operation", earlier.get().text("name"));
+                return arguments.objectNode().put("outcome", "repeated").put("operation", done.get().text("name"));
             }
-            return record(earlier.isPresent() ? request : request.withKey(key), change);
+            if (!earlier.isEmpty() && call == WorldCall.SKIP)
+            {
+                throw ErrorCode.ENDED_OTHERWISE.exception(earlier.get(0) + " has this key and may have skipped a " +
+                    "write; list the parked owners, and use a new key");
+            }
+            return record(earlier.size() < ATTEMPTS_MAX ? request.withKey(key + earlier.size()) : request, change);
         }
         finally
         {
@@ -116,14 +126,20 @@ final class AuditedChanges
         }
     }
 
-    /** Returns the first operation with a key. @throws CodedException KEY_REUSED if it had other contents. */
-    private Optional<Operation> earlier(final OperationRequest request, final long key)
+    /**
+     * Returns the operations of earlier requests with a key. Their own keys count up from that key.
+     *
+     * @throws CodedException KEY_REUSED if they had other contents.
+     */
+    private List<Operation> attemptsOf(final OperationRequest request, final long key)
     {
-        final Optional<Operation> earlier = operations.find("key=" + key, 1).stream().findFirst();
+        final List<Operation> earlier = LongStream.range(key, key + ATTEMPTS_MAX)
+            .mapToObj((attempt) -> operations.find("key=" + attempt, 1)).takeWhile((found) -> !found.isEmpty())
+            .map((found) -> found.get(0)).toList();
         final String digest = request.parameters().substring(request.parameters().lastIndexOf(' '));
-        if (earlier.isPresent() && !earlier.get().text("parameters").endsWith(digest))
+        if (!earlier.isEmpty() && !earlier.get(0).text("parameters").endsWith(digest))
         {
-            throw ErrorCode.KEY_REUSED.exception("the key belongs to " + earlier.get() + "; nothing was changed");
+            throw ErrorCode.KEY_REUSED.exception("the key belongs to " + earlier.get(0) + "; nothing was changed");
         }
         return earlier;
     }

@@ -51,7 +51,7 @@ final class StoreText
         final ArrayNode assets = JsonNodeFactory.instance.arrayNode();
         audit.path("assets")
             .forEachEntry((asset, sums) -> assets.addObject().put("asset", asset).setAll((ObjectNode)sums));
-        section(out, "Ledger, with " + audit.path("entries") + " entries of " + audit.path("owners") + " accounts",
+        section(out, "Ledger (accounts: " + audit.path("owners") + ", entries: " + audit.path("entries") + ")",
             assets, "asset granted=minted spent=sunk held");
         out.println(audit.path("mismatches").asLong() == 0 ? "The ledger explains every balance." :
             audit.path("mismatches") + " balances differ from the ledger, for example:");
@@ -74,6 +74,8 @@ final class StoreText
         status.path("spools").valueStream().filter((spool) -> spool.path("parkedOwners").asInt() > 0)
             .forEach((spool) ->
                 problems.add(spool.path("node").asText() + " has parked owners: ./muster store parked"));
+        status.path("spools").valueStream().filter((spool) -> !spool.path("isReplying").asBoolean())
+            .forEach((spool) -> problems.add(spool.path("node").asText() + " does not reply; writes may wait there."));
         return problems;
     }
 

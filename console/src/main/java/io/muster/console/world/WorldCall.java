@@ -20,6 +20,7 @@ public enum WorldCall
     BAN("banAccount", "/v1/accounts/{id}/ban"),
     UNBAN("unbanAccount", "/v1/accounts/{id}/unban"),
     LOGOUT("logOutAccount", "/v1/accounts/{id}/logout"),
+    PASSWORD("resetPassword", "/v1/accounts/{id}/reset-password"),
     EXPORT("exportAccount", "/v1/accounts/{id}/export"),
     DELETE("deleteAccount", "/v1/accounts/{id}/delete"),
     STATUS("getStore", "/v1/store"),
@@ -53,7 +54,8 @@ public enum WorldCall
             case SHOW, DOCUMENTS, STATUS, AUDIT, PARKED -> api.get(target);
             case LEDGER -> api.get(target + others.propertyStream().map((it) -> it.getKey() + "=" +
                 it.getValue().asText()).collect(Collectors.joining("&", "?", "")));
-            case FIND, GRANT, BAN, UNBAN, LOGOUT, EXPORT, DELETE, RETRY, SKIP -> api.post(target, others, key);
+            case FIND, GRANT, BAN, UNBAN, LOGOUT, PASSWORD, EXPORT, DELETE, RETRY, SKIP ->
+                api.post(target, others, key);
         };
     }
 

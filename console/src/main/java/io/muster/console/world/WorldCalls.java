@@ -49,7 +49,7 @@ public final class WorldCalls
             case SHOW -> withUser(worldNodes.ask(page, arguments), id);
             case GRANT -> changes.run(call, arguments, requester,
                 () -> worldNodes.ask(page, arguments.deepCopy().put("keyHash", requester.keyHash())));
-            case BAN, UNBAN, LOGOUT, EXPORT, DELETE ->
+            case BAN, UNBAN, LOGOUT, PASSWORD, EXPORT, DELETE ->
                 changes.run(call, arguments, requester, () -> worldNodes.ask(page, arguments));
             case STATUS -> status();
             case AUDIT -> worldNodes.ask("/store/audit", arguments);

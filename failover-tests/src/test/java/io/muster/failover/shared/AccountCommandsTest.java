@@ -1,5 +1,6 @@
 package io.muster.failover.shared;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.muster.client.PlayerState;
 import io.muster.client.account.Credential;
 import io.muster.codecs.RefusalCode;
@@ -8,6 +9,9 @@ import io.muster.failover.node.TestPlayer;
 import io.muster.failover.operate.Operator;
 import io.muster.node.error.ErrorCode;
 import org.junit.jupiter.api.Test;
+
+import java.util.List;
+import java.util.stream.Stream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -48,15 +52,20 @@ class AccountCommandsTest
         cluster.players.await(() -> ida.player().state() == PlayerState.CLOSED, ida);
         assertEquals(RefusalCode.ACCOUNT_BANNED,
             cluster.players.login("Ida", LOGIN).player().account().refusal().orElseThrow().code());
-        operator.run("account unban ida");
+        final String unban = "/v1/accounts/" + id + "/unban";
+        assertEquals(List.of("unbanned", "repeated"), Stream.of(1, 2).map((attempt) ->
+            api.post(unban, JsonNodeFactory.instance.objectNode(), "unban-" + id).path("outcome").asText()).toList());
+        final String password =
+            operator.run("account reset-password ida --yes").replaceAll("(?s).* is (\\w+) .*", "$1");
+        assertTrue(cluster.players.login("Ida", Credential.email("ida@example.com", password)).isWelcome());
         assertMatches(".*\"ida@example.com\".*\"coins\" : 500.*",
             operator.runRemote("account export ida --reason asked"));
         operator.runRemote("account delete ida@example.com --confirm " + id);
 
         assertTrue(operator.execute("account grant " + id + " coins=1").hasError(ErrorCode.ACCOUNT_NOT_FOUND));
         final String audit = operator.run("audit --where target=" + id);
-        assertMatches(".*delete via=api.*asked.*unban via=cli.*cheating.*grant coins=500.*", audit);
-        assertFalse(audit.contains("example.com"), audit);
+        assertMatches(".*delete via=api.*asked.*password via=cli.*unban via=api.*cheating.*grant coins=500.*", audit);
+        assertFalse(audit.contains("example.com") || audit.contains(password), audit);
     }
 
     private void shouldGrantOnce(final long id)

@@ -12,6 +12,8 @@ import io.muster.world.account.AccountOperations;
 import io.muster.world.account.AccountState;
 import io.muster.world.store.Store;
 
+import java.security.SecureRandom;
+import java.util.HexFormat;
 import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
 
@@ -20,6 +22,8 @@ import static io.muster.world.operator.OperatorPages.await;
 /** The commands that find, show and change accounts. */
 public final class AccountPages
 {
+    private static final int PASSWORD_BYTES = 10;
+
     private final AccountOperations accounts;
     private final Holdings holdings;
 
@@ -39,6 +43,7 @@ public final class AccountPages
         pages.add("/accounts/ban", this::ban);
         pages.add("/accounts/unban", (arguments) -> changed(accounts.unban(idOf(arguments)), "unbanned"));
         pages.add("/accounts/logout", (arguments) -> changed(accounts.logOut(idOf(arguments)), "logged out"));
+        pages.add("/accounts/password", this::resetPassword);
         pages.add("/accounts/delete", this::delete);
         pages.add("/accounts/export", (arguments) -> await(accounts.export(idOf(arguments))));
     }
@@ -80,6 +85,15 @@ public final class AccountPages
         {
             throw ErrorCode.OPTION_INVALID.exception(ex.getMessage(), ex);
         }
+    }
+
+    /** The node draws the password, so that no password is part of a command line or of a request. */
+    private ObjectNode resetPassword(final JsonNode arguments)
+    {
+        final byte[] random = new byte[PASSWORD_BYTES];
+        new SecureRandom().nextBytes(random);
+        final String password = HexFormat.of().formatHex(random);
+        return changed(accounts.setPassword(idOf(arguments), password), "password reset").put("password", password);
     }
 
     private ObjectNode delete(final JsonNode arguments)

@@ -9,12 +9,16 @@ import io.muster.world.store.StoreStatus;
 
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /** The commands that show the store, and the steps that add a shard. Any node may take or repeat each step. */
 public final class StorePages
 {
     private static final ObjectMapper JSON = new ObjectMapper();
+    /** With these, the right to add a shard would include running code on a world node, or writing its files. */
+    private static final Pattern UNSAFE_PARAMETER =
+        Pattern.compile("(?i)[?&][^=&]*(factory|class|callback|verifier|logger|datatype)");
 
     private final DatabaseStore store;
     private final BooleanSupplier areAccountsAway;
@@ -50,6 +54,10 @@ public final class StorePages
         if (urls.get(0).product() == DatabaseUrl.Product.COUCHBASE)
         {
             throw ErrorCode.STORE_SHARDS_ITSELF.exception("Couchbase distributes " + urls.get(0) + " by itself");
+        }
+        if (UNSAFE_PARAMETER.matcher(given).find())
+        {
+            throw ErrorCode.OPTION_INVALID.exception("the URL has a parameter that names a class or a log file");
         }
         if (!given.isEmpty())
         {

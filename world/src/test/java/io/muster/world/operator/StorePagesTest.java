@@ -30,6 +30,9 @@ class StorePagesTest
             assertThrows(CodedException.class, () -> StorePages.plan(status, "")).error());
         assertEquals(ErrorCode.DATABASE_URL_INVALID,
             assertThrows(CodedException.class, () -> StorePages.plan(status, "db-2")).error());
+        assertEquals(ErrorCode.OPTION_INVALID, assertThrows(CodedException.class,
+            () -> StorePages.plan(status, "postgresql://db-2/muster?user=u&socketFactory=a.B")).error());
+        assertEquals("postgresql://db-2/m?user=class", StorePages.plan(status, "postgresql://db-2/m?user=class"));
     }
 
     @Test
