@@ -164,7 +164,9 @@ public interface Stage extends LegacyStage
      *
      * @return the number of the write, which its outcome carries. The writes of an instance count from 1.
      * @throws IllegalArgumentException when the game type does not declare the collection of a change.
-     * @throws IllegalStateException    when the game type does not {@link GameType#usesStore use the store}.
+     * @throws IllegalStateException    when the game type does not {@link GameType#usesStore use the store}, or when
+     *                                  the writes of one tick exceed 16 MiB and 1 MiB for each seat. A write counts as
+     *                                  at least 512 bytes.
      */
     default long write(final Player player, final Change... changes)
     {

@@ -55,8 +55,6 @@ public record WriteOutcome(long number, long accountId, Cause cause, long versio
         OWNER_FULL,
         /** The account was deleted. */
         OWNER_DELETED,
-        /** Too many writes of the game node wait for the store. */
-        STORE_BEHIND,
         /** The database has rejected the write, and an operator has skipped it. */
         STORE_REJECTED
     }

@@ -173,6 +173,23 @@ class RehearsalStoreTest
     }
 
     @Test
+    void shouldThrowWhenTheWritesOfOneTickWouldFillTheMemoryOfTheHost()
+    {
+        final Player ann = ann();
+        final Player visitor = new Player(2, "bob");
+        final int writesMax = (16 + shop.stage.seatsMax()) * 2048;
+        final String map = "m".repeat(DocumentCollection.BYTES_MAX);
+        shop.stage.store(ann, "maps", "a", map);
+        IntStream.range(map.length() / 512, writesMax).forEach((i) -> shop.stage.grant(visitor, "coins", 1, ""));
+
+        assertThrows(IllegalStateException.class, () -> shop.stage.grant(ann, "coins", 1, ""));
+
+        rehearsal.tick();
+        assertEquals(shop.outcomes.size() + 1, write(ann, grant("coins", 1, "")).number());
+        assertEquals(1, store.account(ANN).balance("coins"));
+    }
+
+    @Test
     void shouldThrowForAnUndeclaredCollectionAndForATypeWithoutStore()
     {
         final Player ann = ann();

@@ -44,7 +44,7 @@ final class GameStage implements Stage
     {
         this.setup = setup;
         this.listener = listener;
-        writes = setup.type().usesStore() ? new GameWrites(setup.type(), listener) : null;
+        writes = setup.type().usesStore() ? new GameWrites(setup, listener) : null;
         random = new GameRandom(setup.seed());
         description = new InstanceDescription(setup.schema());
         players = new Player[setup.seatsMax()];
@@ -254,7 +254,7 @@ final class GameStage implements Stage
             throw new IllegalStateException(
                 "the game type " + setup.type().name() + " does not use the store: see GameType.usesStore()");
         }
-        return writes.write(Objects.requireNonNull(player, "player"), List.of(changes));
+        return writes.write(Objects.requireNonNull(player, "player"), List.of(changes), tick());
     }
 
     private void scheduleRemoval(final int seat, final Removal removal)

@@ -15,6 +15,12 @@ import java.util.Queue;
 /** Numbers and validates the writes of one game, and queues their outcomes for the next tick. */
 final class GameWrites
 {
+    /** The writes of one tick may have so many MiB, and one more for each seat, which holds a whole account. */
+    private static final int TICK_MIB_MIN = 16;
+
+    /** A smaller or refused write counts as so many bytes, since the host keeps a record of each. */
+    private static final int COUNTED_BYTES_MIN = 512;
+
     /** @param userId finds the seat of a visitor, who has no account id. */
     record QueuedOutcome(WriteOutcome outcome, long userId)
     {
@@ -27,19 +33,25 @@ final class GameWrites
     final Queue<QueuedOutcome> outcomes = new ArrayDeque<>();
     private final GameType type;
     private final GameListener listener;
+    private final int tickMibMax;
     long count;
+    private long countedTick;
+    private long tickBytes;
 
-    GameWrites(final GameType type, final GameListener listener)
+    GameWrites(final GameSetup setup, final GameListener listener)
     {
-        this.type = type;
+        type = setup.type();
+        tickMibMax = TICK_MIB_MIN + setup.seatsMax();
         this.listener = listener;
     }
 
-    long write(final Player player, final List<Change> changes)
+    long write(final Player player, final List<Change> changes, final long tick)
     {
         changes.stream().filter(Change::isOfDocument).forEach(this::collectionOf);
-        final GameWrite write = new GameWrite(++count, player.accountId(), changes);
+        final GameWrite write = new GameWrite(count + 1, player.accountId(), changes);
         final Cause cause = refusalOf(write);
+        countBytes(cause == Cause.NONE ? bytesOf(changes) : 0, tick);
+        count++;
         if (cause == Cause.NONE)
         {
             listener.onWrite(write);
@@ -50,6 +62,23 @@ final class GameWrites
             outcomes.add(new QueuedOutcome(WriteOutcome.refused(count, player.accountId(), cause), player.userId()));
         }
         return write.number();
+    }
+
+    /** A host can pause a game only between ticks. A refusal would not help, because its outcome needs memory too. */
+    private void countBytes(final long bytes, final long tick)
+    {
+        tickBytes = (tick == countedTick ? tickBytes : 0) + Math.max(COUNTED_BYTES_MIN, bytes);
+        countedTick = tick;
+        if (tickBytes > (long)tickMibMax << 20)
+        {
+            throw new IllegalStateException("the writes of one tick exceed " + tickMibMax +
+                " MiB, where each counts as at least " + COUNTED_BYTES_MIN + " bytes");
+        }
+    }
+
+    private static long bytesOf(final List<Change> changes)
+    {
+        return changes.stream().mapToLong((it) -> it.contents().capacity()).sum();
     }
 
     private Cause refusalOf(final GameWrite write)
@@ -68,8 +97,7 @@ final class GameWrites
         {
             return Cause.DOCUMENT_TOO_LARGE;
         }
-        final long bytes = changes.stream().mapToLong((it) -> it.contents().capacity()).sum();
-        return changes.size() > Stage.WRITE_CHANGES_MAX || bytes > Stage.WRITE_BYTES_MAX ?
+        return changes.size() > Stage.WRITE_CHANGES_MAX || bytesOf(changes) > Stage.WRITE_BYTES_MAX ?
             Cause.PAYLOAD_TOO_LARGE : Cause.NONE;
     }
 
