@@ -45,6 +45,9 @@ public final class Spool
         int liveEntries;
         /** The segment is needed until the log is synced up to this position, which follows the copies. */
         long neededUntil;
+
+        /** True if entries that are not deferred were copied to the end. */
+        boolean hasCopiedWrites;
     }
 
     /**
@@ -164,14 +167,26 @@ public final class Spool
         write();
     }
 
-    /** Deletes the oldest segment, or copies its entries, if either is due. @return true if there was work. */
-    public boolean reclaim() throws IOException
+    /**
+     * Deletes the oldest segment, or copies its entries, if either is due.
+     *
+     * @param isDiskFailing true if the log cannot be synced, so that a copy cannot free a disk that the log has filled.
+     *                      Then deferred entries keep no segment: until the next sync they are only in memory.
+     * @return true if there was work.
+     */
+    public boolean reclaim(final boolean isDiskFailing) throws IOException
     {
         final long base = segments.firstKey();
         final Segment oldest = segments.get(base);
         if (segments.size() == 1 || !isLastCreated && segments.size() == 2)
         {
             return false;
+        }
+        if (isDiskFailing && !oldest.hasCopiedWrites &&
+            oldest.entries.stream().allMatch((entry) -> entry.isDeferred() || entry.position == SpoolEntry.REMOVED))
+        {
+            copyToEnd(oldest);
+            oldest.neededUntil = 0;
         }
         if (oldest.liveEntries == 0 && oldest.neededUntil <= syncedPosition)
         {
@@ -196,6 +211,7 @@ public final class Spool
                 final byte[] record = recordOf(entry);
                 place(entry, end());
                 add(record);
+                segment.hasCopiedWrites |= !entry.isDeferred();
             }
         }
         segment.entries.clear();

@@ -143,7 +143,7 @@ public final class StoreAgent implements Agent
         }
         try
         {
-            final boolean hasReclaimed = spool.reclaim();
+            final boolean hasReclaimed = spool.reclaim(isDiskFailing);
             isSyncDue |= hasReclaimed || isDiskFailing || writes.awaitsSync() || isIntervalOver && spool.isDirty();
             if (!isSyncDue)
             {

@@ -162,7 +162,7 @@ class SpoolTest
             {
                 spool.sync();
             }
-            while (spool.reclaim());
+            while (spool.reclaim(false));
             assertTrue(segments().size() <= 4, segments().toString());
         }
         append("later");
@@ -175,14 +175,36 @@ class SpoolTest
     void shouldKeepTheOriginalOfACopyUntilTheCopyIsSynced() throws IOException
     {
         append("parked");
-        while (!spool.reclaim())
+        while (!spool.reclaim(false))
         {
             spool.remove(append("x".repeat(SEGMENT_BYTES)));
             spool.sync();
         }
 
-        assertFalse(spool.reclaim());
+        assertFalse(spool.reclaim(false));
+        assertFalse(spool.reclaim(true));
         assertEquals(List.of("parked"), restart());
+    }
+
+    @Test
+    void shouldFreeAFullDiskAlthoughDeferredEntriesAreLeft() throws IOException
+    {
+        spool.append(1, 1, 1, true, "seated".getBytes(StandardCharsets.UTF_8));
+        final SpoolEntry stored = append("x".repeat(SEGMENT_BYTES));
+        spool.sync();
+        append("waits");
+        spool.sync();
+        disk.isFull = true;
+        assertFalse(spool.reclaim(true));
+
+        spool.remove(stored);
+        assertThrows(IOException.class, spool::sync);
+        assertTrue(spool.reclaim(true));
+        assertEquals(1, segments().size());
+
+        disk.isFull = false;
+        spool.sync();
+        assertEquals(List.of("seated", "waits"), restart());
     }
 
     @Test
