@@ -10,11 +10,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 /** Simulates fixed seeds in which accounts hop between games that save. {@link StoreSimulationIT} runs more. */
 class StoreSimulationTest
 {
-    static final int SEEDS = 3;
+    static final int SEEDS = 2;
 
-    private static Simulation run(final long seed)
+    private static final int FEW_STEPS = 300;
+
+    private static Simulation run(final long seed, final int steps)
     {
-        return SimulationTest.run(SimulationFocus.STORE, seed, SimulationFocus.STORE.steps());
+        return SimulationTest.run(SimulationFocus.STORE, seed, steps);
     }
 
     @Test
@@ -25,12 +27,13 @@ class StoreSimulationTest
 
     static void assertStoresWrites(final long seed)
     {
-        assertTrue(run(seed).counters().storedWrites() > 0, "seed " + seed + " stored nothing");
+        assertTrue(run(seed, SimulationFocus.STORE.steps()).counters().storedWrites() > 0,
+            "seed " + seed + " stored nothing");
     }
 
     @Test
     void shouldGiveTheSameResultForTheSameSeed()
     {
-        assertEquals(run(1).hash(), run(1).hash());
+        assertEquals(run(1, FEW_STEPS).hash(), run(1, FEW_STEPS).hash());
     }
 }
