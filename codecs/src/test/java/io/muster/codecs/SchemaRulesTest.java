@@ -23,7 +23,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 class SchemaRulesTest
 {
     private static final Set<String> PROCESSES =
-        Set.of("player", "session", "game", "match", "master", "replica", "node", "client", "capture");
+        Set.of("player", "session", "game", "match", "world", "master", "replica", "node", "client", "capture");
     private static final Path IDS = Path.of("src/test/resources/ids.txt");
     private static final String RETIRED = " retired";
 
