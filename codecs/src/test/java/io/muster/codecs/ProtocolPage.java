@@ -36,6 +36,7 @@ final class ProtocolPage
         Map.entry("session", "session nodes"),
         Map.entry("game", "game nodes"),
         Map.entry("match", "match nodes"),
+        Map.entry("world", "world nodes"),
         Map.entry("client", "query clients"),
         Map.entry("master", "the master"),
         Map.entry("replica", "the master's replicas"),

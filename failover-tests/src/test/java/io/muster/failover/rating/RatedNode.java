@@ -38,6 +38,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Queue;
 import java.util.function.ToIntBiFunction;
@@ -100,7 +101,7 @@ final class RatedNode implements MatchBackend
             event.previousCount(0);
             return event.limit();
         });
-        final byte[] rules = RULES.formatted(requiresAccount).getBytes(StandardCharsets.UTF_8);
+        final byte[] rules = String.format(Locale.ROOT, RULES, requiresAccount).getBytes(StandardCharsets.UTF_8);
         onEvent((into, encoder) -> new QueuePartEncoder().wrapAndApplyHeader(into, 0, encoder).queue(queue).version(1)
             .isLast(BooleanType.TRUE).putPart(rules, 0, rules.length).limit());
     }

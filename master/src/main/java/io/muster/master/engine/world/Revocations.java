@@ -12,8 +12,6 @@ import io.muster.master.engine.table.Table;
 import io.muster.master.engine.table.TableDefinition;
 import io.muster.master.engine.table.Tables;
 
-import java.util.concurrent.TimeUnit;
-
 /**
  * The accounts whose tokens and keys were revoked lately. A world node may have authenticated a login just before the
  * revocation, and that login reaches the master after it. Later logins are refused by the database of accounts.
@@ -21,7 +19,7 @@ import java.util.concurrent.TimeUnit;
 final class Revocations
 {
     /** Far longer than a session node waits for a login. */
-    static final long KEPT_MS = TimeUnit.MINUTES.toMillis(10);
+    static final long KEPT_MS = 10 * 60_000;
     /** Beyond this number the oldest revocation is forgotten early. */
     static final int RECORDS_MAX = 16_384;
 
