@@ -5,8 +5,6 @@ import io.muster.master.engine.operation.LeaderChange;
 import io.muster.master.witness.Witness;
 import io.muster.node.MasterMembers.Member;
 import io.muster.node.MasterMembers.ReplicaPort;
-import io.muster.node.error.CodedException;
-import io.muster.node.error.ErrorCode;
 
 import java.util.concurrent.TimeUnit;
 
@@ -19,7 +17,10 @@ public final class Handover implements AutoCloseable
     private static final long CHOICE_NS = TimeUnit.SECONDS.toNanos(5);
     /** After this time the leader does not wait for replicas that are not a candidate, since they may be down. */
     private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(1);
-    /** A leader enters an election at once. */
+    /**
+     * After this time the leader requests the election again. On a busy machine it may have entered the election
+     * already; the second request names the same term then, and has no effect.
+     */
     private static final long ELECTION_NS = TimeUnit.MILLISECONDS.toNanos(1_500);
 
     private final int memberId;
@@ -66,7 +67,6 @@ public final class Handover implements AutoCloseable
      * Does the next step of a requested change.
      *
      * @param isReady false while the leader must not start an election, such as during a snapshot.
-     * @throws CodedException ELECTION_MISSING if this leader must stop, because it does not enter an election.
      */
     public int poll(final boolean isLeader, final boolean isReady, final LeaderChange change, final long nowNs)
     {
@@ -94,30 +94,13 @@ public final class Handover implements AutoCloseable
             triggeredNs = nowNs; // If this replica leads again, the election was not missing.
             return 0;
         }
-        if (isTriggered)
-        {
-            requireElection(change, nowNs);
-            return 0;
-        }
-        if (!isKnown(change, nowNs))
+        if (isTriggered && nowNs - triggeredNs < ELECTION_NS || !isKnown(change, nowNs))
         {
             return 0;
         }
         isTriggered = trigger.fire(termId);
         triggeredNs = nowNs;
         return 1;
-    }
-
-    /**
-     * Stops this leader if it still leads. The others then elect the chosen replica as fast, which needs both of them.
-     * The supervisor restarts this one.
-     */
-    private void requireElection(final LeaderChange change, final long nowNs)
-    {
-        if (nowNs - triggeredNs >= ELECTION_NS && witness.isAppliedByAll(change.position()))
-        {
-            throw ErrorCode.ELECTION_MISSING.exception("this leader does not enter a requested election");
-        }
     }
 
     /** True if the replicas that matter have applied the request. */

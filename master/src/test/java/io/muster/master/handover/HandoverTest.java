@@ -7,8 +7,6 @@ import io.muster.codecs.TargetKind;
 import io.muster.master.engine.TestLog;
 import io.muster.master.engine.command.ApplyResult;
 import io.muster.master.witness.Witness;
-import io.muster.node.error.CodedException;
-import io.muster.node.error.ErrorCode;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -16,7 +14,6 @@ import org.junit.jupiter.api.Test;
 import java.util.concurrent.TimeUnit;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 
 /** The steps of the leader, which is replica 0. Replica 2 is promoted. */
 class HandoverTest
@@ -94,7 +91,6 @@ class HandoverTest
         poll(SECOND_NS);
 
         assertEquals(1, trigger.fired);
-        poll(10 * SECOND_NS);
     }
 
     @Test
@@ -130,7 +126,7 @@ class HandoverTest
 
     /** Its new term is not in the log yet, so the operation still runs. */
     @Test
-    void shouldNotStopALeaderThatWasElectedAgain()
+    void shouldNotRepeatTheRequestForALeaderThatWasElectedAgain()
     {
         apply(1);
         apply(TARGET);
@@ -142,16 +138,18 @@ class HandoverTest
         assertEquals(1, trigger.fired);
     }
 
-    /** As after an upgrade of Aeron Cluster that ignores the request. */
+    /** A busy leader sees its election late. If none ever begins, the operation times out. */
     @Test
-    void shouldStopTheLeaderWhenNoElectionBegins()
+    void shouldRequestTheElectionAgainWhenNoneBegins()
     {
         apply(1);
         apply(TARGET);
         poll(1);
         poll(SECOND_NS);
+        assertEquals(1, trigger.fired);
 
-        final CodedException reason = assertThrows(CodedException.class, () -> poll(2 * SECOND_NS));
-        assertEquals(ErrorCode.ELECTION_MISSING, reason.error());
+        poll(2 * SECOND_NS);
+
+        assertEquals(2, trigger.fired);
     }
 }
