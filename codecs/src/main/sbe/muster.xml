@@ -528,7 +528,6 @@
         <field name="seat" id="8" type="uint8"/>
         <field name="seatsMax" id="9" type="uint8"/>
         <field name="resumed" id="10" type="BooleanType"/>
-        <field name="accountId" id="12" type="int64" sinceVersion="5" description="The account of the user; 0 for a visitor"/>
         <data name="key" id="11" type="varSecret" description="Signed and with an expiry time; every session node accepts it"/>
     </sbe:message>
     <sbe:message name="Refused" id="6" semanticType="session,master>player" description="A request, a query or a frame was refused, and nothing was changed">

@@ -58,7 +58,7 @@ class AccountLoginHandlerTest
         assertEquals("Ada", enter.name());
         final byte[] accepted = fixture.expectMessage(player, AccountAcceptedDecoder.TEMPLATE_ID).bytes();
         assertTrue(new String(accepted, StandardCharsets.ISO_8859_1).endsWith(ScriptedWorld.TOKEN));
-        assertEquals(ACCOUNT_ID, fixture.expectMessage(player, WelcomeDecoder.TEMPLATE_ID).welcome().accountId());
+        assertEquals(500, fixture.expectMessage(player, WelcomeDecoder.TEMPLATE_ID).welcome().userId());
     }
 
     @Test
@@ -161,7 +161,7 @@ class AccountLoginHandlerTest
         world.entered(enter.connectionId(), 500);
 
         assertEquals(List.of(500L, 0L), List.of(enter.userId(), enter.accountId()));
-        assertEquals(ACCOUNT_ID, fixture.expectMessage(again, WelcomeDecoder.TEMPLATE_ID).welcome().accountId());
+        assertEquals(500, fixture.expectMessage(again, WelcomeDecoder.TEMPLATE_ID).welcome().userId());
     }
 
     @Test

@@ -95,7 +95,6 @@ public final class PlayerPublisher
             .heartbeatMs(heartbeatMs)
             .seat(event.seat())
             .seatsMax(event.seatsMax())
-            .accountId(player.accountId)
             .resumed(event.resumed());
         GameTypes.put(
             outbound.buffer(),
