@@ -9,8 +9,8 @@ import java.util.function.Consumer;
 /** The kill of a world node in the demo, and its restart. */
 final class DemoWorldKill
 {
-    /** Longer than the lease, so that the slots move. By default the restart does not disturb the leader's failover. */
-    private static final int RESTART_AFTER_S = 12;
+    /** A starting JVM takes a whole core, so by default the node returns after the failover and the promotion. */
+    private static final int RESTART_AFTER_S = 27;
 
     private final LocalCluster cluster;
     private final LocalNode node;

@@ -60,6 +60,9 @@ class VerdictTest
               "ticketsMatched" : 0,
               "ticketsLost" : 0,
               "ticketsTwice" : 0,
+              "coinsGranted" : 0,
+              "coinsLost" : 0,
+              "coinsDuplicated" : 0,
               "verdict" : "ok"
             }""", JsonFileOption.pretty(new Verdict(resultOf("ok"), List.of()).json()));
     }
