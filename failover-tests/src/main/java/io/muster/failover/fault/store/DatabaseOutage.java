@@ -121,8 +121,8 @@ public final class DatabaseOutage implements StoreFault
     private void checkOutage(final FaultyCluster cluster, final ProbePlayer known)
     {
         final boolean isStore = database.equals(STORE);
-        expect(cluster, "a read", isStore ? RefusalCode.STORE_AWAY : RefusalCode.NONE, known.read());
         expect(cluster, "a resume", RefusalCode.NONE, known.resume());
+        expect(cluster, "a read", isStore ? RefusalCode.STORE_AWAY : RefusalCode.NONE, known.read());
         try (ProbePlayer fresh = new ProbePlayer(cluster))
         {
             expect(cluster, "a new login", isStore ? RefusalCode.NONE : RefusalCode.ACCOUNTS_AWAY, fresh.login());
