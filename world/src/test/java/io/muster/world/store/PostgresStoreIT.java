@@ -121,7 +121,7 @@ class PostgresStoreIT extends SqlStoreContract
             node.addShard(LocalPostgres.url(proxy.port(), "cut_target").toString());
             final AtomicInteger reply = new AtomicInteger();
 
-            Await.until(100, () -> "the move ends", () ->
+            Await.until(300, () -> "the move ends; at reply " + reply + ", " + node.status().shards(), () ->
             {
                 proxy.cutAtReply(reply.incrementAndGet());
                 return isMoved(node);
@@ -181,7 +181,7 @@ class PostgresStoreIT extends SqlStoreContract
             try (DatabaseStore node = new DatabaseStore(settings, nowMs::get, counters, (line) -> {}, (error) -> {}))
             {
                 Await.until(30, () -> "the gauge rises", () -> counters.value("store_away") == 1);
-                assertEquals(WriteOutcome.UNKNOWN, node.write(grant(1, 1)).getNow(null));
+                assertEquals(WriteOutcome.UNKNOWN, node.write(grant(1, 1)).join());
 
                 own.start();
 

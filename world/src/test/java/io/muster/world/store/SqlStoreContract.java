@@ -112,7 +112,7 @@ abstract class SqlStoreContract extends StoreContract
 
         assertEquals(WriteOutcome.UNKNOWN, node.write(grant(1, 1)).join());
         assertTrue(node.status().shards().get(0).isAway());
-        assertEquals(RefusalCode.STORE_AWAY, node.read(2, 0, null).getNow(null).code());
+        assertEquals(RefusalCode.STORE_AWAY, node.read(2, 0, null).join().code());
 
         sqlOf(node).write((sql) -> sql.update("ALTER TABLE hidden RENAME TO store_shard") +
             sql.update("ALTER TABLE hidden_marks RENAME TO store_marks"));

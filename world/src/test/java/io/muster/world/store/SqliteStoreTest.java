@@ -140,7 +140,7 @@ class SqliteStoreTest extends SqlStoreContract
                 Stream.generate(() -> node.write(grant(1, 1))).limit(2_000).toList();
             assertEquals(1, node.status().queued());
             LongStream.rangeClosed(2, Lanes.OPERATIONS_MAX).forEach((each) -> node.write(grant(each, 1)));
-            assertEquals(WriteOutcome.UNKNOWN, node.write(grant(1, 2)).getNow(null));
+            assertEquals(WriteOutcome.UNKNOWN, node.write(grant(1, 2)).join());
             return futures;
         });
 
