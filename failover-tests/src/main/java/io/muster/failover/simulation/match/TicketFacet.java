@@ -255,15 +255,9 @@ final class TicketFacet implements PlayerFacet, TicketSession.TicketChannel, Tic
         found = new FoundMatch(foundMatchId, queue, foundTeam, region);
     }
 
-    /** After a resync the SDK ends a ticket that is no longer open, although its outcome may still arrive. */
-    private boolean awaitsOutcome()
-    {
-        return ticket.isOpen() || outcome == RefusalCode.TICKET_STALE;
-    }
-
     private void checkOpen(final boolean isSameTicket)
     {
-        check(awaitsOutcome() && isSameTicket, outcome == null ? "PlacedOnce" : "CancelledStaysCancelled",
+        check(ticket.isOpen() && isSameTicket, outcome == null ? "PlacedOnce" : "CancelledStaysCancelled",
             name + " is matched for a ticket that has ended");
     }
 
@@ -273,7 +267,7 @@ final class TicketFacet implements PlayerFacet, TicketSession.TicketChannel, Tic
         {
             final boolean isSame =
                 message.ticketId() == (message.code() == RefusalCode.SEAT_DECLINED ? 0 : request.id());
-            check(awaitsOutcome() && isSame, "PlacedOnce",
+            check(ticket.isOpen() && isSame, "PlacedOnce",
                 name + " gets a second outcome");
             ticket.on(message);
         }
