@@ -155,6 +155,11 @@
             <validValue name="GAME_NODE_LOST" description="The game node of the instance is down">3</validValue>
             <validValue name="REMOVED_BY_GAME" description="The game removed the player">4</validValue>
             <validValue name="USER_GONE" description="The player logged out, or was disconnected for longer than the grace time">5</validValue>
+            <validValue name="GAME_FAILED" description="The game threw an exception, or did not return. Clients before version 5 get INSTANCE_ENDED">6</validValue>
+            <validValue name="CLOSED_BY_OPERATOR" description="An operator closed the instance. Clients before version 5 get INSTANCE_ENDED">7</validValue>
+            <validValue name="NODE_DRAINED" description="The game node had to stop before the game was over. Clients before version 5 get INSTANCE_ENDED">8</validValue>
+            <validValue name="OUTPUTS_OVERRUN" description="The player did not acknowledge its outputs before their buffer was full. Clients before version 5 get REMOVED_BY_GAME">9</validValue>
+            <validValue name="ABANDONED" description="The last player has left the instance that the user was spectating">10</validValue>
         </enum>
         <enum name="AttributeKind" encodingType="uint8" description="The type of an attribute's value">
             <validValue name="KEYWORD" description="A word, such as the name of a map">1</validValue>
@@ -326,6 +331,14 @@
             <type name="length" primitiveType="uint16" maxValue="16384"/>
             <type name="varData" length="0" primitiveType="uint8"/>
         </composite>
+        <composite name="causeString" description="A reason that a game or an operator gives to a player: at most 160 bytes of UTF-8">
+            <type name="length" primitiveType="uint16" maxValue="160"/>
+            <type name="varData" length="0" primitiveType="uint8" characterEncoding="UTF-8"/>
+        </composite>
+        <composite name="labelBytes" description="What a game shows of its room in lists, such as a title; at most 256 bytes">
+            <type name="length" primitiveType="uint16" maxValue="256"/>
+            <type name="varData" length="0" primitiveType="uint8"/>
+        </composite>
         <enum name="ChangeKind" encodingType="uint8" description="A part of a write">
             <validValue name="PUT" description="Stores a document">1</validValue>
             <validValue name="DELETE" description="Deletes a document">2</validValue>
@@ -490,6 +503,17 @@
             <validValue name="PASSWORD_NONE" description="The account has no password">178</validValue>
             <validValue name="CALLS_TOO_MANY" description="Too many calls of this player have no reply yet; wait for one">185</validValue>
             <validValue name="CALL_TIMED_OUT" description="No world node has replied to the call">186</validValue>
+            <validValue name="GAME_FAILED" description="The game has failed">200</validValue>
+            <validValue name="INSTANCE_CLOSED" description="An operator has closed the instance">201</validValue>
+            <validValue name="KICKED" description="An operator has removed the player">202</validValue>
+            <validValue name="INSTANCE_LOCKED" description="The game accepts no more players">203</validValue>
+            <validValue name="CODE_UNKNOWN" description="No room has this code">204</validValue>
+            <validValue name="CODES_TOO_MANY" description="Too many room codes were wrong; wait before the next one">205</validValue>
+            <validValue name="SPECTATORS_FULL" description="The game accepts no more spectators">206</validValue>
+            <validValue name="SPECTATING" description="A spectator cannot send inputs">207</validValue>
+            <validValue name="WATCHES_TOO_MANY" description="The limit of watched room lists is reached">208</validValue>
+            <validValue name="TLS_MISMATCH" description="Only one of the client and the session node uses TLS">209</validValue>
+            <validValue name="CERTIFICATE_UNTRUSTED" description="The certificate of the session node is not trusted, or is for another host">210</validValue>
         </enum>
     </types>
 
@@ -547,6 +571,7 @@
     </sbe:message>
     <sbe:message name="Logout" id="8" semanticType="player>session" description="Deletes the user and frees its seat; the reply is Closing with LOGGED_OUT">
         <field name="clientNs" id="1" type="int64" description="The player's clock"/>
+        <field name="inputSeq" id="2" type="int64" sinceVersion="5" description="As in Leave"/>
     </sbe:message>
     <sbe:message name="PlayerHeartbeat" id="9" semanticType="player>session" description="Keeps the connection alive; the reply is SessionHeartbeat">
         <field name="clientNs" id="1" type="int64" description="The player's clock, returned in the reply"/>
@@ -574,6 +599,7 @@
     <sbe:message name="Leave" id="13" semanticType="player>master" description="Gives up the seat; the reply is SeatClosed or Refused">
         <field name="requestSeq" id="1" type="int64"/>
         <field name="instanceId" id="2" type="int64"/>
+        <field name="inputSeq" id="3" type="int64" sinceVersion="5" description="The last input that the player has sent, or 0. The game gets it before the seat closes"/>
     </sbe:message>
     <sbe:message name="Find" id="14" semanticType="player>session" description="Searches for instances of a game with a free seat; the reply is Found or Refused">
         <field name="queryId" id="1" type="int64"/>
@@ -614,12 +640,14 @@
         <field name="gameType" id="4" type="GameType"/>
         <field name="seat" id="5" type="uint8"/>
         <field name="seatsMax" id="6" type="uint8"/>
+        <field name="code" id="7" type="Keyword" sinceVersion="5" description="The code of the room, or 0"/>
     </sbe:message>
     <sbe:message name="SeatClosed" id="19" semanticType="master>player" description="The user has lost or given up its seat">
         <field name="requestSeq" id="1" type="int64" description="The Leave to which this is the reply, or 0"/>
         <field name="eventSeq" id="2" type="int64"/>
         <field name="instanceId" id="3" type="int64"/>
         <field name="reason" id="4" type="SeatReason"/>
+        <data name="text" id="5" type="causeString" sinceVersion="5" description="From the game or the operator, or empty"/>
     </sbe:message>
     <sbe:message name="Input" id="21" semanticType="player>session" description="An input of a player. It is applied once and in order, even if connections are lost in between">
         <field name="instanceId" id="1" type="int64"/>
@@ -645,6 +673,9 @@
     <sbe:message name="Attached" id="24" semanticType="session>player" description="The game node accepts inputs from this connection. The player sends every input after ackedInputSeq again">
         <field name="instanceId" id="1" type="int64"/>
         <field name="ackedInputSeq" id="2" type="int64"/>
+        <field name="ackedOutputSeq" id="3" type="int64" sinceVersion="5" description="The last output that was acknowledged; the later ones follow"/>
+        <field name="ackedStateSeq" id="4" type="int64" sinceVersion="5" description="The last state that was acknowledged; the newest value of every key follows"/>
+        <field name="code" id="5" type="Keyword" sinceVersion="5" description="The code of the room, or 0"/>
     </sbe:message>
     <sbe:message name="EventAck" id="25" semanticType="player>session" sinceVersion="2" description="The player has received every mailbox message up to this number. One acknowledgement may cover several messages; requests and Resume acknowledge too">
         <field name="eventSeq" id="1" type="int64" description="The event number of a SeatGranted, SeatClosed, Refused or similar message"/>
@@ -794,18 +825,25 @@
     <sbe:message name="SeatAccepted" id="62" semanticType="game>master" description="The game accepted the player">
         <field name="instanceId" id="1" type="int64"/>
         <field name="userId" id="2" type="int64"/>
+        <field name="eventSeq" id="3" type="int64" sinceVersion="5" description="From OfferSeat; identifies the offer"/>
     </sbe:message>
     <sbe:message name="SeatDeclined" id="63" semanticType="game>master" description="The game did not accept the player">
         <field name="instanceId" id="1" type="int64"/>
         <field name="userId" id="2" type="int64"/>
         <field name="code" id="3" type="RefusalCode" sinceVersion="5" description="The reason if the host declined the player, or NONE if the game did"/>
+        <field name="eventSeq" id="4" type="int64" sinceVersion="5" description="From OfferSeat; identifies the offer"/>
+        <data name="text" id="5" type="causeString" sinceVersion="5" description="From the game, for the player; or empty"/>
     </sbe:message>
     <sbe:message name="SeatReleased" id="64" semanticType="game>master" description="The game removed the player">
         <field name="instanceId" id="1" type="int64"/>
         <field name="userId" id="2" type="int64"/>
+        <field name="eventSeq" id="3" type="int64" sinceVersion="5" description="From OfferSeat; identifies the offer"/>
+        <field name="reason" id="4" type="SeatReason" sinceVersion="5" description="REMOVED_BY_GAME, OUTPUTS_OVERRUN, LEFT, or the reason of InstanceOver"/>
+        <data name="text" id="5" type="causeString" sinceVersion="5" description="From the game, for the player; or empty"/>
     </sbe:message>
     <sbe:message name="InstanceEnded" id="65" semanticType="game>master" description="The game is over, and its players have acknowledged the last outputs or the linger time has passed">
         <field name="instanceId" id="1" type="int64"/>
+        <field name="reason" id="2" type="SeatReason" sinceVersion="5" description="As in InstanceOver"/>
     </sbe:message>
     <sbe:message name="DeclareGameType" id="66" semanticType="game>master" sinceVersion="1" description="Declares the attributes and tags that instances of a game may have; follows the registration. A node is declared down if its declaration is malformed or differs from that of another node that is up">
         <field name="gameType" id="1" type="GameType"/>
@@ -819,6 +857,9 @@
     </sbe:message>
     <sbe:message name="DescribeInstance" id="67" semanticType="game>master" sinceVersion="1" description="All current attributes and tags of the instance. Those that are missing here are removed, and undeclared ones are ignored">
         <field name="instanceId" id="1" type="int64"/>
+        <field name="isLocked" id="7" type="BooleanType" sinceVersion="5" description="TRUE if the game accepts no more players"/>
+        <field name="isUnlisted" id="8" type="BooleanType" sinceVersion="5" description="TRUE if no list shows the room"/>
+        <field name="spectatorsMax" id="9" type="uint16" sinceVersion="5" description="The limit of the game type"/>
         <group name="attributes" id="2" dimensionType="groupSizeEncoding">
             <field name="name" id="3" type="Keyword"/>
             <field name="value" id="4" type="int64" description="A number, or a Keyword"/>
@@ -826,6 +867,7 @@
         <group name="tags" id="5" dimensionType="groupSizeEncoding">
             <field name="name" id="6" type="Keyword"/>
         </group>
+        <data name="label" id="10" type="labelBytes" sinceVersion="5" description="Shown in lists"/>
     </sbe:message>
     <sbe:message name="ChangeCapacity" id="68" semanticType="game>master" sinceVersion="2" description="Replaces the capacity of the node's registration. Existing instances stay">
         <field name="capacity" id="1" type="int32" description="0: the node gets no new instances"/>
@@ -914,6 +956,7 @@
     <sbe:message name="UserRefused" id="81" semanticType="master>session" description="The login or resume was refused">
         <field name="connectionId" id="1" type="int64"/>
         <field name="code" id="2" type="RefusalCode"/>
+        <data name="text" id="3" type="causeString" sinceVersion="5" description="From the operator, for the player; or empty"/>
     </sbe:message>
     <sbe:message name="UserMoved" id="82" semanticType="master>session" description="The user is attached to another connection; this one must be closed">
         <field name="connectionId" id="1" type="int64"/>
@@ -922,6 +965,8 @@
     <sbe:message name="UserLeft" id="83" semanticType="master>session" description="The user is deleted">
         <field name="connectionId" id="1" type="int64"/>
         <field name="userId" id="2" type="int64"/>
+        <field name="code" id="3" type="RefusalCode" sinceVersion="5" description="The reason for Closing: LOGGED_OUT or KICKED"/>
+        <data name="text" id="4" type="causeString" sinceVersion="5" description="From the operator, for the player; or empty"/>
     </sbe:message>
     <sbe:message name="UserSeated" id="84" semanticType="master>session" description="The user has a seat in a running instance; its inputs go to this game node. The UserMessage for the player follows">
         <field name="userId" id="1" type="int64"/>
@@ -951,6 +996,10 @@
         <field name="seed" id="2" type="int64" description="The seed of the game's random numbers"/>
         <field name="gameType" id="3" type="GameType"/>
         <field name="seatsMax" id="4" type="uint8"/>
+        <field name="matchId" id="10" type="int64" sinceVersion="5" description="The match for which the instance is created, or 0"/>
+        <field name="queue" id="11" type="Keyword" sinceVersion="5" description="The queue of that match, or 0"/>
+        <field name="code" id="12" type="Keyword" sinceVersion="5" description="The code of the room, or 0"/>
+        <field name="isUnlisted" id="13" type="BooleanType" sinceVersion="5" description="From CreateRoom"/>
         <group name="attributes" id="5" dimensionType="attributeGroup" sinceVersion="2" description="Typed parameters of the Create message; at most 8">
             <field name="name" id="6" type="Keyword"/>
             <field name="value" id="7" type="int64" description="A number, or a Keyword"/>
@@ -972,6 +1021,7 @@
         <field name="fence" id="10" type="int64" sinceVersion="5" description="Higher than that of every earlier seat of the account; 0 for a visitor"/>
         <data name="name" id="4" type="nameString"/>
         <data name="joinData" id="7" type="joinBytes" sinceVersion="2" description="Opaque data of the player, from the Create or Join message; at most 256 bytes"/>
+        <data name="ticket" id="11" type="attributesMessage" sinceVersion="5" description="The TicketAttributes of a matched player, or empty"/>
     </sbe:message>
     <sbe:message name="VacateSeat" id="93" semanticType="master>game" description="The player has left the instance; there is no reply">
         <field name="instanceId" id="1" type="int64"/>
@@ -1001,6 +1051,7 @@
         <field name="ackedOutputSeq" id="4" type="int64"/>
         <field name="ackedStateSeq" id="6" type="int64" sinceVersion="2"/>
         <field name="eventSeq" id="7" type="int64" sinceVersion="2" description="As in Input; as in AttachSeat if the player does not send it"/>
+        <field name="attachment" id="8" type="int32" sinceVersion="5" description="As in AttachSeat. An input of an earlier connection is dropped"/>
         <data name="payload" id="5" type="inputBytes"/>
     </sbe:message>
     <sbe:message name="SeatAck" id="103" semanticType="session>game" description="Outputs and states that a player has received">
@@ -1015,6 +1066,9 @@
         <field name="userId" id="2" type="int64"/>
         <field name="ackedInputSeq" id="3" type="int64" description="The player sends every input after this number again"/>
         <field name="eventSeq" id="4" type="int64" sinceVersion="4" description="The highest eventSeq of an AttachSeat for this seat. A packet with a lower one than the session node has sent may belong to an earlier seat, and is dropped"/>
+        <field name="ackedOutputSeq" id="5" type="int64" sinceVersion="5" description="The last output that was acknowledged; the later ones follow"/>
+        <field name="ackedStateSeq" id="6" type="int64" sinceVersion="5" description="The last state that was acknowledged; the newest value of every key follows"/>
+        <field name="code" id="7" type="Keyword" sinceVersion="5" description="The code of the room, or 0"/>
     </sbe:message>
     <sbe:message name="SeatOutput" id="111" semanticType="game>session" description="A player's output">
         <field name="instanceId" id="1" type="int64"/>
@@ -1522,6 +1576,7 @@
             </group>
             <data name="name" id="6" type="varString"/>
         </group>
+        <data name="joinData" id="7" type="joinBytes" sinceVersion="5" description="Opaque data of the player, passed to the game's joinAttempt and join; at most 256 bytes"/>
     </sbe:message>
     <sbe:message name="CancelTicket" id="212" semanticType="player>session" sinceVersion="4" description="Ends a ticket. TicketEnded follows, or SeatGranted if a match came first. Repeat it after each Welcome">
         <field name="ticketId" id="1" type="int64"/>
@@ -1711,6 +1766,10 @@
         <field name="instanceId" id="1" type="int64"/>
         <group name="seats" id="2" dimensionType="seatGroup">
             <field name="rank" id="3" type="uint8" description="1 is best; 0: not rated"/>
+        </group>
+        <group name="players" id="4" dimensionType="seatGroup" sinceVersion="5" description="Ranks of single players, also of those who have left. They take precedence over the ranks of seats">
+            <field name="userId" id="5" type="int64"/>
+            <field name="rank" id="6" type="uint8"/>
         </group>
     </sbe:message>
     <sbe:message name="ReadResults" id="234" semanticType="match>master" sinceVersion="4" description="Requests Results">
@@ -2179,4 +2238,127 @@
             <data name="asset" id="11" type="keyString" description="A currency or an item"/>
         </group>
     </sbe:message>
+
+    <!-- The end of a seat -->
+    <sbe:message name="FlushSeat" id="420" semanticType="session>game" sinceVersion="5" description="The player leaves. The game gets its inputs and then its departure. The reply is SeatFlushed, also if there is no such seat">
+        <field name="instanceId" id="1" type="int64"/>
+        <field name="userId" id="2" type="int64"/>
+        <field name="inputSeq" id="3" type="int64" description="The last input of the player"/>
+        <field name="eventSeq" id="4" type="int64" description="As in AttachSeat"/>
+        <field name="nodeId" id="5" type="int32" description="The session node"/>
+    </sbe:message>
+    <sbe:message name="SeatFlushed" id="421" semanticType="game>session" sinceVersion="5" description="The last packet of a seat: all of its outputs and states were sent before it">
+        <field name="instanceId" id="1" type="int64"/>
+        <field name="userId" id="2" type="int64"/>
+        <field name="eventSeq" id="3" type="int64" description="From FlushSeat"/>
+    </sbe:message>
+    <sbe:message name="EndInstance" id="422" semanticType="master>game" sinceVersion="5" description="Terminates the game of an instance that has players. The reply is InstanceOver">
+        <field name="instanceId" id="1" type="int64"/>
+        <field name="reason" id="2" type="SeatReason" description="CLOSED_BY_OPERATOR or NODE_DRAINED"/>
+        <data name="text" id="3" type="causeString" description="From the operator, for the players; or empty"/>
+    </sbe:message>
+    <sbe:message name="InstanceOver" id="423" semanticType="game>master" sinceVersion="5" description="The game has ended, so the instance is not listed and takes nobody. SeatReleased follows for each player that has acknowledged its last outputs, and InstanceEnded after the linger time">
+        <field name="instanceId" id="1" type="int64"/>
+        <field name="reason" id="2" type="SeatReason" description="INSTANCE_ENDED, GAME_FAILED, or the reason of EndInstance"/>
+    </sbe:message>
+
+    <!-- Rooms: instances as players find and enter them -->
+    <sbe:message name="CreateRoom" id="430" semanticType="player>master" sinceVersion="5" description="Create with the options of a room; the reply is SeatGranted or Refused">
+        <field name="requestSeq" id="1" type="int64"/>
+        <field name="gameType" id="2" type="GameType"/>
+        <field name="seatsMax" id="3" type="uint8" description="0 for the default of the game"/>
+        <field name="joinsExisting" id="4" type="BooleanType" description="TRUE for join or create: the player joins an open, listed room that was created with the same game, seats, attributes and parameters, if there is one"/>
+        <field name="isUnlisted" id="5" type="BooleanType" description="TRUE if no list shows the new room"/>
+        <field name="hasCode" id="6" type="BooleanType" description="TRUE if the new room gets a code. While such a room is unlisted, only its code admits players"/>
+        <group name="attributes" id="7" dimensionType="attributeGroup" description="As in Create">
+            <field name="name" id="8" type="Keyword"/>
+            <field name="value" id="9" type="int64"/>
+            <field name="kind" id="10" type="AttributeKind"/>
+        </group>
+        <data name="parameters" id="11" type="parameterBytes" description="As in Create"/>
+        <data name="joinData" id="12" type="joinBytes" description="As in Create"/>
+    </sbe:message>
+    <sbe:message name="JoinRoom" id="431" semanticType="player>master" sinceVersion="5" description="Join by a code, or as a spectator; the reply is SeatGranted or Refused">
+        <field name="requestSeq" id="1" type="int64"/>
+        <field name="instanceId" id="2" type="int64" description="0 if the code names the room"/>
+        <field name="code" id="3" type="Keyword" description="Six characters in lower case, or 0"/>
+        <field name="isSpectator" id="4" type="BooleanType" description="TRUE to receive the broadcasts of the game without a seat. The number of the seat is then 254"/>
+        <data name="joinData" id="5" type="joinBytes" description="As in Join"/>
+    </sbe:message>
+    <sbe:message name="FindRooms" id="440" semanticType="player>replica" sinceVersion="5" description="Reads one page of the listed rooms of a game; the result is RoomsFound or Refused">
+        <field name="queryId" id="1" type="int64"/>
+        <field name="position" id="2" type="int64" description="This and the next two fields are 0; the session node sets them"/>
+        <field name="userId" id="3" type="int64"/>
+        <field name="nodeId" id="4" type="int32"/>
+        <field name="afterInstanceId" id="5" type="int64" description="The last room of the previous page, or 0"/>
+        <field name="gameType" id="6" type="GameType"/>
+        <field name="roomsMax" id="7" type="uint8" description="1 to 100, oldest rooms first"/>
+        <field name="includesFull" id="8" type="BooleanType" description="TRUE to include rooms that are full, locked or matched"/>
+        <group name="conditions" id="9" dimensionType="conditionGroup" description="As in Find">
+            <field name="field" id="10" type="Keyword"/>
+            <field name="low" id="11" type="int64"/>
+            <field name="high" id="12" type="int64"/>
+            <field name="test" id="13" type="ConditionTest"/>
+        </group>
+    </sbe:message>
+    <sbe:message name="RoomsFound" id="441" semanticType="replica>player" sinceVersion="5" description="A page of rooms. It has fewer than roomsMax if they do not fit into one message">
+        <field name="queryId" id="1" type="int64"/>
+        <field name="position" id="2" type="int64"/>
+        <field name="hasMore" id="3" type="BooleanType"/>
+        <group name="rooms" id="4" dimensionType="groupSizeEncoding">
+            <data name="room" id="5" type="varMessage" description="A whole ListedRoom"/>
+        </group>
+    </sbe:message>
+    <sbe:message name="ListedRoom" id="442" semanticType="replica>player" sinceVersion="5" description="One room of a list. Only sent inside other messages">
+        <field name="instanceId" id="1" type="int64"/>
+        <field name="spectators" id="2" type="uint16"/>
+        <field name="spectatorsMax" id="3" type="uint16"/>
+        <field name="seatsTaken" id="4" type="uint8"/>
+        <field name="seatsMax" id="5" type="uint8"/>
+        <field name="isLocked" id="6" type="BooleanType"/>
+        <field name="isMatched" id="7" type="BooleanType" description="TRUE if only matchmaking fills the seats"/>
+        <group name="attributes" id="8" dimensionType="attributeGroup">
+            <field name="name" id="9" type="Keyword"/>
+            <field name="value" id="10" type="int64" description="A number, or a Keyword"/>
+            <field name="kind" id="11" type="AttributeKind"/>
+        </group>
+        <group name="tags" id="12" dimensionType="groupSizeEncoding">
+            <field name="name" id="13" type="Keyword"/>
+        </group>
+        <data name="label" id="14" type="labelBytes"/>
+    </sbe:message>
+    <sbe:message name="WatchRooms" id="443" semanticType="player>session" sinceVersion="5" description="Subscribes this connection to a list of rooms; RoomsChanged or Refused follows. Repeat it after each Welcome">
+        <field name="queryId" id="1" type="int64" description="Identifies the watch. The same id again replaces the watch"/>
+        <field name="gameType" id="2" type="GameType"/>
+        <field name="roomsMax" id="3" type="uint8" description="1 to 100, oldest rooms first"/>
+        <field name="includesFull" id="4" type="BooleanType" description="TRUE to include rooms that are full, locked or matched"/>
+        <group name="conditions" id="5" dimensionType="conditionGroup" description="As in Find">
+            <field name="field" id="6" type="Keyword"/>
+            <field name="low" id="7" type="int64"/>
+            <field name="high" id="8" type="int64"/>
+            <field name="test" id="9" type="ConditionTest"/>
+        </group>
+    </sbe:message>
+    <sbe:message name="UnwatchRooms" id="444" semanticType="player>session" sinceVersion="5" description="Ends a watch; there is no reply">
+        <field name="queryId" id="1" type="int64"/>
+    </sbe:message>
+    <sbe:message name="RoomsChanged" id="445" semanticType="session>player" sinceVersion="5" description="Changes of a watched list. Several messages may form one update">
+        <field name="queryId" id="1" type="int64"/>
+        <field name="isReset" id="2" type="BooleanType" description="TRUE if the player empties its list first"/>
+        <field name="hasMore" id="3" type="BooleanType" description="TRUE if another message of this update follows"/>
+        <group name="removed" id="4" dimensionType="groupSizeEncoding">
+            <field name="instanceId" id="5" type="int64"/>
+        </group>
+        <group name="rooms" id="6" dimensionType="groupSizeEncoding" description="New and changed rooms">
+            <data name="room" id="7" type="varMessage" description="A whole ListedRoom"/>
+        </group>
+    </sbe:message>
+
+    <!-- Tickets of disconnected players -->
+
+    <!-- Crashed instances -->
+
+    <!-- Journal of games: rooms and spectators -->
+
+    <!-- Records of rooms and kicks -->
 </sbe:messageSchema>
