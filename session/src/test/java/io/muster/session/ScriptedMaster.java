@@ -86,9 +86,14 @@ public final class ScriptedMaster
 
     public void refusedUser(final long connectionId, final RefusalCode code)
     {
+        refusedUser(connectionId, code, "");
+    }
+
+    public void refusedUser(final long connectionId, final RefusalCode code, final String text)
+    {
         final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();
         backend.enqueueEvent(buffer, new UserRefusedEncoder().wrapAndApplyHeader(buffer, 0, header)
-            .connectionId(connectionId).code(code).encodedLength());
+            .connectionId(connectionId).code(code).text(text).encodedLength());
     }
 
     public void moved(final long connectionId, final long userId)
@@ -100,9 +105,14 @@ public final class ScriptedMaster
 
     public void left(final long connectionId, final long userId)
     {
+        left(connectionId, userId, RefusalCode.LOGGED_OUT, "");
+    }
+
+    public void left(final long connectionId, final long userId, final RefusalCode code, final String text)
+    {
         final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();
         backend.enqueueEvent(buffer, new UserLeftEncoder().wrapAndApplyHeader(buffer, 0, header)
-            .connectionId(connectionId).userId(userId).encodedLength());
+            .connectionId(connectionId).userId(userId).code(code).text(text).encodedLength());
     }
 
     public void seated(final long userId, final long requestSeq, final long eventSeq, final long instanceId)
@@ -144,7 +154,8 @@ public final class ScriptedMaster
             .encodedLength());
         final ExpandableArrayBuffer message = new ExpandableArrayBuffer();
         message(userId, eventSeq, requestSeq, message, new SeatClosedEncoder().wrapAndApplyHeader(message, 0, header)
-            .requestSeq(requestSeq).eventSeq(eventSeq).instanceId(instanceId).reason(reason).encodedLength());
+            .requestSeq(requestSeq).eventSeq(eventSeq).instanceId(instanceId).reason(reason).text("")
+            .encodedLength());
     }
 
     public void requestRefused(final long userId, final long requestSeq, final long eventSeq, final RefusalCode code)

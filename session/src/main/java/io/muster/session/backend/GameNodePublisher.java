@@ -81,6 +81,7 @@ public final class GameNodePublisher
             .ackedOutputSeq(input.ackedOutputSeq())
             .ackedStateSeq(input.ackedStateSeq())
             .eventSeq(eventSeq(player, input.eventSeq()))
+            .attachment(player.seat.attachment)
             .putPayload(input.buffer(), input.limit() + InputDecoder.payloadHeaderLength(), payloadLength);
         offer(player, seatInput.encodedLength());
     }

@@ -302,7 +302,10 @@ public final class PlayerPublisher
         {
             attached.wrapAndApplyHeader(outbound.buffer(), index, header)
                 .instanceId(packet.instanceId())
-                .ackedInputSeq(packet.ackedInputSeq());
+                .ackedInputSeq(packet.ackedInputSeq())
+                .ackedOutputSeq(Math.max(0, packet.ackedOutputSeq())) // Null before version 5.
+                .ackedStateSeq(Math.max(0, packet.ackedStateSeq()))
+                .code(packet.code() == SeatAttachedDecoder.codeNullValue() ? 0 : packet.code());
             outbound.commit();
         }
     }

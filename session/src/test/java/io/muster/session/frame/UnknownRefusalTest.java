@@ -88,7 +88,8 @@ class UnknownRefusalTest
     private void refuseUser(final long connectionId)
     {
         fixture.backend.enqueueEvent(buffer,
-            new UserRefusedEncoder().wrapAndApplyHeader(buffer, 0, header).connectionId(connectionId).encodedLength());
+            new UserRefusedEncoder().wrapAndApplyHeader(buffer, 0, header).connectionId(connectionId).text("")
+                .encodedLength());
         putLaterCode(UserRefusedEncoder.codeEncodingOffset());
     }
 
