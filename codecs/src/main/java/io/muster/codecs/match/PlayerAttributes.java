@@ -1,6 +1,7 @@
 package io.muster.codecs.match;
 
 import io.muster.codecs.AttributesMessageEncoder;
+import io.muster.codecs.JoinBytesEncoder;
 import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.codecs.TicketAttributesEncoder;
 import io.muster.codecs.TicketAttributesEncoder.AttributesEncoder;
@@ -21,13 +22,16 @@ import java.util.TreeMap;
 
 /**
  * The attributes of one player in a ticket. Together they may take {@link #BYTES_MAX} bytes: about 8 for each attribute
- * and 10 for each value, plus their texts. The match node checks them against the rules of the queue.
+ * and 10 for each value, plus their texts and the join data. The match node checks them against the rules of the queue,
+ * and the game gets them with the player.
  */
 public final class PlayerAttributes
 {
     public static final int BYTES_MAX = AttributesMessageEncoder.lengthMaxValue();
+    private static final int VERSION_WITHOUT_JOIN_DATA = 4;
 
     private final Map<AttributeName, Map<String, Double>> attributes = new LinkedHashMap<>();
+    private byte[] joinData = new byte[0];
 
     private record AttributeName(ValueKind kind, String name)
     {
@@ -75,6 +79,22 @@ public final class PlayerAttributes
         return add(ValueKind.BLOCKED_PLAYERS, playerId, 0);
     }
 
+    /**
+     * Sets opaque data that the game gets when the player joins, such as its loadout. No rule reads the data.
+     *
+     * @throws IllegalArgumentException if there are more than 256 bytes.
+     */
+    public PlayerAttributes joinData(final byte[] bytes)
+    {
+        if (bytes.length > JoinBytesEncoder.lengthMaxValue())
+        {
+            throw new IllegalArgumentException(
+                "join data takes at most " + JoinBytesEncoder.lengthMaxValue() + " bytes, not " + bytes.length);
+        }
+        joinData = bytes.clone();
+        return this;
+    }
+
     private PlayerAttributes add(final ValueKind kind, final String text, final double number)
     {
         attributes.computeIfAbsent(new AttributeName(kind, ""), (key) -> new LinkedHashMap<>()).put(text, number);
@@ -114,13 +134,21 @@ public final class PlayerAttributes
             values.forEach((text, number) -> entries.next().number(number).text(text));
             group.name(key.name);
         });
+        encoder.putJoinData(joinData, 0, joinData.length);
+        if (encoder.limit() > BYTES_MAX)
+        {
+            // Attributes may fill the whole message. They then have no join data, and not even its length fits.
+            encoder.limit(encoder.limit() - TicketAttributesEncoder.joinDataHeaderLength());
+            new MessageHeaderEncoder().wrap(buffer, 0).version(VERSION_WITHOUT_JOIN_DATA);
+        }
         return new UnsafeBuffer(Arrays.copyOf(buffer.byteArray(), encoder.limit()));
     }
 
     private void requireFits()
     {
         final long bytes = MessageHeaderEncoder.ENCODED_LENGTH + TicketAttributesEncoder.BLOCK_LENGTH +
-            AttributesEncoder.HEADER_SIZE + attributes.keySet().stream().mapToLong(this::bytesOf).sum();
+            AttributesEncoder.HEADER_SIZE + attributes.keySet().stream().mapToLong(this::bytesOf).sum() +
+            (joinData.length == 0 ? 0 : TicketAttributesEncoder.joinDataHeaderLength() + joinData.length);
         if (bytes > BYTES_MAX)
         {
             final AttributeName largest = Collections.max(attributes.keySet(), Comparator.comparingLong(this::bytesOf));
@@ -128,7 +156,7 @@ public final class PlayerAttributes
                 largest.kind == ValueKind.LATENCIES ? "the list of latencies" : largest.name;
             throw new IllegalArgumentException("the attributes of a player take at most " + BYTES_MAX + " bytes, not " +
                 bytes + "; " + name + " takes " + bytesOf(largest) + " for " + attributes.get(largest).size() +
-                " values");
+                " values" + (joinData.length == 0 ? "" : ", and the join data takes " + joinData.length));
         }
     }
 
