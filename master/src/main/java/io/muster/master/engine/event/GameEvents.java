@@ -1,5 +1,6 @@
 package io.muster.master.engine.event;
 
+import io.muster.codecs.BooleanType;
 import io.muster.codecs.CreateDecoder;
 import io.muster.codecs.GameTypes;
 import io.muster.codecs.MessageHeaderEncoder;
@@ -49,7 +50,7 @@ public final class GameEvents
      */
     public void startInstance(final int instance, final long seed, final CreateDecoder request)
     {
-        writeStart(instance, seed);
+        writeStart(instance, seed, 0);
         final CreateDecoder.AttributesDecoder requested = request.attributes();
         final StartInstanceEncoder.AttributesEncoder sent = startInstance.attributesCount(requested.count());
         while (requested.hasNext())
@@ -64,20 +65,24 @@ public final class GameEvents
     }
 
     /** Starts the instance of a match. */
-    public void startInstance(final int instance, final long seed, final DirectBuffer parameters)
+    public void startInstance(final int instance, final long seed, final long queue, final DirectBuffer parameters)
     {
-        writeStart(instance, seed);
+        writeStart(instance, seed, queue);
         startInstance.attributesCount(0);
         startInstance.putParameters(parameters, 0, parameters.capacity());
         outboxes.send(gameNodeOf(instance), HEADER_BYTES + startInstance.encodedLength());
     }
 
-    private void writeStart(final int instance, final long seed)
+    private void writeStart(final int instance, final long seed, final long queue)
     {
         startInstance.wrapAndApplyHeader(outboxes.scratch(), 0, outboxes.header())
             .instanceId(instances.id(instance))
             .seed(seed)
-            .seatsMax((short)instances.seatsMax(instance));
+            .seatsMax((short)instances.seatsMax(instance))
+            .matchId(instances.matchId(instance))
+            .queue(queue)
+            .code(0)
+            .isUnlisted(BooleanType.FALSE);
         GameTypes.put(
             outboxes.scratch(),
             HEADER_BYTES + StartInstanceEncoder.gameTypeEncodingOffset(),
@@ -91,11 +96,15 @@ public final class GameEvents
         outboxes.sendRequired(gameNodeOf(instance), HEADER_BYTES + stopInstance.encodedLength());
     }
 
-    /** @param joinData of the player, the whole buffer. */
+    /**
+     * @param joinData of the player, the whole buffer.
+     * @param ticket   the TicketAttributes of a matched player, the whole buffer; or empty.
+     */
     public void offerSeat(
         final int user,
         final int instance,
         final DirectBuffer joinData,
+        final DirectBuffer ticket,
         final short team,
         final long partyId,
         final long fence)
@@ -110,7 +119,8 @@ public final class GameEvents
             .accountId(users.accountId(user))
             .fence(fence)
             .putName(users.nameBuffer(user), users.nameOffset(user), users.nameLength(user))
-            .putJoinData(joinData, 0, joinData.capacity());
+            .putJoinData(joinData, 0, joinData.capacity())
+            .putTicket(ticket, 0, ticket.capacity());
         outboxes.send(gameNodeOf(instance), HEADER_BYTES + offerSeat.encodedLength());
     }
 

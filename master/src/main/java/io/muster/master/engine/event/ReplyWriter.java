@@ -49,7 +49,8 @@ public final class ReplyWriter
             .eventSeq(message.eventSeq())
             .instanceId(instanceId)
             .seat((short)seat)
-            .seatsMax((short)seatsMax);
+            .seatsMax((short)seatsMax)
+            .code(0);
         GameTypes.put(message.buffer(), HEADER_BYTES + SeatGrantedEncoder.gameTypeEncodingOffset(),
             gameTypes.head(type), gameTypes.tail(type));
         finish(message, MailboxMessage.ORDERED, seatGranted.encodedLength());
@@ -62,7 +63,8 @@ public final class ReplyWriter
             .requestSeq(message.requestSeq())
             .eventSeq(message.eventSeq())
             .instanceId(instanceId)
-            .reason(reason);
+            .reason(reason)
+            .putText(CauseText.NONE, 0, 0);
         finish(message, message.requestSeq() == 0 ? MailboxMessage.SEAT_LOST : MailboxMessage.ORDERED,
             seatClosed.encodedLength());
     }
@@ -86,7 +88,8 @@ public final class ReplyWriter
         return HEADER_BYTES + switch (kind)
         {
             case SEATED -> level.blockLength(SeatGrantedEncoder.TEMPLATE_ID, SeatGrantedEncoder.BLOCK_LENGTH);
-            case LEFT -> level.blockLength(SeatClosedEncoder.TEMPLATE_ID, SeatClosedEncoder.BLOCK_LENGTH);
+            case LEFT -> level.blockLength(SeatClosedEncoder.TEMPLATE_ID, SeatClosedEncoder.BLOCK_LENGTH) +
+                (level.hasRooms() ? SeatClosedEncoder.textHeaderLength() : 0);
             default -> level.blockLength(RefusedEncoder.TEMPLATE_ID, RefusedEncoder.BLOCK_LENGTH) +
                 RefusedEncoder.sentenceHeaderLength() + SENTENCES[code.ordinal()].length;
         };

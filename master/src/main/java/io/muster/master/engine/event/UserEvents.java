@@ -96,7 +96,8 @@ public final class UserEvents
     {
         userRefused.wrapAndApplyHeader(outboxes.scratch(), 0, outboxes.header())
             .connectionId(connectionId)
-            .code(code);
+            .code(code)
+            .putText(CauseText.NONE, 0, 0);
         outboxes.send(session, HEADER_BYTES + userRefused.encodedLength());
         refusals.count(code);
     }
@@ -120,7 +121,9 @@ public final class UserEvents
     {
         userLeft.wrapAndApplyHeader(outboxes.scratch(), 0, outboxes.header())
             .connectionId(connectionId)
-            .userId(userId);
+            .userId(userId)
+            .code(RefusalCode.LOGGED_OUT)
+            .putText(CauseText.NONE, 0, 0);
         outboxes.send(session, HEADER_BYTES + userLeft.encodedLength());
     }
 

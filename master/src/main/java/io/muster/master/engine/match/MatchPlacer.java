@@ -68,7 +68,7 @@ final class MatchPlacer
         for (int i = 0; i < players; i++)
         {
             tickets.onPlaced(roster[i], command, directories.instances().id(instance), player.next().team(), region);
-            seats.offer(roster[i], instance, noJoinData, player.team(), player.partyId());
+            seats.offer(roster[i], instance, noJoinData, noJoinData, player.team(), player.partyId());
             matches.addPlayer(roster[i], player);
         }
         return RefusalCode.NONE;
@@ -139,7 +139,8 @@ final class MatchPlacer
         final int instance = instances.open(placement.node(), placement.type(), placement.seats(), clock.nowMs());
         instances.reserveForMatch(instance, command.matchId());
         matches.open(instances.id(instance), command, region);
-        gameEvents.startInstance(instance, Hash64.of(instances.id(instance), clock.timestampMs()), parameters);
+        gameEvents.startInstance(
+            instance, Hash64.of(instances.id(instance), clock.timestampMs()), command.queue(), parameters);
         return instance;
     }
 }

@@ -42,15 +42,21 @@ public final class SeatAssigner
      * Reserves a seat for a user and offers it to the game.
      *
      * @param joinData of the player for the game, the whole buffer.
+     * @param ticket   the TicketAttributes of a matched player, the whole buffer; or empty.
      * @param team     for the game, or 0.
      * @param partyId  for the game, or 0.
      */
     public void offer(
-        final int user, final int instance, final DirectBuffer joinData, final short team, final long partyId)
+        final int user,
+        final int instance,
+        final DirectBuffer joinData,
+        final DirectBuffer ticket,
+        final short team,
+        final long partyId)
     {
         users.seat(user, instances.id(instance), instances.takeSeat(instance));
         final long fence = users.accountId(user) == 0 ? 0 : fences.getAsLong();
-        gameEvents.offerSeat(user, instance, joinData, team, partyId, fence);
+        gameEvents.offerSeat(user, instance, joinData, ticket, team, partyId, fence);
     }
 
     /** Handles the game's acceptance. The user is notified once the instance is running. */

@@ -27,6 +27,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 public final class SeatRequests
 {
     private final UnsafeBuffer joinData = new UnsafeBuffer(0, 0);
+    private final UnsafeBuffer noTicket = new UnsafeBuffer(new byte[0]);
     private final UserDirectory users;
     private final InstanceDirectory instances;
     private final NodeDirectory nodes;
@@ -161,7 +162,7 @@ public final class SeatRequests
     private void offer(final int user, final int instance)
     {
         users.replies().setSeatRequest(user, users.requestSeq(user));
-        seats.offer(user, instance, joinData, (short)0, 0);
+        seats.offer(user, instance, joinData, noTicket, (short)0, 0);
     }
 
     public void on(final int user, final LeaveDecoder request)

@@ -27,6 +27,8 @@ public final class FeatureLevel
 
     /** The first level with world nodes, accounts and the store. */
     public static final int WORLD = 5;
+    /** The first level with the options of rooms, spectators, and a code for each cause of a closed seat. */
+    public static final int ROOMS = 5;
     /** The highest level that this build supports. */
     public static final int NEWEST = MessageHeaderEncoder.SCHEMA_VERSION;
 
@@ -72,6 +74,12 @@ public final class FeatureLevel
     public boolean isSupportedBy(final int levelOfNode)
     {
         return Math.max(levelOfNode, FIRST) >= inForce;
+    }
+
+    /** True if the level in force is at least {@link #ROOMS}. */
+    public boolean hasRooms()
+    {
+        return inForce >= ROOMS;
     }
 
     /** True if the level in force has a kind of node. Converting a message keeps the values of its enums. */
