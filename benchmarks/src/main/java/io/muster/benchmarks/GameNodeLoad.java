@@ -66,7 +66,8 @@ final class GameNodeLoad implements LinkListener
     {
         seatAccepted.wrapAndApplyHeader(command, 0, headerEncoder)
             .instanceId(event.instanceId())
-            .userId(event.userId());
+            .userId(event.userId())
+            .eventSeq(event.eventSeq());
         send(seatAccepted.encodedLength());
     }
 

@@ -6,6 +6,7 @@ import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.codecs.OfferSeatDecoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.SeatAcceptedEncoder;
+import io.muster.codecs.SeatReason;
 import io.muster.codecs.SeatReleasedEncoder;
 import io.muster.codecs.StartInstanceDecoder;
 import io.muster.codecs.VacateSeatDecoder;
@@ -78,7 +79,10 @@ final class HistoryGame implements LinkListener
             history.beginKick(kick.instance, kick.user, System.nanoTime());
             seatReleased.wrapAndApplyHeader(command, 0, headerEncoder)
                 .instanceId(kick.instance)
-                .userId(kick.user);
+                .userId(kick.user)
+                .eventSeq(SeatReleasedEncoder.eventSeqNullValue())
+                .reason(SeatReason.REMOVED_BY_GAME)
+                .text("");
             send(seatReleased.encodedLength());
         }
         return work;
@@ -109,7 +113,8 @@ final class HistoryGame implements LinkListener
     {
         seatAccepted.wrapAndApplyHeader(command, 0, headerEncoder)
             .instanceId(event.instanceId())
-            .userId(event.userId());
+            .userId(event.userId())
+            .eventSeq(event.eventSeq());
         send(seatAccepted.encodedLength());
         if (random.nextInt(KICKS_ONE_IN) == 0)
         {

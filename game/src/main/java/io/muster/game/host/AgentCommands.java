@@ -4,6 +4,7 @@ import io.muster.codecs.ChangeCapacityEncoder;
 import io.muster.codecs.InstanceEndedEncoder;
 import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.codecs.ReportDrainEncoder;
+import io.muster.codecs.SeatReason;
 import io.muster.game.GameType;
 import org.agrona.collections.LongArrayList;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -125,7 +126,8 @@ final class AgentCommands
         while (!abandoned.isEmpty())
         {
             final int last = abandoned.size() - 1;
-            instanceEnded.wrapAndApplyHeader(buffer, 0, header).instanceId(abandoned.getLong(last));
+            instanceEnded.wrapAndApplyHeader(buffer, 0, header).instanceId(abandoned.getLong(last))
+                .reason(SeatReason.GAME_FAILED);
             if (!master.send(buffer, 0, MessageHeaderEncoder.ENCODED_LENGTH + instanceEnded.encodedLength()))
             {
                 return false;

@@ -4,6 +4,7 @@ import io.muster.codecs.AttachSeatDecoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.SeatAckDecoder;
 import io.muster.codecs.SeatInputDecoder;
+import io.muster.codecs.SeatReason;
 import io.muster.game.GameType;
 import io.muster.game.LeaveReason;
 import io.muster.game.WriteOutcome;
@@ -105,11 +106,11 @@ public final class Instance implements GameListener, InstanceAccounts.JoinListen
         final Seat taken = seats.of(userId);
         if (taken != null && taken.number == offer.seat())
         {
-            host.master().seatAccepted(id, userId);
+            host.master().seatAccepted(id, userId, offer.eventSeq());
         }
         else if (type.requiresAccount() && !offer.player().hasAccount())
         {
-            decline(userId, RefusalCode.ACCOUNT_REQUIRED);
+            decline(offer, RefusalCode.ACCOUNT_REQUIRED);
         }
         else if (accounts == null || !offer.player().hasAccount() || !isOpenTo(offer))
         {
@@ -139,12 +140,12 @@ public final class Instance implements GameListener, InstanceAccounts.JoinListen
         final long userId = offer.player().userId();
         if (!isOpenTo(offer) || !runner.joinAttempt(offer.seat(), offer.player()))
         {
-            decline(userId, RefusalCode.NONE);
+            decline(offer, RefusalCode.NONE);
             return false;
         }
         seats.at(offer.seat()).take(userId, offer.eventSeq(), nowNs);
         host.counters().seatsTaken.increment();
-        host.master().seatAccepted(id, userId);
+        host.master().seatAccepted(id, userId, offer.eventSeq());
         runner.join(offer.seat(), offer.player());
         return true;
     }
@@ -155,10 +156,10 @@ public final class Instance implements GameListener, InstanceAccounts.JoinListen
     }
 
     @Override
-    public void decline(final long userId, final RefusalCode code)
+    public void decline(final SeatOffer offer, final RefusalCode code)
     {
         host.counters().seatsDeclined.increment();
-        host.master().seatDeclined(id, userId, code);
+        host.master().seatDeclined(id, offer.player().userId(), offer.eventSeq(), code, "");
     }
 
     /** Removes a player, on behalf of the master. */
@@ -392,7 +393,8 @@ public final class Instance implements GameListener, InstanceAccounts.JoinListen
             host.counters().seatsOverrun.increment();
             host.players().seatRefused(seat.nodeId, id, seat.userId, seat.attachedEventSeq, OUTPUTS_OVERRUN);
         }
-        host.master().seatReleased(id, seat.userId);
+        host.master().seatReleased(id, seat.userId, seat.offeredEventSeq,
+            seat.isOverrun ? SeatReason.OUTPUTS_OVERRUN : SeatReason.REMOVED_BY_GAME, "");
         vacate(seat);
     }
 
@@ -463,7 +465,7 @@ public final class Instance implements GameListener, InstanceAccounts.JoinListen
 
     private void endAndReport()
     {
-        host.master().instanceEnded(id);
+        host.master().instanceEnded(id, runner.failure() == null ? SeatReason.INSTANCE_ENDED : SeatReason.GAME_FAILED);
         close();
     }
 

@@ -1,5 +1,6 @@
 package io.muster.game.instance;
 
+import io.muster.codecs.BooleanType;
 import io.muster.codecs.DescribeInstanceEncoder;
 import io.muster.codecs.InstanceEndedEncoder;
 import io.muster.codecs.InstanceNotStartedEncoder;
@@ -10,6 +11,7 @@ import io.muster.codecs.RefusalCode;
 import io.muster.codecs.ReportResultEncoder;
 import io.muster.codecs.SeatAcceptedEncoder;
 import io.muster.codecs.SeatDeclinedEncoder;
+import io.muster.codecs.SeatReason;
 import io.muster.codecs.SeatReleasedEncoder;
 import io.muster.game.AttributeSchema;
 import io.muster.game.InstanceDescription;
@@ -98,34 +100,37 @@ public final class MasterPublisher
         send(instanceNotStarted.encodedLength());
     }
 
-    public void seatAccepted(final long instanceId, final long userId)
+    /** @param eventSeq of the offer, as in the other commands about a seat. */
+    public void seatAccepted(final long instanceId, final long userId, final long eventSeq)
     {
-        seatAccepted.wrapAndApplyHeader(message, MESSAGE_OFFSET, header).instanceId(instanceId).userId(userId);
+        seatAccepted.wrapAndApplyHeader(message, MESSAGE_OFFSET, header).instanceId(instanceId).userId(userId)
+            .eventSeq(eventSeq);
         send(seatAccepted.encodedLength());
     }
 
-    public void seatDeclined(final long instanceId, final long userId)
-    {
-        seatDeclined(instanceId, userId, RefusalCode.NONE);
-    }
-
-    /** @param code the host's reason, or NONE if the game has declined the player. */
-    public void seatDeclined(final long instanceId, final long userId, final RefusalCode code)
+    /**
+     * @param code the host's reason, or NONE if the game has declined the player.
+     * @param text from the game, or empty.
+     */
+    public void seatDeclined(
+        final long instanceId, final long userId, final long eventSeq, final RefusalCode code, final String text)
     {
         seatDeclined.wrapAndApplyHeader(message, MESSAGE_OFFSET, header).instanceId(instanceId).userId(userId)
-            .code(code);
+            .code(code).eventSeq(eventSeq).text(text);
         send(seatDeclined.encodedLength());
     }
 
-    public void seatReleased(final long instanceId, final long userId)
+    void seatReleased(
+        final long instanceId, final long userId, final long eventSeq, final SeatReason reason, final String text)
     {
-        seatReleased.wrapAndApplyHeader(message, MESSAGE_OFFSET, header).instanceId(instanceId).userId(userId);
+        seatReleased.wrapAndApplyHeader(message, MESSAGE_OFFSET, header).instanceId(instanceId).userId(userId)
+            .eventSeq(eventSeq).reason(reason).text(text);
         send(seatReleased.encodedLength());
     }
 
-    public void instanceEnded(final long instanceId)
+    void instanceEnded(final long instanceId, final SeatReason reason)
     {
-        instanceEnded.wrapAndApplyHeader(message, MESSAGE_OFFSET, header).instanceId(instanceId);
+        instanceEnded.wrapAndApplyHeader(message, MESSAGE_OFFSET, header).instanceId(instanceId).reason(reason);
         send(instanceEnded.encodedLength());
     }
 
@@ -137,6 +142,7 @@ public final class MasterPublisher
         {
             seats.next().rank((short)rank);
         }
+        reportResult.playersCount(0);
         send(reportResult.encodedLength());
     }
 
@@ -152,8 +158,10 @@ public final class MasterPublisher
         {
             return false;
         }
-        describeInstance.wrapAndApplyHeader(message, MESSAGE_OFFSET, header).instanceId(instanceId);
+        describeInstance.wrapAndApplyHeader(message, MESSAGE_OFFSET, header).instanceId(instanceId)
+            .isLocked(BooleanType.FALSE).isUnlisted(BooleanType.FALSE).spectatorsMax(0);
         encode(description);
+        describeInstance.putLabel(message, 0, 0);
         send(describeInstance.encodedLength());
         description.markSent();
         return true;

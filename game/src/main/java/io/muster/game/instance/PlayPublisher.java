@@ -39,7 +39,10 @@ public final class PlayPublisher
                 .instanceId(instanceId)
                 .userId(seat.userId)
                 .eventSeq(seat.attachedEventSeq)
-                .ackedInputSeq(seat.queuedInputSeq);
+                .ackedInputSeq(seat.queuedInputSeq)
+                .ackedOutputSeq(seat.outputs.ackedSeq())
+                .ackedStateSeq(seat.states.ackedSeq())
+                .code(0);
             ring.commit(index);
         }
     }

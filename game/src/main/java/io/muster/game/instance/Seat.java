@@ -29,7 +29,7 @@ final class Seat
     /** The highest attachment number received. */
     int attachment;
     /** The last message of the user's mailbox before it was offered this seat. */
-    private long offeredEventSeq;
+    long offeredEventSeq;
     /** The highest eventSeq of an AttachSeat. Each packet for the player has it, so that late ones are detected. */
     long attachedEventSeq;
     /** The last input that was queued. */

@@ -118,6 +118,12 @@ public final class UnackedOutputs
         return head < unsent;
     }
 
+    /** Returns the number of the last output that was acknowledged. */
+    public long ackedSeq()
+    {
+        return headSeq - 1;
+    }
+
     /** Returns the number of the last output. */
     public long lastSeq()
     {

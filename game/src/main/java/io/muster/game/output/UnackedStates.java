@@ -115,6 +115,12 @@ public final class UnackedStates
         return head < unsent;
     }
 
+    /** Returns the number of the last value that was acknowledged. */
+    public long ackedSeq()
+    {
+        return ackedSeq;
+    }
+
     /** Returns the number of the last value. */
     public long lastSeq()
     {

@@ -49,7 +49,7 @@ public final class InstanceAccounts
         /** Asks the game, and seats the player if it agrees. @return false if the player was declined. */
         boolean join(SeatOffer offer, long nowNs);
 
-        void decline(long userId, RefusalCode code);
+        void decline(SeatOffer offer, RefusalCode code);
     }
 
     private record LoadingOffer(SeatOffer offer, Holding holding, long deadlineNs)
@@ -75,11 +75,11 @@ public final class InstanceAccounts
         cancel(offer.player().userId());
         if (!channel.hasWorldNodes)
         {
-            listener.decline(offer.player().userId(), RefusalCode.NO_WORLD_NODE);
+            listener.decline(offer, RefusalCode.NO_WORLD_NODE);
         }
         else if (channel.hasReached(SpoolLevel.NO_JOINS))
         {
-            listener.decline(offer.player().userId(), RefusalCode.STORE_BEHIND);
+            listener.decline(offer, RefusalCode.STORE_BEHIND);
         }
         else
         {
@@ -213,7 +213,7 @@ public final class InstanceAccounts
             release(offer.holding);
             if (isDeclining)
             {
-                listener.decline(offer.offer.player().userId(), RefusalCode.NONE);
+                listener.decline(offer.offer, RefusalCode.NONE);
             }
         }
         loading.clear();
@@ -248,7 +248,7 @@ public final class InstanceAccounts
     private void decline(final LoadingOffer offer, final RefusalCode code)
     {
         release(offer.holding);
-        listener.decline(offer.offer.player().userId(), code);
+        listener.decline(offer.offer, code);
     }
 
     private void release(final Holding holding)

@@ -4,6 +4,7 @@ import io.muster.codecs.BooleanType;
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.NodeDrainingDecoder;
 import io.muster.codecs.OfferSeatDecoder;
+import io.muster.codecs.RefusalCode;
 import io.muster.codecs.StartInstanceDecoder;
 import io.muster.codecs.StopInstanceDecoder;
 import io.muster.codecs.VacateSeatDecoder;
@@ -197,7 +198,7 @@ final class MasterAdapter implements MessageHandler
         if (instance == null)
         {
             host.counters().seatsDeclined.increment();
-            host.master().seatDeclined(event.instanceId(), event.userId());
+            host.master().seatDeclined(event.instanceId(), event.userId(), event.eventSeq(), RefusalCode.NONE, "");
         }
         else
         {

@@ -2,6 +2,7 @@ package io.muster.game.instance;
 
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.SeatAcceptedDecoder;
+import io.muster.codecs.SeatReason;
 import io.muster.game.worker.WorkerChannel;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.ringbuffer.OneToOneRingBuffer;
@@ -31,7 +32,7 @@ class MasterPublisherTest
     {
         for (int userId = 1; userId <= PLAYERS; userId++)
         {
-            publisher.seatReleased(7, userId);
+            publisher.seatReleased(7, userId, 0, SeatReason.REMOVED_BY_GAME, "");
         }
         assertFalse(publisher.sendWaiting());
 
@@ -58,7 +59,7 @@ class MasterPublisherTest
             }
             else
             {
-                ordered.seatAccepted(id, 7);
+                ordered.seatAccepted(id, 7, 0);
             }
         }
         final List<Long> received = new ArrayList<>();

@@ -33,6 +33,9 @@ public final class TestMessages
     /** The last mailbox message of the player in later offers and packets. */
     public long eventSeq;
 
+    /** The attachment in later inputs; none by default, as from a session node of an earlier version. */
+    public int inputAttachment = SeatInputEncoder.attachmentNullValue();
+
     /** The parameters in later calls of {@link #startInstance}. */
     public GameParameters parameters = GameParameters.NONE;
 
@@ -49,7 +52,11 @@ public final class TestMessages
             .instanceId(instanceId)
             .seed(instanceId)
             .putGameType(GameTypes.bytesOf(gameType), 0)
-            .seatsMax((short)seatsMax);
+            .seatsMax((short)seatsMax)
+            .matchId(0)
+            .queue(0)
+            .code(0)
+            .isUnlisted(BooleanType.FALSE);
         final StartInstanceEncoder.AttributesEncoder attributes =
             event.attributesCount(parameters.attributes().size());
         parameters.attributes().forEach((name, value) -> attributes.next()
@@ -77,6 +84,7 @@ public final class TestMessages
             .fence(0)
             .name(name)
             .putJoinData(player.joinData(), 0, player.joinData().capacity())
+            .putTicket(buffer, 0, 0)
             .encodedLength());
     }
 
@@ -148,6 +156,7 @@ public final class TestMessages
             .ackedOutputSeq(ackedSeq)
             .ackedStateSeq(0)
             .eventSeq(eventSeq)
+            .attachment(inputAttachment)
             .putPayload(payload, 0, payload.length)
             .encodedLength());
     }

@@ -176,7 +176,8 @@ final class Workload
     private void accept(final int first, final int instance, final int seat)
     {
         accepted.wrapAndApplyHeader(command, 0, header)
-            .instanceId(instances + 1 + instance).userId(userOf(first, instance, seat));
+            .instanceId(instances + 1 + instance).userId(userOf(first, instance, seat))
+            .eventSeq(SeatAcceptedEncoder.eventSeqNullValue());
         put(accepted.encodedLength());
     }
 
