@@ -144,7 +144,7 @@ public final class Player
      */
     public long leave(final long instanceId)
     {
-        return sendNow(pending.request(requests.message(), requests.leave(instanceId)));
+        return sendNow(pending.request(requests.message(), requests.leave(instanceId, lastInputSeq(instanceId))));
     }
 
     /** Searches for instances of a game with a free seat. */
@@ -296,6 +296,12 @@ public final class Player
     long clientId()
     {
         return clientId;
+    }
+
+    /** Returns the last input for an instance, or 0. */
+    long lastInputSeq(final long instanceId)
+    {
+        return instanceId != 0 && instanceId == seat.instanceId() ? seat.inputs().lastSeq() : 0;
     }
 
     void poll(final long nowNs)

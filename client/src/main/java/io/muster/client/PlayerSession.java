@@ -435,7 +435,7 @@ final class PlayerSession implements ConnectionListener, AccountChannel
         }
         if (isLeaving && !isLogoutSent)
         {
-            isLogoutSent = publisher.logout();
+            isLogoutSent = publisher.logout(player.lastInputSeq(player.instanceId()));
         }
         if (nowNs - publisher.sentNs() >= heartbeatNs / 2)
         {

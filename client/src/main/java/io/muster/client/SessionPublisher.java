@@ -94,14 +94,14 @@ final class SessionPublisher
         return sent(ResumeEncoder.TEMPLATE_ID, 0);
     }
 
-    boolean logout()
+    boolean logout(final long inputSeq)
     {
         final int at = connection.claim(HEADER + LogoutEncoder.BLOCK_LENGTH);
         if (at < 0)
         {
             return false;
         }
-        logout.wrapAndApplyHeader(connection.buffer(), at, header).clientNs(client.nowNs());
+        logout.wrapAndApplyHeader(connection.buffer(), at, header).clientNs(client.nowNs()).inputSeq(inputSeq);
         return sent(LogoutEncoder.TEMPLATE_ID, 0);
     }
 

@@ -6,6 +6,7 @@ import io.muster.client.ticket.TicketRequest;
 import io.muster.codecs.AccountAcceptedEncoder;
 import io.muster.codecs.AccountDescribedEncoder;
 import io.muster.codecs.AttachedEncoder;
+import io.muster.codecs.AttributeKind;
 import io.muster.codecs.BalancesReadEncoder;
 import io.muster.codecs.CallRefusedEncoder;
 import io.muster.codecs.ClosingEncoder;
@@ -14,11 +15,14 @@ import io.muster.codecs.DocumentReadEncoder;
 import io.muster.codecs.DocumentsListedEncoder;
 import io.muster.codecs.FoundEncoder;
 import io.muster.codecs.Keyword;
+import io.muster.codecs.ListedRoomEncoder;
 import io.muster.codecs.MatchFoundEncoder;
 import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.codecs.OutputEncoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.RefusedEncoder;
+import io.muster.codecs.RoomsChangedEncoder;
+import io.muster.codecs.RoomsFoundEncoder;
 import io.muster.codecs.SeatClosedEncoder;
 import io.muster.codecs.SeatGrantedEncoder;
 import io.muster.codecs.SessionNodesEncoder;
@@ -177,7 +181,7 @@ class SessionAdapterFuzzTest implements PlayerListener
             case SeatGrantedEncoder.TEMPLATE_ID -> new SeatGrantedEncoder().wrapAndApplyHeader(buffer, 0, header)
                 .requestSeq(small).eventSeq(seq).instanceId(INSTANCE).gameType("arena").limit();
             case SeatClosedEncoder.TEMPLATE_ID -> new SeatClosedEncoder().wrapAndApplyHeader(buffer, 0, header)
-                .requestSeq(small).eventSeq(seq).instanceId(INSTANCE).limit();
+                .requestSeq(small).eventSeq(seq).instanceId(INSTANCE).text("no").limit();
             case AttachedEncoder.TEMPLATE_ID -> new AttachedEncoder().wrapAndApplyHeader(buffer, 0, header)
                 .instanceId(INSTANCE).ackedInputSeq(small).limit();
             case OutputEncoder.TEMPLATE_ID -> new OutputEncoder().wrapAndApplyHeader(buffer, 0, header)
@@ -197,6 +201,8 @@ class SessionAdapterFuzzTest implements PlayerListener
                 .callId(seq).totalBytes(3 * (int)small).putPart(BYTES, 0, 3).limit();
             case AccountDescribedEncoder.TEMPLATE_ID, DocumentsListedEncoder.TEMPLATE_ID,
                 BalancesReadEncoder.TEMPLATE_ID -> encodeListOfCall(templateId, seq);
+            case ListedRoomEncoder.TEMPLATE_ID -> encodeRoom(buffer);
+            case RoomsFoundEncoder.TEMPLATE_ID, RoomsChangedEncoder.TEMPLATE_ID -> encodeRooms(templateId, small);
             default -> encodeBlock(templateId, seq);
         };
     }
@@ -226,6 +232,31 @@ class SessionAdapterFuzzTest implements PlayerListener
         final AccountDescribedEncoder message = new AccountDescribedEncoder().wrapAndApplyHeader(buffer, 0, header);
         message.callId(callId).credentialsCount(1).next().kind(CredentialKind.DEVICE).label("");
         return message.name("ada").limit();
+    }
+
+    private int encodeRooms(final int templateId, final long queryId)
+    {
+        final ExpandableArrayBuffer room = new ExpandableArrayBuffer();
+        final int length = encodeRoom(room);
+        if (templateId == RoomsFoundEncoder.TEMPLATE_ID)
+        {
+            final RoomsFoundEncoder message = new RoomsFoundEncoder().wrapAndApplyHeader(buffer, 0, header);
+            message.queryId(queryId).roomsCount(1).next().putRoom(room, 0, length);
+            return message.limit();
+        }
+        final RoomsChangedEncoder message = new RoomsChangedEncoder().wrapAndApplyHeader(buffer, 0, header);
+        message.queryId(-queryId).removedCount(1).next().instanceId(INSTANCE);
+        message.roomsCount(1).next().putRoom(room, 0, length);
+        return message.limit();
+    }
+
+    private int encodeRoom(final ExpandableArrayBuffer target)
+    {
+        final ListedRoomEncoder room = new ListedRoomEncoder().wrapAndApplyHeader(target, 0, header);
+        room.instanceId(INSTANCE).attributesCount(1).next()
+            .name(Keyword.of("map")).value(Keyword.of("dunes")).kind(AttributeKind.KEYWORD);
+        room.tagsCount(1).next().name(Keyword.of("fresh"));
+        return room.putLabel(BYTES, 0, 3).limit();
     }
 
     private int encodeFound(final long queryId)

@@ -44,7 +44,13 @@ public final class RequestWriter
 
     public int leave(final long instanceId)
     {
-        return leave.wrapAndApplyHeader(buffer, 0, header).instanceId(instanceId).limit();
+        return leave(instanceId, 0);
+    }
+
+    /** @param inputSeq the last input, which the game gets before the seat closes; or 0. */
+    public int leave(final long instanceId, final long inputSeq)
+    {
+        return leave.wrapAndApplyHeader(buffer, 0, header).instanceId(instanceId).inputSeq(inputSeq).limit();
     }
 
     /** @deprecated Use {@link #create(byte[], InstanceOptions)} and {@link Request#write}. */

@@ -113,13 +113,15 @@ final class FakeReplies
             .gameType(user.instance.gameType)
             .seat((short)user.seat)
             .seatsMax((short)user.instance.users.length)
+            .code(0)
             .encodedLength());
     }
 
     void seatClosed(final FakeUser user, final long requestSeq, final long instanceId, final SeatReason reason)
     {
         event(user, new SeatClosedEncoder().wrapAndApplyHeader(buffer, 0, header)
-            .requestSeq(requestSeq).eventSeq(++user.eventSeq).instanceId(instanceId).reason(reason).encodedLength());
+            .requestSeq(requestSeq).eventSeq(++user.eventSeq).instanceId(instanceId).reason(reason).text("")
+            .encodedLength());
     }
 
     void found(final FakeConnection connection, final long queryId, final List<FakeInstance> instances)
@@ -149,7 +151,8 @@ final class FakeReplies
     void attached(final FakeUser user)
     {
         sendMessage(user.connection, new AttachedEncoder().wrapAndApplyHeader(buffer, 0, header)
-            .instanceId(user.instance.instanceId).ackedInputSeq(user.inputSeq).encodedLength());
+            .instanceId(user.instance.instanceId).ackedInputSeq(user.inputSeq).ackedOutputSeq(user.ackedOutputSeq)
+            .ackedStateSeq(0).code(0).encodedLength());
     }
 
     void output(final FakeUser user, final DirectBuffer payload, final int length)

@@ -194,7 +194,8 @@ class LedgerTest
     private void closed(final long eventSeq)
     {
         received(SeatClosedEncoder.TEMPLATE_ID, new SeatClosedEncoder().wrapAndApplyHeader(frame, 0, header)
-            .requestSeq(0).eventSeq(eventSeq).instanceId(INSTANCE).reason(SeatReason.INSTANCE_ENDED).encodedLength());
+            .requestSeq(0).eventSeq(eventSeq).instanceId(INSTANCE).reason(SeatReason.INSTANCE_ENDED).text("")
+            .encodedLength());
     }
 
     private void described(final long requestSeq, final long eventSeq, final long instanceId)
