@@ -1402,6 +1402,10 @@
         <field name="gameType" id="5" type="GameType"/>
         <field name="seatsMax" id="6" type="uint8"/>
         <field name="loadedChecksum" id="7" type="int64" sinceVersion="2" description="The checksum of the data that the game loaded before init; 0 for none"/>
+        <field name="matchId" id="13" type="int64" sinceVersion="5" description="As in StartInstance"/>
+        <field name="queue" id="14" type="Keyword" sinceVersion="5" description="As in StartInstance"/>
+        <field name="code" id="15" type="Keyword" sinceVersion="5" description="As in StartInstance"/>
+        <field name="isUnlisted" id="16" type="BooleanType" sinceVersion="5" description="As in StartInstance"/>
         <group name="parameterAttributes" id="8" dimensionType="attributeGroup" sinceVersion="2" description="As in StartInstance">
             <field name="name" id="9" type="Keyword"/>
             <field name="value" id="10" type="int64" description="A number, or a Keyword"/>
@@ -1419,8 +1423,10 @@
         <field name="userId" id="8" type="int64" sinceVersion="2"/>
         <field name="accountId" id="10" type="int64" sinceVersion="5" description="0 for a visitor"/>
         <field name="loadId" id="11" type="int64" sinceVersion="5" description="Of the GameLoaded with the account; 0 if the account is empty, and -1 if it was too large for the capture"/>
+        <field name="spectator" id="12" type="uint16" sinceVersion="5" description="The number of the spectator, if the seat is 254"/>
         <data name="name" id="5" type="nameString"/>
         <data name="joinData" id="9" type="joinBytes" sinceVersion="2" description="As in OfferSeat"/>
+        <data name="ticket" id="13" type="varMessage" sinceVersion="5" description="A whole GameTicket, or empty"/>
     </sbe:message>
     <sbe:message name="GameJoined" id="172" semanticType="game>game" sinceVersion="1" description="The game's join was called">
         <field name="instanceId" id="1" type="int64"/>
@@ -1432,8 +1438,10 @@
         <field name="partyId" id="8" type="int64" sinceVersion="2" description="As in OfferSeat"/>
         <field name="accountId" id="10" type="int64" sinceVersion="5" description="0 for a visitor"/>
         <field name="loadId" id="11" type="int64" sinceVersion="5" description="As in GameAsked"/>
+        <field name="spectator" id="12" type="uint16" sinceVersion="5" description="The number of the spectator, if the seat is 254"/>
         <data name="name" id="6" type="nameString"/>
         <data name="joinData" id="9" type="joinBytes" sinceVersion="2" description="As in OfferSeat"/>
+        <data name="ticket" id="13" type="varMessage" sinceVersion="5" description="A whole GameTicket, or empty"/>
     </sbe:message>
     <sbe:message name="GameLeft" id="173" semanticType="game>game" sinceVersion="1" description="The game's leave was called">
         <field name="instanceId" id="1" type="int64"/>
@@ -1441,6 +1449,7 @@
         <field name="tick" id="3" type="int64"/>
         <field name="seat" id="4" type="uint8"/>
         <field name="reason" id="5" type="SeatReason"/>
+        <field name="spectator" id="6" type="uint16" sinceVersion="5" description="The number of the spectator, if the seat is 254"/>
     </sbe:message>
     <sbe:message name="GameInput" id="174" semanticType="game>game" sinceVersion="1" description="The game's input was called">
         <field name="instanceId" id="1" type="int64"/>
@@ -1463,14 +1472,15 @@
         <field name="instanceId" id="1" type="int64"/>
         <field name="step" id="2" type="int64"/>
         <field name="tick" id="3" type="int64"/>
-        <field name="seat" id="4" type="int16" description="-1 for all seats"/>
+        <field name="seat" id="4" type="int16" description="-1 for all seats; the number of seats plus n for spectator n"/>
         <data name="payload" id="5" type="outputBytes"/>
     </sbe:message>
     <sbe:message name="GameReleased" id="178" semanticType="game>game" sinceVersion="1" description="During the previous call the game removed a player">
         <field name="instanceId" id="1" type="int64"/>
         <field name="step" id="2" type="int64"/>
         <field name="tick" id="3" type="int64"/>
-        <field name="seat" id="4" type="int16"/>
+        <field name="seat" id="4" type="int16" description="The number of seats plus n for spectator n"/>
+        <data name="text" id="5" type="causeString" sinceVersion="5" description="For the player, or empty"/>
     </sbe:message>
     <sbe:message name="GameEnded" id="179" semanticType="game>game" sinceVersion="1" description="During the previous call the game ended">
         <field name="instanceId" id="1" type="int64"/>
@@ -1493,6 +1503,12 @@
         <field name="seatsMax" id="7" type="uint8"/>
         <field name="loadedChecksum" id="29" type="int64" sinceVersion="2" description="As in GameBegun"/>
         <field name="writeCount" id="30" type="int64" sinceVersion="5" description="The number of the last write of the game"/>
+        <field name="matchId" id="33" type="int64" sinceVersion="5" description="As in StartInstance"/>
+        <field name="queue" id="34" type="Keyword" sinceVersion="5" description="As in StartInstance"/>
+        <field name="code" id="35" type="Keyword" sinceVersion="5" description="As in StartInstance"/>
+        <field name="isLocked" id="36" type="BooleanType" sinceVersion="5" description="As in DescribeInstance"/>
+        <field name="isUnlisted" id="37" type="BooleanType" sinceVersion="5" description="As in DescribeInstance"/>
+        <field name="hasResult" id="38" type="BooleanType" sinceVersion="5" description="TRUE if the game has reported its result"/>
         <group name="attributes" id="8" dimensionType="groupSizeEncoding">
             <field name="value" id="9" type="int64"/>
             <field name="number" id="10" type="uint8" description="In the order of the game type"/>
@@ -1507,7 +1523,7 @@
             <field name="period" id="19" type="int32" description="Ticks between two calls; 0 for a timer that is called once"/>
             <field name="timer" id="20" type="uint16"/>
         </group>
-        <group name="players" id="21" dimensionType="groupSizeEncoding" sinceVersion="2" description="The players with a seat">
+        <group name="players" id="21" dimensionType="groupSizeEncoding" sinceVersion="2" description="The players with a seat, and the spectators">
             <field name="userId" id="22" type="int64"/>
             <field name="partyId" id="23" type="int64"/>
             <field name="team" id="24" type="uint8"/>
@@ -1515,11 +1531,14 @@
             <field name="isAway" id="26" type="uint8" description="1 if the player is disconnected"/>
             <field name="accountId" id="31" type="int64" sinceVersion="5" description="0 for a visitor"/>
             <field name="loadId" id="32" type="int64" sinceVersion="5" description="As in GameAsked"/>
+            <field name="spectator" id="39" type="uint16" sinceVersion="5" description="The number of the spectator, if the seat is 254"/>
             <data name="name" id="27" type="nameString"/>
             <data name="joinData" id="28" type="joinBytes"/>
+            <data name="ticket" id="40" type="varMessage" sinceVersion="5" description="A whole GameTicket, or empty"/>
         </group>
         <data name="state" id="11" type="longBytes" description="The snapshot that the game wrote"/>
         <data name="parameters" id="12" type="parameterBytes" sinceVersion="2" description="As in StartInstance"/>
+        <data name="label" id="41" type="labelBytes" sinceVersion="5" description="As in DescribeInstance"/>
     </sbe:message>
     <sbe:message name="GameStateSent" id="182" semanticType="game>game" sinceVersion="2" description="During the previous call the game set a state for one seat or for all">
         <field name="instanceId" id="1" type="int64"/>
@@ -2359,6 +2378,31 @@
     <!-- Crashed instances -->
 
     <!-- Journal of games: rooms and spectators -->
+    <sbe:message name="GameTicket" id="460" semanticType="game>game" sinceVersion="5" description="The ticket attributes that the game got with a player. Only written inside other messages">
+        <group name="attributes" id="1" dimensionType="groupSizeEncoding">
+            <field name="kind" id="2" type="ValueKind"/>
+            <group name="values" id="3" dimensionType="groupSizeEncoding">
+                <field name="number" id="4" type="double"/>
+                <data name="text" id="5" type="varString"/>
+            </group>
+            <data name="name" id="6" type="varString"/>
+        </group>
+    </sbe:message>
+    <sbe:message name="GameDeclined" id="461" semanticType="game>game" sinceVersion="5" description="During the previous call the game gave a reason for declining a player">
+        <field name="instanceId" id="1" type="int64"/>
+        <field name="step" id="2" type="int64"/>
+        <field name="tick" id="3" type="int64"/>
+        <data name="text" id="4" type="causeString"/>
+    </sbe:message>
+    <sbe:message name="GameRanked" id="462" semanticType="game>game" sinceVersion="5" description="During the previous call the game reported its result">
+        <field name="instanceId" id="1" type="int64"/>
+        <field name="step" id="2" type="int64"/>
+        <field name="tick" id="3" type="int64"/>
+        <group name="ranks" id="4" dimensionType="seatGroup">
+            <field name="userId" id="5" type="int64" description="0 in a result by seat, whose entries are in the order of the seats"/>
+            <field name="rank" id="6" type="uint8"/>
+        </group>
+    </sbe:message>
 
     <!-- Records of rooms and kicks -->
 </sbe:messageSchema>

@@ -10,6 +10,12 @@ import org.agrona.MutableDirectBuffer;
  *   init (joinAttempt join | disconnect | reconnect | leave | written* input* timer* tick)* terminate
  *   init restore (...)*                                                       when restored from a snapshot
  * </pre>
+ * A game that allows {@link GameType#spectatorsMax spectators} also gets {@link #spectateAttempt},
+ * {@link #spectatorJoined} and {@link #spectatorLeft} between the ticks.
+ * <p>
+ * <b>Libraries.</b> In every call the thread's context class loader is that of the game, so
+ * {@link java.util.ServiceLoader} finds the services in the game's jar.
+ * <p>
  * <b>Deterministic.</b> A game is a function of its seed, its parameters, its players, their inputs, the outcomes of
  * its writes and the ticks. It reads no clock and no file, takes random numbers only from {@link Stage#random()},
  * starts no thread and never blocks. Then the same calls give the same outputs and the same snapshot on any machine, so
@@ -44,7 +50,7 @@ public interface Game extends LegacyGame
      * Decides if a player may take a free seat. Must not change the state of the game.
      *
      * @param seat from 0 to {@link Stage#seatsMax()} - 1.
-     * @return false to decline; the player receives a refusal.
+     * @return false to decline; the player receives a refusal. {@link Stage#decline} adds a reason to it.
      */
     default boolean joinAttempt(final int seat, final Player player)
     {
@@ -78,6 +84,31 @@ public interface Game extends LegacyGame
 
     /** Handles a reconnect after {@link #disconnect}. */
     default void reconnect(final int seat)
+    {
+    }
+
+    /**
+     * Decides if a user may watch the game. Must not change the state of the game. A spectator takes no seat and sends
+     * no inputs, and its balances and documents are not loaded.
+     *
+     * @param spectator from 0 to {@link GameType#spectatorsMax()} - 1. Spectators are numbered apart from seats.
+     * @return false to decline, as in {@link #joinAttempt}.
+     */
+    default boolean spectateAttempt(final int spectator, final Player player)
+    {
+        return true;
+    }
+
+    /**
+     * Handles a new spectator, right after {@link #spectateAttempt} returned true. It receives the newest broadcast
+     * state of each key, and all later broadcasts. Send it the rest with {@link Stage#sendToSpectator}.
+     */
+    default void spectatorJoined(final int spectator, final Player player)
+    {
+    }
+
+    /** Handles the departure of a spectator. Not called for a spectator that the game has released. */
+    default void spectatorLeft(final int spectator, final Player player)
     {
     }
 
@@ -138,8 +169,8 @@ public interface Game extends LegacyGame
     }
 
     /**
-     * Writes the complete state of the game, from which {@link #restore} continues. The host saves the rest: the seats
-     * with their players, the tick, the timers, the random number generator and the description. The buffer grows as
+     * Writes the complete state of the game, from which {@link #restore} continues. The host saves the rest: players,
+     * spectators, the tick, the timers, the random number generator, the room and the description. The buffer grows as
      * needed. Called between any two other calls, once a second while the node captures. Must not change the state of
      * the game.
      *

@@ -14,6 +14,9 @@ public interface GameType
     /** Maximum number of seats of an instance. */
     int SEATS_MAX = 200;
 
+    /** Upper limit of {@link #spectatorsMax}. */
+    int SPECTATORS_MAX = 1_000;
+
     /** Maximum tick rate, in ticks per second. */
     int TICKS_PER_SECOND_MAX = 128;
 
@@ -39,6 +42,15 @@ public interface GameType
     default int seatsMin()
     {
         return 1;
+    }
+
+    /**
+     * Returns the maximum number of spectators of an instance, at most {@link #SPECTATORS_MAX}. A spectator receives
+     * every broadcast, so the default is 0. One more is refused with SPECTATORS_FULL.
+     */
+    default int spectatorsMax()
+    {
+        return 0;
     }
 
     /** Returns the tick rate in ticks per second, 1 to {@link #TICKS_PER_SECOND_MAX}. */

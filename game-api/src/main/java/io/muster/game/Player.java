@@ -15,8 +15,10 @@ import java.util.Objects;
  * @param joinData opaque bytes from the player's request to join, at most {@link #JOIN_BYTES_MAX}. The host does not
  *                 check them, so the game must validate them.
  * @param account  the permanent account with its balances and documents; {@link Account#NONE} for a visitor.
+ * @param ticket   the attributes from the player's matchmaking ticket; {@link TicketAttributes#NONE} without a ticket.
  */
-public record Player(long userId, String name, long partyId, int team, DirectBuffer joinData, Account account)
+public record Player(
+    long userId, String name, long partyId, int team, DirectBuffer joinData, Account account, TicketAttributes ticket)
 {
     /** Maximum length of {@link #joinData}. */
     public static final int JOIN_BYTES_MAX = 256;
@@ -26,6 +28,19 @@ public record Player(long userId, String name, long partyId, int team, DirectBuf
     {
         joinData = BufferCopies.of(joinData, 0, joinData.capacity());
         Objects.requireNonNull(account, "account");
+        Objects.requireNonNull(ticket, "ticket");
+    }
+
+    /** Creates a player without a ticket. */
+    public Player(
+        final long userId,
+        final String name,
+        final long partyId,
+        final int team,
+        final DirectBuffer joinData,
+        final Account account)
+    {
+        this(userId, name, partyId, team, joinData, account, TicketAttributes.NONE);
     }
 
     /** Creates a visitor. */
@@ -55,6 +70,12 @@ public record Player(long userId, String name, long partyId, int team, DirectBuf
     /** Returns this player with another account. */
     public Player withAccount(final Account newAccount)
     {
-        return new Player(userId, name, partyId, team, joinData, newAccount);
+        return new Player(userId, name, partyId, team, joinData, newAccount, ticket);
+    }
+
+    /** Returns this player with other ticket attributes. */
+    public Player withTicket(final TicketAttributes newTicket)
+    {
+        return new Player(userId, name, partyId, team, joinData, account, newTicket);
     }
 }

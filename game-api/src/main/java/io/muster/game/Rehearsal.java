@@ -16,6 +16,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.IntConsumer;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
@@ -50,7 +51,12 @@ public final class Rehearsal extends LegacyRehearsal
     private final List<Input> inputs = new ArrayList<>();
     private final List<Output> outputs = new ArrayList<>();
     private final DirectBuffer[][] states;
+    private final DirectBuffer[] broadcastStates = new DirectBuffer[Stage.STATE_KEYS_MAX];
+    private final List<Output> spectatorOutputs = new ArrayList<>();
+    private final String[] releaseTexts;
+    private String declineText = "";
     private List<Integer> result = List.of();
+    private Map<Long, Integer> resultByUser = Map.of();
 
     /** Starts a game without parameters, with the default number of seats. */
     public Rehearsal(final GameType type, final long seed)
@@ -88,11 +94,30 @@ public final class Rehearsal extends LegacyRehearsal
         final GameParameters parameters,
         final RehearsalStore store)
     {
+        this(type, seed, seatsMax, parameters, store, Origin.NONE);
+    }
+
+    /** Starts a match or a room with a code: without parameters, and with the default number of seats. */
+    public Rehearsal(final GameType type, final long seed, final Origin origin)
+    {
+        this(type, seed, type.seatsMax(), GameParameters.NONE, new RehearsalStore(), origin);
+    }
+
+    /** Starts a match or a room with a code. */
+    public Rehearsal(
+        final GameType type,
+        final long seed,
+        final int seatsMax,
+        final GameParameters parameters,
+        final RehearsalStore store,
+        final Origin origin)
+    {
         this.store = store;
         GameTypeValidator.check(type);
         check(seatsMax >= type.seatsMin() && seatsMax <= type.seatsMax(), "the game does not allow that many seats");
-        setup = new GameSetup(type, new AttributeSchema(type), seatsMax, seed, parameters);
-        states = new DirectBuffer[seatsMax][Stage.STATE_KEYS_MAX];
+        setup = new GameSetup(type, new AttributeSchema(type), seatsMax, seed, parameters, origin);
+        states = new DirectBuffer[setup.placesMax()][Stage.STATE_KEYS_MAX];
+        releaseTexts = new String[setup.placesMax()];
         final PreparedGame prepared = new PreparedGame(setup);
         prepared.load();
         rethrow(prepared.failure());
@@ -114,23 +139,46 @@ public final class Rehearsal extends LegacyRehearsal
     }
 
     /**
-     * Requests a seat for a player, who takes it if the game agrees. Returns the game's decision, or false for a
-     * visitor if the type requires an account.
+     * Requests a seat for a player, who takes it if the game agrees. Returns the game's decision, or false if the
+     * room is locked, and for a visitor if the type requires an account.
      *
      * @param player its account has only an id. Balances and documents are loaded from the {@link #store}.
      */
     public boolean join(final int seat, final Player player)
     {
         check(!isOver() && !isTaken(seat), "the game is over, or the seat is taken");
-        if (!player.hasAccount() && setup.type().requiresAccount())
-        {
-            return false;
-        }
-        final Player loaded = player.hasAccount() ? load(player) : player;
-        final boolean isGranted = runner.joinAttempt(seat, loaded);
+        return admit(seat, player.hasAccount() && !room().isLocked() ? load(player) : player);
+    }
+
+    /** Requests a spectator's number for a visitor, who watches if the game agrees. Returns the game's decision. */
+    public boolean spectate(final int spectator, final String name)
+    {
+        return spectate(spectator, new Player(seatsMax() + spectator + 1, name));
+    }
+
+    /**
+     * Requests a spectator's number for a user, who watches if the game agrees. Returns the game's decision, or false
+     * for a visitor if the type requires an account. Of an account the game gets only the id.
+     */
+    public boolean spectate(final int spectator, final Player player)
+    {
+        check(!isOver() && !isSpectating(spectator), "the game is over, or the spectator's number is taken");
+        return admit(seatsMax() + spectator, player.withAccount(new Account(player.accountId())));
+    }
+
+    private boolean admit(final int place, final Player player)
+    {
+        final boolean isAsked = player.hasAccount() || !setup.type().requiresAccount();
+        final boolean isGranted = isAsked && runner.joinAttempt(place, player);
+        declineText = isAsked && !isGranted ? runner.declineText() : "";
         if (isGranted)
         {
-            runner.join(seat, loaded);
+            releaseTexts[place] = null;
+            if (runner.isSpectator(place))
+            {
+                states[place] = broadcastStates.clone();
+            }
+            runner.join(place, player);
         }
         applyEffects();
         return isGranted;
@@ -165,6 +213,15 @@ public final class Rehearsal extends LegacyRehearsal
         check(isTaken(seat), "the seat is free");
         vacate(seat);
         runner.leave(seat, reason);
+        applyEffects();
+    }
+
+    /** Removes a spectator that leaves. */
+    public void stopSpectating(final int spectator)
+    {
+        check(isSpectating(spectator), "there is no such spectator");
+        vacate(seatsMax() + spectator);
+        runner.leave(seatsMax() + spectator, LeaveReason.LEFT);
         applyEffects();
     }
 
@@ -260,6 +317,48 @@ public final class Rehearsal extends LegacyRehearsal
         return states[seat][key];
     }
 
+    /** Returns the events that were sent to one spectator, broadcasts included, in order. */
+    public List<DirectBuffer> outputsToSpectator(final int spectator)
+    {
+        return spectatorOutputs.stream().filter((output) -> output.seat == spectator).map(Output::payload).toList();
+    }
+
+    /** Returns the newest state that a spectator has under a key, or null. */
+    public DirectBuffer stateOfSpectator(final int spectator, final int key)
+    {
+        return states[seatsMax() + spectator][key];
+    }
+
+    /** True if there is a spectator with that number. */
+    public boolean isSpectating(final int spectator)
+    {
+        return runner.stage().spectator(spectator) != null;
+    }
+
+    /** Returns the reason that the game gave for declining the last request to join or to spectate; empty for none. */
+    public String declineText()
+    {
+        return declineText;
+    }
+
+    /** Returns the reason, possibly empty, with which the game has released the last player of a seat; or null. */
+    public String releaseText(final int seat)
+    {
+        return releaseTexts[seat];
+    }
+
+    /** Returns the reason with which the game has released a spectator, as {@link #releaseText} does for a seat. */
+    public String spectatorReleaseText(final int spectator)
+    {
+        return releaseTexts[seatsMax() + spectator];
+    }
+
+    /** Returns the room, with the lock, the listing and the label that the game has set. */
+    public Room room()
+    {
+        return runner.room();
+    }
+
     /** Returns the accounts that the game loads and writes. */
     public RehearsalStore store()
     {
@@ -307,10 +406,16 @@ public final class Rehearsal extends LegacyRehearsal
         return withHostState(Arrays.copyOf(buffer.byteArray(), length));
     }
 
-    /** Returns the ranks by seat that the game has reported; none before {@link Stage#result}. */
+    /** Returns the ranks by seat that the game has reported; none before {@link Stage#result(int...)}. */
     public List<Integer> result()
     {
         return result;
+    }
+
+    /** Returns the ranks by user id that the game has reported; none before {@link Stage#result(Map)}. */
+    public Map<Long, Integer> resultByUser()
+    {
+        return resultByUser;
     }
 
     /**
@@ -320,12 +425,16 @@ public final class Rehearsal extends LegacyRehearsal
     public Rehearsal restored()
     {
         final byte[] snapshot = snapshot();
-        final Rehearsal other =
-            new Rehearsal(setup.type(), setup.seed(), setup.seatsMax(), setup.parameters(), store.copy());
+        final Rehearsal other = new Rehearsal(
+            setup.type(), setup.seed(), setup.seatsMax(), setup.parameters(), store.copy(), setup.origin());
+        other.result = result;
+        other.resultByUser = resultByUser;
         other.fences.putAll(fences);
         other.restoreHostsPart(runner);
         other.runner.restore(new UnsafeBuffer(snapshot), 0, snapshot.length);
         other.outputs.clear();
+        other.spectatorOutputs.clear();
+        System.arraycopy(broadcastStates, 0, other.broadcastStates, 0, broadcastStates.length);
         Arrays.stream(other.states).forEach((keys) -> Arrays.fill(keys, null));
         rethrow(other.runner.failure());
         return other;
@@ -337,10 +446,12 @@ public final class Rehearsal extends LegacyRehearsal
         final Stage stage = from.stage();
         runner.advance(stage.tick());
         runner.stage().random().restore(stage.random().state());
-        for (int seat = 0; seat < setup.seatsMax(); seat++)
+        for (int place = 0; place < from.placesMax(); place++)
         {
-            runner.restoreSeat(seat, stage.player(seat), stage.isDisconnected(seat));
+            runner.restoreSeat(place, from.occupant(place), !from.isSpectator(place) && stage.isDisconnected(place));
         }
+        runner.room().restore(from.room().isLocked(), from.room().isUnlisted(), from.room().label());
+        runner.restoreResult(from.hasResult());
         runner.timers().restore(from.timers());
         runner.restoreWrites(from);
         description().restore(stage.description());
@@ -389,13 +500,24 @@ public final class Rehearsal extends LegacyRehearsal
         }
     }
 
-    /** Records what the game sends to seats that are taken. */
+    /** Records what the game sends to places that are taken. */
     private final class Recorder implements GameListener
     {
         @Override
         public void onEventSent(final int seat, final DirectBuffer payload, final int offset, final int length)
         {
-            forEach(seat, (it) -> outputs.add(new Output(currentTick(), it, BufferCopies.of(payload, offset, length))));
+            forEach(seat, (place) ->
+            {
+                final DirectBuffer copy = BufferCopies.of(payload, offset, length);
+                if (runner.isSpectator(place))
+                {
+                    spectatorOutputs.add(new Output(currentTick(), place - seatsMax(), copy));
+                }
+                else
+                {
+                    outputs.add(new Output(currentTick(), place, copy));
+                }
+            });
         }
 
         @Override
@@ -403,6 +525,10 @@ public final class Rehearsal extends LegacyRehearsal
             final int seat, final int key, final DirectBuffer payload, final int offset, final int length)
         {
             forEach(seat, (it) -> states[it][key] = BufferCopies.of(payload, offset, length));
+            if (seat == ALL_SEATS)
+            {
+                broadcastStates[key] = BufferCopies.of(payload, offset, length);
+            }
         }
 
         @Override
@@ -426,6 +552,13 @@ public final class Rehearsal extends LegacyRehearsal
         }
 
         @Override
+        public void onResult(final long[] userIds, final int[] ranks)
+        {
+            resultByUser = IntStream.range(0, ranks.length).boxed()
+                .collect(Collectors.toUnmodifiableMap((i) -> userIds[i], (i) -> ranks[i]));
+        }
+
+        @Override
         public void onEnded()
         {
             // The game is terminated when its method has returned.
@@ -434,6 +567,7 @@ public final class Rehearsal extends LegacyRehearsal
         @Override
         public void onSeatVacated(final int seat)
         {
+            releaseTexts[seat] = runner.releaseText(seat);
             vacate(seat);
         }
 
@@ -445,7 +579,7 @@ public final class Rehearsal extends LegacyRehearsal
 
         private void forEach(final int seat, final IntConsumer action)
         {
-            IntStream.range(0, setup.seatsMax())
+            IntStream.range(0, runner.placesMax())
                 .filter((it) -> (seat == ALL_SEATS || seat == it) && runner.canReceive(it)).forEach(action);
         }
     }

@@ -2,6 +2,8 @@ package io.muster.game;
 
 import org.agrona.DirectBuffer;
 
+import java.util.Map;
+
 /**
  * The only access of a {@link Game} to everything outside itself. To be used only within the game's own methods.
  * <p>
@@ -28,6 +30,9 @@ public interface Stage extends LegacyStage
     /** Maximum length of all documents and reasons of one {@link #write} together, in bytes. */
     int WRITE_BYTES_MAX = 116 * 1024;
 
+    /** Maximum length of a reason for a player, in bytes of UTF-8. A longer text is cut. */
+    int TEXT_BYTES_MAX = 160;
+
     /** @deprecated use {@link GameType#inputBytesMax()}, whose default is this value. */
     @Deprecated
     int INPUT_BYTES_MAX = 1024;
@@ -47,6 +52,39 @@ public interface Stage extends LegacyStage
     /** Returns the attributes and tags by which players and operators find this instance. The game sets them. */
     @Override
     InstanceDescription description();
+
+    /** Returns the room of this instance, which the game can lock, unlist and label. */
+    default Room room()
+    {
+        throw new IllegalStateException("this stage has no room");
+    }
+
+    /** Returns the id of the match for which matchmaking has created this instance; 0 if a player has created it. */
+    default long matchId()
+    {
+        return 0;
+    }
+
+    /** Returns the name of the queue of the {@link #matchId match}; empty if a player has created this instance. */
+    default String queue()
+    {
+        return "";
+    }
+
+    /**
+     * Gives the reason for which the game declines a player or a spectator, who receives it with the refusal.
+     * <pre>
+     *   return round == 0 || stage.decline("The round has begun");
+     * </pre>
+     *
+     * @param text cut to {@link #TEXT_BYTES_MAX} bytes.
+     * @return false, for the calling method to return.
+     * @throws IllegalStateException outside {@link Game#joinAttempt} and {@link Game#spectateAttempt}.
+     */
+    default boolean decline(final String text)
+    {
+        return false;
+    }
 
     /**
      * Returns the player in a seat, or null when the seat is free.
@@ -72,7 +110,7 @@ public interface Stage extends LegacyStage
      */
     void send(int seat, DirectBuffer payload, int offset, int length);
 
-    /** Sends an event to every seated player, as {@link #send} does. */
+    /** Sends an event to every seated player and every spectator, as {@link #send} does. */
     void broadcast(DirectBuffer payload, int offset, int length);
 
     /**
@@ -87,8 +125,8 @@ public interface Stage extends LegacyStage
     void sendState(int seat, int key, DirectBuffer payload, int offset, int length);
 
     /**
-     * Sends the newest state under a key to every seated player, as {@link #sendState} does. Players who join later
-     * receive only later states.
+     * Sends the newest state under a key to every seated player and every spectator, as {@link #sendState} does.
+     * Players who join later receive only later states. A spectator who joins later receives the newest one.
      */
     void broadcastState(int key, DirectBuffer payload, int offset, int length);
 
@@ -127,12 +165,45 @@ public interface Stage extends LegacyStage
     int ticksUntil(int timer);
 
     /**
-     * Removes a player from its seat as soon as the calling method returns. Outputs that the player has not received
-     * are lost. Does nothing when the seat is free.
+     * Removes a player from its seat as soon as the calling method returns. The player receives what was sent to it
+     * before this call, unless it stays disconnected for some seconds. Does nothing when the seat is free.
      *
      * @throws IllegalArgumentException when there is no such seat.
      */
     void releaseSeat(int seat);
+
+    /**
+     * Removes a player as {@link #releaseSeat(int)} does, with a reason that the player receives.
+     *
+     * @param text cut to {@link #TEXT_BYTES_MAX} bytes.
+     */
+    default void releaseSeat(final int seat, final String text)
+    {
+        releaseSeat(seat);
+    }
+
+    /**
+     * Returns the spectator with a number, or null when that number is free.
+     *
+     * @throws IllegalArgumentException when the number is not from 0 to {@link GameType#spectatorsMax()} - 1. So do the
+     *                                  other methods for spectators.
+     */
+    default Player spectator(final int spectator)
+    {
+        throw new IllegalArgumentException("there is no spectator " + spectator);
+    }
+
+    /** Sends an event to one spectator, as {@link #send} does to a player. */
+    default void sendToSpectator(final int spectator, final DirectBuffer payload, final int offset, final int length)
+    {
+        throw new IllegalArgumentException("there is no spectator " + spectator);
+    }
+
+    /** Removes a spectator, as {@link #releaseSeat(int, String)} removes a player. The text may be empty. */
+    default void releaseSpectator(final int spectator, final String text)
+    {
+        throw new IllegalArgumentException("there is no spectator " + spectator);
+    }
 
     /**
      * Reports the result of a match, from which ratings are computed. The first call counts, and ends the backfill. It
@@ -143,6 +214,19 @@ public interface Stage extends LegacyStage
      * @throws IllegalArgumentException if there are more ranks than seats, or one is not 0 to 200.
      */
     void result(int... ranks);
+
+    /**
+     * Reports the result as {@link #result(int...)} does, but by player. So a player that has left can have another
+     * rank than the player who took its seat. Only {@link Player#userId} identifies a player, so a snapshot need not
+     * contain more of a player that has left.
+     *
+     * @param ranks a user that occurs twice, because it has joined twice, gets the better rank.
+     * @throws IllegalArgumentException if there are more than 200 players, or a rank is not 0 to 200.
+     */
+    default void result(final Map<Player, Integer> ranks)
+    {
+        throw new IllegalStateException("this stage takes no result by player");
+    }
 
     /**
      * Ends the game as soon as the calling method returns. {@link Game#terminate()} is the last method called. Players

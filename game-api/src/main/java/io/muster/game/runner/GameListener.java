@@ -5,11 +5,11 @@ import org.agrona.DirectBuffer;
 
 /**
  * Receives the actions of a game while one of its methods runs. A host implements it. Payloads are validated, and valid
- * during the call only.
+ * during the call only. A seat in these methods is any {@link GameRunner place}, so it may be that of a spectator.
  */
 public interface GameListener
 {
-    /** Stands for all seats that are taken. */
+    /** Stands for all seats that are taken, and all spectators. */
     int ALL_SEATS = -1;
 
     /** The game has sent an event to a seat, which may be free, or to {@link #ALL_SEATS}. */
@@ -20,6 +20,17 @@ public interface GameListener
 
     /** The game has released a seat, which may be free. {@link #onSeatVacated} follows if it was taken. */
     void onSeatReleased(int seat);
+
+    /** The game has released a seat, with a reason for the player that may be empty. The runner calls this form. */
+    default void onSeatReleased(final int seat, final String text)
+    {
+        onSeatReleased(seat);
+    }
+
+    /** The game has given a reason for declining a player or a spectator. */
+    default void onDeclined(final String text)
+    {
+    }
 
     /** The game has called {@link io.muster.game.Stage#end}. */
     void onEnded();
@@ -33,8 +44,13 @@ public interface GameListener
     /** A method of the game has thrown. The game is not called any more. */
     void onFailed(Throwable thrown);
 
-    /** The game has reported its result; called at most once. */
+    /** The game has reported its result by seat. A game has at most one result, in either form. */
     default void onResult(final int[] ranks)
+    {
+    }
+
+    /** The game has reported its result by player: at most 200 user ids in ascending order, and a rank for each. */
+    default void onResult(final long[] userIds, final int[] ranks)
     {
     }
 

@@ -17,6 +17,12 @@ import org.agrona.MutableDirectBuffer;
  * game released, and terminates a game that has ended. A replay makes the calls of the journal instead, and uses
  * {@link #vacateSeats} only.
  * <p>
+ * A <i>place</i> is a seat or the position of a spectator. The seats come first, so spectator n has the place
+ * {@code seatsMax + n}. The host chooses free places, and passes them to all methods that have a seat. The runner
+ * calls the game's methods for a player or for a spectator accordingly.
+ * <p>
+ * While a method of the game runs, the thread's context class loader is that of the game.
+ * <p>
  * A game that has thrown is not called any more; {@link #failure} returns the cause. Errors of the JVM are rethrown,
  * except a {@link StackOverflowError}.
  */
@@ -24,15 +30,28 @@ public final class GameRunner
 {
     private final GameSetup setup;
     private final Game game;
+    private final ClassLoader loader;
     private final GameListener listener;
     private final GameStage stage;
     private boolean isOver;
     private Throwable failure;
     private Throwable snapshotFailure;
 
-    /** @param game of the setup's type, possibly wrapped by a host that records each call. */
+    /** @param game of the setup's type. */
     public GameRunner(final GameSetup setup, final Game game, final GameListener listener)
     {
+        this(setup, game, game.getClass().getClassLoader(), listener);
+    }
+
+    /** @param wrapper passes each call on to the prepared game; a host records the calls there. */
+    public GameRunner(final PreparedGame prepared, final Game wrapper, final GameListener listener)
+    {
+        this(prepared.setup(), wrapper, prepared.loader(), listener);
+    }
+
+    private GameRunner(final GameSetup setup, final Game game, final ClassLoader loader, final GameListener listener)
+    {
+        this.loader = loader;
         this.setup = setup;
         this.game = game;
         this.listener = listener;
@@ -46,39 +65,59 @@ public final class GameRunner
         return failure == null;
     }
 
-    /** Returns the game's decision if a player may take a free seat. */
+    /**
+     * Returns the game's decision if a player may take a free place. A locked room declines a seat without asking the
+     * game.
+     */
     public boolean joinAttempt(final int seat, final Player player)
     {
+        stage.declineText = "";
+        stage.isDeciding = true;
+        final ClassLoader outer = ContextLoaders.swap(loader);
         try
         {
-            return isRunning() && game.joinAttempt(seat, player);
+            return isRunning() && (isSpectator(seat) ? game.spectateAttempt(seat - setup.seatsMax(), player) :
+                !stage.room.isLocked() && game.joinAttempt(seat, player));
         }
         catch (final Throwable thrown)
         {
             fail(thrown);
             return false;
         }
+        finally
+        {
+            stage.isDeciding = false;
+            ContextLoaders.swap(outer);
+        }
     }
 
-    /** Seats a player that the game has accepted. */
+    /** Returns the reason that the game gave in the last {@link #joinAttempt}; empty for none. */
+    public String declineText()
+    {
+        return stage.declineText;
+    }
+
+    /** Seats a player or a spectator that the game has accepted. */
     public void join(final int seat, final Player player)
     {
         stage.setSeat(seat, player, false);
-        call(() -> game.join(seat, player));
+        call(isSpectator(seat) ?
+            () -> game.spectatorJoined(seat - setup.seatsMax(), player) : () -> game.join(seat, player));
     }
 
-    /** Removes a player that has left. */
+    /** Removes a player or a spectator that has left. */
     public void leave(final int seat, final LeaveReason reason)
     {
-        final Player player = stage.player(seat);
+        final Player player = stage.occupant(seat);
         stage.setSeat(seat, null, false);
-        call(() -> game.leave(seat, player, reason));
+        call(isSpectator(seat) ?
+            () -> game.spectatorLeft(seat - setup.seatsMax(), player) : () -> game.leave(seat, player, reason));
     }
 
-    /** Handles a lost connection. Does nothing if the player is already disconnected. */
+    /** Handles a lost connection. Does nothing for a spectator, or if the player is already disconnected. */
     public void disconnect(final int seat)
     {
-        if (stage.canReceive(seat) && !stage.isDisconnected(seat))
+        if (!isSpectator(seat) && stage.canReceive(seat) && !stage.isDisconnected(seat))
         {
             stage.setDisconnected(seat, true);
             call(() -> game.disconnect(seat));
@@ -88,7 +127,7 @@ public final class GameRunner
     /** Handles a reconnect. Does nothing if the player is connected. */
     public void reconnect(final int seat)
     {
-        if (stage.canReceive(seat) && stage.isDisconnected(seat))
+        if (!isSpectator(seat) && stage.canReceive(seat) && stage.isDisconnected(seat))
         {
             stage.setDisconnected(seat, false);
             call(() -> game.reconnect(seat));
@@ -183,9 +222,10 @@ public final class GameRunner
      */
     public boolean input(final int seat, final DirectBuffer payload, final int offset, final int length)
     {
-        final boolean isApplied = isPlaying() && stage.canReceive(seat);
+        final boolean isApplied = isPlaying() && !isSpectator(seat) && stage.canReceive(seat);
         if (isApplied)
         {
+            final ClassLoader outer = ContextLoaders.swap(loader);
             try
             {
                 game.input(seat, payload, offset, length);
@@ -193,6 +233,10 @@ public final class GameRunner
             catch (final Throwable thrown)
             {
                 fail(thrown);
+            }
+            finally
+            {
+                ContextLoaders.swap(outer);
             }
         }
         return isApplied;
@@ -207,6 +251,7 @@ public final class GameRunner
         }
         if (isPlaying())
         {
+            final ClassLoader outer = ContextLoaders.swap(loader);
             try
             {
                 game.tick(stage.tick());
@@ -214,6 +259,10 @@ public final class GameRunner
             catch (final Throwable thrown)
             {
                 fail(thrown);
+            }
+            finally
+            {
+                ContextLoaders.swap(outer);
             }
         }
     }
@@ -228,6 +277,7 @@ public final class GameRunner
     public void callTimer(final int timer)
     {
         stage.timers.reschedule(timer, stage.tick());
+        final ClassLoader outer = ContextLoaders.swap(loader);
         try
         {
             game.timer(timer);
@@ -235,6 +285,10 @@ public final class GameRunner
         catch (final Throwable thrown)
         {
             fail(thrown);
+        }
+        finally
+        {
+            ContextLoaders.swap(outer);
         }
     }
 
@@ -292,6 +346,42 @@ public final class GameRunner
         return stage.canReceive(seat);
     }
 
+    /** True if a place is that of a spectator. */
+    public boolean isSpectator(final int place)
+    {
+        return place >= setup.seatsMax();
+    }
+
+    /** Returns the number of places. */
+    public int placesMax()
+    {
+        return stage.placesMax();
+    }
+
+    /** Returns the player or the spectator in a place, or null. */
+    public Player occupant(final int place)
+    {
+        return stage.occupant(place);
+    }
+
+    /** Returns the game's reason for the release of a place, or an empty text. Valid until the place is vacated. */
+    public String releaseText(final int place)
+    {
+        return stage.releaseText(place);
+    }
+
+    /** True if the game has reported its result. */
+    public boolean hasResult()
+    {
+        return stage.hasResult;
+    }
+
+    /** Sets if the game has reported its result, so that a later one is ignored: to restore a state. */
+    public void restoreResult(final boolean hasResult)
+    {
+        stage.hasResult = hasResult;
+    }
+
     /**
      * Writes a snapshot of the game. A game that throws here continues to run: see {@link #snapshotFailure}.
      *
@@ -300,6 +390,7 @@ public final class GameRunner
     public int snapshot(final MutableDirectBuffer buffer, final int offset)
     {
         snapshotFailure = null;
+        final ClassLoader outer = ContextLoaders.swap(loader);
         try
         {
             return game.snapshot(buffer, offset);
@@ -308,6 +399,10 @@ public final class GameRunner
         {
             snapshotFailure = GameErrors.rethrowIfFatal(thrown);
             return Game.NO_SNAPSHOT;
+        }
+        finally
+        {
+            ContextLoaders.swap(outer);
         }
     }
 
@@ -363,6 +458,11 @@ public final class GameRunner
         return stage;
     }
 
+    public GameRoom room()
+    {
+        return stage.room;
+    }
+
     public Timers timers()
     {
         return stage.timers;
@@ -378,6 +478,7 @@ public final class GameRunner
     {
         if (isRunning())
         {
+            final ClassLoader outer = ContextLoaders.swap(loader);
             try
             {
                 method.run();
@@ -385,6 +486,10 @@ public final class GameRunner
             catch (final Throwable thrown)
             {
                 fail(thrown);
+            }
+            finally
+            {
+                ContextLoaders.swap(outer);
             }
         }
     }

@@ -6,12 +6,15 @@ import io.muster.game.GameRandom;
 import io.muster.game.GameType;
 import io.muster.game.InstanceDescription;
 import io.muster.game.Player;
+import io.muster.game.Room;
 import io.muster.game.Stage;
 import org.agrona.DirectBuffer;
 
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 
 /**
  * The stage of a game, the same for every host. It stores the state that the host keeps for the game, and validates all
@@ -28,16 +31,22 @@ final class GameStage implements Stage
     final Timers timers = new Timers();
     /** Null if the game does not use the store. */
     final GameWrites writes;
+    final GameRoom room;
+    boolean hasResult;
+    /** True while the game decides on a player or a spectator. */
+    boolean isDeciding;
+    String declineText = "";
     private final GameSetup setup;
     private final GameListener listener;
     private final GameRandom random;
     private final InstanceDescription description;
+    /** By place, as the other arrays are. */
     private final Player[] players;
     private final boolean[] areDisconnected;
     private final Removal[] removals;
+    private final String[] releaseTexts;
     private boolean hasRemovals;
     private boolean isEnding;
-    private boolean hasResult;
     private long tick;
 
     GameStage(final GameSetup setup, final GameListener listener)
@@ -47,9 +56,11 @@ final class GameStage implements Stage
         writes = setup.type().usesStore() ? new GameWrites(setup, listener) : null;
         random = new GameRandom(setup.seed());
         description = new InstanceDescription(setup.schema());
-        players = new Player[setup.seatsMax()];
-        areDisconnected = new boolean[setup.seatsMax()];
-        removals = new Removal[setup.seatsMax()];
+        room = new GameRoom(setup.origin());
+        players = new Player[setup.placesMax()];
+        areDisconnected = new boolean[players.length];
+        removals = new Removal[players.length];
+        releaseTexts = new String[players.length];
     }
 
     void advance(final long newTick)
@@ -63,6 +74,23 @@ final class GameStage implements Stage
         players[seat] = player;
         areDisconnected[seat] = isDisconnected;
         removals[seat] = Removal.NONE;
+        releaseTexts[seat] = "";
+    }
+
+    /** Returns the player or the spectator in a place, or null. */
+    Player occupant(final int place)
+    {
+        return players[place];
+    }
+
+    int placesMax()
+    {
+        return players.length;
+    }
+
+    String releaseText(final int place)
+    {
+        return players[place] == null ? "" : releaseTexts[place];
     }
 
     void setDisconnected(final int seat, final boolean isDisconnected)
@@ -120,7 +148,37 @@ final class GameStage implements Stage
     @Override
     public int seatsMax()
     {
-        return players.length;
+        return setup.seatsMax();
+    }
+
+    @Override
+    public Room room()
+    {
+        return room;
+    }
+
+    @Override
+    public long matchId()
+    {
+        return setup.origin().matchId();
+    }
+
+    @Override
+    public String queue()
+    {
+        return setup.origin().queue();
+    }
+
+    @Override
+    public boolean decline(final String text)
+    {
+        if (!isDeciding)
+        {
+            throw new IllegalStateException("only joinAttempt and spectateAttempt can decline");
+        }
+        declineText = Texts.cut(text, TEXT_BYTES_MAX);
+        listener.onDeclined(declineText);
+        return false;
     }
 
     @Override
@@ -219,16 +277,60 @@ final class GameStage implements Stage
     @Override
     public void releaseSeat(final int seat)
     {
+        releaseSeat(seat, "");
+    }
+
+    @Override
+    public void releaseSeat(final int seat, final String text)
+    {
         checkSeat(seat);
-        scheduleRemoval(seat, Removal.BY_GAME);
-        listener.onSeatReleased(seat);
+        release(seat, text);
+    }
+
+    @Override
+    public Player spectator(final int spectator)
+    {
+        return players[placeOf(spectator)];
+    }
+
+    @Override
+    public void sendToSpectator(final int spectator, final DirectBuffer payload, final int offset, final int length)
+    {
+        final int place = placeOf(spectator);
+        checkPayload(payload, offset, length);
+        listener.onEventSent(place, payload, offset, length);
+    }
+
+    @Override
+    public void releaseSpectator(final int spectator, final String text)
+    {
+        release(placeOf(spectator), text);
+    }
+
+    private void release(final int place, final String text)
+    {
+        final String cut = text.isEmpty() ? text : Texts.cut(text, TEXT_BYTES_MAX);
+        if (canReceive(place))
+        {
+            releaseTexts[place] = cut;
+        }
+        scheduleRemoval(place, Removal.BY_GAME);
+        listener.onSeatReleased(place, cut);
+    }
+
+    private int placeOf(final int spectator)
+    {
+        if (spectator < 0 || spectator >= players.length - seatsMax())
+        {
+            throw new IllegalArgumentException("there is no spectator " + spectator + ": see GameType.spectatorsMax()");
+        }
+        return seatsMax() + spectator;
     }
 
     @Override
     public void result(final int... ranks)
     {
-        if (ranks.length > players.length ||
-            Arrays.stream(ranks).anyMatch((rank) -> rank < 0 || rank > GameType.SEATS_MAX))
+        if (ranks.length > seatsMax() || !Arrays.stream(ranks).allMatch(GameStage::isRank))
         {
             throw new IllegalArgumentException("a result has at most one rank from 0 to 200 for each seat");
         }
@@ -237,6 +339,35 @@ final class GameStage implements Stage
             hasResult = true;
             listener.onResult(ranks);
         }
+    }
+
+    @Override
+    public void result(final Map<Player, Integer> ranks)
+    {
+        // Sorted, because the order of the game's map may differ in a replay.
+        final Map<Long, Integer> byUser = new TreeMap<>();
+        ranks.forEach((player, rank) -> byUser.merge(player.userId(), rank, GameStage::betterRank));
+        if (byUser.size() > GameType.SEATS_MAX || !ranks.values().stream().allMatch(GameStage::isRank))
+        {
+            throw new IllegalArgumentException("a result has a rank from 0 to 200 for each of at most 200 players");
+        }
+        if (!hasResult)
+        {
+            hasResult = true;
+            listener.onResult(byUser.keySet().stream().mapToLong(Long::longValue).toArray(),
+                byUser.values().stream().mapToInt(Integer::intValue).toArray());
+        }
+    }
+
+    private static boolean isRank(final int rank)
+    {
+        return rank >= 0 && rank <= GameType.SEATS_MAX;
+    }
+
+    /** Any rank is better than 0, which leaves a player unrated. */
+    private static int betterRank(final int first, final int second)
+    {
+        return first == 0 || second == 0 ? first + second : Math.min(first, second);
     }
 
     @Override
@@ -268,7 +399,7 @@ final class GameStage implements Stage
 
     private void checkSeat(final int seat)
     {
-        if (seat < 0 || seat >= players.length)
+        if (seat < 0 || seat >= seatsMax())
         {
             throw new IllegalArgumentException("there is no seat " + seat);
         }

@@ -25,6 +25,8 @@ public final class GameTypeValidator
             subject + " must have 1 to " + GameType.TICKS_PER_SECOND_MAX + " ticks per second");
         require(type.seatsMin() >= 1 && type.seatsMin() <= type.seatsMax() && type.seatsMax() <= GameType.SEATS_MAX,
             subject + " must have 1 to " + GameType.SEATS_MAX + " seats");
+        require(type.spectatorsMax() >= 0 && type.spectatorsMax() <= GameType.SPECTATORS_MAX,
+            subject + " must allow 0 to " + GameType.SPECTATORS_MAX + " spectators");
         require(isWithin(type.inputBytesMax(), GameType.INPUT_BYTES_MAX),
             subject + " must allow inputs of 1 to " + GameType.INPUT_BYTES_MAX + " bytes");
         require(isWithin(type.startTimeoutMs(), GameType.START_TIMEOUT_MS_MAX),

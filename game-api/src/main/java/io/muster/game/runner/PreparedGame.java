@@ -22,7 +22,7 @@ public final class PreparedGame
         this.setup = setup;
         try
         {
-            game = setup.type().newGame();
+            game = ContextLoaders.call(setup.type().getClass().getClassLoader(), setup.type()::newGame);
             failure = game == null ? new NullPointerException("newGame returned null") : null;
         }
         catch (final Throwable thrown)
@@ -45,6 +45,7 @@ public final class PreparedGame
     {
         if (game instanceof final LoadingGame loading)
         {
+            final ClassLoader outer = ContextLoaders.swap(loader());
             try
             {
                 checksum = loading.load(setup.parameters());
@@ -53,7 +54,17 @@ public final class PreparedGame
             {
                 failure = GameErrors.rethrowIfFatal(thrown);
             }
+            finally
+            {
+                ContextLoaders.swap(outer);
+            }
         }
+    }
+
+    /** Returns the loader of the game's class. After a reload of a jar it differs from that of the type. */
+    ClassLoader loader()
+    {
+        return (game == null ? setup.type() : game).getClass().getClassLoader();
     }
 
     public GameSetup setup()

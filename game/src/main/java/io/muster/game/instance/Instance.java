@@ -67,7 +67,7 @@ public final class Instance implements GameListener, InstanceAccounts.JoinListen
         this.host = host;
         type = prepared.setup().type();
         game = host.journal().of(id, prepared);
-        runner = new GameRunner(prepared.setup(), game, this);
+        runner = new GameRunner(prepared, game, this);
         seats = new Seats(prepared.setup().seatsMax(), host.pool(), host.limits().outputs());
         inputs = new PlayerInputs(id, type.inputBytesMax(), seats, host);
         accounts = type.usesStore() ? new InstanceAccounts(id, prepared.setup(), host.store(), this) : null;
@@ -363,7 +363,19 @@ public final class Instance implements GameListener, InstanceAccounts.JoinListen
     @Override
     public void onSeatReleased(final int seat)
     {
-        game.recordRelease(seat);
+        onSeatReleased(seat, "");
+    }
+
+    @Override
+    public void onSeatReleased(final int seat, final String text)
+    {
+        game.recordRelease(seat, text);
+    }
+
+    @Override
+    public void onDeclined(final String text)
+    {
+        game.recordDecline(text);
     }
 
     @Override
@@ -375,7 +387,14 @@ public final class Instance implements GameListener, InstanceAccounts.JoinListen
     @Override
     public void onResult(final int[] ranks)
     {
+        game.recordResult(ranks);
         host.master().reportResult(id, ranks);
+    }
+
+    @Override
+    public void onResult(final long[] userIds, final int[] ranks)
+    {
+        game.recordResult(userIds, ranks);
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.muster.game.jar;
 
 import io.muster.game.GameType;
+import io.muster.game.runner.ContextLoaders;
 import io.muster.game.runner.GameTypeValidator;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
@@ -70,6 +71,11 @@ final class GameJarLoader
         final ClassLoader loader =
             new URLClassLoader(new URL[]{copy.toURI().toURL()}, GameType.class.getClassLoader());
         LinkCheck.check(jar, copy, loader);
+        return ContextLoaders.call(loader, () -> typesOf(loader));
+    }
+
+    private static List<GameType> typesOf(final ClassLoader loader)
+    {
         final List<GameType> types = ServiceLoader.load(GameType.class, loader).stream()
             .filter((provider) -> provider.type().getClassLoader() == loader)
             .map(ServiceLoader.Provider::get)

@@ -4,6 +4,7 @@ import io.muster.game.Attribute;
 import io.muster.game.DocumentCollection;
 import io.muster.game.Game;
 import io.muster.game.GameType;
+import io.muster.game.runner.ContextLoaders;
 
 import java.util.List;
 
@@ -43,7 +44,7 @@ final class JarGameType implements GameType
             "ticksPerSecond " + type.ticksPerSecond(), "inputBytesMax " + type.inputBytesMax(),
             "startTimeoutMs " + type.startTimeoutMs(), "attributes " + type.attributes(), "tags " + type.tags(),
             "collections " + type.collections(), "usesStore " + type.usesStore(),
-            "requiresAccount " + type.requiresAccount());
+            "requiresAccount " + type.requiresAccount(), "spectatorsMax " + type.spectatorsMax());
     }
 
     /** Sets the version for new instances; running ones keep theirs. */
@@ -55,7 +56,8 @@ final class JarGameType implements GameType
     @Override
     public Game newGame()
     {
-        return newest.newGame();
+        final GameType version = newest;
+        return ContextLoaders.call(version.getClass().getClassLoader(), version::newGame);
     }
 
     @Override
@@ -74,6 +76,12 @@ final class JarGameType implements GameType
     public int seatsMax()
     {
         return declared.seatsMax();
+    }
+
+    @Override
+    public int spectatorsMax()
+    {
+        return declared.spectatorsMax();
     }
 
     @Override

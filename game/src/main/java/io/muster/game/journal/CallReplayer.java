@@ -8,11 +8,13 @@ import io.muster.codecs.GameDrainingDecoder;
 import io.muster.codecs.GameInputDecoder;
 import io.muster.codecs.GameJoinedDecoder;
 import io.muster.codecs.GameLeftDecoder;
+import io.muster.codecs.GameStateDecoder;
 import io.muster.codecs.GameTerminatedDecoder;
 import io.muster.codecs.GameTickedDecoder;
 import io.muster.codecs.GameTimerDecoder;
 import io.muster.codecs.GameWrittenDecoder;
 import io.muster.codecs.MessageHeaderDecoder;
+import io.muster.codecs.seat.RoomLimits;
 import io.muster.game.AttributeSchema;
 import io.muster.game.GameParameters;
 import io.muster.game.GameType;
@@ -50,6 +52,7 @@ final class CallReplayer
     private final GameWrittenDecoder written = new GameWrittenDecoder();
     private final GameTimerDecoder timer = new GameTimerDecoder();
     private final UnsafeBuffer bytes = new UnsafeBuffer(0, 0);
+    private final UnsafeBuffer ticket = new UnsafeBuffer(0, 0);
     private final Collection<GameType> types;
     private final OutputVerifier outputs;
     private final CapturedAccounts accounts;
@@ -82,6 +85,7 @@ final class CallReplayer
             runner.advance(tick);
         }
         count++;
+        outputs.compareResults(header.version() >= GameStateDecoder.hasResultSinceVersion());
         return switch (templateId)
         {
             case GameBegunDecoder.TEMPLATE_ID -> on(begun.wrapAndApplyHeader(buffer, offset, header));
@@ -149,7 +153,8 @@ final class CallReplayer
         }
         message.wrapParameters(bytes);
         final GameSetup setup = new GameSetup(type, new AttributeSchema(type), message.seatsMax(), message.seed(),
-            parameters.withBytes(bytes, 0, bytes.capacity()));
+            parameters.withBytes(bytes, 0, bytes.capacity()),
+            MessageConverter.origin(message.matchId(), message.queue(), message.code(), message.isUnlisted()));
 
         final PreparedGame prepared = new PreparedGame(setup);
         prepared.load();
@@ -165,39 +170,64 @@ final class CallReplayer
 
     private String on(final GameAskedDecoder message)
     {
-        final int seat = message.seat();
+        final int seat = placeOf(message.seat(), message.spectator());
         final String name = message.name();
         message.wrapJoinData(bytes);
+        message.wrapTicket(ticket);
         final boolean hasUser = message.actingVersion() >= GameAskedDecoder.userIdSinceVersion();
         final Player player = MessageConverter.player(
             hasUser ? message.userId() : 0, name, message.partyId(), message.team(), bytes)
-            .withAccount(accounts.account(seat, message.accountId(), message.loadId()));
-        if (player.hasAccount() && type.usesStore())
+            .withAccount(accounts.account(seat, message.accountId(), message.loadId()))
+            .withTicket(TicketConverter.fromJournal(ticket));
+        if (player.hasAccount() && type.usesStore() && !runner.isSpectator(seat))
         {
             storeSteps.accept("loaded account " + player.accountId() + " of " + name + ": balances " +
                 player.account().balances() + ", documents " + player.account().documents().stream()
                 .map((it) -> it.collection() + "/" + it.name() + " (version " + it.version() + ")").toList());
         }
-        return call("joinAttempt of " + name + " for seat " + seat,
+        return call(runner.isSpectator(seat) ? "spectateAttempt of " + name :
+            "joinAttempt of " + name + " for seat " + seat,
             () -> isGranted = runner.joinAttempt(seat, player));
     }
 
     private String on(final GameJoinedDecoder message)
     {
-        final int seat = message.seat();
+        final int seat = placeOf(message.seat(), message.spectator());
         final String name = message.name();
         message.wrapJoinData(bytes);
+        message.wrapTicket(ticket);
         final Player player = MessageConverter.player(
             message.userId(), name, message.partyId(), message.team(), bytes)
-            .withAccount(accounts.account(seat, message.accountId(), message.loadId()));
-        return call("join of " + name + " in seat " + seat, () -> runner.join(seat, player));
+            .withAccount(accounts.account(seat, message.accountId(), message.loadId()))
+            .withTicket(TicketConverter.fromJournal(ticket));
+        return call(runner.isSpectator(seat) ? "spectatorJoined of " + name : "join of " + name + " in seat " + seat,
+            () -> runner.join(seat, player));
     }
 
     private String on(final GameLeftDecoder message)
     {
         final int reason = message.reasonRaw();
-        return call("leave of seat " + message.seat() + ", " + MessageConverter.reason(reason),
-            () -> runner.leave(message.seat(), MessageConverter.reason(reason)));
+        final int place = placeOf(message.seat(), message.spectator());
+        return call(runner.isSpectator(place) ? "spectatorLeft of spectator " + message.spectator() :
+            "leave of seat " + place + ", " + MessageConverter.reason(reason),
+            () -> runner.leave(place, MessageConverter.reason(reason)));
+    }
+
+    private int placeOf(final int seat, final int spectator)
+    {
+        return seat == RoomLimits.SPECTATOR_SEAT ? placeOfSpectator(runner, spectator) : seat;
+    }
+
+    /** @throws JournalException when the game type has been changed to allow fewer spectators. */
+    static int placeOfSpectator(final GameRunner runner, final int spectator)
+    {
+        final GameType type = runner.setup().type();
+        if (spectator >= type.spectatorsMax())
+        {
+            throw new JournalException(GAME_UNKNOWN, "the instance had spectator " + spectator + ", but this version " +
+                "of the game " + type.name() + " allows " + type.spectatorsMax() + " spectators");
+        }
+        return runner.setup().seatsMax() + spectator;
     }
 
     private String on(final GameAwayDecoder message)

@@ -1,11 +1,14 @@
 package io.muster.game.journal;
 
+import io.muster.codecs.BooleanType;
 import io.muster.codecs.GameStateDecoder;
-import io.muster.game.InstanceDescription;
-import io.muster.game.GameType;
-import io.muster.game.GameParameters;
-import io.muster.game.Player;
+import io.muster.codecs.seat.RoomLimits;
 import io.muster.game.AttributeSchema;
+import io.muster.game.GameParameters;
+import io.muster.game.GameType;
+import io.muster.game.InstanceDescription;
+import io.muster.game.Origin;
+import io.muster.game.Player;
 import io.muster.game.runner.GameListener;
 import io.muster.game.runner.GameRunner;
 import io.muster.game.runner.GameSetup;
@@ -22,6 +25,8 @@ final class CapturedState
 {
     /** False in schema version 1, which has neither players nor timers: games of that version used neither. */
     final boolean hasPlayers;
+    /** False before schema version 5, which does not record if the game has reported its result. */
+    final boolean hasRoom;
     final long random;
     final long tags;
     final long tick;
@@ -32,7 +37,15 @@ final class CapturedState
     final Timers timers = new Timers();
     final Player[] players;
     final boolean[] areDisconnected;
+    /** By their numbers. */
+    final TreeMap<Integer, Player> spectators = new TreeMap<>();
     final GameParameters parameters;
+    /** Has the present listing of the room, which the game may have changed. */
+    final Origin origin;
+    final boolean isLocked;
+    final boolean hasResult;
+    /** Valid as long as the message is. */
+    final DirectBuffer label = new UnsafeBuffer(new byte[0]);
     /** The snapshot that the game wrote. Valid as long as the message is. */
     final DirectBuffer snapshot;
 
@@ -45,6 +58,10 @@ final class CapturedState
         tick = message.tick();
         loadedChecksum = hasPlayers ? message.loadedChecksum() : 0;
         writeCount = message.actingVersion() >= GameStateDecoder.writeCountSinceVersion() ? message.writeCount() : 0;
+        hasRoom = message.actingVersion() >= GameStateDecoder.labelSinceVersion();
+        origin = MessageConverter.origin(message.matchId(), message.queue(), message.code(), message.isUnlisted());
+        isLocked = message.isLocked() == BooleanType.TRUE;
+        hasResult = message.hasResult() == BooleanType.TRUE;
         players = new Player[message.seatsMax()];
         areDisconnected = new boolean[message.seatsMax()];
 
@@ -69,17 +86,29 @@ final class CapturedState
         final UnsafeBuffer bytes = new UnsafeBuffer(0, 0);
         message.wrapParameters(bytes);
         parameters = all.withBytes(bytes, 0, bytes.capacity());
+        message.wrapLabel(label);
     }
 
     private void seat(final GameStateDecoder.PlayersDecoder it, final CapturedAccounts accounts)
     {
         final UnsafeBuffer joinData = new UnsafeBuffer(0, 0);
         final int seat = it.seat();
-        areDisconnected[seat] = it.isAway() != 0;
         final String name = it.name();
         it.wrapJoinData(joinData);
-        players[seat] = MessageConverter.player(it.userId(), name, it.partyId(), it.team(), joinData)
-            .withAccount(accounts.account(seat, it.accountId(), it.loadId()));
+        final UnsafeBuffer ticket = new UnsafeBuffer(0, 0);
+        it.wrapTicket(ticket);
+        final Player player = MessageConverter.player(it.userId(), name, it.partyId(), it.team(), joinData)
+            .withAccount(accounts.account(seat, it.accountId(), it.loadId()))
+            .withTicket(TicketConverter.fromJournal(ticket));
+        if (seat == RoomLimits.SPECTATOR_SEAT)
+        {
+            spectators.put(it.spectator(), player);
+        }
+        else
+        {
+            players[seat] = player;
+            areDisconnected[seat] = it.isAway() != 0;
+        }
     }
 
     /**
@@ -90,7 +119,7 @@ final class CapturedState
      */
     GameRunner restored(final GameType type, final DirectBuffer bytes, final GameListener listener)
     {
-        final GameSetup setup = new GameSetup(type, new AttributeSchema(type), players.length, 0, parameters);
+        final GameSetup setup = new GameSetup(type, new AttributeSchema(type), players.length, 0, parameters, origin);
         final PreparedGame prepared = new PreparedGame(setup);
         prepared.load();
         if (prepared.failure() != null)
@@ -114,6 +143,10 @@ final class CapturedState
         {
             runner.restoreSeat(seat, players[seat], areDisconnected[seat]);
         }
+        spectators.forEach(
+            (number, player) -> runner.restoreSeat(CallReplayer.placeOfSpectator(runner, number), player, false));
+        runner.room().restore(isLocked, origin.isUnlisted(), label);
+        runner.restoreResult(hasResult);
         final InstanceDescription description = runner.stage().description();
         description.restore(tags);
         attributes.forEach((number, value) ->

@@ -20,9 +20,11 @@ final class GameStateWriter
         GameStateEncoder.ParameterAttributesEncoder.sbeHeaderSize() +
         GameStateEncoder.TimersEncoder.sbeHeaderSize() +
         GameStateEncoder.PlayersEncoder.sbeHeaderSize() +
-        GameStateEncoder.stateHeaderLength() + GameStateEncoder.parametersHeaderLength();
+        GameStateEncoder.stateHeaderLength() + GameStateEncoder.parametersHeaderLength() +
+        GameStateEncoder.labelHeaderLength();
     private static final int PLAYER_BYTES = GameStateEncoder.PlayersEncoder.sbeBlockLength() +
-        GameStateEncoder.PlayersEncoder.nameHeaderLength() + GameStateEncoder.PlayersEncoder.joinDataHeaderLength();
+        GameStateEncoder.PlayersEncoder.nameHeaderLength() + GameStateEncoder.PlayersEncoder.joinDataHeaderLength() +
+        GameStateEncoder.PlayersEncoder.ticketHeaderLength();
 
     /** The game returned a length that exceeds the buffer. */
     private static final int WRONG_LENGTH = -2;
@@ -43,12 +45,14 @@ final class GameStateWriter
     {
         final Stage stage = runner.stage();
         int players = 0;
-        for (int seat = 0; seat < cursor.seatsMax; seat++)
+        for (int place = 0; place < runner.placesMax(); place++)
         {
-            final Player player = stage.player(seat);
-            players += player == null ? 0 : PLAYER_BYTES + cursor.names[seat].length + player.joinData().capacity();
+            final Player player = runner.occupant(place);
+            players += player == null ? 0 :
+                PLAYER_BYTES + cursor.names[place].length + player.joinData().capacity() + cursor.tickets[place].length;
         }
         return FIXED_BYTES + players + snapshotBytes + stage.parameters().bytes().capacity() +
+            runner.room().label().capacity() +
             stage.description().attributeCount() * GameStateEncoder.AttributesEncoder.sbeBlockLength() +
             cursor.parameterNames.length * GameStateEncoder.ParameterAttributesEncoder.sbeBlockLength() +
             runner.timers().count() * GameStateEncoder.TimersEncoder.sbeBlockLength();
@@ -70,13 +74,18 @@ final class GameStateWriter
             .putGameType(cursor.gameType, 0)
             .seatsMax((short)cursor.seatsMax)
             .loadedChecksum(cursor.loadedChecksum)
-            .writeCount(runner.writeCount());
+            .writeCount(runner.writeCount())
+            .matchId(cursor.origin.matchId()).queue(cursor.queue).code(cursor.code)
+            .isLocked(MessageConverter.flag(runner.room().isLocked()))
+            .isUnlisted(MessageConverter.flag(runner.room().isUnlisted()))
+            .hasResult(MessageConverter.flag(runner.hasResult()));
         writeAttributes(stage.description());
         writeParameters(cursor);
         writeTimers(runner.timers());
-        writePlayers(cursor, stage);
+        writePlayers(cursor, runner);
         final DirectBuffer parameters = stage.parameters().bytes();
-        message.putState(snapshot, 0, snapshotBytes).putParameters(parameters, 0, parameters.capacity());
+        message.putState(snapshot, 0, snapshotBytes).putParameters(parameters, 0, parameters.capacity())
+            .putLabel(runner.room().label(), 0, runner.room().label().capacity());
     }
 
     private void writeAttributes(final InstanceDescription description)
@@ -115,25 +124,27 @@ final class GameStateWriter
         }
     }
 
-    private void writePlayers(final JournalCursor cursor, final Stage stage)
+    private void writePlayers(final JournalCursor cursor, final GameRunner runner)
     {
         int count = 0;
-        for (int seat = 0; seat < cursor.seatsMax; seat++)
+        for (int place = 0; place < runner.placesMax(); place++)
         {
-            count += stage.player(seat) == null ? 0 : 1;
+            count += runner.occupant(place) == null ? 0 : 1;
         }
         final GameStateEncoder.PlayersEncoder players = message.playersCount(count);
-        for (int seat = 0; seat < cursor.seatsMax; seat++)
+        for (int place = 0; place < runner.placesMax(); place++)
         {
-            final Player player = stage.player(seat);
+            final Player player = runner.occupant(place);
             if (player != null)
             {
+                final boolean isAway = !runner.isSpectator(place) && runner.stage().isDisconnected(place);
                 players.next()
                     .userId(player.userId()).partyId(player.partyId()).team((short)player.team())
-                    .seat((short)seat).isAway((short)(stage.isDisconnected(seat) ? 1 : 0))
-                    .accountId(player.accountId()).loadId(cursor.loadId(seat))
-                    .putName(cursor.names[seat], 0, cursor.names[seat].length)
-                    .putJoinData(player.joinData(), 0, player.joinData().capacity());
+                    .seat(cursor.seatOf(place)).isAway((short)(isAway ? 1 : 0))
+                    .accountId(player.accountId()).loadId(cursor.loadId(place)).spectator(cursor.spectatorOf(place))
+                    .putName(cursor.names[place], 0, cursor.names[place].length)
+                    .putJoinData(player.joinData(), 0, player.joinData().capacity())
+                    .putTicket(cursor.tickets[place], 0, cursor.tickets[place].length);
             }
         }
     }

@@ -22,7 +22,7 @@ import org.agrona.DirectBuffer;
 
 import java.nio.charset.StandardCharsets;
 
-/** Writes the calls of all games of one worker to the journal. */
+/** Writes the calls of all games of one worker to the journal. The place of a spectator may stand for a seat. */
 final class JournalCallWriter
 {
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
@@ -62,6 +62,8 @@ final class JournalCallWriter
                     .putGameType(cursor.gameType, 0)
                     .seatsMax((short)cursor.seatsMax)
                     .loadedChecksum(cursor.loadedChecksum)
+                    .matchId(cursor.origin.matchId()).queue(cursor.queue).code(cursor.code)
+                    .isUnlisted(MessageConverter.flag(cursor.origin.isUnlisted()))
                     .parameterAttributesCount(cursor.parameterNames.length);
             for (int i = 0; i < cursor.parameterNames.length; i++)
             {
@@ -78,17 +80,20 @@ final class JournalCallWriter
         capture.beginBatch();
         final byte[] name = player.name().getBytes(StandardCharsets.UTF_8);
         final DirectBuffer joinData = player.joinData();
+        final byte[] ticket = TicketConverter.toJournal(player.ticket());
         final int index = cursor.claim(capture, GameAskedEncoder.BLOCK_LENGTH +
             GameAskedEncoder.nameHeaderLength() + name.length +
-            GameAskedEncoder.joinDataHeaderLength() + joinData.capacity());
+            GameAskedEncoder.joinDataHeaderLength() + joinData.capacity() +
+            GameAskedEncoder.ticketHeaderLength() + ticket.length);
         if (index > 0)
         {
             joinAttempt.wrapAndApplyHeader(capture.buffer(), index, header)
                 .instanceId(cursor.instanceId).step(cursor.step).tick(cursor.tick)
-                .seat((short)seat).team((short)player.team()).partyId(player.partyId()).userId(player.userId())
-                .accountId(player.accountId()).loadId(cursor.loadId(seat))
+                .seat(cursor.seatOf(seat)).team((short)player.team()).partyId(player.partyId()).userId(player.userId())
+                .accountId(player.accountId()).loadId(cursor.loadId(seat)).spectator(cursor.spectatorOf(seat))
                 .putName(name, 0, name.length)
-                .putJoinData(joinData, 0, joinData.capacity());
+                .putJoinData(joinData, 0, joinData.capacity())
+                .putTicket(ticket, 0, ticket.length);
             capture.commit();
         }
     }
@@ -99,17 +104,21 @@ final class JournalCallWriter
         final byte[] name = player.name().getBytes(StandardCharsets.UTF_8);
         cursor.names[seat] = name;
         final DirectBuffer joinData = player.joinData();
+        final byte[] ticket = TicketConverter.toJournal(player.ticket());
+        cursor.tickets[seat] = ticket;
         final int index = cursor.claim(capture, GameJoinedEncoder.BLOCK_LENGTH +
             GameJoinedEncoder.nameHeaderLength() + name.length +
-            GameJoinedEncoder.joinDataHeaderLength() + joinData.capacity());
+            GameJoinedEncoder.joinDataHeaderLength() + joinData.capacity() +
+            GameJoinedEncoder.ticketHeaderLength() + ticket.length);
         if (index > 0)
         {
             joined.wrapAndApplyHeader(capture.buffer(), index, header)
                 .instanceId(cursor.instanceId).step(cursor.step).tick(cursor.tick)
-                .userId(player.userId()).seat((short)seat).team((short)player.team()).partyId(player.partyId())
-                .accountId(player.accountId()).loadId(cursor.loadId(seat))
+                .userId(player.userId()).seat(cursor.seatOf(seat)).team((short)player.team()).partyId(player.partyId())
+                .accountId(player.accountId()).loadId(cursor.loadId(seat)).spectator(cursor.spectatorOf(seat))
                 .putName(name, 0, name.length)
-                .putJoinData(joinData, 0, joinData.capacity());
+                .putJoinData(joinData, 0, joinData.capacity())
+                .putTicket(ticket, 0, ticket.length);
             capture.commit();
         }
     }
@@ -122,7 +131,7 @@ final class JournalCallWriter
         {
             left.wrapAndApplyHeader(capture.buffer(), index, header)
                 .instanceId(cursor.instanceId).step(cursor.step).tick(cursor.tick)
-                .seat((short)seat)
+                .seat(cursor.seatOf(seat)).spectator(cursor.spectatorOf(seat))
                 .reason(MessageConverter.reason(reason));
             capture.commit();
         }

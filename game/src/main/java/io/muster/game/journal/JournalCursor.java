@@ -5,6 +5,8 @@ import io.muster.codecs.CaptureWay;
 import io.muster.codecs.GameTypes;
 import io.muster.codecs.Keyword;
 import io.muster.codecs.MessageHeaderEncoder;
+import io.muster.codecs.seat.RoomLimits;
+import io.muster.game.Origin;
 import io.muster.game.runner.GameSetup;
 import io.muster.node.capture.CaptureRing;
 
@@ -23,8 +25,13 @@ public final class JournalCursor
     final long[] parameterNames;
     final long[] parameterValues;
     final AttributeKind[] parameterKinds;
-    /** The players' names by seat, in UTF-8. Those of players who have left are stale. */
+    final Origin origin;
+    final long queue;
+    final long code;
+    /** The names of players and spectators by place, in UTF-8. Those of users who have left are stale. */
     final byte[][] names;
+    /** The GameTicket of each place, like the names. */
+    final byte[][] tickets;
     long step;
     long tick;
     long userId;
@@ -44,7 +51,11 @@ public final class JournalCursor
         gameType = GameTypes.bytesOf(setup.type().name());
         seatsMax = setup.seatsMax();
         repeatSeat = seatsMax;
-        names = new byte[seatsMax][];
+        origin = setup.origin();
+        queue = MessageConverter.keywordOf(origin.queue());
+        code = MessageConverter.keywordOf(origin.code());
+        names = new byte[setup.placesMax()][];
+        tickets = new byte[names.length][];
         final Map<String, Object> attributes = setup.parameters().attributes();
         parameterNames = attributes.keySet().stream().mapToLong(Keyword::of).toArray();
         parameterValues = attributes.values().stream().mapToLong(MessageConverter::valueOf).toArray();
@@ -65,10 +76,22 @@ public final class JournalCursor
         return this;
     }
 
-    /** Returns the id of the last load for a seat, or {@link AccountWriter#EMPTY} or its TOO_LARGE. */
+    /** Returns the seat that messages have for a place. */
+    short seatOf(final int place)
+    {
+        return place < seatsMax ? (short)place : RoomLimits.SPECTATOR_SEAT;
+    }
+
+    /** Returns the number of the spectator in a place; 0 for a seat. */
+    int spectatorOf(final int place)
+    {
+        return Math.max(0, place - seatsMax);
+    }
+
+    /** Returns the id of the last load for a place, or {@link AccountWriter#EMPTY} or its TOO_LARGE. */
     long loadId(final int seat)
     {
-        return loadIds == null ? AccountWriter.EMPTY : loadIds[seat];
+        return loadIds == null || seat >= seatsMax ? AccountWriter.EMPTY : loadIds[seat];
     }
 
     void setLoadId(final int seat, final long loadId)

@@ -1,6 +1,8 @@
 package io.muster.game.journal;
 
+import io.muster.codecs.GameDeclinedEncoder;
 import io.muster.codecs.GameEndedEncoder;
+import io.muster.codecs.GameRankedEncoder;
 import io.muster.codecs.GameReleasedEncoder;
 import io.muster.codecs.GameSaidEncoder;
 import io.muster.codecs.GameStateSentEncoder;
@@ -11,6 +13,7 @@ import io.muster.game.WriteOutcome;
 import io.muster.game.runner.GameWrite;
 import io.muster.node.capture.CaptureRing;
 import org.agrona.DirectBuffer;
+import org.agrona.collections.ArrayUtil;
 
 import java.nio.charset.StandardCharsets;
 
@@ -24,6 +27,8 @@ final class JournalOutputWriter
     private final GameStateSentEncoder stateSent = new GameStateSentEncoder();
     private final GameWroteEncoder wrote = new GameWroteEncoder();
     private final GameReleasedEncoder released = new GameReleasedEncoder();
+    private final GameDeclinedEncoder declined = new GameDeclinedEncoder();
+    private final GameRankedEncoder ranked = new GameRankedEncoder();
     private final GameEndedEncoder ended = new GameEndedEncoder();
     private final GameThrewEncoder threw = new GameThrewEncoder();
     private final CaptureRing capture;
@@ -77,14 +82,55 @@ final class JournalOutputWriter
         }
     }
 
-    void released(final JournalCursor cursor, final int seat)
+    void released(final JournalCursor cursor, final int seat, final String text)
     {
-        final int index = cursor.claim(capture, GameReleasedEncoder.BLOCK_LENGTH);
+        final byte[] bytes = utf8(text);
+        final int index = cursor.claim(
+            capture, GameReleasedEncoder.BLOCK_LENGTH + GameReleasedEncoder.textHeaderLength() + bytes.length);
         if (index > 0)
         {
             released.wrapAndApplyHeader(capture.buffer(), index, header)
                 .instanceId(cursor.instanceId).step(cursor.step).tick(cursor.tick)
-                .seat((short)seat);
+                .seat((short)seat)
+                .putText(bytes, 0, bytes.length);
+            capture.commit();
+        }
+    }
+
+    void declined(final JournalCursor cursor, final String text)
+    {
+        final byte[] bytes = utf8(text);
+        final int index = cursor.claim(
+            capture, GameDeclinedEncoder.BLOCK_LENGTH + GameDeclinedEncoder.textHeaderLength() + bytes.length);
+        if (index > 0)
+        {
+            declined.wrapAndApplyHeader(capture.buffer(), index, header)
+                .instanceId(cursor.instanceId).step(cursor.step).tick(cursor.tick)
+                .putText(bytes, 0, bytes.length);
+            capture.commit();
+        }
+    }
+
+    private static byte[] utf8(final String text)
+    {
+        return text.isEmpty() ? ArrayUtil.EMPTY_BYTE_ARRAY : text.getBytes(StandardCharsets.UTF_8);
+    }
+
+    /** @param userIds none for a result by seat. */
+    void ranked(final JournalCursor cursor, final long[] userIds, final int[] ranks)
+    {
+        final int index = cursor.claim(capture, GameRankedEncoder.BLOCK_LENGTH +
+            GameRankedEncoder.RanksEncoder.sbeHeaderSize() +
+            ranks.length * GameRankedEncoder.RanksEncoder.sbeBlockLength());
+        if (index > 0)
+        {
+            final GameRankedEncoder.RanksEncoder entries = ranked.wrapAndApplyHeader(capture.buffer(), index, header)
+                .instanceId(cursor.instanceId).step(cursor.step).tick(cursor.tick)
+                .ranksCount(ranks.length);
+            for (int i = 0; i < ranks.length; i++)
+            {
+                entries.next().userId(i < userIds.length ? userIds[i] : 0).rank((short)ranks[i]);
+            }
             capture.commit();
         }
     }

@@ -1,10 +1,12 @@
 package io.muster.game.journal;
 
 import io.muster.codecs.GameBegunDecoder;
+import io.muster.codecs.GameDeclinedDecoder;
 import io.muster.codecs.GameDocumentLoadedDecoder;
 import io.muster.codecs.GameEndedDecoder;
 import io.muster.codecs.GameJoinedDecoder;
 import io.muster.codecs.GameLoadedDecoder;
+import io.muster.codecs.GameRankedDecoder;
 import io.muster.codecs.GameReleasedDecoder;
 import io.muster.codecs.GameSaidDecoder;
 import io.muster.codecs.GameStateDecoder;
@@ -39,6 +41,8 @@ public final class JournalReplay
     private final GameSaidDecoder output = new GameSaidDecoder();
     private final GameStateSentDecoder stateSent = new GameStateSentDecoder();
     private final GameReleasedDecoder released = new GameReleasedDecoder();
+    private final GameDeclinedDecoder declined = new GameDeclinedDecoder();
+    private final GameRankedDecoder ranked = new GameRankedDecoder();
     private final GameThrewDecoder threw = new GameThrewDecoder();
     private final GameStateDecoder state = new GameStateDecoder();
     private final GameWroteDecoder wrote = new GameWroteDecoder();
@@ -148,7 +152,8 @@ public final class JournalReplay
     {
         return templateId == GameSaidDecoder.TEMPLATE_ID || templateId == GameStateSentDecoder.TEMPLATE_ID ||
             templateId == GameReleasedDecoder.TEMPLATE_ID || templateId == GameEndedDecoder.TEMPLATE_ID ||
-            templateId == GameThrewDecoder.TEMPLATE_ID || templateId == GameWroteDecoder.TEMPLATE_ID;
+            templateId == GameThrewDecoder.TEMPLATE_ID || templateId == GameWroteDecoder.TEMPLATE_ID ||
+            templateId == GameDeclinedDecoder.TEMPLATE_ID || templateId == GameRankedDecoder.TEMPLATE_ID;
     }
 
     /**
@@ -172,8 +177,11 @@ public final class JournalReplay
         {
             case GameSaidDecoder.TEMPLATE_ID -> on(output.wrapAndApplyHeader(buffer, offset, header));
             case GameStateSentDecoder.TEMPLATE_ID -> on(stateSent.wrapAndApplyHeader(buffer, offset, header));
-            case GameReleasedDecoder.TEMPLATE_ID ->
-                output(outputs.compareReleased(released.wrapAndApplyHeader(buffer, offset, header).seat()));
+            case GameReleasedDecoder.TEMPLATE_ID -> on(released.wrapAndApplyHeader(buffer, offset, header));
+            case GameDeclinedDecoder.TEMPLATE_ID ->
+                output(outputs.compareDeclined(declined.wrapAndApplyHeader(buffer, offset, header).text()));
+            case GameRankedDecoder.TEMPLATE_ID ->
+                output(outputs.compareResult(ranked.wrapAndApplyHeader(buffer, offset, header)));
             case GameEndedDecoder.TEMPLATE_ID -> output(outputs.compareEnded());
             case GameThrewDecoder.TEMPLATE_ID -> on(threw.wrapAndApplyHeader(buffer, offset, header));
             case GameStateDecoder.TEMPLATE_ID -> on(state.wrapAndApplyHeader(buffer, offset, header));
@@ -195,6 +203,11 @@ public final class JournalReplay
     {
         message.wrapPayload(payload);
         output(outputs.compareStateSent(message.seat(), message.key(), payload));
+    }
+
+    private void on(final GameReleasedDecoder message)
+    {
+        output(outputs.compareReleased(message.seat(), message.text()));
     }
 
     private void on(final GameWroteDecoder message)

@@ -58,10 +58,28 @@ public final class JournaledGame implements Game
         journal.outputs.wrote(cursor, write, cause);
     }
 
-    /** Records that the game released a seat. */
-    public void recordRelease(final int seat)
+    /** Records that the game released a seat, or the place of a spectator. */
+    public void recordRelease(final int place, final String text)
     {
-        journal.outputs.released(cursor, seat);
+        journal.outputs.released(cursor, place, text);
+    }
+
+    /** Records the game's reason for declining a player or a spectator. */
+    public void recordDecline(final String text)
+    {
+        journal.outputs.declined(cursor, text);
+    }
+
+    /** Records a result by seat. */
+    public void recordResult(final int[] ranks)
+    {
+        recordResult(new long[0], ranks);
+    }
+
+    /** Records a result by player. */
+    public void recordResult(final long[] userIds, final int[] ranks)
+    {
+        journal.outputs.ranked(cursor, userIds, ranks);
     }
 
     /** Records that the game has ended. */
@@ -127,6 +145,27 @@ public final class JournaledGame implements Game
     {
         journal.calls.leave(cursor.forUser(player.userId()), seat, reason);
         game.leave(seat, player, reason);
+    }
+
+    @Override
+    public boolean spectateAttempt(final int spectator, final Player player)
+    {
+        journal.calls.joinAttempt(cursor.forUser(player.userId()), cursor.seatsMax + spectator, player);
+        return game.spectateAttempt(spectator, player);
+    }
+
+    @Override
+    public void spectatorJoined(final int spectator, final Player player)
+    {
+        journal.calls.join(cursor.forUser(player.userId()), cursor.seatsMax + spectator, player);
+        game.spectatorJoined(spectator, player);
+    }
+
+    @Override
+    public void spectatorLeft(final int spectator, final Player player)
+    {
+        journal.calls.leave(cursor.forUser(player.userId()), cursor.seatsMax + spectator, LeaveReason.LEFT);
+        game.spectatorLeft(spectator, player);
     }
 
     @Override

@@ -1,7 +1,9 @@
 package io.muster.game.journal;
 
 import io.muster.codecs.AttributeKind;
+import io.muster.codecs.BooleanType;
 import io.muster.codecs.ChangeKind;
+import io.muster.codecs.GameBegunDecoder;
 import io.muster.codecs.GameLoadedEncoder;
 import io.muster.codecs.Keyword;
 import io.muster.codecs.OfferSeatDecoder;
@@ -11,6 +13,7 @@ import io.muster.game.Change;
 import io.muster.game.GameParameters;
 import io.muster.game.InstanceDescription;
 import io.muster.game.LeaveReason;
+import io.muster.game.Origin;
 import io.muster.game.Player;
 import io.muster.game.WriteOutcome;
 import org.agrona.DirectBuffer;
@@ -40,6 +43,34 @@ public final class MessageConverter
             partyId == OfferSeatDecoder.partyIdNullValue() ? 0 : partyId,
             team == OfferSeatDecoder.teamNullValue() ? 0 : team,
             joinData);
+    }
+
+    /** Returns a player with the attributes of a ticket: a whole TicketAttributes, or no bytes. */
+    public static Player withTicket(final Player player, final DirectBuffer ticket)
+    {
+        return ticket.capacity() == 0 ? player : player.withTicket(TicketConverter.fromOffer(ticket));
+    }
+
+    /** Returns the origin of an instance. The null values of a message before schema version 5 stand for none. */
+    public static Origin origin(final long matchId, final long queue, final long code, final BooleanType isUnlisted)
+    {
+        return matchId == GameBegunDecoder.matchIdNullValue() ? Origin.NONE :
+            new Origin(matchId, wordOf(queue), wordOf(code), isUnlisted == BooleanType.TRUE);
+    }
+
+    private static String wordOf(final long keyword)
+    {
+        return Keyword.isKeyword(keyword) ? Keyword.text(keyword) : "";
+    }
+
+    static long keywordOf(final String word)
+    {
+        return word.isEmpty() ? Keyword.NONE : Keyword.of(word);
+    }
+
+    static BooleanType flag(final boolean isSet)
+    {
+        return isSet ? BooleanType.TRUE : BooleanType.FALSE;
     }
 
     /** Returns the parameters with one more. A malformed one, or one of an unknown kind, is ignored. */

@@ -1,5 +1,6 @@
 package io.muster.game.journal;
 
+import io.muster.codecs.GameRankedDecoder;
 import io.muster.game.WriteOutcome;
 import io.muster.game.runner.GameListener;
 import io.muster.game.runner.GameWrite;
@@ -7,8 +8,11 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
+import java.util.List;
 import java.util.Objects;
+import java.util.stream.IntStream;
 
 /**
  * Compares the actions of a game in a replay with those of the live run. It queues the actions of a call until the
@@ -18,10 +22,11 @@ final class OutputVerifier implements GameListener
 {
     private enum Kind
     {
-        EVENT, STATE, RELEASED, ENDED, WRITE
+        EVENT, STATE, RELEASED, DECLINED, RESULT, ENDED, WRITE
     }
 
-    private record Output(Kind kind, int seat, int key, DirectBuffer payload, RecordedWrite write)
+    /** @param detail compared as a whole: a write, the text of a release or a refusal, or the ranks of a result. */
+    private record Output(Kind kind, int seat, int key, DirectBuffer payload, Object detail)
     {
         Output(final Kind kind, final int seat, final int key, final DirectBuffer payload)
         {
@@ -33,10 +38,15 @@ final class OutputVerifier implements GameListener
             this(Kind.WRITE, 0, 0, EMPTY, write);
         }
 
+        Output(final Kind kind, final int seat, final String text)
+        {
+            this(kind, seat, 0, EMPTY, text);
+        }
+
         boolean isLike(final Output other)
         {
             return kind == other.kind && seat == other.seat && key == other.key &&
-                payload.capacity() == other.payload.capacity() && Objects.equals(write, other.write);
+                payload.capacity() == other.payload.capacity() && Objects.equals(detail, other.detail);
         }
 
         @Override
@@ -47,9 +57,11 @@ final class OutputVerifier implements GameListener
             {
                 case EVENT -> "an event of " + payload.capacity() + " bytes to " + to;
                 case STATE -> "a state of " + payload.capacity() + " bytes with key " + key + " to " + to;
-                case RELEASED -> "the release of " + to;
+                case RELEASED -> "the release of " + to + ("".equals(detail) ? "" : " with \"" + detail + '"');
+                case DECLINED -> "a refusal with \"" + detail + '"';
+                case RESULT -> "the result " + detail;
                 case ENDED -> "the end of the game";
-                case WRITE -> write.toString();
+                case WRITE -> detail.toString();
             };
         }
     }
@@ -58,6 +70,13 @@ final class OutputVerifier implements GameListener
 
     private final Deque<Output> outputs = new ArrayDeque<>();
     private Throwable thrown;
+    private boolean comparesResults;
+
+    /** Sets if the journal has the results of games. Before schema version 5 it has none. */
+    void compareResults(final boolean isRecorded)
+    {
+        comparesResults = isRecorded;
+    }
 
     /** Discards the actions of the last call. */
     void clear()
@@ -88,9 +107,26 @@ final class OutputVerifier implements GameListener
         return compare(new Output(write));
     }
 
-    String compareReleased(final int seat)
+    String compareReleased(final int seat, final String text)
     {
-        return compare(new Output(Kind.RELEASED, seat, 0, EMPTY));
+        return compare(new Output(Kind.RELEASED, seat, text));
+    }
+
+    String compareDeclined(final String text)
+    {
+        return compare(new Output(Kind.DECLINED, 0, text));
+    }
+
+    String compareResult(final GameRankedDecoder message)
+    {
+        final List<String> ranks = new ArrayList<>();
+        message.ranks().forEach((it) -> ranks.add(rankOf(it.userId(), it.rank())));
+        return compare(new Output(Kind.RESULT, 0, ranks.toString()));
+    }
+
+    private static String rankOf(final long userId, final int rank)
+    {
+        return (userId == 0 ? "" : "user " + userId + ": ") + rank;
     }
 
     String compareEnded()
@@ -160,7 +196,35 @@ final class OutputVerifier implements GameListener
     @Override
     public void onSeatReleased(final int seat)
     {
-        outputs.add(new Output(Kind.RELEASED, seat, 0, EMPTY));
+        onSeatReleased(seat, "");
+    }
+
+    @Override
+    public void onSeatReleased(final int seat, final String text)
+    {
+        outputs.add(new Output(Kind.RELEASED, seat, text));
+    }
+
+    @Override
+    public void onDeclined(final String text)
+    {
+        outputs.add(new Output(Kind.DECLINED, 0, text));
+    }
+
+    @Override
+    public void onResult(final int[] ranks)
+    {
+        onResult(new long[ranks.length], ranks);
+    }
+
+    @Override
+    public void onResult(final long[] userIds, final int[] ranks)
+    {
+        if (comparesResults)
+        {
+            outputs.add(new Output(Kind.RESULT, 0,
+                IntStream.range(0, ranks.length).mapToObj((i) -> rankOf(userIds[i], ranks[i])).toList().toString()));
+        }
     }
 
     @Override

@@ -2,11 +2,15 @@ package io.muster.game.journal;
 
 import io.muster.game.InstanceDescription;
 import io.muster.game.Player;
+import io.muster.game.Room;
 import io.muster.game.Stage;
 import io.muster.game.runner.GameRunner;
 import org.agrona.DirectBuffer;
 
+import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -36,6 +40,8 @@ final class StateVerifier
             attributes(replayed.stage().description()),
             live.hasPlayers ? players(replayed.stage()) : null,
             live.hasPlayers ? timers() : null,
+            spectators(),
+            live.hasRoom ? room(replayed.room()) : null,
             replayed.writeCount() == live.writeCount ? null :
                 "number of writes, live: " + live.writeCount + ", replay: " + replayed.writeCount(),
             offset < 0 ? null : "state, " + ByteComparison.difference(offset, live.snapshot, snapshot))
@@ -87,6 +93,38 @@ final class StateVerifier
     private static String player(final Player player, final boolean isDisconnected)
     {
         return player == null ? "free" : player.name() + (isDisconnected ? " (disconnected)" : "");
+    }
+
+    private String spectators()
+    {
+        final Map<Integer, Player> spectators = new TreeMap<>();
+        IntStream.range(0, replayed.setup().type().spectatorsMax())
+            .filter((number) -> replayed.stage().spectator(number) != null)
+            .forEach((number) -> spectators.put(number, replayed.stage().spectator(number)));
+        return spectators.equals(live.spectators) ? null :
+            "spectators, live: " + namesOf(live.spectators) + ", replay: " + namesOf(spectators);
+    }
+
+    private static List<String> namesOf(final Map<Integer, Player> spectators)
+    {
+        return spectators.values().stream().map(Player::name).toList();
+    }
+
+    private String room(final Room room)
+    {
+        final String liveAccess = access(live.isLocked, live.origin.isUnlisted());
+        final String replayedAccess = access(room.isLocked(), room.isUnlisted());
+        if (!liveAccess.equals(replayedAccess))
+        {
+            return "room, live: " + liveAccess + ", replay: " + replayedAccess;
+        }
+        final int offset = ByteComparison.firstDifference(live.label, room.label());
+        return offset < 0 ? null : "label, " + ByteComparison.difference(offset, live.label, room.label());
+    }
+
+    private static String access(final boolean isLocked, final boolean isUnlisted)
+    {
+        return (isLocked ? "locked" : "open") + " and " + (isUnlisted ? "unlisted" : "listed");
     }
 
     private String timers()

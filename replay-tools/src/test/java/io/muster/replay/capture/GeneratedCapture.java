@@ -171,7 +171,8 @@ final class GeneratedCapture implements AutoCloseable
         begun.putParameters(buffer, 0, 0);
         message(CaptureWay.JOURNAL, instanceId, 0, HEADER + begun.encodedLength());
         final GameJoinedEncoder joined = new GameJoinedEncoder().wrapAndApplyHeader(buffer, 0, header)
-            .instanceId(instanceId).step(2).tick(0).userId(userId).name(name).putJoinData(buffer, 0, 0);
+            .instanceId(instanceId).step(2).tick(0).userId(userId).name(name).putJoinData(buffer, 0, 0)
+            .putTicket(buffer, 0, 0);
         message(CaptureWay.JOURNAL, instanceId, userId, HEADER + joined.encodedLength());
         final GameTickedEncoder ticked = new GameTickedEncoder().wrapAndApplyHeader(buffer, 0, header)
             .instanceId(instanceId).step(3).tick(1);
