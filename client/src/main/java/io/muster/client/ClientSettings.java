@@ -2,6 +2,7 @@ package io.muster.client;
 
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import javax.net.ssl.SSLContext;
 
 /**
  * The settings of a {@link Client}, which reads them once in its constructor. Only {@link #sessionNodes} has no
@@ -11,6 +12,12 @@ public final class ClientSettings
 {
     /** Initial session nodes. The full list is requested from the first one that replies. */
     public List<SessionNode> sessionNodes = List.of();
+
+    /**
+     * The certificates to trust, from {@link Trust}; null for no TLS. With a value every connection uses TLS, and the
+     * certificate of a node must be for the host name by which the client reaches it.
+     */
+    public SSLContext tls;
 
     /** Maximum number of unacknowledged inputs of one player, 1 to 4,096; {@link Player#input} refuses more. */
     public int inputsMax = 64;

@@ -68,6 +68,7 @@ final class PlayerSession implements ConnectionListener, AccountChannel
         this.settings = settings;
         this.listener = listener;
         connection = new Connection(this, client.receiveBytes(), Math.max(settings.sendBytesMax, SEND_BYTES_MIN));
+        connection.secure(settings.tls);
         publisher = new SessionPublisher(player, client, connection);
         adapter = new SessionAdapter(player, this, client);
     }
@@ -253,6 +254,13 @@ final class PlayerSession implements ConnectionListener, AccountChannel
     @Override
     public void onLost(final RefusalCode code, final String sentence)
     {
+        if (isFirstEntry && (code == RefusalCode.TLS_MISMATCH || code == RefusalCode.CERTIFICATE_UNTRUSTED))
+        {
+            final byte[] validKey = key; // No node has refused it.
+            end(code, sentence);
+            key = state == PlayerState.CLOSED ? validKey : key;
+            return;
+        }
         final boolean wasAttached = state == PlayerState.ATTACHED;
         connection.close();
         final boolean isMove = code == RefusalCode.NODE_STOPPING && nextNode != null;

@@ -76,7 +76,7 @@ public final class SessionNode implements Node
 
         final int tcpPort = gateway.tcpPort();
         final int webSocketPort = gateway.webSocketPort();
-        final SessionPart address = session.gateway.advertised.of(tcpPort, webSocketPort);
+        final SessionPart address = session.gateway.address(tcpPort, webSocketPort);
         final NodeRegistration registration = new NodeRegistration(
             session.gateway.connectionsMax, eventEndpoint, playEndpoint, address);
         final SessionAgent agent = new SessionAgent(

@@ -8,12 +8,16 @@ import io.muster.client.simulation.load.ScriptStep;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import javax.net.ssl.SSLContext;
 
 /** The settings of a {@link PlayerSimulation}, which reads them once in its constructor. */
 public final class PlayerSimulationSettings
 {
     /** Initial session nodes, at least one. The full list is requested from them. */
     public List<SessionNode> sessionNodes = List.of();
+
+    /** As {@link io.muster.client.ClientSettings#tls}. */
+    public SSLContext tls;
 
     /** Simulated players, 1 to 100,000. */
     public int players = 200;

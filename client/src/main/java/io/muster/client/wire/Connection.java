@@ -14,10 +14,12 @@ import java.nio.ByteOrder;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 import java.nio.channels.SocketChannel;
+import java.security.cert.CertificateException;
+import javax.net.ssl.SSLContext;
 
 /**
  * A non-blocking TCP connection with frames: a FIX Simple Open Framing Header (length, then encoding type 0xEB50, both
- * big endian) and a message. It can be opened again after it was closed or lost.
+ * big endian) and a message. It may use TLS, and can be opened again after it was closed or lost.
  * <p>
  * Outgoing frames are collected in a buffer of this connection until {@link #flush}. Incoming frames are read into a
  * buffer that all connections of a client share; only an incomplete frame is copied until the rest arrives.
@@ -31,6 +33,8 @@ public final class Connection implements AutoCloseable
     public static final int FRAME_BYTES_MAX = 32 * 1024;
 
     private static final short ENCODING_TYPE = (short)0xEB50;
+    /** The first two bytes of the reply of a proxy that expects TLS. */
+    private static final int TLS_ALERT = 0x1503;
     private static final int MESSAGE_HEADER_BYTES = 8;
 
     private final ConnectionListener listener;
@@ -45,6 +49,10 @@ public final class Connection implements AutoCloseable
     private int sendTail;
     private SocketChannel channel;
     private SelectionKey key;
+    private SSLContext tlsContext;
+    private InetSocketAddress peer;
+    /** Null without TLS. */
+    private TlsStream tls;
 
     /**
      * @param listener     receives events and frames.
@@ -58,6 +66,12 @@ public final class Connection implements AutoCloseable
         receiveBuffer = new UnsafeBuffer(receiveBytes);
         sendBytes = ByteBuffer.allocateDirect(sendBytesMax);
         sendBuffer = new UnsafeBuffer(sendBytes);
+    }
+
+    /** Makes later connections use TLS with a context, or no TLS for null. */
+    public void secure(final SSLContext context)
+    {
+        tlsContext = context;
     }
 
     /** Starts to connect; the listener is notified of the result. Closes an earlier connection first. */
@@ -74,6 +88,7 @@ public final class Connection implements AutoCloseable
     public void open(final InetSocketAddress address, final InetSocketAddress local, final Selector selector)
     {
         close();
+        peer = address;
         try
         {
             channel = SocketChannel.open();
@@ -95,7 +110,7 @@ public final class Connection implements AutoCloseable
         }
         catch (final IOException ex)
         {
-            lose(RefusalCode.NONE, sentenceOf(ex));
+            lose(ex);
         }
     }
 
@@ -140,25 +155,33 @@ public final class Connection implements AutoCloseable
     /** Writes claimed messages to the socket. Data that it does not accept now is written later. */
     public void flush()
     {
-        if (sendHead == sendTail || channel == null || !channel.isConnected())
+        if (sendHead == sendTail && tls == null || channel == null || !channel.isConnected())
         {
             return;
         }
         try
         {
             sendBytes.limit(sendTail).position(sendHead);
-            sendHead += channel.write(sendBytes);
+            if (tls == null)
+            {
+                channel.write(sendBytes);
+            }
+            else
+            {
+                tls.write(sendBytes);
+            }
+            sendHead = sendBytes.position();
             final boolean isEmpty = sendHead == sendTail;
             if (isEmpty)
             {
                 sendHead = 0;
                 sendTail = 0;
             }
-            setWriteInterest(!isEmpty);
+            setWriteInterest(tls == null ? !isEmpty : tls.hasUnsent());
         }
         catch (final IOException ex)
         {
-            lose(RefusalCode.NONE, sentenceOf(ex));
+            lose(ex);
         }
     }
 
@@ -188,7 +211,7 @@ public final class Connection implements AutoCloseable
         }
         catch (final IOException ex)
         {
-            lose(RefusalCode.NONE, sentenceOf(ex));
+            lose(ex);
         }
     }
 
@@ -199,14 +222,16 @@ public final class Connection implements AutoCloseable
         CloseHelper.quietClose(channel);
         channel = null;
         key = null;
+        tls = null;
         incompleteLength = 0;
         sendHead = 0;
         sendTail = 0;
     }
 
-    private void connected()
+    private void connected() throws IOException
     {
-        key.interestOps(SelectionKey.OP_READ);
+        tls = tlsContext == null ? null : new TlsStream(tlsContext, peer, channel);
+        key.interestOps(tls == null ? SelectionKey.OP_READ : SelectionKey.OP_READ | SelectionKey.OP_WRITE);
         listener.onConnected();
     }
 
@@ -224,7 +249,7 @@ public final class Connection implements AutoCloseable
     {
         receiveBytes.clear();
         receiveBytes.put(incomplete, 0, incompleteLength);
-        if (channel.read(receiveBytes) < 0)
+        if (tls == null ? channel.read(receiveBytes) < 0 : !tls.read(receiveBytes))
         {
             lose(RefusalCode.NONE, "the session node closed the connection");
             return;
@@ -236,6 +261,10 @@ public final class Connection implements AutoCloseable
         if (channel == current && taken < limit)
         {
             storeIncomplete(taken, limit - taken);
+        }
+        if (tls != null)
+        {
+            flush(); // Frames may have waited for the end of the handshake.
         }
     }
 
@@ -261,6 +290,11 @@ public final class Connection implements AutoCloseable
 
     private boolean isFrame(final int length, final short encodingType)
     {
+        if (tls == null && encodingType != ENCODING_TYPE && length >>> 16 == TLS_ALERT)
+        {
+            lose(RefusalCode.TLS_MISMATCH, "the session node uses TLS, but the client does not");
+            return false;
+        }
         if (encodingType != ENCODING_TYPE)
         {
             lose(RefusalCode.FRAME_MALFORMED, "received a frame with encoding type " + (encodingType & 0xFFFF));
@@ -295,8 +329,17 @@ public final class Connection implements AutoCloseable
         listener.onLost(code, sentence);
     }
 
-    private static String sentenceOf(final IOException ex)
+    private void lose(final IOException ex)
     {
-        return ex.getMessage() == null ? ex.getClass().getSimpleName() : ex.getMessage();
+        final String sentence = ex.getMessage() == null ? ex.getClass().getSimpleName() : ex.getMessage();
+        if (ex.getCause() instanceof CertificateException)
+        {
+            lose(RefusalCode.CERTIFICATE_UNTRUSTED,
+                "the certificate of " + peer.getHostString() + " is not trusted: " + sentence);
+        }
+        else
+        {
+            lose(ex instanceof TlsStream.PlainPeerException ? RefusalCode.TLS_MISMATCH : RefusalCode.NONE, sentence);
+        }
     }
 }

@@ -2,6 +2,7 @@ package io.muster.session.address;
 
 import io.muster.node.Preflight;
 import io.muster.node.link.NodeRegistration.SessionPart;
+import io.muster.node.machine.Endpoint;
 import io.muster.node.settings.Settings;
 
 import java.net.URI;
@@ -57,6 +58,14 @@ public final class AdvertisedAddress
             webSocketPort == 0 ? boundWebSocketPort : webSocketPort,
             host,
             webSocketUrl);
+    }
+
+    /** Returns the address of a node with a certificate. Clients take a host and a port without a URL for ws://. */
+    public SessionPart securedOf(final int boundTcpPort, final int boundWebSocketPort)
+    {
+        final SessionPart plain = of(boundTcpPort, boundWebSocketPort);
+        return !webSocketUrl.isEmpty() ? plain : new SessionPart(
+            plain.tcpPort(), plain.webSocketPort(), host, "wss://" + Endpoint.of(host, plain.webSocketPort()) + "/");
     }
 
     /** Returns null if the text is not a URL for WebSocket. */

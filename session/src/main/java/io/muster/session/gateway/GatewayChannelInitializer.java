@@ -70,7 +70,7 @@ final class GatewayChannelInitializer extends ChannelInitializer<SocketChannel>
         }
         if (certificate.isEnabled())
         {
-            pipeline.addLast(certificate.context().newHandler(channel.alloc()));
+            pipeline.addLast(new PlainClientRefusal(framing), certificate.context().newHandler(channel.alloc()));
         }
         switch (framing)
         {

@@ -1,6 +1,7 @@
 package io.muster.session.gateway;
 
 import io.muster.node.Preflight;
+import io.muster.node.link.NodeRegistration.SessionPart;
 import io.muster.node.machine.Endpoint;
 import io.muster.node.settings.Settings;
 import io.muster.session.address.AdvertisedAddress;
@@ -87,6 +88,13 @@ public final class GatewaySettings
     {
         return tlsCertFile == null ? CertificateWatcher.DISABLED :
             new CertificateWatcher(tlsCertFile, tlsKeyFile, warnings).start();
+    }
+
+    /** Returns the address that players receive. @param boundTcpPort the port that was opened, as is the next. */
+    public SessionPart address(final int boundTcpPort, final int boundWebSocketPort)
+    {
+        return tlsCertFile == null ?
+            advertised.of(boundTcpPort, boundWebSocketPort) : advertised.securedOf(boundTcpPort, boundWebSocketPort);
     }
 
     /** Returns the number of slots that one event loop needs, including those for refused connections. */

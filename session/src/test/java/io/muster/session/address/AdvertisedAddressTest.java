@@ -21,6 +21,17 @@ class AdvertisedAddressTest
         assertEquals(new SessionPart(7_000, 7_001, "10.0.0.4"), address("10.0.0.4", Map.of()).of(7_000, 7_001));
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "10.0.0.4, '', wss://10.0.0.4:7001/",
+        "fd00::4, '', wss://[fd00::4]:7001/",
+        "10.0.0.4, wss://play.example.com/node-1, wss://play.example.com/node-1" })
+    void shouldHaveASecureUrlWithACertificate(final String host, final String given, final String url)
+    {
+        assertEquals(new SessionPart(7_000, 7_001, host, url),
+            address(host, Map.of("session.playerWebSocketUrl", given)).securedOf(7_000, 7_001));
+    }
+
     @Test
     void shouldReplaceEachPartOfTheBoundAddress()
     {
