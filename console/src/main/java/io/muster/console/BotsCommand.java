@@ -4,6 +4,7 @@ import io.muster.client.SessionNode;
 import io.muster.client.simulation.PlayerSimulation;
 import io.muster.client.simulation.PlayerSimulationResult;
 import io.muster.client.simulation.PlayerSimulationSettings;
+import io.muster.console.command.GameJarsOption;
 import io.muster.console.command.JarGameNames;
 import io.muster.console.command.JsonFileOption;
 import io.muster.console.command.MusterCommand;
@@ -12,6 +13,7 @@ import io.muster.console.command.OptionRange;
 import io.muster.console.command.ProgressLine;
 import io.muster.console.load.LoadOptions;
 import io.muster.console.load.ReportOption;
+import io.muster.console.load.TlsOptions;
 import io.muster.console.load.run.ConcurrentRecorder;
 import io.muster.console.load.run.LoadSource;
 import io.muster.console.local.BackgroundCluster;
@@ -47,7 +49,8 @@ import java.util.stream.Stream;
         "  ./muster bots --games my-game/target/my-game.jar --players 4",
         "  ./muster bots --game arena --rate 20 --profile spike --report report.html",
         "  ./muster bots --from-capture data/session-1,data/session-2 --speed 2",
-        "  ./muster bots --nodes 10.0.0.5:7000,10.0.0.6:7000     session nodes of any cluster"
+        "  ./muster bots --nodes 10.0.0.5:7000,10.0.0.6:7000     session nodes of any cluster",
+        "  ./muster bots --nodes play.example.com:7000 --tls"
     })
 public final class BotsCommand implements MusterCommand
 {
@@ -99,6 +102,9 @@ public final class BotsCommand implements MusterCommand
         description = "session nodes to connect to (default: those of `muster up`)")
     private List<String> nodes;
 
+    @Mixin
+    private TlsOptions tls;
+
     @Option(names = "--hosts", paramLabel = "FILE", description = "hosts file of the cluster of --nodes, for --report")
     private Path hosts;
 
@@ -119,9 +125,11 @@ public final class BotsCommand implements MusterCommand
     {
         report.check();
         games = Stream.concat(games.stream(), jars.stream().flatMap((jar) -> JarGameNames.of(jar).stream())).toList();
+        jars.forEach((jar) -> GameJarsOption.warnOfMissingClasses(jar, spec.commandLine().getOut()));
         final PlayerSimulationSettings settings = new PlayerSimulationSettings();
         settings.players = players;
         settings.games = games;
+        settings.tls = tls.context();
         load.applyTo(settings);
         OpenFileLimit.ofThisProcess().require(settings.players);
         final LocalCluster cluster = nodes == null ? BackgroundCluster.find(dataOption.data) : null;

@@ -11,7 +11,9 @@ import io.muster.console.local.BackgroundCluster;
 import io.muster.console.local.LocalCluster;
 import io.muster.console.local.LocalNode;
 import io.muster.console.local.NodeStatus;
+import io.muster.console.local.ProcessKind;
 import io.muster.console.remote.ServerOption;
+import io.muster.node.machine.Endpoint;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -32,7 +34,8 @@ import java.util.Optional;
     header = "Show the leader and the state of all nodes.",
     description = {
         "One line per node: its role, its term and position in the log, and its numbers of nodes, users and" +
-            " instances. The lines below show restarts. With --server it shows the same as `top --once`."
+            " instances. The lines below show the addresses for players, and restarts. With --server it shows the" +
+            " same as `top --once`."
     },
     footer = {
         "  ./muster status",
@@ -94,6 +97,11 @@ public final class StatusCommand implements MusterCommand
                 reported.textOrDash(NodeStatus.TERM), reported.textOrDash(NodeStatus.POSITION),
                 reported.textOrDash(NodeStatus.NODES), reported.textOrDash(NodeStatus.USERS),
                 reported.textOrDash(NodeStatus.INSTANCES));
+        }
+        for (final LocalNode node : cluster.nodes(ProcessKind.SESSION))
+        {
+            out.println("Players reach " + node + " at TCP " + Endpoint.of(node.spec().host(), node.spec().tcpPort()) +
+                " and WebSocket " + Endpoint.of(node.spec().host(), node.spec().webSocketPort()) + ".");
         }
         printWaiting(out, cluster);
         printRestarts(out, BackgroundCluster.file(server.data()));

@@ -102,6 +102,7 @@ public final class UpCommand implements MusterCommand
         final long tenths = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNs) / 100;
         out.printf(Locale.ROOT, "Ready after %d.%d s; %s leads.%n", tenths / 10, tenths % 10, cluster.awaitLeader());
         StatusCommand.printWaiting(out, cluster);
+        games.warnOfMissingClasses(out);
         if (!admin.isEmpty())
         {
             out.println("Web console and admin API: " + LocalAdminApi.url(dataOption.data) + ", with the token in " +

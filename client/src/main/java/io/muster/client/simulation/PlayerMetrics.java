@@ -114,6 +114,11 @@ final class PlayerMetrics
         return TimeUnit.NANOSECONDS.toMillis(silenceMaxNs);
     }
 
+    boolean hasRoundTrips()
+    {
+        return roundTrips.getTotalCount() > 0;
+    }
+
     long inputUs(final double percentile)
     {
         return TimeUnit.NANOSECONDS.toMicros(roundTrips.getValueAtPercentile(percentile));

@@ -28,6 +28,7 @@ final class Verdict
     PlayerSimulationResult result(final PlayerMetrics metrics, final CoinCounts coins)
     {
         checkActivity();
+        require(counts.inputsSent == 0 || metrics.hasRoundTrips(), "void: no input got a reply");
         checkErrors();
         checkCoins(coins);
         ledgers.stream().flatMap((ledger) -> ledger.sentences().stream()).limit(EXAMPLES_MAX).forEach(errors::add);

@@ -3,6 +3,7 @@ package io.muster.console.command;
 import io.muster.node.error.ErrorCode;
 import picocli.CommandLine.Option;
 
+import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -11,6 +12,8 @@ import java.util.stream.Collectors;
 /** The option {@code --games} of commands that run an author's games. */
 public final class GameJarsOption
 {
+    private static final int MISSING_SHOWN_MAX = 5;
+
     @Option(
         names = "--games",
         paramLabel = "JAR",
@@ -23,6 +26,24 @@ public final class GameJarsOption
     {
         jars.forEach(GameJarsOption::requireReadable);
         return jars.stream().map((jar) -> jar.toAbsolutePath().normalize().toString()).collect(Collectors.joining(","));
+    }
+
+    /** Prints a warning for each of these jars that lacks a library. */
+    public void warnOfMissingClasses(final PrintWriter out)
+    {
+        jars.forEach((jar) -> warnOfMissingClasses(jar, out));
+    }
+
+    /** Only a warning, since a game may never run the code that needs the class. */
+    public static void warnOfMissingClasses(final Path jar, final PrintWriter out)
+    {
+        final List<String> missing = JarGameNames.missingClasses(jar);
+        if (!missing.isEmpty())
+        {
+            out.println("Warning: " + jar + " lacks classes that its games use: " +
+                missing.stream().limit(MISSING_SHOWN_MAX).collect(Collectors.joining(", ")) +
+                ". Bundle the libraries into the jar, as the project of `muster new` does.");
+        }
     }
 
     static void requireReadable(final Path jar)

@@ -16,6 +16,12 @@ import java.util.ServiceLoader;
 public final class JarGameNames
 {
     private static final String GAME_TYPE = "io.muster.game.GameType";
+    private static final String MISSING_CLASSES = "io.muster.game.jar.MissingClasses";
+
+    private interface Naming
+    {
+        String of(Class<?> gameType, Object type) throws ReflectiveOperationException;
+    }
 
     private JarGameNames()
     {
@@ -28,6 +34,27 @@ public final class JarGameNames
      */
     public static List<String> of(final Path jar)
     {
+        return read(jar, (gameType, type) -> (String)gameType.getMethod("name").invoke(type));
+    }
+
+    /** Returns the classes that the games of a jar use, and that neither the jar nor a game node has. */
+    static List<String> missingClasses(final Path jar)
+    {
+        final List<String> types = read(jar, (gameType, type) -> type.getClass().getName());
+        try
+        {
+            final List<?> missing = (List<?>)Class.forName(MISSING_CLASSES).getMethod("of", Path.class, List.class)
+                .invoke(null, jar, types);
+            return missing.stream().map(String::valueOf).toList();
+        }
+        catch (final ReflectiveOperationException ex)
+        {
+            throw ErrorCode.GAME_JAR_UNUSABLE.exception(jar + " cannot be used: " + ex.getCause(), ex);
+        }
+    }
+
+    private static List<String> read(final Path jar, final Naming naming)
+    {
         GameJarsOption.requireReadable(jar);
         final List<String> names = new ArrayList<>();
         try (URLClassLoader loader =
@@ -38,13 +65,14 @@ public final class JarGameNames
             {
                 if (type.getClass().getClassLoader() == loader)
                 {
-                    names.add((String)gameType.getMethod("name").invoke(type));
+                    names.add(naming.of(gameType, type));
                 }
             }
         }
         catch (final IOException | ReflectiveOperationException | ServiceConfigurationError | LinkageError ex)
         {
-            throw ErrorCode.GAME_JAR_UNUSABLE.exception(jar + " cannot be used: " + ex, ex);
+            throw ErrorCode.GAME_JAR_UNUSABLE.exception(jar + " cannot be used: " + ex +
+                (ex.getCause() == null ? "" : ", caused by " + ex.getCause()), ex);
         }
         if (names.isEmpty())
         {
