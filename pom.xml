@@ -105,6 +105,7 @@
         <maven.compiler.version>3.15.0</maven.compiler.version>
         <maven.surefire.version>3.5.6</maven.surefire.version>
         <maven.jar.version>3.5.0</maven.jar.version>
+        <maven.shade.version>3.6.2</maven.shade.version>
         <checkstyle.version>12.3.1</checkstyle.version>
 
         <!--
@@ -503,6 +504,15 @@
                 <plugin>
                     <artifactId>maven-jar-plugin</artifactId>
                     <version>${maven.jar.version}</version>
+                </plugin>
+                <plugin>
+                    <!-- This plugin and the next document the game API for the editors of authors. -->
+                    <artifactId>maven-source-plugin</artifactId>
+                    <version>3.4.0</version>
+                </plugin>
+                <plugin>
+                    <artifactId>maven-javadoc-plugin</artifactId>
+                    <version>3.12.0</version>
                 </plugin>
                 <plugin>
                     <artifactId>maven-dependency-plugin</artifactId>

@@ -35,6 +35,10 @@
             <fileMode>0644</fileMode>
         </file>
         <file>
+            <source>${project.basedir}/../mvnw</source>
+            <fileMode>0755</fileMode>
+        </file>
+        <file>
             <source>${project.basedir}/../muster</source>
             <fileMode>0755</fileMode>
         </file>
@@ -75,6 +79,16 @@
         </file>
     </files>
     <fileSets>
+        <fileSet>
+            <directory>${project.basedir}/../game-api/target</directory>
+            <outputDirectory>api</outputDirectory>
+            <includes>
+                <include>*-${project.version}-sources.jar</include>
+                <include>*-${project.version}-javadoc.jar</include>
+            </includes>
+            <fileMode>0644</fileMode>
+            <directoryMode>0755</directoryMode>
+        </fileSet>
         <fileSet>
             <directory>${project.basedir}/bin</directory>
             <outputDirectory/>
@@ -127,6 +141,16 @@
                 <include>LICENSE</include>
                 <include>*.md</include>
                 <include>docs/**</include>
+                <!-- For the projects of muster new. -->
+                <include>.mvn/wrapper/maven-wrapper.properties</include>
+                <!-- What the pages link to. -->
+                <include>benchmarks/results/**</include>
+                <include>client/src/main/java/io/muster/client/package-info.java</include>
+                <include>client/src/main/js/*</include>
+                <include>deploy/monitoring/*</include>
+                <include>failover-tests/src/test/js/*</include>
+                <include>game/src/main/java/io/muster/game/samples/*</include>
+                <include>replay-tools/src/test/resources/releases/README.md</include>
             </includes>
             <fileMode>0644</fileMode>
             <directoryMode>0755</directoryMode>

@@ -12,15 +12,19 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
+import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import java.util.zip.ZipFile;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 class ArchiveTest
@@ -62,6 +66,41 @@ class ArchiveTest
         assertEquals(listed, packed);
         assertTrue(packed.containsValue("aeron-cluster"));
         assertFalse(packed.containsValue("junit-jupiter"));
+    }
+
+    @Test
+    void shouldCreateAProjectThatHasTheGameApiWithSourcesAndJavadoc() throws IOException
+    {
+        final Path project = folder.resolve("my-game");
+
+        Execution.of(Archive.path("muster"), "new", project.toString()).requireSuccess();
+
+        assertTrue(Files.isExecutable(project.resolve("mvnw")));
+        for (final Map.Entry<String, String> kind :
+            Map.of(".jar", "class", "-sources.jar", "java", "-javadoc.jar", "html").entrySet())
+        {
+            try (ZipFile jar = new ZipFile(project.resolve("lib/muster-game-api" + kind.getKey()).toFile()))
+            {
+                assertNotNull(jar.getEntry("io/muster/game/Stage." + kind.getValue()), kind.getKey());
+            }
+        }
+    }
+
+    @Test
+    void shouldHaveNoDeadLinkInItsPages() throws IOException
+    {
+        final List<String> dead = new ArrayList<>();
+        try (Stream<Path> files = Files.walk(Archive.ROOT))
+        {
+            for (final Path page : files.filter((file) -> file.toString().endsWith(".md")).toList())
+            {
+                Pattern.compile("]\\(([^)#:]+)[)#]").matcher(Files.readString(page)).results()
+                    .map((link) -> link.group(1)).filter((link) -> !Files.exists(page.resolveSibling(link)))
+                    .forEach((link) -> dead.add(Archive.ROOT.relativize(page) + ": " + link));
+            }
+        }
+
+        assertEquals(List.of(), dead);
     }
 
     @Test

@@ -27,7 +27,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
-import java.util.spi.ToolProvider;
+import java.util.regex.Pattern;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -37,7 +37,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 class FirstHourIT
 {
     private static final Path ROOT = Path.of(System.getProperty("muster.root")).toAbsolutePath();
-    private static final String VERSION = "0.1.0-SNAPSHOT";
     private static final int ENDS_S = 240;
     private static final int SHOWN_S = 20;
 
@@ -56,6 +55,7 @@ class FirstHourIT
             client.close();
         }
         muster("down");
+        muster("down", "--data", "bare");
         ports.close();
     }
 
@@ -65,8 +65,10 @@ class FirstHourIT
     void shouldBuildPlayChangeAndReplayAGame() throws IOException
     {
         jar = folder.resolve("my-game/target/my-game.jar");
-        installGameApi();
-        succeed("new", "my-game");
+        final MusterProcess created = MusterProcess.start(folder,
+            MusterProcess.inShell("export JAVA_TOOL_OPTIONS='-Dmuster.root=" + ROOT + "'", "new", "my-game"));
+        assertEquals(0, created.awaitEnd(ENDS_S).exitStatus(), created::text);
+        useLibrary();
         build();
         succeed("up", "--games", "my-game/target/my-game.jar", "--first-port", String.valueOf(ports.port(0)));
         final LocalCluster cluster = BackgroundCluster.find(folder.resolve("data"));
@@ -84,8 +86,38 @@ class FirstHourIT
         final MusterProcess bots = succeed("bots", "--game", "my-game", "--players", "4", "--seconds", "3");
         assertTrue(bots.out().contains("Verdict: ok"), bots::text);
         succeed("down");
+        shouldNameTheLibraryThatAJarLacks();
         shouldRunTheJarInASingleNode(intact);
         shouldPlayTheJarInTheDemo(intact);
+    }
+
+    /** Makes the game need Gson, in the version that this build has downloaded for Jedis. */
+    private void useLibrary() throws IOException
+    {
+        final String version = Pattern.compile("/gson-([0-9.]+)\\.jar")
+            .matcher(ClassLoader.getSystemResource("com/google/gson/Gson.class").toString()).results()
+            .findFirst().orElseThrow().group(1);
+        final Path pom = folder.resolve("my-game/pom.xml");
+        Files.writeString(pom, Files.readString(pom).replace("</dependencies>",
+            "<dependency><groupId>com.google.code.gson</groupId><artifactId>gson</artifactId><version>" + version +
+            "</version><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>" +
+            "</dependency></dependencies>"));
+        final Path source = folder.resolve("my-game/src/main/java/games/mygame/MyGame.java");
+        Files.writeString(source, Files.readString(source).replace(
+            "this.stage = stage;", "this.stage = stage; new com.google.gson.Gson().toJson(1);"));
+    }
+
+    private void shouldNameTheLibraryThatAJarLacks()
+    {
+        final MusterProcess up = succeed("up", "--games", "my-game/target/without-libraries.jar", "--data", "bare",
+            "--first-port", String.valueOf(ports.port(0)));
+        final MusterProcess bots =
+            muster("bots", "--data", "bare", "--game", "my-game", "--players", "2", "--seconds", "2");
+        succeed("down", "--data", "bare");
+
+        assertTrue(up.out().contains("lacks classes that its games use: com.google.gson.Gson"), up::text);
+        assertEquals(1, bots.exitStatus(), bots::text);
+        assertTrue(bots.out().contains("NoClassDefFoundError: com/google/gson/Gson"), bots::text);
     }
 
     /** Players finish only the sample games, so no game is finished if they play none of those. */
@@ -222,18 +254,6 @@ class FirstHourIT
             client.poll(System.nanoTime());
         }
         return true;
-    }
-
-    /** Installs game-api as `./mvnw install` does, but into a repository of this test, which no other build uses. */
-    private void installGameApi() throws IOException
-    {
-        final Path api = Files.createDirectories(repository().resolve("io/muster/muster-game-api/" + VERSION));
-        final Path parent = Files.createDirectories(repository().resolve("io/muster/muster/" + VERSION));
-        Files.copy(ROOT.resolve("pom.xml"), parent.resolve("muster-" + VERSION + ".pom"));
-        Files.copy(ROOT.resolve("game-api/pom.xml"), api.resolve("muster-game-api-" + VERSION + ".pom"));
-        assertEquals(0, ToolProvider.findFirst("jar").orElseThrow().run(System.out, System.err, "--create", "--file",
-            api.resolve("muster-game-api-" + VERSION + ".jar").toString(),
-            "-C", ROOT.resolve("game-api/target/classes").toString(), "."));
     }
 
     private Path repository()

@@ -1,10 +1,14 @@
 package io.muster.console.create;
 
+import io.muster.node.BuildVersion;
+
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -13,12 +17,16 @@ import java.util.stream.Stream;
 final class GameProject
 {
     private static final String WRAPPER = ".mvn/wrapper/maven-wrapper.properties";
+    private static final String API = "muster-game-api";
+    /** Two of the archive, and one of a checkout. */
+    private static final List<String> API_DIRECTORIES = List.of("lib", "api", "game-api/target");
 
     private final Path root;
     private final String name;
     private final String packageName;
     private final String className;
-    private final Path wrapper;
+    /** The checkout or the unpacked archive from which this command runs. */
+    private final Path home = Path.of(System.getProperty("muster.root", "."));
 
     GameProject(final Path root, final String name)
     {
@@ -28,12 +36,14 @@ final class GameProject
         className = Stream.of(name.split("-"))
             .map((word) -> word.substring(0, 1).toUpperCase(Locale.ROOT) + word.substring(1))
             .collect(Collectors.joining());
-        final String muster = System.getProperty("muster.root");
-        wrapper = muster == null || !Files.exists(Path.of(muster, WRAPPER)) ? null : Path.of(muster);
     }
 
     void write() throws IOException
     {
+        for (final String suffix : List.of(".jar", "-sources.jar", "-javadoc.jar"))
+        {
+            copyApi(suffix);
+        }
         final String path = packageName.replace('.', '/');
         write("pom.txt", "pom.xml");
         write("README.txt", "README.md");
@@ -41,12 +51,18 @@ final class GameProject
         write("GameTest.txt", "src/test/java/" + path + "/" + className + "Test.java");
         write("src/main/resources/META-INF/services/io.muster.game.GameType", (packageName + "." + className +
             "$Type\n").getBytes(StandardCharsets.UTF_8));
-        if (wrapper != null)
-        {
-            write(WRAPPER, Files.readAllBytes(wrapper.resolve(WRAPPER)));
-            write("mvnw", Files.readAllBytes(wrapper.resolve("mvnw")));
-            root.resolve("mvnw").toFile().setExecutable(true);
-        }
+        write(WRAPPER, Files.readAllBytes(home.resolve(WRAPPER)));
+        write("mvnw", Files.readAllBytes(home.resolve("mvnw")));
+        root.resolve("mvnw").toFile().setExecutable(true);
+    }
+
+    /** A copy in the project needs no repository, and cannot be mistaken for another build of the same version. */
+    private void copyApi(final String suffix) throws IOException
+    {
+        final String jar = API + "-" + BuildVersion.NAME + suffix;
+        final Path source = API_DIRECTORIES.stream().map((directory) -> home.resolve(directory).resolve(jar))
+            .filter(Files::exists).findFirst().orElseThrow(() -> new NoSuchFileException(jar + " in " + home));
+        write("lib/" + API + suffix, Files.readAllBytes(source));
     }
 
     private void write(final String template, final String file) throws IOException
@@ -58,7 +74,7 @@ final class GameProject
                 .replace("__path__", packageName.replace('.', '/'))
                 .replace("__Game__", className)
                 .replace("__name__", name)
-                .replace("__build__", wrapper == null ? "mvn" : "./mvnw")
+                .replace("__{", "${") // A property of the new project, which Muster's build must not replace.
                 .getBytes(StandardCharsets.UTF_8));
         }
     }

@@ -18,8 +18,8 @@ import java.util.stream.Stream;
     name = "new",
     header = "Create the project of a new game.",
     description = {
-        "A Maven project with a small game, a test and a README. It depends on muster-game-api only.",
-        "Run `./mvnw install` first: it adds that library to the local Maven repository."
+        "A Maven project with a small game, a test and a README. It contains the game API with sources and Javadoc," +
+            " and bundles the libraries that you add."
     },
     footer = {
         "  ./muster new my-game",
