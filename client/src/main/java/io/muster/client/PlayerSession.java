@@ -254,7 +254,9 @@ final class PlayerSession implements ConnectionListener, AccountChannel
     @Override
     public void onLost(final RefusalCode code, final String sentence)
     {
-        if (isFirstEntry && (code == RefusalCode.TLS_MISMATCH || code == RefusalCode.CERTIFICATE_UNTRUSTED))
+        // After a reply of any node, the settings for TLS are right, and another node may accept them.
+        if ((code == RefusalCode.TLS_MISMATCH || code == RefusalCode.CERTIFICATE_UNTRUSTED) &&
+            !client.nodes().isUpdated())
         {
             final byte[] validKey = key; // No node has refused it.
             end(code, sentence);

@@ -42,6 +42,12 @@ public final class KnownNodes
         isUpdated = true;
     }
 
+    /** True if a node has replied to a check-in. */
+    public boolean isUpdated()
+    {
+        return isUpdated;
+    }
+
     public boolean isStale(final long nowNs)
     {
         return !isUpdated || nowNs - updatedNs >= validNs;
