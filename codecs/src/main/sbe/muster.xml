@@ -1060,6 +1060,7 @@
         <field name="outputSeq" id="3" type="int64"/>
         <field name="ackedStateSeq" id="4" type="int64" sinceVersion="2"/>
         <field name="eventSeq" id="5" type="int64" sinceVersion="2" description="As in SeatInput"/>
+        <field name="attachment" id="6" type="int32" sinceVersion="5" description="As in SeatInput"/>
     </sbe:message>
     <sbe:message name="SeatAttached" id="110" semanticType="game>session" description="The game node accepts inputs of this player. Also sent when an input arrives out of order">
         <field name="instanceId" id="1" type="int64"/>
@@ -2265,6 +2266,7 @@
         <field name="inputSeq" id="3" type="int64" description="The last input of the player"/>
         <field name="eventSeq" id="4" type="int64" description="As in AttachSeat"/>
         <field name="nodeId" id="5" type="int32" description="The session node"/>
+        <field name="reason" id="6" type="SeatReason" description="For the game: LEFT after Leave, USER_GONE after Logout or a kick"/>
     </sbe:message>
     <sbe:message name="SeatFlushed" id="421" semanticType="game>session" sinceVersion="5" description="The last packet of a seat: all of its outputs and states were sent before it">
         <field name="instanceId" id="1" type="int64"/>

@@ -1,6 +1,7 @@
 package io.muster.game.host;
 
 import io.muster.codecs.BooleanType;
+import io.muster.codecs.EndInstanceDecoder;
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.NodeDrainingDecoder;
 import io.muster.codecs.NodeGoneDecoder;
@@ -24,6 +25,7 @@ final class EventRouter implements LinkListener
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final StartInstanceDecoder startInstance = new StartInstanceDecoder();
     private final StopInstanceDecoder stopInstance = new StopInstanceDecoder();
+    private final EndInstanceDecoder endInstance = new EndInstanceDecoder();
     private final OfferSeatDecoder offerSeat = new OfferSeatDecoder();
     private final VacateSeatDecoder vacateSeat = new VacateSeatDecoder();
     private final NodeUpDecoder nodeUp = new NodeUpDecoder();
@@ -78,6 +80,9 @@ final class EventRouter implements LinkListener
                     buffer, offset, length);
             case StopInstanceDecoder.TEMPLATE_ID ->
                 send(workers.workerOf(stopInstance.wrapAndApplyHeader(buffer, offset, header).instanceId()),
+                    buffer, offset, length);
+            case EndInstanceDecoder.TEMPLATE_ID ->
+                send(workers.workerOf(endInstance.wrapAndApplyHeader(buffer, offset, header).instanceId()),
                     buffer, offset, length);
             case OfferSeatDecoder.TEMPLATE_ID ->
                 send(workers.workerOf(offerSeat.wrapAndApplyHeader(buffer, offset, header).instanceId()),

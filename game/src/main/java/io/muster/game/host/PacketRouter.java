@@ -3,6 +3,7 @@ package io.muster.game.host;
 import io.aeron.logbuffer.FragmentHandler;
 import io.aeron.logbuffer.Header;
 import io.muster.codecs.AttachSeatDecoder;
+import io.muster.codecs.FlushSeatDecoder;
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.SeatAckDecoder;
@@ -21,8 +22,8 @@ import static io.muster.codecs.frame.MusterFrames.FRAMES;
  * Validates the packets of session nodes and forwards them to the workers. Malformed packets are counted and dropped,
  * and so are packets that do not fit into the worker's ring buffer: inputs are numbered and sent again.
  * <p>
- * Only AttachSeat has the id of the session node. The router stores it for the stream, so that a worker can reply when
- * it rejects later packets of the same stream.
+ * Only AttachSeat and FlushSeat have the id of the session node. The router stores it for the stream, so that a worker
+ * can reply when it rejects later packets of the same stream.
  */
 final class PacketRouter implements FragmentHandler
 {
@@ -35,6 +36,7 @@ final class PacketRouter implements FragmentHandler
 
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final AttachSeatDecoder attachSeat = new AttachSeatDecoder();
+    private final FlushSeatDecoder flushSeat = new FlushSeatDecoder();
 
     private final Int2IntHashMap nodeByStream = new Int2IntHashMap(STREAMS_MAX * 2, 0.55f, NODE_UNKNOWN);
     private final WorkerPool workers;
@@ -57,15 +59,18 @@ final class PacketRouter implements FragmentHandler
             return;
         }
 
-        if (FrameSchema.templateId(buffer, offset) == AttachSeatDecoder.TEMPLATE_ID)
+        final int templateId = FrameSchema.templateId(buffer, offset);
+        if (templateId == AttachSeatDecoder.TEMPLATE_ID || templateId == FlushSeatDecoder.TEMPLATE_ID)
         {
-            final int attachingNodeId = attachSeat.wrapAndApplyHeader(buffer, offset, header).nodeId();
-            if (!isNode(attachingNodeId))
+            final int senderId = templateId == AttachSeatDecoder.TEMPLATE_ID ?
+                attachSeat.wrapAndApplyHeader(buffer, offset, header).nodeId() :
+                flushSeat.wrapAndApplyHeader(buffer, offset, header).nodeId();
+            if (!isNode(senderId))
             {
                 counters.packetsMalformed.increment();
                 return;
             }
-            remember(stream.sessionId(), attachingNodeId);
+            remember(stream.sessionId(), senderId);
         }
         final int nodeId = nodeByStream.get(stream.sessionId());
         if (!workers.workerOf(instanceId(buffer, offset)).channel.fromPlayers().write(nodeId + 1, buffer, offset,

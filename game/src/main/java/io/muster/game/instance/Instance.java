@@ -1,36 +1,28 @@
 package io.muster.game.instance;
 
-import io.muster.codecs.AttachSeatDecoder;
 import io.muster.codecs.RefusalCode;
-import io.muster.codecs.SeatAckDecoder;
-import io.muster.codecs.SeatInputDecoder;
 import io.muster.codecs.SeatReason;
+import io.muster.codecs.seat.Causes;
 import io.muster.game.GameType;
 import io.muster.game.LeaveReason;
 import io.muster.game.WriteOutcome;
 import io.muster.game.journal.JournaledGame;
+import io.muster.game.journal.MessageConverter;
 import io.muster.game.progress.TickHistogram;
-import io.muster.game.runner.GameListener;
 import io.muster.game.runner.GameRunner;
-import io.muster.game.runner.GameWrite;
 import io.muster.game.runner.PreparedGame;
 import io.muster.game.store.InstanceAccounts;
 import io.muster.game.store.SeatOffer;
 import io.muster.game.store.StoreReply;
-import org.agrona.DirectBuffer;
-import org.agrona.concurrent.UnsafeBuffer;
-
-import static io.muster.codecs.RefusalCode.NOT_SEATED;
-import static io.muster.codecs.RefusalCode.OUTPUTS_OVERRUN;
 
 /**
- * One running game with its seats, and the traffic between it and its players.
+ * The life of one game: its start, the players that the master offers and removes, its ticks and its end.
  * <p>
- * Every public method ends with {@link #applyEffects}, when no method of the game runs. There the game's actions take
- * effect: it threw, ended, released a player, or exceeded the limit of unacknowledged outputs. An instance that is over
- * remains, without its game, until its players have acknowledged the last outputs or the linger time has passed.
+ * Every event and every packet ends with {@link #applyEffects}, when no method of the game runs. There the game's
+ * actions take effect: it threw, ended, released a player, or exceeded the limit of unacknowledged outputs. An instance
+ * that is over remains, without its game, until {@link SeatClosing} has ended all seats.
  */
-public final class Instance implements GameListener, InstanceAccounts.JoinListener
+public final class Instance implements InstanceAccounts.JoinListener
 {
     private enum State
     {
@@ -54,10 +46,14 @@ public final class Instance implements GameListener, InstanceAccounts.JoinListen
     private final PlayerInputs inputs;
     /** Null if the game does not use the store. */
     private final InstanceAccounts accounts;
-    private final UnsafeBuffer stateView = new UnsafeBuffer(0, 0);
+    private final SeatClosing closing;
+    private final GameActions actions;
+    private final SeatTraffic traffic;
     private State state = State.RUNNING;
     private long describeTick;
-    private long lingerEndNs;
+    private SeatReason endReason = SeatReason.INSTANCE_ENDED;
+    private String endText = "";
+    private boolean isOverReported;
 
     /** Creates an instance of a game, which must have loaded if it needs to. Continue with {@link #start}. */
     public Instance(final long id, final PreparedGame prepared, final InstanceHost host)
@@ -67,10 +63,13 @@ public final class Instance implements GameListener, InstanceAccounts.JoinListen
         this.host = host;
         type = prepared.setup().type();
         game = host.journal().of(id, prepared);
-        runner = new GameRunner(prepared, game, this);
-        seats = new Seats(prepared.setup().seatsMax(), host.pool(), host.limits().outputs());
+        seats = new Seats(prepared.setup().seatsMax(), 0, host);
         inputs = new PlayerInputs(id, type.inputBytesMax(), seats, host);
         accounts = type.usesStore() ? new InstanceAccounts(id, prepared.setup(), host.store(), this) : null;
+        closing = new SeatClosing(id, seats, inputs, host);
+        actions = new GameActions(id, prepared.setup(), game, seats, closing, accounts, host);
+        runner = actions.runner;
+        traffic = new SeatTraffic(id, seats, inputs, closing, actions, host);
     }
 
     /** Starts the game. Returns false if it threw: then there is no instance, and the caller notifies the master. */
@@ -80,6 +79,7 @@ public final class Instance implements GameListener, InstanceAccounts.JoinListen
         if (!isStarted)
         {
             state = State.GONE;
+            seats.clearBroadcasts();
             reportFailure(prepared.failure() == null ? runner.failure() : prepared.failure());
         }
         return isStarted;
@@ -88,6 +88,18 @@ public final class Instance implements GameListener, InstanceAccounts.JoinListen
     public long id()
     {
         return id;
+    }
+
+    /** Returns the handlers of packets. The caller continues with {@link #applyEffects}. */
+    public SeatTraffic traffic()
+    {
+        return traffic;
+    }
+
+    /** Returns the code that refuses players after the end of the game. */
+    RefusalCode endCode()
+    {
+        return Causes.codeOf(runner.failure() == null ? endReason : SeatReason.GAME_FAILED);
     }
 
     /** True if the instance has ended completely and can be removed. */
@@ -143,8 +155,7 @@ public final class Instance implements GameListener, InstanceAccounts.JoinListen
             decline(offer, RefusalCode.NONE);
             return false;
         }
-        seats.at(offer.seat()).take(userId, offer.eventSeq(), nowNs);
-        host.counters().seatsTaken.increment();
+        seats.take(seats.at(offer.seat()), offer, nowNs);
         host.master().seatAccepted(id, userId, offer.eventSeq());
         runner.join(offer.seat(), offer.player());
         return true;
@@ -158,31 +169,68 @@ public final class Instance implements GameListener, InstanceAccounts.JoinListen
     @Override
     public void decline(final SeatOffer offer, final RefusalCode code)
     {
+        final RefusalCode cause =
+            code == RefusalCode.NONE && !runner.isRunning() ? host.master().atLevel(endCode(), code) : code;
         host.counters().seatsDeclined.increment();
-        host.master().seatDeclined(id, offer.player().userId(), offer.eventSeq(), code, "");
+        host.master().seatDeclined(id, offer.player().userId(), offer.eventSeq(), cause, "");
     }
 
-    /** Removes a player, on behalf of the master. */
+    /** Removes a player, on behalf of the master. The game gets the queued inputs first, the player the outputs. */
     public void vacate(final long userId, final LeaveReason reason, final long nowNs)
     {
+        final Seat queued = seats.of(userId);
+        if (queued != null && queued.isPlaying() && queued.inputsQueued() > 0)
+        {
+            applyQueuedInputs(nowNs);
+        }
         final Seat seat = seats.of(userId);
         if (seat != null)
         {
-            vacate(seat);
-            if (state == State.RUNNING)
+            if (seat.isPlaying() && runner.isRunning())
             {
-                runner.leave(seat.number, reason);
+                actions.leave(seat, reason);
             }
-            applyEffects(nowNs);
+            closing.free(seat, nowNs);
         }
         else if (accounts != null)
         {
             accounts.cancel(userId);
         }
+        applyEffects(nowNs);
     }
 
-    /** Terminates the game of an instance that is no longer needed. The master is not notified. */
-    public void stop()
+    /**
+     * Terminates the game on behalf of the master. The players get its last outputs as after any other end.
+     *
+     * @param text for the players, or empty.
+     */
+    public void end(final SeatReason reason, final String text, final long nowNs)
+    {
+        if (state == State.RUNNING)
+        {
+            applyQueuedInputs(nowNs);
+            if (runner.isRunning())
+            {
+                endReason = reason;
+                endText = text;
+                runner.terminate();
+            }
+            applyEffects(nowNs);
+        }
+    }
+
+    /** Terminates the game of an instance that the master has removed, after its queued inputs. */
+    public void stop(final long nowNs)
+    {
+        if (state == State.RUNNING)
+        {
+            applyQueuedInputs(nowNs);
+        }
+        abandon(nowNs);
+    }
+
+    /** Terminates the game at once. The master is not notified. */
+    void abandon(final long nowNs)
     {
         if (state == State.RUNNING)
         {
@@ -193,94 +241,14 @@ public final class Instance implements GameListener, InstanceAccounts.JoinListen
                 reportFailure(runner.failure());
             }
         }
-        close();
+        close(nowNs);
     }
 
-    /** Attaches a player to a session node. The packet acknowledges outputs up to a number. */
-    public void attach(final AttachSeatDecoder packet, final long nowNs)
+    /** Passes the queued inputs to the game between two ticks, since their player or the game has no further tick. */
+    private void applyQueuedInputs(final long nowNs)
     {
-        final Seat seat = seats.of(packet.userId());
-        if (seat == null)
-        {
-            host.players().seatRefused(packet.nodeId(), id, packet.userId(), packet.eventSeq(), NOT_SEATED);
-        }
-        else if (packet.attachment() >= seat.attachment && !seat.isLate(packet.eventSeq(), host.counters()))
-        {
-            seat.ackOutputs(packet.outputSeq(), nowNs, host.counters());
-            seat.attach(packet, nowNs);
-            host.players().seatAttached(id, seat);
-            runner.reconnect(seat.number);
-            seat.flush(id, nowNs, host);
-            applyEffects(nowNs);
-        }
-    }
-
-    /** Detaches a player whose connection is lost. Its outputs are buffered. */
-    public void detach(final long userId, final int attachment, final long nowNs)
-    {
-        final Seat seat = seats.of(userId);
-        if (seat != null && attachment >= seat.attachment)
-        {
-            seat.attachment = attachment;
-            seat.nodeId = 0;
-            runner.disconnect(seat.number);
-            applyEffects(nowNs);
-        }
-    }
-
-    /**
-     * Handles a lost session node, which probably means lost connections of its players. They stay attached, because
-     * after a restart the node may have attached them before this event arrives. In that case the next packet of the
-     * player shows that it is back.
-     */
-    public void onNodeGone(final int nodeId, final long nowNs)
-    {
-        for (int i = 0; i < seats.count(); i++)
-        {
-            if (seats.at(i).isTaken() && seats.at(i).nodeId == nodeId)
-            {
-                runner.disconnect(i);
-            }
-        }
-        applyEffects(nowNs);
-    }
-
-    /** Handles a player's acknowledgement of outputs and states. */
-    public void ack(final SeatAckDecoder packet, final long nowNs)
-    {
-        final Seat seat = seats.of(packet.userId());
-        if (seat != null && !seat.isLate(packet.eventSeq(), host.counters()))
-        {
-            seat.ackOutputs(packet.outputSeq(), nowNs, host.counters());
-            seat.ackStates(packet.ackedStateSeq(), nowNs, host.counters());
-            runner.reconnect(seat.number);
-            applyEffects(nowNs);
-        }
-    }
-
-    /**
-     * Queues an input for the next tick if it is the player's next one.
-     *
-     * @param nodeId the session node that forwarded it, or 0 if unknown.
-     */
-    public void input(final int nodeId, final SeatInputDecoder packet, final long nowNs)
-    {
-        final Seat seat = seats.of(packet.userId());
-        if (seat == null)
-        {
-            host.players().seatRefused(nodeId, id, packet.userId(), packet.eventSeq(), NOT_SEATED);
-        }
-        else if (!seat.isLate(packet.eventSeq(), host.counters()))
-        {
-            seat.ackOutputs(packet.ackedOutputSeq(), nowNs, host.counters());
-            seat.ackStates(packet.ackedStateSeq(), nowNs, host.counters());
-            runner.reconnect(seat.number);
-            if (state == State.RUNNING)
-            {
-                inputs.queue(seat, nodeId, packet, nowNs);
-            }
-            applyEffects(nowNs);
-        }
+        inputs.applyTo(runner);
+        actions.apply(nowNs);
     }
 
     /**
@@ -310,150 +278,84 @@ public final class Instance implements GameListener, InstanceAccounts.JoinListen
         {
             recordSnapshot();
         }
-        seats.flush(id, nowNs, host);
+        seats.flush(id, nowNs);
     }
 
-    @Override
-    public void onEventSent(final int seat, final DirectBuffer payload, final int offset, final int length)
-    {
-        for (int i = Seats.first(seat); i <= seats.last(seat); i++)
-        {
-            if (runner.canReceive(i))
-            {
-                seats.bufferOutput(seats.at(i), runner.stage().tick(), payload, offset, length);
-                evictIfOverrun(seats.at(i));
-            }
-        }
-        game.recordEvent(seat, payload, offset, length);
-    }
-
-    @Override
-    public void onStateSent(
-        final int seat, final int key, final DirectBuffer payload, final int offset, final int length)
-    {
-        stateView.wrap(payload, offset, length);
-        for (int i = Seats.first(seat); i <= seats.last(seat); i++)
-        {
-            if (runner.canReceive(i))
-            {
-                seats.bufferState(seats.at(i), runner.stage().tick(), key, stateView);
-                evictIfOverrun(seats.at(i));
-            }
-        }
-        game.recordState(seat, key, payload, offset, length);
-    }
-
-    @Override
-    public void onWrite(final GameWrite write)
-    {
-        game.recordWrite(write, WriteOutcome.Cause.NONE);
-        if (accounts == null || !accounts.write(write))
-        {
-            runner.queueOutcome(
-                WriteOutcome.refused(write.number(), write.accountId(), WriteOutcome.Cause.OWNER_FOREIGN));
-        }
-    }
-
-    @Override
-    public void onWriteRefused(final GameWrite write, final WriteOutcome.Cause cause)
-    {
-        game.recordWrite(write, cause);
-    }
-
-    @Override
-    public void onSeatReleased(final int seat)
-    {
-        onSeatReleased(seat, "");
-    }
-
-    @Override
-    public void onSeatReleased(final int seat, final String text)
-    {
-        game.recordRelease(seat, text);
-    }
-
-    @Override
-    public void onDeclined(final String text)
-    {
-        game.recordDecline(text);
-    }
-
-    @Override
-    public void onEnded()
-    {
-        game.recordEnd();
-    }
-
-    @Override
-    public void onResult(final int[] ranks)
-    {
-        game.recordResult(ranks);
-        host.master().reportResult(id, ranks);
-    }
-
-    @Override
-    public void onResult(final long[] userIds, final int[] ranks)
-    {
-        game.recordResult(userIds, ranks);
-    }
-
-    @Override
-    public void onFailed(final Throwable thrown)
-    {
-        game.recordFailure(thrown);
-    }
-
-    @Override
-    public void onSeatVacated(final int seatNumber)
-    {
-        final Seat seat = seats.at(seatNumber);
-        if (seat.isOverrun)
-        {
-            host.counters().seatsOverrun.increment();
-            host.players().seatRefused(seat.nodeId, id, seat.userId, seat.attachedEventSeq, OUTPUTS_OVERRUN);
-        }
-        host.master().seatReleased(id, seat.userId, seat.offeredEventSeq,
-            seat.isOverrun ? SeatReason.OUTPUTS_OVERRUN : SeatReason.REMOVED_BY_GAME, "");
-        vacate(seat);
-    }
-
-    private void evictIfOverrun(final Seat seat)
-    {
-        if (seat.isOverrun)
-        {
-            runner.evict(seat.number);
-        }
-    }
-
-    private void applyEffects(final long nowNs)
+    /** Applies the actions of the game, and advances the seats that end. To be called when no method of it runs. */
+    public void applyEffects(final long nowNs)
     {
         if (state == State.RUNNING)
         {
-            runner.applyEffects();
+            actions.apply(nowNs);
+            completeDepartures(nowNs);
             releaseDocuments();
-            if (runner.failure() != null)
+            if (!runner.isRunning())
             {
-                reportFailure(runner.failure());
-                endAndReport();
-            }
-            else if (runner.isOver())
-            {
-                recordSnapshot();
-                inputs.clear();
-                state = State.LINGERING;
-                lingerEndNs = nowNs + host.limits().lingerNs();
+                becomeOver(nowNs);
             }
         }
-        if (state == State.LINGERING && (nowNs - lingerEndNs >= 0 || seats.areFullyAcked()))
+        if (state == State.RUNNING)
         {
-            endAndReport();
+            closing.poll(nowNs);
+        }
+        else if (state == State.LINGERING)
+        {
+            linger(nowNs);
+        }
+    }
+
+    private void completeDepartures(final long nowNs)
+    {
+        for (Seat seat = closing.nextToLeave(nowNs); seat != null && runner.isRunning();
+            seat = closing.nextToLeave(nowNs))
+        {
+            actions.leave(seat, MessageConverter.reason(seat.end.leaveReason.value()));
+            closing.closeLeft(seat, nowNs);
+            actions.apply(nowNs);
+        }
+    }
+
+    private void becomeOver(final long nowNs)
+    {
+        if (runner.failure() == null)
+        {
+            recordSnapshot();
+        }
+        else
+        {
+            reportFailure(runner.failure());
+            endReason = SeatReason.GAME_FAILED;
+            endText = "";
+        }
+        state = State.LINGERING;
+        closing.closeAll(endReason, endText, nowNs);
+        inputs.clear();
+    }
+
+    /** Most games that end have nobody to wait for. Then one command to the master is enough. */
+    private void linger(final long nowNs)
+    {
+        final boolean isInOrder = host.master().closesSeatsInOrder();
+        if (!closing.areAllDone(endReason, nowNs))
+        {
+            if (isInOrder && !isOverReported)
+            {
+                isOverReported = true;
+                host.master().instanceOver(id, endReason);
+            }
+            closing.poll(nowNs);
+        }
+        if (closing.areAllDone(endReason, nowNs) || !isInOrder && endReason == SeatReason.GAME_FAILED)
+        {
+            host.master().instanceEnded(id, endReason);
+            close(nowNs);
         }
     }
 
     /** The players of a game that is over need not wait for its last acknowledgements before they play again. */
     private void releaseDocuments()
     {
-        if (accounts != null && runner.isOver())
+        if (accounts != null && !runner.isRunning())
         {
             accounts.releaseAll(true);
         }
@@ -471,37 +373,21 @@ public final class Instance implements GameListener, InstanceAccounts.JoinListen
         }
     }
 
-    private void vacate(final Seat seat)
-    {
-        if (accounts != null)
-        {
-            accounts.onSeatEnded(seat.number);
-        }
-        seat.vacate();
-        inputs.discard(seat.number);
-        host.counters().seatsTaken.getAndAdd(-1);
-    }
-
-    private void endAndReport()
-    {
-        host.master().instanceEnded(id, runner.failure() == null ? SeatReason.INSTANCE_ENDED : SeatReason.GAME_FAILED);
-        close();
-    }
-
-    private void close()
+    private void close(final long nowNs)
     {
         state = State.GONE;
         if (accounts != null)
         {
             accounts.releaseAll(false);
         }
-        for (int i = 0; i < seats.count(); i++)
+        for (int i = 0; i < seats.places(); i++)
         {
             if (seats.at(i).isTaken())
             {
-                vacate(seats.at(i));
+                closing.free(seats.at(i), nowNs);
             }
         }
+        seats.clearBroadcasts();
         inputs.clear();
     }
 

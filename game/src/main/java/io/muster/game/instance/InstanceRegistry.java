@@ -1,8 +1,8 @@
 package io.muster.game.instance;
 
+import io.muster.codecs.RefusalCode;
 import io.muster.game.progress.WorkerProgress;
 import org.agrona.collections.Long2ObjectHashMap;
-import org.agrona.collections.LongHashSet;
 
 import java.util.List;
 
@@ -21,7 +21,7 @@ public final class InstanceRegistry
     private final WorkerProgress progress;
     private final MasterPublisher master;
     private final Long2ObjectHashMap<Instance> byId;
-    private final LongHashSet ended = new LongHashSet(ENDED_MAX * 2);
+    private final Long2ObjectHashMap<RefusalCode> ended = new Long2ObjectHashMap<>(ENDED_MAX * 2, 0.55f);
     private final long[] endedInOrder = new long[ENDED_MAX];
     private int endedNext;
 
@@ -70,10 +70,11 @@ public final class InstanceRegistry
         return byId.get(instanceId);
     }
 
-    /** True if the instance ended here recently. */
-    public boolean hasEnded(final long instanceId)
+    /** Returns the code that refuses a packet for an instance that does not exist here. */
+    public RefusalCode refusalFor(final long instanceId)
     {
-        return ended.contains(instanceId);
+        final RefusalCode code = ended.get(instanceId);
+        return code == null ? RefusalCode.INSTANCE_UNKNOWN : master.atLevel(code, RefusalCode.INSTANCE_ENDED);
     }
 
     /** Adds a started instance, also to the wheel of its game type. */
@@ -90,7 +91,7 @@ public final class InstanceRegistry
         byId.remove(instance.id());
         instance.wheel.remove(instance);
         counters.instances.getAndAdd(-1);
-        rememberEnded(instance.id());
+        rememberEnded(instance.id(), instance.endCode());
         master.instanceRemoved(instance.id());
     }
 
@@ -100,7 +101,8 @@ public final class InstanceRegistry
         for (final Instance instance : List.copyOf(byId.values()))
         {
             progress.startCall(instance.id());
-            instance.onNodeGone(nodeId, nowNs);
+            instance.traffic().onNodeGone(nodeId);
+            instance.applyEffects(nowNs);
             if (instance.isClosed())
             {
                 remove(instance);
@@ -121,23 +123,23 @@ public final class InstanceRegistry
     }
 
     /** Stops and removes all instances. */
-    public void stopAll()
+    public void stopAll(final long nowNs)
     {
         for (final Instance instance : List.copyOf(byId.values()))
         {
             progress.startCall(instance.id());
-            instance.stop();
+            instance.abandon(nowNs);
             remove(instance);
         }
     }
 
-    private void rememberEnded(final long instanceId)
+    private void rememberEnded(final long instanceId, final RefusalCode code)
     {
         if (ended.size() == ENDED_MAX)
         {
             ended.remove(endedInOrder[endedNext]);
         }
-        if (ended.add(instanceId))
+        if (ended.put(instanceId, code) == null)
         {
             endedInOrder[endedNext] = instanceId;
             endedNext = (endedNext + 1) % ENDED_MAX;

@@ -4,6 +4,7 @@ import io.muster.codecs.BooleanType;
 import io.muster.codecs.DescribeInstanceEncoder;
 import io.muster.codecs.InstanceEndedEncoder;
 import io.muster.codecs.InstanceNotStartedEncoder;
+import io.muster.codecs.InstanceOverEncoder;
 import io.muster.codecs.InstanceStartedEncoder;
 import io.muster.codecs.Keyword;
 import io.muster.codecs.MessageHeaderEncoder;
@@ -13,6 +14,7 @@ import io.muster.codecs.SeatAcceptedEncoder;
 import io.muster.codecs.SeatDeclinedEncoder;
 import io.muster.codecs.SeatReason;
 import io.muster.codecs.SeatReleasedEncoder;
+import io.muster.codecs.seat.Causes;
 import io.muster.game.AttributeSchema;
 import io.muster.game.InstanceDescription;
 import io.muster.game.journal.MessageConverter;
@@ -46,6 +48,7 @@ public final class MasterPublisher
     private final SeatDeclinedEncoder seatDeclined = new SeatDeclinedEncoder();
     private final SeatReleasedEncoder seatReleased = new SeatReleasedEncoder();
     private final InstanceEndedEncoder instanceEnded = new InstanceEndedEncoder();
+    private final InstanceOverEncoder instanceOver = new InstanceOverEncoder();
     private final ReportResultEncoder reportResult = new ReportResultEncoder();
     private final DescribeInstanceEncoder describeInstance = new DescribeInstanceEncoder();
     private final UnsafeBuffer message = new UnsafeBuffer(new byte[MESSAGE_OFFSET + MESSAGE_BYTES_MAX]);
@@ -53,6 +56,7 @@ public final class MasterPublisher
     private final ExpandableRingBuffer.MessageConsumer toRing = this::sendWaiting;
     private final RingBuffer ring;
     private int incarnation = 1;
+    private int level;
 
     public MasterPublisher(final RingBuffer ring)
     {
@@ -63,6 +67,24 @@ public final class MasterPublisher
     public void incarnation(final int newIncarnation)
     {
         incarnation = newIncarnation;
+    }
+
+    /** Sets the feature level of the master, which is the version of its events. */
+    public void level(final int newLevel)
+    {
+        level = newLevel;
+    }
+
+    /** True if the master knows InstanceOver, and the causes for which single seats end. */
+    boolean closesSeatsInOrder()
+    {
+        return level >= Causes.SINCE_VERSION;
+    }
+
+    /** Returns the code for a cause, or the earlier code while the cluster does not know the cause. */
+    public RefusalCode atLevel(final RefusalCode code, final RefusalCode earlier)
+    {
+        return level >= Causes.SINCE_VERSION ? code : earlier;
     }
 
     /** True if there is room for the commands that further events cause. */
@@ -128,7 +150,13 @@ public final class MasterPublisher
         send(seatReleased.encodedLength());
     }
 
-    void instanceEnded(final long instanceId, final SeatReason reason)
+    void instanceOver(final long instanceId, final SeatReason reason)
+    {
+        instanceOver.wrapAndApplyHeader(message, MESSAGE_OFFSET, header).instanceId(instanceId).reason(reason);
+        send(instanceOver.encodedLength());
+    }
+
+    public void instanceEnded(final long instanceId, final SeatReason reason)
     {
         instanceEnded.wrapAndApplyHeader(message, MESSAGE_OFFSET, header).instanceId(instanceId).reason(reason);
         send(instanceEnded.encodedLength());

@@ -3,6 +3,7 @@ package io.muster.game.instance;
 import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.SeatAttachedEncoder;
+import io.muster.codecs.SeatFlushedEncoder;
 import io.muster.codecs.SeatOutputEncoder;
 import io.muster.codecs.SeatRefusedEncoder;
 import io.muster.codecs.SeatStateEncoder;
@@ -21,6 +22,7 @@ public final class PlayPublisher
     private final SeatOutputEncoder seatOutput = new SeatOutputEncoder();
     private final SeatStateEncoder seatState = new SeatStateEncoder();
     private final SeatRefusedEncoder seatRefused = new SeatRefusedEncoder();
+    private final SeatFlushedEncoder seatFlushed = new SeatFlushedEncoder();
     private final RingBuffer ring;
     private final InstanceCounters counters;
 
@@ -30,7 +32,7 @@ public final class PlayPublisher
         this.counters = counters;
     }
 
-    void seatAttached(final long instanceId, final Seat seat)
+    void seatAttached(final long instanceId, final Seat seat, final long roomCode)
     {
         final int index = claim(seat.nodeId, SeatAttachedEncoder.BLOCK_LENGTH);
         if (index >= 0)
@@ -42,7 +44,7 @@ public final class PlayPublisher
                 .ackedInputSeq(seat.queuedInputSeq)
                 .ackedOutputSeq(seat.outputs.ackedSeq())
                 .ackedStateSeq(seat.states.ackedSeq())
-                .code(0);
+                .code(roomCode);
             ring.commit(index);
         }
     }
@@ -112,6 +114,20 @@ public final class PlayPublisher
                 .userId(userId)
                 .eventSeq(eventSeq)
                 .code(code);
+            ring.commit(index);
+        }
+    }
+
+    /** Replies to FlushSeat. Without room nothing is sent, and the session node asks again. */
+    public void seatFlushed(final int nodeId, final long instanceId, final long userId, final long eventSeq)
+    {
+        final int index = claim(nodeId, SeatFlushedEncoder.BLOCK_LENGTH);
+        if (index >= 0)
+        {
+            seatFlushed.wrapAndApplyHeader(ring.buffer(), index, header)
+                .instanceId(instanceId)
+                .userId(userId)
+                .eventSeq(eventSeq);
             ring.commit(index);
         }
     }

@@ -37,10 +37,7 @@ final class PlayerInputs
         {
             final boolean isRepeated = inputSeq <= seat.queuedInputSeq;
             (isRepeated ? host.counters().inputsRepeated : host.counters().inputsOutOfOrder).increment();
-            if (seat.isAttached() && seat.mayReply(nowNs, host.limits().replyIntervalNs()))
-            {
-                host.players().seatAttached(instanceId, seat);
-            }
+            requestMissing(seat, nowNs);
         }
         else if (length > inputBytesMax || seat.inputsQueued() == host.limits().seatInputsMax() ||
             seat.inputBytesQueued + length > SEAT_BYTES_MAX)
@@ -57,6 +54,15 @@ final class PlayerInputs
             queued.add(seat.number, packet.buffer(), offset, length);
             seat.queuedInputSeq = inputSeq;
             seat.inputBytesQueued += length;
+        }
+    }
+
+    /** Tells a player which input is the last that has arrived, at a limited rate. It sends the later inputs again. */
+    void requestMissing(final Seat seat, final long nowNs)
+    {
+        if (seat.isAttached() && seat.mayReply(nowNs, host.limits().replyIntervalNs()))
+        {
+            host.players().seatAttached(instanceId, seat, seats.roomCode);
         }
     }
 

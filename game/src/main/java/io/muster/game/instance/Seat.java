@@ -1,13 +1,15 @@
 package io.muster.game.instance;
 
 import io.muster.codecs.AttachSeatDecoder;
+import io.muster.codecs.SeatAttachedDecoder;
 import io.muster.codecs.SeatInputDecoder;
 import io.muster.game.output.BufferBudget;
 import io.muster.game.output.BufferPool;
+import io.muster.game.output.CurrentStates;
 import io.muster.game.output.OutputLimits;
+import io.muster.game.output.ResendTimer;
 import io.muster.game.output.UnackedOutputs;
 import io.muster.game.output.UnackedStates;
-import io.muster.game.output.ResendTimer;
 import org.agrona.DirectBuffer;
 
 /** One seat of an instance: its player, the player's session node, and the sequence numbers of its traffic. */
@@ -17,10 +19,13 @@ final class Seat
     static final int FLUSH_BYTES_MAX = 16 * 1024;
 
     private static final int STATES_SINCE_VERSION = AttachSeatDecoder.playerVersionSinceVersion();
+    private static final int RESTARTS_SINCE_VERSION = SeatAttachedDecoder.ackedStateSeqSinceVersion();
 
     final int number;
     final UnackedOutputs outputs;
     final UnackedStates states;
+    final CurrentStates currentStates;
+    final SeatEnd end = new SeatEnd();
 
     /** The user who has the seat; 0: it is free. */
     long userId;
@@ -50,13 +55,14 @@ final class Seat
     /** False for a player with an earlier schema version, which receives states as outputs. */
     private boolean supportsStates;
 
-    Seat(final int number, final BufferPool pool, final OutputLimits limits)
+    Seat(final int number, final BufferPool pool, final OutputLimits limits, final UnackedStates broadcasts)
     {
         this.number = number;
         this.limits = limits;
         memory = pool.budget();
         outputs = new UnackedOutputs(pool, limits.bytesMax());
         states = new UnackedStates(pool);
+        currentStates = new CurrentStates(pool, broadcasts);
     }
 
     void take(final long newUserId, final long eventSeq, final long nowNs)
@@ -79,11 +85,20 @@ final class Seat
         isOverrun = false;
         outputs.reset();
         states.reset();
+        currentStates.reset();
+        end.reset();
     }
 
-    /** Attaches the player to a session node, and schedules all unacknowledged outputs and states to be sent again. */
+    /**
+     * Attaches the player to a session node, and schedules all unacknowledged outputs and states to be sent again. A
+     * new connection may be that of a client that has restarted, so it also gets the states that were acknowledged.
+     */
     void attach(final AttachSeatDecoder packet, final long nowNs)
     {
+        if (isNewAttachment(packet) && packet.playerVersion() >= RESTARTS_SINCE_VERSION)
+        {
+            currentStates.copyTo(states);
+        }
         nodeId = packet.nodeId();
         attachment = packet.attachment();
         attachedEventSeq = Math.max(attachedEventSeq, packet.eventSeq());
@@ -92,6 +107,12 @@ final class Seat
         outputsTimer.restart(nowNs);
         states.rewind();
         statesTimer.restart(nowNs);
+    }
+
+    /** True unless the session node repeats the present attachment. */
+    boolean isNewAttachment(final AttachSeatDecoder packet)
+    {
+        return packet.attachment() > attachment || !isAttached();
     }
 
     /** Buffers an output for the player. Sets {@link #isOverrun} if it exceeds a limit. */
@@ -140,13 +161,25 @@ final class Seat
     /** Sends unsent outputs and states, and all unacknowledged ones again after a time without acknowledgement. */
     void flush(final long instanceId, final long nowNs, final InstanceHost host)
     {
+        flush(instanceId, nowNs, host, FLUSH_BYTES_MAX);
+    }
+
+    /** Sends everything that is unsent, since the seat ends. Returns false if the ring buffer had no room for all. */
+    boolean flushAll(final long instanceId, final long nowNs, final InstanceHost host)
+    {
+        flush(instanceId, nowNs, host, Integer.MAX_VALUE);
+        return !isAttached() || !outputs.hasUnsent() && !states.hasUnsent();
+    }
+
+    private void flush(final long instanceId, final long nowNs, final InstanceHost host, final int bytesMax)
+    {
         if (isAttached() && !isFullyAcked())
         {
             if (!supportsStates)
             {
                 convertStatesToOutputs();
             }
-            final int room = flushOutputs(instanceId, nowNs, host);
+            final int room = flushOutputs(instanceId, nowNs, host, bytesMax);
             if (supportsStates)
             {
                 flushStates(instanceId, nowNs, host, room);
@@ -187,6 +220,29 @@ final class Seat
         return isLate;
     }
 
+    /**
+     * Detects and counts a packet of a connection that another connection has replaced. A client that has restarted
+     * continues with the numbers of SeatAttached, so nothing of the earlier process may change them afterwards.
+     *
+     * @param packetAttachment session nodes of an earlier schema version send none.
+     */
+    boolean isReplaced(final int packetAttachment, final InstanceCounters counters)
+    {
+        final boolean isReplaced =
+            packetAttachment < attachment && packetAttachment != SeatInputDecoder.attachmentNullValue();
+        if (isReplaced)
+        {
+            counters.packetsLate.increment();
+        }
+        return isReplaced;
+    }
+
+    /** True if the seat is taken, and the game still has its player. */
+    boolean isPlaying()
+    {
+        return isTaken() && end.reason == null;
+    }
+
     boolean isTaken()
     {
         return userId != 0;
@@ -216,7 +272,7 @@ final class Seat
     }
 
     /** Returns the number of bytes that may still be sent in this flush. */
-    private int flushOutputs(final long instanceId, final long nowNs, final InstanceHost host)
+    private int flushOutputs(final long instanceId, final long nowNs, final InstanceHost host, final int bytesMax)
     {
         if (outputsTimer.isDue(outputs.awaitsAck(), nowNs, host.limits().resendNs()))
         {
@@ -224,7 +280,7 @@ final class Seat
             host.counters().outputResends.increment();
         }
 
-        int room = FLUSH_BYTES_MAX;
+        int room = bytesMax;
         while (outputs.hasUnsent() && room > 0 && host.players().seatOutput(instanceId, this))
         {
             room -= outputs.unsentLength();

@@ -1,9 +1,9 @@
 /**
  * Running instances: their seats, the inputs of their players, and outputs until they are acknowledged.
  * <pre>
- *   SeatInput ──> Instance ──> InputQueue ──tick──> Game
- *                    │                               │ Stage
- *                    └── Seat ── UnackedOutputs <────┘
+ *   SeatInput ──> SeatTraffic ──> InputQueue ──tick──> Game
+ *                    │                                  │ GameActions
+ *                    └── Seat ── UnackedOutputs <───────┘
  *                                    └──> PlayPublisher ──> SeatOutput, SeatAttached, SeatRefused
  * </pre>
  * Reports changes of instances and seats to the master, by {@link io.muster.game.instance.MasterPublisher}. One worker

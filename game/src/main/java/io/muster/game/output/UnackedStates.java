@@ -78,6 +78,24 @@ public final class UnackedStates
         return true;
     }
 
+    /**
+     * Sets values of this buffer in another buffer, unless that has a value of the same key.
+     *
+     * @param keys one bit for each key to copy.
+     */
+    void copyTo(final UnackedStates target, final long keys)
+    {
+        for (int record = head; record < tail; record = next(record))
+        {
+            final int key = buffer.getInt(record + KEY_OFFSET);
+            if (key != REPLACED && (keys & 1L << key) != 0 && target.recordOf(key) == 0)
+            {
+                target.set(
+                    key, buffer.getLong(record + TICK_OFFSET), buffer, record + HEADER_BYTES, buffer.getInt(record));
+            }
+        }
+    }
+
     /** Schedules all values to be sent again. */
     public void rewind()
     {
@@ -178,9 +196,9 @@ public final class UnackedStates
     }
 
     /** Removes the value of a key. Leaves {@code head} at a value that is not replaced, or at {@code tail}. */
-    private void remove(final int key)
+    void remove(final int key)
     {
-        final int record = buffer == null ? 0 : buffer.getInt(key * Integer.BYTES);
+        final int record = recordOf(key);
         if (record == 0)
         {
             return;
@@ -200,6 +218,12 @@ public final class UnackedStates
             unsent = RECORDS_OFFSET;
         }
         unsent = Math.max(unsent, head);
+    }
+
+    /** Returns the offset of the value of a key, or 0. */
+    private int recordOf(final int key)
+    {
+        return buffer == null ? 0 : buffer.getInt(key * Integer.BYTES);
     }
 
     private void ensureCapacity(final int more)

@@ -1,10 +1,12 @@
 package io.muster.game.worker;
 
 import io.muster.codecs.BooleanType;
+import io.muster.codecs.EndInstanceDecoder;
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.NodeDrainingDecoder;
 import io.muster.codecs.OfferSeatDecoder;
 import io.muster.codecs.RefusalCode;
+import io.muster.codecs.SeatReason;
 import io.muster.codecs.StartInstanceDecoder;
 import io.muster.codecs.StopInstanceDecoder;
 import io.muster.codecs.VacateSeatDecoder;
@@ -30,6 +32,7 @@ final class MasterAdapter implements MessageHandler
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final StartInstanceDecoder startInstance = new StartInstanceDecoder();
     private final StopInstanceDecoder stopInstance = new StopInstanceDecoder();
+    private final EndInstanceDecoder endInstance = new EndInstanceDecoder();
     private final OfferSeatDecoder offerSeat = new OfferSeatDecoder();
     private final VacateSeatDecoder vacateSeat = new VacateSeatDecoder();
     private final NodeDrainingDecoder nodeDraining = new NodeDrainingDecoder();
@@ -87,7 +90,7 @@ final class MasterAdapter implements MessageHandler
     void stopAll()
     {
         starts.loading.cancelAll();
-        instances.stopAll();
+        instances.stopAll(nowNs);
     }
 
     private int startLoaded()
@@ -130,11 +133,12 @@ final class MasterAdapter implements MessageHandler
 
     private void onEvent(final MutableDirectBuffer buffer, final int index, final int length)
     {
-        header.wrap(buffer, index);
+        host.master().level(header.wrap(buffer, index).version());
         switch (header.templateId())
         {
             case StartInstanceDecoder.TEMPLATE_ID -> starts.on(startInstance.wrapAndApplyHeader(buffer, index, header));
             case StopInstanceDecoder.TEMPLATE_ID -> on(stopInstance.wrapAndApplyHeader(buffer, index, header));
+            case EndInstanceDecoder.TEMPLATE_ID -> on(endInstance.wrapAndApplyHeader(buffer, index, header));
             case OfferSeatDecoder.TEMPLATE_ID ->
             {
                 offerSeat.wrapAndApplyHeader(buffer, index, header);
@@ -176,8 +180,26 @@ final class MasterAdapter implements MessageHandler
         final Instance instance = instances.byId(event.instanceId());
         if (instance != null)
         {
-            instance.stop();
+            instance.stop(nowNs);
             instances.remove(instance);
+        }
+    }
+
+    /** An instance that is still loading has no game to terminate, and no player that has seen it. */
+    private void on(final EndInstanceDecoder event)
+    {
+        final SeatReason reason = event.reasonRaw() == SeatReason.NODE_DRAINED.value() ?
+            SeatReason.NODE_DRAINED : SeatReason.CLOSED_BY_OPERATOR;
+        final Instance instance = instances.byId(event.instanceId());
+        if (instance != null)
+        {
+            instance.end(reason, event.text(), nowNs);
+            removeIfGone(instance);
+        }
+        else if (starts.loading.cancel(event.instanceId()))
+        {
+            host.master().instanceEnded(event.instanceId(), reason);
+            host.master().instanceRemoved(event.instanceId());
         }
     }
 
@@ -198,7 +220,8 @@ final class MasterAdapter implements MessageHandler
         if (instance == null)
         {
             host.counters().seatsDeclined.increment();
-            host.master().seatDeclined(event.instanceId(), event.userId(), event.eventSeq(), RefusalCode.NONE, "");
+            host.master().seatDeclined(event.instanceId(), event.userId(), event.eventSeq(),
+                host.master().atLevel(RefusalCode.INSTANCE_ENDED, RefusalCode.NONE), "");
         }
         else
         {

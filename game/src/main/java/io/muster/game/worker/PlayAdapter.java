@@ -2,8 +2,8 @@ package io.muster.game.worker;
 
 import io.muster.codecs.AttachSeatDecoder;
 import io.muster.codecs.DetachSeatDecoder;
+import io.muster.codecs.FlushSeatDecoder;
 import io.muster.codecs.MessageHeaderDecoder;
-import io.muster.codecs.RefusalCode;
 import io.muster.codecs.SeatAckDecoder;
 import io.muster.codecs.SeatInputDecoder;
 import io.muster.game.instance.Instance;
@@ -23,6 +23,7 @@ final class PlayAdapter implements MessageHandler
     private final DetachSeatDecoder detachSeat = new DetachSeatDecoder();
     private final SeatInputDecoder seatInput = new SeatInputDecoder();
     private final SeatAckDecoder seatAck = new SeatAckDecoder();
+    private final FlushSeatDecoder flushSeat = new FlushSeatDecoder();
 
     private final RingBuffer fromPlayers;
     private final InstanceRegistry instances;
@@ -53,6 +54,7 @@ final class PlayAdapter implements MessageHandler
             case DetachSeatDecoder.TEMPLATE_ID -> on(detachSeat.wrapAndApplyHeader(buffer, index, header));
             case SeatInputDecoder.TEMPLATE_ID -> on(nodeId, seatInput.wrapAndApplyHeader(buffer, index, header));
             case SeatAckDecoder.TEMPLATE_ID -> on(seatAck.wrapAndApplyHeader(buffer, index, header));
+            case FlushSeatDecoder.TEMPLATE_ID -> on(flushSeat.wrapAndApplyHeader(buffer, index, header));
             default -> throw new IllegalStateException("unexpected packet " + header.templateId());
         }
     }
@@ -66,8 +68,8 @@ final class PlayAdapter implements MessageHandler
         }
         else
         {
-            instance.attach(packet, nowNs);
-            removeIfGone(instance);
+            instance.traffic().attach(packet, nowNs);
+            applyEffects(instance);
         }
     }
 
@@ -76,8 +78,8 @@ final class PlayAdapter implements MessageHandler
         final Instance instance = instances.byId(packet.instanceId());
         if (instance != null)
         {
-            instance.detach(packet.userId(), packet.attachment(), nowNs);
-            removeIfGone(instance);
+            instance.traffic().detach(packet.userId(), packet.attachment());
+            applyEffects(instance);
         }
     }
 
@@ -90,8 +92,8 @@ final class PlayAdapter implements MessageHandler
         }
         else
         {
-            instance.input(nodeId, packet, nowNs);
-            removeIfGone(instance);
+            instance.traffic().input(nodeId, packet, nowNs);
+            applyEffects(instance);
         }
     }
 
@@ -100,20 +102,33 @@ final class PlayAdapter implements MessageHandler
         final Instance instance = instances.byId(packet.instanceId());
         if (instance != null)
         {
-            instance.ack(packet, nowNs);
-            removeIfGone(instance);
+            instance.traffic().ack(packet, nowNs);
+            applyEffects(instance);
+        }
+    }
+
+    private void on(final FlushSeatDecoder packet)
+    {
+        final Instance instance = instances.byId(packet.instanceId());
+        if (instance == null)
+        {
+            players.seatFlushed(packet.nodeId(), packet.instanceId(), packet.userId(), packet.eventSeq());
+        }
+        else
+        {
+            instance.traffic().flush(packet, nowNs);
+            applyEffects(instance);
         }
     }
 
     private void reject(final int nodeId, final long instanceId, final long userId, final long eventSeq)
     {
-        final RefusalCode code =
-            instances.hasEnded(instanceId) ? RefusalCode.INSTANCE_ENDED : RefusalCode.INSTANCE_UNKNOWN;
-        players.seatRefused(nodeId, instanceId, userId, eventSeq, code);
+        players.seatRefused(nodeId, instanceId, userId, eventSeq, instances.refusalFor(instanceId));
     }
 
-    private void removeIfGone(final Instance instance)
+    private void applyEffects(final Instance instance)
     {
+        instance.applyEffects(nowNs);
         if (instance.isClosed())
         {
             instances.remove(instance);

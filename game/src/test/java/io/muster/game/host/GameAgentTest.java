@@ -32,7 +32,7 @@ class GameAgentTest
 
         fixture.deliver(NODE, fixture.messages.seatAck(7, 11, 1));
         fixture.work();
-        assertEquals(List.of("started 7", "accepted 11", "ended 7"), fixture.master.received);
+        assertEquals(List.of("started 7", "accepted 11", "over 7", "ended 7"), fixture.master.received);
     }
 
     @Test

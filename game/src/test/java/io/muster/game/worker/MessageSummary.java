@@ -5,16 +5,18 @@ import io.muster.codecs.DeclareGameTypeDecoder;
 import io.muster.codecs.DescribeInstanceDecoder;
 import io.muster.codecs.InstanceEndedDecoder;
 import io.muster.codecs.InstanceNotStartedDecoder;
+import io.muster.codecs.InstanceOverDecoder;
 import io.muster.codecs.InstanceStartedDecoder;
 import io.muster.codecs.Keyword;
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.SeatAcceptedDecoder;
 import io.muster.codecs.SeatAttachedDecoder;
 import io.muster.codecs.SeatDeclinedDecoder;
+import io.muster.codecs.SeatFlushedDecoder;
 import io.muster.codecs.SeatOutputDecoder;
 import io.muster.codecs.SeatRefusedDecoder;
-import io.muster.codecs.SeatStateDecoder;
 import io.muster.codecs.SeatReleasedDecoder;
+import io.muster.codecs.SeatStateDecoder;
 import org.agrona.DirectBuffer;
 
 import java.nio.charset.StandardCharsets;
@@ -45,6 +47,9 @@ public final class MessageSummary
                 "released " + new SeatReleasedDecoder().wrapAndApplyHeader(buffer, offset, header).userId();
             case InstanceEndedDecoder.TEMPLATE_ID ->
                 "ended " + new InstanceEndedDecoder().wrapAndApplyHeader(buffer, offset, header).instanceId();
+            case InstanceOverDecoder.TEMPLATE_ID ->
+                "over " + new InstanceOverDecoder().wrapAndApplyHeader(buffer, offset, header).instanceId();
+            case SeatFlushedDecoder.TEMPLATE_ID -> "flushed";
             case DeclareGameTypeDecoder.TEMPLATE_ID ->
                 declared(new DeclareGameTypeDecoder().wrapAndApplyHeader(buffer, offset, header));
             case DescribeInstanceDecoder.TEMPLATE_ID ->
@@ -61,6 +66,37 @@ public final class MessageSummary
                 "capacity " + new ChangeCapacityDecoder().wrapAndApplyHeader(buffer, offset, header).capacity();
             default -> "template " + header.templateId();
         };
+    }
+
+    /** As {@link #of}, with the causes and the numbers that schema version 5 has added. */
+    static String inDetail(final DirectBuffer buffer, final int offset)
+    {
+        final MessageHeaderDecoder header = new MessageHeaderDecoder().wrap(buffer, offset);
+        final String detail = switch (header.templateId())
+        {
+            case SeatDeclinedDecoder.TEMPLATE_ID ->
+            {
+                final var it = new SeatDeclinedDecoder().wrapAndApplyHeader(buffer, offset, header);
+                yield it.code() + " " + it.text();
+            }
+            case SeatReleasedDecoder.TEMPLATE_ID ->
+            {
+                final var it = new SeatReleasedDecoder().wrapAndApplyHeader(buffer, offset, header);
+                yield it.reason() + " " + it.text();
+            }
+            case InstanceOverDecoder.TEMPLATE_ID ->
+                new InstanceOverDecoder().wrapAndApplyHeader(buffer, offset, header).reason().name();
+            case InstanceEndedDecoder.TEMPLATE_ID ->
+                new InstanceEndedDecoder().wrapAndApplyHeader(buffer, offset, header).reason().name();
+            case SeatAttachedDecoder.TEMPLATE_ID ->
+            {
+                final var it = new SeatAttachedDecoder().wrapAndApplyHeader(buffer, offset, header);
+                yield "outputs " + it.ackedOutputSeq() + " states " + it.ackedStateSeq() +
+                    (it.code() == 0 ? "" : " code " + Keyword.text(it.code()));
+            }
+            default -> "";
+        };
+        return (of(buffer, offset) + " " + detail).trim();
     }
 
     private static String declared(final DeclareGameTypeDecoder command)

@@ -75,6 +75,7 @@ public final class ScriptedGame implements Game
     private final UnsafeBuffer large = new UnsafeBuffer(new byte[Stage.OUTPUT_BYTES_MAX + 1]);
     private Stage stage;
     private int stateBytes;
+    private UnsafeBuffer lastWords;
 
     @Override
     public void init(final Stage stage)
@@ -129,6 +130,9 @@ public final class ScriptedGame implements Game
             case 'w' -> stage.send(3, payload, payload.capacity(), 8);
             case 'v' -> stateBytes = 1 << 30;
             case 's' -> stage.send(99, payload, offset, length);
+            case 'S' -> stage.sendState(seat, payload.getByte(offset + 1) - '0', payload, offset, length);
+            case 'B' -> stage.broadcastState(payload.getByte(offset + 1) - '0', payload, offset, length);
+            case 'T' -> lastWords = new UnsafeBuffer(new byte[]{ 'b', 'y', 'e' });
             default -> received.add("nothing");
         }
     }
@@ -159,6 +163,10 @@ public final class ScriptedGame implements Game
     public void terminate()
     {
         received.add("terminate");
+        if (lastWords != null)
+        {
+            stage.broadcast(lastWords, 0, lastWords.capacity());
+        }
     }
 
     @Override

@@ -3,6 +3,8 @@ package io.muster.game.worker;
 import io.muster.codecs.AttachSeatEncoder;
 import io.muster.codecs.BooleanType;
 import io.muster.codecs.DetachSeatEncoder;
+import io.muster.codecs.EndInstanceEncoder;
+import io.muster.codecs.FlushSeatEncoder;
 import io.muster.codecs.GameTypes;
 import io.muster.codecs.Keyword;
 import io.muster.codecs.MessageHeaderEncoder;
@@ -33,7 +35,7 @@ public final class TestMessages
     /** The last mailbox message of the player in later offers and packets. */
     public long eventSeq;
 
-    /** The attachment in later inputs; none by default, as from a session node of an earlier version. */
+    /** The attachment in later inputs and acknowledgements; none by default, as from an earlier session node. */
     public int inputAttachment = SeatInputEncoder.attachmentNullValue();
 
     /** The parameters in later calls of {@link #startInstance}. */
@@ -68,6 +70,28 @@ public final class TestMessages
     {
         return fullLength(new StopInstanceEncoder().wrapAndApplyHeader(buffer, 0, header)
             .instanceId(instanceId)
+            .encodedLength());
+    }
+
+    public int endInstance(final long instanceId, final SeatReason reason, final String text)
+    {
+        return fullLength(new EndInstanceEncoder().wrapAndApplyHeader(buffer, 0, header)
+            .instanceId(instanceId)
+            .reason(reason)
+            .text(text)
+            .encodedLength());
+    }
+
+    public int flushSeat(
+        final int nodeId, final long instanceId, final long userId, final long inputSeq, final SeatReason reason)
+    {
+        return fullLength(new FlushSeatEncoder().wrapAndApplyHeader(buffer, 0, header)
+            .instanceId(instanceId)
+            .userId(userId)
+            .inputSeq(inputSeq)
+            .eventSeq(eventSeq)
+            .nodeId(nodeId)
+            .reason(reason)
             .encodedLength());
     }
 
@@ -175,6 +199,7 @@ public final class TestMessages
             .userId(userId)
             .outputSeq(outputSeq)
             .ackedStateSeq(stateSeq)
+            .attachment(inputAttachment)
             .eventSeq(eventSeq)
             .encodedLength());
     }

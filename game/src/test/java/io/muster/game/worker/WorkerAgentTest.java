@@ -250,11 +250,11 @@ class WorkerAgentTest
         fixture.input(GAME, ANN, 1, "b!");
         fixture.input(GAME, ANN, 2, "q");
         fixture.advance(500);
-        assertEquals(List.of(), fixture.commands());
+        assertEquals(List.of("over 7"), fixture.commands());
 
         fixture.ack(GAME, ANN, 1);
         fixture.advance(500);
-        assertEquals(List.of(), fixture.commands());
+        assertEquals(List.of("released 11"), fixture.commands());
 
         fixture.attach(4, GAME, BOB, 1, 0);
         fixture.ack(GAME, BOB, 1);

@@ -1,18 +1,22 @@
 package io.muster.game.worker;
 
+import io.muster.codecs.MessageHeaderEncoder;
+import io.muster.codecs.SeatReason;
 import io.muster.game.GameType;
 import io.muster.game.instance.InstanceCounters;
 import io.muster.game.instance.InstanceHost;
 import io.muster.game.instance.InstanceLimits;
-import io.muster.game.output.OutputLimits;
 import io.muster.game.instance.MasterPublisher;
 import io.muster.game.journal.Journal;
+import io.muster.game.output.OutputLimits;
 import io.muster.node.status.Counters;
+import org.agrona.DirectBuffer;
 
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
 
 /** A worker whose channel and clock are controlled by a test. */
 final class WorkerFixture
@@ -33,6 +37,8 @@ final class WorkerFixture
     final InstanceCounters counted;
     final WorkerChannel channel = WorkerChannel.ofBytes(1 << 18, 1 << 20);
     final TestMessages messages = new TestMessages();
+    /** Formats the commands and packets of the worker. */
+    BiFunction<DirectBuffer, Integer, String> summary = MessageSummary::of;
     private final WorkerAgent worker;
     private long nowNs;
 
@@ -65,6 +71,25 @@ final class WorkerFixture
     void stop(final long instanceId)
     {
         event(messages.stopInstance(instanceId));
+    }
+
+    void end(final long instanceId, final SeatReason reason, final String text)
+    {
+        event(messages.endInstance(instanceId, reason, text));
+    }
+
+    /** Sends the FlushSeat of a player that leaves after an input. */
+    void flush(final long instanceId, final long userId, final long inputSeq, final SeatReason reason)
+    {
+        packet(NODE, messages.flushSeat(NODE, instanceId, userId, inputSeq, reason));
+    }
+
+    /** Sends an event that changes nothing, as a master at feature level 4 does. */
+    void lowerLevel()
+    {
+        final int length = messages.stopInstance(Long.MAX_VALUE);
+        new MessageHeaderEncoder().wrap(messages.buffer, 0).version(4);
+        event(length);
     }
 
     void offer(final long instanceId, final long userId, final int seat, final String name)
@@ -154,7 +179,7 @@ final class WorkerFixture
         {
             if (typeId != MasterPublisher.INSTANCE_REMOVED)
             {
-                sent.add(MessageSummary.of(buffer, index));
+                sent.add(summary.apply(buffer, index));
             }
         });
         return sent;
@@ -166,9 +191,8 @@ final class WorkerFixture
         final List<String> sent = new ArrayList<>();
         while (channel.toPlayers().size() > 0)
         {
-            channel.toPlayers().read((nodeId, buffer, index, length) -> sent.add(nodeId + " " +
-                MessageSummary.of(buffer,
-                index)));
+            channel.toPlayers().read(
+                (nodeId, buffer, index, length) -> sent.add(nodeId + " " + summary.apply(buffer, index)));
         }
         return sent;
     }

@@ -92,6 +92,7 @@ public final class GameNodePublisher
         seatAck.wrapAndApplyHeader(buffer, 0, header)
             .instanceId(player.seat.instanceId)
             .userId(player.userId())
+            .attachment(player.seat.attachment)
             .outputSeq(ack.outputSeq())
             .ackedStateSeq(ack.ackedStateSeq())
             .eventSeq(eventSeq(player, ack.eventSeq()));

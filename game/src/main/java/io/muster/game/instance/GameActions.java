@@ -1,0 +1,191 @@
+package io.muster.game.instance;
+
+import io.muster.game.LeaveReason;
+import io.muster.game.WriteOutcome;
+import io.muster.game.journal.JournaledGame;
+import io.muster.game.runner.GameListener;
+import io.muster.game.runner.GameRunner;
+import io.muster.game.runner.GameSetup;
+import io.muster.game.runner.GameWrite;
+import io.muster.game.store.InstanceAccounts;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/** Carries out what one game does: records each action in the journal, and passes it to seats, store or master. */
+final class GameActions implements GameListener
+{
+    final GameRunner runner;
+    private final long id;
+    private final JournaledGame game;
+    private final Seats seats;
+    private final SeatClosing closing;
+    /** Null if the game does not use the store. */
+    private final InstanceAccounts accounts;
+    private final InstanceHost host;
+    private final UnsafeBuffer stateView = new UnsafeBuffer(0, 0);
+    private long nowNs;
+
+    GameActions(
+        final long id,
+        final GameSetup setup,
+        final JournaledGame game,
+        final Seats seats,
+        final SeatClosing closing,
+        final InstanceAccounts accounts,
+        final InstanceHost host)
+    {
+        this.id = id;
+        this.game = game;
+        this.seats = seats;
+        this.closing = closing;
+        this.accounts = accounts;
+        this.host = host;
+        runner = new GameRunner(setup, game, this);
+    }
+
+    /** Closes the seats that the game has released, and terminates a game that has ended. */
+    void apply(final long newNowNs)
+    {
+        nowNs = newNowNs;
+        runner.applyEffects();
+    }
+
+    /** Tells the game that a player has left. */
+    void leave(final Seat seat, final LeaveReason reason)
+    {
+        endAccount(seat);
+        runner.leave(seat.number, reason);
+    }
+
+    /** Tells the game if a player is connected, unless the game knows. */
+    void setConnected(final Seat seat, final boolean isConnected)
+    {
+        if (isConnected)
+        {
+            runner.reconnect(seat.number);
+        }
+        else
+        {
+            runner.disconnect(seat.number);
+        }
+    }
+
+    @Override
+    public void onEventSent(final int seat, final DirectBuffer payload, final int offset, final int length)
+    {
+        for (int i = Seats.first(seat); i <= seats.last(seat); i++)
+        {
+            if (runner.canReceive(i))
+            {
+                seats.bufferOutput(seats.at(i), runner.stage().tick(), payload, offset, length);
+                evictIfOverrun(seats.at(i));
+            }
+        }
+        game.recordEvent(seat, payload, offset, length);
+    }
+
+    @Override
+    public void onStateSent(
+        final int seat, final int key, final DirectBuffer payload, final int offset, final int length)
+    {
+        final boolean isToAll = seat == ALL_SEATS;
+        stateView.wrap(payload, offset, length);
+        if (isToAll)
+        {
+            seats.storeBroadcast(runner.stage().tick(), key, stateView);
+        }
+        for (int i = Seats.first(seat); i <= seats.last(seat); i++)
+        {
+            if (runner.canReceive(i))
+            {
+                seats.bufferState(seats.at(i), runner.stage().tick(), key, stateView, isToAll);
+                evictIfOverrun(seats.at(i));
+            }
+        }
+        game.recordState(seat, key, payload, offset, length);
+    }
+
+    @Override
+    public void onWrite(final GameWrite write)
+    {
+        game.recordWrite(write, WriteOutcome.Cause.NONE);
+        if (accounts == null || !accounts.write(write))
+        {
+            runner.queueOutcome(
+                WriteOutcome.refused(write.number(), write.accountId(), WriteOutcome.Cause.OWNER_FOREIGN));
+        }
+    }
+
+    @Override
+    public void onWriteRefused(final GameWrite write, final WriteOutcome.Cause cause)
+    {
+        game.recordWrite(write, cause);
+    }
+
+    @Override
+    public void onSeatReleased(final int seat)
+    {
+        onSeatReleased(seat, "");
+    }
+
+    @Override
+    public void onSeatReleased(final int seat, final String text)
+    {
+        game.recordRelease(seat, text);
+    }
+
+    @Override
+    public void onDeclined(final String text)
+    {
+        game.recordDecline(text);
+    }
+
+    @Override
+    public void onEnded()
+    {
+        game.recordEnd();
+    }
+
+    @Override
+    public void onResult(final int[] ranks)
+    {
+        game.recordResult(ranks);
+        host.master().reportResult(id, ranks);
+    }
+
+    @Override
+    public void onResult(final long[] userIds, final int[] ranks)
+    {
+        game.recordResult(userIds, ranks);
+    }
+
+    @Override
+    public void onFailed(final Throwable thrown)
+    {
+        game.recordFailure(thrown);
+    }
+
+    @Override
+    public void onSeatVacated(final int seatNumber)
+    {
+        final Seat seat = seats.at(seatNumber);
+        endAccount(seat);
+        closing.closeReleased(seat, "", nowNs);
+    }
+
+    private void evictIfOverrun(final Seat seat)
+    {
+        if (seat.isOverrun)
+        {
+            runner.evict(seat.number);
+        }
+    }
+
+    private void endAccount(final Seat seat)
+    {
+        if (accounts != null)
+        {
+            accounts.onSeatEnded(seat.number);
+        }
+    }
+}

@@ -1,0 +1,42 @@
+package io.muster.game.instance;
+
+import io.muster.codecs.SeatReason;
+
+/** How far the end of one seat has come. {@link SeatClosing} decides the steps. */
+final class SeatEnd
+{
+    /** The reason for the game while the player waits to leave; otherwise null. */
+    SeatReason leaveReason;
+    /** The last input of a player that leaves. */
+    long lastInputSeq;
+    /** The session node that waits for SeatFlushed, or 0. */
+    int flushNodeId;
+    long flushEventSeq;
+
+    /** The reason for the master, once the game no longer has the player; otherwise null. */
+    SeatReason reason;
+    String text = "";
+    /** The time at which the present step began. */
+    long sinceNs;
+    /** The longest duration of the present step. */
+    long waitNs;
+
+    void await(final long nowNs, final long newWaitNs)
+    {
+        sinceNs = nowNs;
+        waitNs = newWaitNs;
+    }
+
+    boolean isOverdue(final long nowNs)
+    {
+        return nowNs - sinceNs >= waitNs;
+    }
+
+    void reset()
+    {
+        leaveReason = null;
+        flushNodeId = 0;
+        reason = null;
+        text = "";
+    }
+}

@@ -1,0 +1,65 @@
+package io.muster.game.output;
+
+import org.agrona.DirectBuffer;
+
+/**
+ * The newest value of each state key that one player was sent, acknowledged or not. A client that has restarted needs
+ * them all again. A value that was broadcast is stored once for the instance, and here only its key is noted.
+ */
+public final class CurrentStates
+{
+    private static final long ALL_KEYS = -1;
+
+    private final UnackedStates own;
+    private final UnackedStates broadcasts;
+    /** One bit for each key whose newest value was broadcast. */
+    private long broadcastKeys;
+
+    /** @param broadcasts the newest broadcast of each key in the instance; never acknowledged. */
+    public CurrentStates(final BufferPool pool, final UnackedStates broadcasts)
+    {
+        own = new UnackedStates(pool);
+        this.broadcasts = broadcasts;
+    }
+
+    /** Stores a value that only this player was sent. */
+    public void set(final int key, final long tick, final DirectBuffer state)
+    {
+        own.set(key, tick, state, 0, state.capacity());
+        broadcastKeys &= ~(1L << key);
+    }
+
+    /** Notes that the player was sent the newest broadcast of a key. */
+    public void onBroadcast(final int key)
+    {
+        own.remove(key);
+        broadcastKeys |= 1L << key;
+    }
+
+    /** Includes the broadcasts from before the player came. */
+    public void addEarlierBroadcasts()
+    {
+        broadcastKeys = ALL_KEYS;
+    }
+
+    /** Keeps the present values, so that a player that has lost its seat does not see later broadcasts. */
+    public void freeze()
+    {
+        broadcasts.copyTo(own, broadcastKeys);
+        broadcastKeys = 0;
+    }
+
+    /** Schedules each value to be sent again under a new number, unless the value is still unacknowledged. */
+    public void copyTo(final UnackedStates unacked)
+    {
+        own.copyTo(unacked, ALL_KEYS);
+        broadcasts.copyTo(unacked, broadcastKeys);
+    }
+
+    /** Removes all values, for another player. */
+    public void reset()
+    {
+        own.reset();
+        broadcastKeys = 0;
+    }
+}
