@@ -107,7 +107,8 @@ function layoutOf(element, types)
     const layout = { fields: [], groups: [], data: [], blockLength: 0 };
     for (const child of element.children)
     {
-        const { name, type } = child.attributes;
+        const { name, type, dimensionType } = child.attributes;
+        const sinceVersion = Number(child.attributes.sinceVersion ?? 0);
         if (child.name === 'field')
         {
             const codec = codecOf(type, types);
@@ -116,14 +117,38 @@ function layoutOf(element, types)
         }
         else if (child.name === 'group')
         {
-            layout.groups.push({ name, layout: layoutOf(child, types) });
+            layout.groups.push(
+                { name, sinceVersion, max: maxOf(dimensionType, types), layout: layoutOf(child, types) });
         }
         else if (child.name === 'data')
         {
-            layout.data.push({ name, isText: type.endsWith('String') });
+            layout.data.push({ name, sinceVersion, max: maxOf(type, types), isText: type.endsWith('String') });
         }
     }
     return layout;
+}
+
+/** Returns the limit of the entries of a group, or of the bytes of data. */
+function maxOf(typeName, types)
+{
+    return Number(types.get(typeName)?.children.find(part => part.attributes.maxValue)?.attributes.maxValue ?? 65534);
+}
+
+function checkLimits(layout, values)
+{
+    for (const part of [...layout.groups, ...layout.data])
+    {
+        const value = toBytes(values[part.name] ?? []);
+        if (value.length > part.max)
+        {
+            const unit = part.layout ? 'entries' : 'bytes';
+            throw new RangeError(`${part.name} may have ${part.max} ${unit}, not ${value.length}`);
+        }
+        if (part.layout)
+        {
+            value.forEach(entry => checkLimits(part.layout, entry));
+        }
+    }
 }
 
 function write(buffer, begin, layout, values)
@@ -154,8 +179,8 @@ function write(buffer, begin, layout, values)
     return at;
 }
 
-/** Reads with the sender's block length, so that the blocks of earlier and later versions are understood. */
-function read(buffer, begin, layout, blockLength, values)
+/** Reads with the sender's block length and version, so that messages of earlier and later versions are understood. */
+function read(buffer, begin, layout, blockLength, version, values)
 {
     for (const { name, codec, offset } of layout.fields)
     {
@@ -164,19 +189,28 @@ function read(buffer, begin, layout, blockLength, values)
     let at = begin + blockLength;
     for (const group of layout.groups)
     {
+        values[group.name] = [];
+        if (group.sinceVersion > version)
+        {
+            continue;
+        }
         const entryLength = buffer.getUint16(at, true);
         const count = buffer.getUint16(at + 2, true);
         at += 4;
-        values[group.name] = [];
         for (let i = 0; i < count; i++)
         {
             const entry = {};
-            at = read(buffer, at, group.layout, entryLength, entry);
+            at = read(buffer, at, group.layout, entryLength, version, entry);
             values[group.name].push(entry);
         }
     }
-    for (const { name, isText } of layout.data)
+    for (const { name, sinceVersion, isText } of layout.data)
     {
+        if (sinceVersion > version)
+        {
+            values[name] = isText ? '' : new Uint8Array();
+            continue;
+        }
         const length = buffer.getUint16(at, true);
         const bytes = bytesOf(buffer, at + 2, length);
         values[name] = isText ? toText(bytes) : bytes.slice();
@@ -220,18 +254,30 @@ export class Schema
         return bytesOf(buffer, 0, write(buffer, 8, layout, values)).slice();
     }
 
+    /**
+     * Checks the groups and the data of a message, which a session node would refuse as malformed.
+     *
+     * @param {string} name
+     * @param {object} values
+     * @throws {RangeError} if one is longer than the schema allows.
+     */
+    checkLimits(name, values)
+    {
+        checkLimits(this.#byName.get(name).layout, values);
+    }
+
     /** Decodes a message: returns the values of its fields, and its name as `message`; nothing if it is unknown. */
     decode(bytes)
     {
         const buffer = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
-        const [blockLength, template, schemaId] = [0, 2, 4].map(at => buffer.getUint16(at, true));
+        const [blockLength, template, schemaId, version] = [0, 2, 4, 6].map(at => buffer.getUint16(at, true));
         const message = this.#byTemplate.get(template);
         if (schemaId !== this.#id || !message)
         {
             return {};
         }
         const values = { message: message.name };
-        read(buffer, 8, message.layout, blockLength, values);
+        read(buffer, 8, message.layout, blockLength, version, values);
         return values;
     }
 }

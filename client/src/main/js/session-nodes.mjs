@@ -7,11 +7,18 @@ const STOP_SPREAD_MS = 1_000;
 
 export class SessionNodes
 {
+    /** @type {string[]} the addresses without TLS that were replaced by `secureUrl`. */
+    rejectedUrls;
+
     #ids;
     #urls;
 
-    /** @param isWebSocket true for the addresses of browsers. */
-    constructor({ nodes, webSocketUrls }, isWebSocket)
+    /**
+     * @param {boolean} isWebSocket true for the addresses of browsers.
+     * @param {string} [secureUrl] the wss:// address at which the list was received. It replaces each address without
+     *     TLS, so that a key is never sent in clear text.
+     */
+    constructor({ nodes, webSocketUrls }, isWebSocket, secureUrl)
     {
         const advertised = new Map(webSocketUrls.map(({ nodeId, url }) => [nodeId, url]));
         this.#ids = nodes.map(node => node.nodeId);
@@ -21,6 +28,8 @@ export class SessionNodes
             return isWebSocket ?
                 advertised.get(nodeId) ?? `ws://${name}:${webSocketPort}/` : `tcp://${name}:${tcpPort}`;
         });
+        this.rejectedUrls = secureUrl ? this.#urls.filter(url => !isSecure(url)) : [];
+        this.#urls = this.#urls.map(url => this.rejectedUrls.includes(url) ? secureUrl : url);
     }
 
     get count()
@@ -46,6 +55,16 @@ export class SessionNodes
         const others = this.#urls.filter(url => url !== failed);
         return others.length === 0 ? failed : others[Math.floor(Math.random() * others.length)];
     }
+}
+
+/**
+ * True if a WebSocket to the address uses TLS.
+ *
+ * @param {string} url
+ */
+export function isSecure(url)
+{
+    return /^(wss|https):/i.test(url);
 }
 
 /** Waits before the first attempt to reconnect. @param code the reason for which the connection has ended. */

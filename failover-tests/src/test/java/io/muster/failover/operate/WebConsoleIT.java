@@ -126,7 +126,7 @@ class WebConsoleIT
             shouldCancelTheDrainOf(tab.page.textContent(".detail a[href*=nodes]"));
             tab.open("instances").click(".row-link").click("[data-do=closeInstance]").expect("dialog", "for 2 players")
                 .confirm();
-            bob.expect(".passing", "SeatClosed INSTANCE_ENDED").choose("game", "arena").click("button:text('Join')")
+            bob.expect(".passing", "SeatClosed CLOSED_BY_OPERATOR").choose("game", "arena").click("button:text('Join')")
                 .press("move", "Left").expect(".board", "applied 1 move ");
 
             tab.open("users").enter("where", "name=Bob").expect(".found", "1 user\\s").click(".row-link")

@@ -15,10 +15,12 @@ export const key = 'y';
 
 const CUT_MS = 3_000;
 const LOG_MAX = 12;
+const JOINS_MAX = 3;
 const ARENA = 21;
 const COLUMNS = 7;
 const ROWS = 6;
-const LOGGED = ['Welcome', 'SeatGranted', 'SeatClosed', 'Attached', 'Refused', 'Closing', 'Disconnected'];
+const LOGGED = ['Welcome', 'SeatGranted', 'SeatClosed', 'Attached', 'Refused', 'Closing', 'Disconnected',
+    'MatchFound', 'TicketEnded', 'Warning'];
 const MOVES = { Left: [-1, 0, '←'], Up: [0, -1, '↑'], Down: [0, 1, '↓'], Right: [1, 0, '→'] };
 const GUEST = 'guest-' + Math.floor(Math.random() * 10_000);
 
@@ -28,6 +30,7 @@ let player = null;
 let seat = null;
 let output = null;
 let wanted = null;
+let isSearching = false;
 let log = [];
 
 const indexes = count => [...Array(count).keys()];
@@ -47,7 +50,7 @@ async function join({ name, game })
     {
         return takeSeat();
     }
-    player?.logout();
+    await player?.logout();
     try
     {
         player = new Player(schemas[0], node.webSocketUrl || `ws://${host}:${node.webSocketPort}/`, name, onMessage);
@@ -58,43 +61,85 @@ async function join({ name, game })
     }
 }
 
-/** Joins an instance with a free seat, or creates one. */
 async function takeSeat()
 {
     const gameType = wanted;
+    [wanted, isSearching] = [null, true];
+    try
+    {
+        await joinOthers(player, gameType);
+    }
+    catch (error)
+    {
+        toast(() => ({ kind: 'bad', title: 'No seat in ' + gameType, text: error.message }));
+    }
+    isSearching = false;
+    changed();
+}
+
+/** Takes the fullest open room. If the others play in matches, a ticket leads to them. Otherwise they must come. */
+async function joinOthers({ rooms, tickets }, gameType)
+{
+    const listed = await rooms.find(gameType, { includesFull: true }).then(page => page.rooms, () => null);
+    const open = listed ? await rooms.find(gameType, { tags: gameType === 'arena' ? ['fresh'] : [] }) :
+        await openInstances(gameType);
+    for (const { instanceId } of open.rooms.sort((a, b) => b.seatsTaken - a.seatsTaken).slice(0, JOINS_MAX))
+    {
+        if (await rooms.join(instanceId).catch(() => null)) // Another player may have taken the seat.
+        {
+            return;
+        }
+    }
+    if (listed?.some(room => room.isMatched))
+    {
+        tickets.submit(gameType); // The sample queues are named like their games.
+        return;
+    }
+    await (listed ? rooms.joinOrCreate(gameType) : rooms.create(gameType));
+}
+
+/** A cluster below feature level 5 has no lists for players. */
+async function openInstances(gameType)
+{
     const where = `type=${gameType} free>0 state=running${gameType === 'arena' ? ' tag=fresh' : ''}`;
-    const open = (await call('GET', withQuery('/v1/instances', { where, limit: 1 }))).data?.items[0];
-    wanted = open && gameType;
-    player.request(open ? 'Join' : 'Create', { instanceId: open?.id, gameType });
+    const items = (await call('GET', withQuery('/v1/instances', { where, limit: JOINS_MAX }))).data?.items ?? [];
+    return { rooms: items.map(({ id, seatsTaken }) => ({ instanceId: BigInt(id), seatsTaken })) };
 }
 
 function onMessage(message)
 {
-    const { message: name, resumed, sentence, reason, instanceId } = message;
-    const isResumed = resumed === 'TRUE';
+    const name = message.message;
     if (LOGGED.includes(name))
     {
-        const note = sentence ?? reason ?? (isResumed ? 'resumed' : instanceId ? `instance ${instanceId}` : '');
-        log = [{ timeMs: world.cluster && nowMs(), name, note }, ...log].slice(0, LOG_MAX);
+        log = [{ timeMs: world.cluster && nowMs(), name, note: noteOf(message) }, ...log].slice(0, LOG_MAX);
     }
-    if (name === 'Welcome' && wanted && !isResumed)
+    if (name === 'Welcome' && wanted)
     {
         takeSeat();
     }
-    else if (name === 'Refused' && wanted && message.requestSeq)
+    else if (name === 'TicketStatus' && message.state === 'PROPOSED')
     {
-        player.request('Create', { gameType: wanted }); // Another player has taken the seat.
-        wanted = null;
+        player.tickets.answer(true);
     }
     else if (name === 'SeatGranted')
     {
-        [seat, output, wanted] = [player.seat, null, null];
+        [seat, output] = [player.seat, null];
     }
     else if (name === 'Output')
     {
         output = samples.decode(message.payload);
     }
     changed();
+}
+
+function noteOf({ message: name, resumed, sentence, reason, text, code, instanceId })
+{
+    if (reason)
+    {
+        return text ? `${reason}: ${text}` : reason;
+    }
+    return sentence ?? (name === 'TicketEnded' ? code : resumed === 'TRUE' ? 'resumed' :
+        instanceId ? `instance ${instanceId}` : '');
 }
 
 export const actions = {
@@ -109,12 +154,14 @@ export function view()
 {
     const board = { ArenaState: arena, ConnectFourBoard: connectFour }[output?.message];
     const isIn = player && player.state !== 'closed';
+    const isWaiting = isSearching || player?.tickets.isOpen;
     return html`${head(title, 'Join a sample game as a real player. Cut the connection and play on: nothing is lost.')}
         <form class="fields" data-action="join"><label class="field">Name
         <input name="name" value="${GUEST}" required ${isIn && 'readonly'}></label>
         ${select('game', 'Game', [['arena', 'Arena, ten seconds'], ['connect-four', 'Connect Four, two players']])}
-        <button class="btn primary" ${player?.seat && 'disabled'}>Join</button></form>
-        <div class="cols main-side">${panel('Game', board ? html`<div class="board">${board()}</div>` :
+        <button class="btn primary" ${(player?.seat || isWaiting) && 'disabled'}>Join</button></form>
+        <div class="cols main-side">${panel('Game', isWaiting ? quiet('Looking for other players…') :
+            board ? html`<div class="board">${board()}</div>` :
             emptyState('No game yet', 'For other players, open this page twice, or run:', './muster bots --players 5'))}
         ${panel('Connection', player ? connection(isIn) : quiet('Not connected.'))}</div>`;
 }
