@@ -101,11 +101,10 @@ final class JournalCallWriter
     void join(final JournalCursor cursor, final int seat, final Player player)
     {
         capture.beginBatch();
-        final byte[] name = player.name().getBytes(StandardCharsets.UTF_8);
-        cursor.names[seat] = name;
+        cursor.occupy(seat, player);
+        final byte[] name = cursor.names[seat];
+        final byte[] ticket = cursor.tickets[seat];
         final DirectBuffer joinData = player.joinData();
-        final byte[] ticket = TicketConverter.toJournal(player.ticket());
-        cursor.tickets[seat] = ticket;
         final int index = cursor.claim(capture, GameJoinedEncoder.BLOCK_LENGTH +
             GameJoinedEncoder.nameHeaderLength() + name.length +
             GameJoinedEncoder.joinDataHeaderLength() + joinData.capacity() +

@@ -7,9 +7,11 @@ import io.muster.codecs.Keyword;
 import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.codecs.seat.RoomLimits;
 import io.muster.game.Origin;
+import io.muster.game.Player;
 import io.muster.game.runner.GameSetup;
 import io.muster.node.capture.CaptureRing;
 
+import java.nio.charset.StandardCharsets;
 import java.util.Map;
 
 /**
@@ -74,6 +76,13 @@ public final class JournalCursor
     {
         key = newKey;
         return this;
+    }
+
+    /** Encodes the name and the ticket of the user who takes a place. */
+    void occupy(final int place, final Player player)
+    {
+        names[place] = player.name().getBytes(StandardCharsets.UTF_8);
+        tickets[place] = TicketConverter.toJournal(player.ticket());
     }
 
     /** Returns the seat that messages have for a place. */

@@ -72,7 +72,7 @@ class StateVerifierTest
 
     private void join(final GameRunner runner, final int seat, final Player player)
     {
-        cursor.names[seat] = player.name().getBytes(StandardCharsets.UTF_8);
+        cursor.occupy(seat, player);
         runner.join(seat, player);
     }
 
