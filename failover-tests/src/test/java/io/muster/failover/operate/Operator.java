@@ -73,7 +73,18 @@ public record Operator(Path folder)
     /** Starts the cluster with settings of the form NAME=VALUE. Returns the output. */
     public String up(final PortBlock ports, final List<String> settings)
     {
-        return run("up --first-port " + ports.port(0) + " --set " + String.join(" --set ", settings));
+        return run(upCommand(ports, settings));
+    }
+
+    /** Starts the cluster with settings, and with the games of a jar in its folder. Returns the output. */
+    public String up(final PortBlock ports, final List<String> settings, final Path games)
+    {
+        return run(upCommand(ports, settings) + " --games " + folder.relativize(games));
+    }
+
+    private static String upCommand(final PortBlock ports, final List<String> settings)
+    {
+        return "up --first-port " + ports.port(0) + " --set " + String.join(" --set ", settings);
     }
 
     /** Stops whatever runs of the cluster. */

@@ -25,13 +25,16 @@ final class SharedCluster implements AutoCloseable
 
     final Operator operator;
     final TestCluster players;
+    /** The jar of the {@link Puppet}, which the game nodes run beside the samples. */
+    final Path puppetJar;
 
     private final PortBlock ports = PortBlock.claim();
 
     SharedCluster() throws IOException
     {
         operator = new Operator(Files.createTempDirectory("muster-shared-"));
-        operator.up(ports, SETTINGS);
+        puppetJar = PuppetJar.writeTo(operator.folder());
+        operator.up(ports, SETTINGS, puppetJar);
         players = new TestCluster(operator.cluster());
     }
 
