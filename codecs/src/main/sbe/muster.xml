@@ -1616,6 +1616,7 @@
         <field name="answerWithinMs" id="7" type="int32" description="If PROPOSED"/>
         <field name="code" id="8" type="RefusalCode" description="If REFUSED"/>
         <field name="state" id="9" type="TicketState"/>
+        <field name="ticketEpoch" id="11" type="int64" sinceVersion="5" description="For TICKET_STALE: the last event that has ended a ticket of this user. A player that has not received that event yet waits for it"/>
         <data name="detail" id="10" type="reasonString" description="If REFUSED: the attribute or rule"/>
     </sbe:message>
     <sbe:message name="MatchFound" id="215" semanticType="master>player" sinceVersion="4" description="The player has a match. SeatGranted follows; if the instance does not start, the ticket waits again">
@@ -1699,7 +1700,7 @@
             <field name="partyId" id="11" type="int64"/>
             <field name="team" id="12" type="uint8" description="For the game"/>
             <field name="ruleTeam" id="13" type="uint8" description="For the rules, which may divide a team"/>
-            <data name="attributes" id="14" type="attributesMessage" description="Empty without backfill"/>
+            <data name="attributes" id="14" type="attributesMessage" description="For the game and for backfill. Before version 5 empty without backfill"/>
         </group>
         <data name="region" id="15" type="nameString"/>
         <data name="parameters" id="16" type="parameterBytes"/>
@@ -1779,6 +1780,7 @@
         <field name="seatsFree" id="8" type="uint8"/>
         <field name="ruleTeam" id="9" type="uint8"/>
         <field name="accountId" id="12" type="int64" sinceVersion="5" description="The account of the user; 0 for a visitor"/>
+        <field name="isFormer" id="13" type="BooleanType" sinceVersion="5" description="TRUE for a player that has left or was declined, and must not be filled in again. These messages come first, and players does not count them"/>
         <data name="region" id="10" type="nameString"/>
         <data name="attributes" id="11" type="attributesMessage"/>
     </sbe:message>
@@ -1808,6 +1810,8 @@
             <field name="players" id="10" type="uint8"/>
             <field name="accountId" id="11" type="int64" sinceVersion="5" description="The account of the player; 0 for a visitor"/>
             <field name="resultId" id="12" type="int64" sinceVersion="5" description="Equal in all rows of a result, and higher than that of every earlier result, also after a restore; 0 if no row has an account"/>
+            <field name="isReplaced" id="13" type="BooleanType" sinceVersion="5" description="TRUE if a later row of the result has the seat of this player"/>
+            <field name="hasOwnRank" id="14" type="BooleanType" sinceVersion="5" description="TRUE if the player has left and the game has ranked the player itself, so that the rank of its team does not apply"/>
         </group>
     </sbe:message>
     <sbe:message name="QueueRecord" id="240" semanticType="master>master" sinceVersion="4" description="A queue. Its definition and its QueueChanged are in BytesRecords">
@@ -1838,7 +1842,7 @@
         <field name="instanceId" id="2" type="int64"/>
         <field name="userId" id="3" type="int64"/>
         <field name="ratingKey" id="4" type="int64"/>
-        <field name="seat" id="5" type="uint8"/>
+        <field name="seat" id="5" type="uint8" description="From version 5: 253 for a player that the game has declined"/>
         <field name="team" id="6" type="uint8"/>
         <field name="ruleTeam" id="7" type="uint8"/>
         <field name="hasLeft" id="8" type="uint8"/>
@@ -1852,7 +1856,7 @@
         <field name="rank" id="5" type="uint8"/>
         <field name="playersLeft" id="6" type="uint8"/>
         <field name="players" id="7" type="uint8"/>
-        <field name="reserved" id="8" type="int32"/>
+        <field name="reserved" id="8" type="int32" description="From version 5: the first byte is isReplaced of Results, and the second is hasOwnRank"/>
         <field name="accountId" id="9" type="int64" sinceVersion="5" description="As in Results"/>
         <field name="resultId" id="10" type="int64" sinceVersion="5" description="As in Results"/>
     </sbe:message>
@@ -2376,6 +2380,32 @@
     </sbe:message>
 
     <!-- Tickets of disconnected players -->
+    <sbe:message name="TicketRestored" id="470" semanticType="session>player" sinceVersion="5" description="The ticket that was open when an earlier connection of this user closed; follows Welcome. A client without an open ticket sends these fields in SubmitTicket or CancelTicket. Any other client ignores the message">
+        <field name="ticketId" id="1" type="int64"/>
+        <field name="eventSeq" id="2" type="int64" description="As in SubmitTicket. This is no mailbox message"/>
+        <field name="createdMs" id="3" type="int64"/>
+        <field name="proof" id="4" type="NumberSecret"/>
+        <group name="queues" id="5" dimensionType="queueGroup">
+            <field name="queue" id="6" type="Keyword"/>
+        </group>
+        <group name="party" id="7" dimensionType="partyGroup">
+            <field name="userId" id="8" type="int64"/>
+        </group>
+        <data name="attributes" id="9" type="attributesMessage"/>
+    </sbe:message>
+    <sbe:message name="StoreTicket" id="471" semanticType="session>master" sinceVersion="5" description="A part of the open ticket of a closed connection. The master stores the bytes until the ticket ends. A ticket without bytes deletes the stored one">
+        <field name="userId" id="1" type="int64"/>
+        <field name="eventSeq" id="2" type="int64" description="Of the ticket"/>
+        <field name="partOffset" id="3" type="uint16" description="The number of bytes in earlier parts"/>
+        <field name="isLast" id="4" type="BooleanType"/>
+        <data name="part" id="5" type="partBytes"/>
+    </sbe:message>
+    <sbe:message name="StoredTicket" id="472" semanticType="master>session" sinceVersion="5" description="A part of the stored ticket of a user. Follows UserEntered, or a StoreTicket that arrives later">
+        <field name="userId" id="1" type="int64"/>
+        <field name="partOffset" id="2" type="uint16" description="The number of bytes in earlier parts"/>
+        <field name="isLast" id="3" type="BooleanType"/>
+        <data name="part" id="4" type="partBytes"/>
+    </sbe:message>
 
     <!-- Crashed instances -->
 

@@ -26,6 +26,7 @@ import io.muster.codecs.SessionHeartbeatDecoder;
 import io.muster.codecs.SessionNodesDecoder;
 import io.muster.codecs.StateDecoder;
 import io.muster.codecs.TicketEndedDecoder;
+import io.muster.codecs.TicketRestoredDecoder;
 import io.muster.codecs.TicketStatusDecoder;
 import io.muster.codecs.UserDescribedDecoder;
 import io.muster.codecs.WelcomeDecoder;
@@ -58,6 +59,7 @@ final class SessionAdapter
     private final AttachedDecoder attached = new AttachedDecoder();
     private final ResyncDecoder resync = new ResyncDecoder();
     private final TicketStatusDecoder ticketStatus = new TicketStatusDecoder();
+    private final TicketRestoredDecoder ticketRestored = new TicketRestoredDecoder();
     private final MatchFoundDecoder matchFound = new MatchFoundDecoder();
     private final TicketEndedDecoder ticketEnded = new TicketEndedDecoder();
     private final AccountAcceptedDecoder accountAccepted = new AccountAcceptedDecoder();
@@ -120,6 +122,8 @@ final class SessionAdapter
             case AttachedDecoder.TEMPLATE_ID -> on(attached.wrapAndApplyHeader(frame, 0, header));
             case TicketStatusDecoder.TEMPLATE_ID ->
                 player.facets().tickets.on(ticketStatus.wrapAndApplyHeader(frame, 0, header));
+            case TicketRestoredDecoder.TEMPLATE_ID ->
+                player.facets().tickets.on(ticketRestored.wrapAndApplyHeader(frame, 0, header));
             case MatchFoundDecoder.TEMPLATE_ID -> on(matchFound.wrapAndApplyHeader(frame, 0, header));
             case TicketEndedDecoder.TEMPLATE_ID ->
                 player.facets().tickets.on(ticketEnded.wrapAndApplyHeader(frame, 0, header));

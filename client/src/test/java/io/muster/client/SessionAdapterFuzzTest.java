@@ -27,6 +27,7 @@ import io.muster.codecs.SeatClosedEncoder;
 import io.muster.codecs.SeatGrantedEncoder;
 import io.muster.codecs.SessionNodesEncoder;
 import io.muster.codecs.StateEncoder;
+import io.muster.codecs.TicketRestoredEncoder;
 import io.muster.codecs.TicketState;
 import io.muster.codecs.TicketStatusEncoder;
 import io.muster.codecs.WelcomeEncoder;
@@ -190,6 +191,7 @@ class SessionAdapterFuzzTest implements PlayerListener
                 .instanceId(INSTANCE).stateSeq(seq).putPayload(BYTES, 0, 3).limit();
             case TicketStatusEncoder.TEMPLATE_ID -> new TicketStatusEncoder().wrapAndApplyHeader(buffer, 0, header)
                 .ticketId(TICKET).matchId(small).code(code).state(TicketState.get((short)small)).detail("n").limit();
+            case TicketRestoredEncoder.TEMPLATE_ID -> encodeRestoredTicket(seq);
             case MatchFoundEncoder.TEMPLATE_ID -> new MatchFoundEncoder().wrapAndApplyHeader(buffer, 0, header)
                 .eventSeq(seq).queue(Keyword.of("duel")).region("eu").limit();
             case AccountAcceptedEncoder.TEMPLATE_ID ->
@@ -205,6 +207,15 @@ class SessionAdapterFuzzTest implements PlayerListener
             case RoomsFoundEncoder.TEMPLATE_ID, RoomsChangedEncoder.TEMPLATE_ID -> encodeRooms(templateId, small);
             default -> encodeBlock(templateId, seq);
         };
+    }
+
+    private int encodeRestoredTicket(final long seq)
+    {
+        final TicketRestoredEncoder message =
+            new TicketRestoredEncoder().wrapAndApplyHeader(buffer, 0, header).ticketId(TICKET).eventSeq(seq);
+        message.queuesCount(1).next().queue(Keyword.of("duel"));
+        message.partyCount(1).next().userId(9);
+        return message.putAttributes(BYTES, 0, 3).limit();
     }
 
     private int encodeSessionNodes()

@@ -1,5 +1,6 @@
 package io.muster.match;
 
+import io.muster.codecs.BooleanType;
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.codecs.ResultsDecoder;
@@ -81,6 +82,31 @@ class RatingTest
         assertEquals(winner, applyWin(file));
         Files.writeString(file, "x" + Files.readString(file));
         assertEquals(ErrorCode.RATINGS_UNUSABLE, assertThrows(CodedException.class, () -> applyWin(file)).error());
+    }
+
+    /** Player 1 has left the seat that player 3 has at the end. */
+    @ParameterizedTest
+    @CsvSource({ "1, FALSE, 1662.3", "3, TRUE, 1337.7" })
+    void shouldRateAReplacedPlayerInPlaceOfItsSuccessor(
+        final short rank, final BooleanType hasOwnRank, final double mean, @TempDir final Path folder)
+    {
+        final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();
+        final ResultsEncoder.RowsEncoder rows = new ResultsEncoder().wrapAndApplyHeader(buffer, 0,
+            new MessageHeaderEncoder()).firstSeq(1).oldestSeq(1).latestSeq(3).rowsCount(3);
+        rows.next().queue(1).ratingKey(1).team((short)1).rank(rank).playersLeft((short)2).players((short)3)
+            .isReplaced(BooleanType.TRUE).hasOwnRank(hasOwnRank);
+        rows.next().queue(1).ratingKey(2).team((short)2).rank((short)2).playersLeft((short)1).players((short)3);
+        rows.next().queue(1).ratingKey(3).team((short)1).rank((short)1).playersLeft((short)0).players((short)3);
+
+        try (RatingFile store = new RatingFile(folder.resolve("ratings.txt"), Assertions::fail))
+        {
+            final RatingBook book = new RatingBook(store, WengLin.RankingModel.PLACKETT_LUCE);
+            book.on(new ResultsDecoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderDecoder()));
+
+            assertEquals(mean, book.of(1, 1).mean(), 0.1);
+            assertEquals(1_337.7, book.of(1, 2).mean(), 0.1);
+            assertEquals(1_662.3, book.of(1, 3).mean(), 0.1);
+        }
     }
 
     private static Rating applyWin(final Path file)

@@ -17,6 +17,7 @@ import io.muster.codecs.SeatOutputDecoder;
 import io.muster.codecs.SeatRefusedDecoder;
 import io.muster.codecs.SeatStateDecoder;
 import io.muster.codecs.SlotsChangedDecoder;
+import io.muster.codecs.StoredTicketDecoder;
 import io.muster.codecs.TicketChangedDecoder;
 import io.muster.codecs.TicketUpdateDecoder;
 import io.muster.codecs.UserEnteredDecoder;
@@ -62,6 +63,7 @@ final class BackendMessageDispatcher implements BackendListener
     private final SeatRefusedDecoder seatRefused = new SeatRefusedDecoder();
     private final QueueChangedDecoder queueChanged = new QueueChangedDecoder();
     private final LogTimeDecoder logTime = new LogTimeDecoder();
+    private final StoredTicketDecoder storedTicket = new StoredTicketDecoder();
     private final TicketChangedDecoder ticketChanged = new TicketChangedDecoder();
     private final TicketUpdateDecoder ticketUpdate = new TicketUpdateDecoder();
     private final SlotsChangedDecoder slotsChanged = new SlotsChangedDecoder();
@@ -113,6 +115,8 @@ final class BackendMessageDispatcher implements BackendListener
             case QueueChangedDecoder.TEMPLATE_ID ->
                 features.tickets.on(queueChanged.wrapAndApplyHeader(buffer, offset, header));
             case LogTimeDecoder.TEMPLATE_ID -> features.tickets.on(logTime.wrapAndApplyHeader(buffer, offset, header));
+            case StoredTicketDecoder.TEMPLATE_ID ->
+                features.tickets.on(storedTicket.wrapAndApplyHeader(buffer, offset, header));
             case TicketChangedDecoder.TEMPLATE_ID ->
                 features.tickets.on(ticketChanged.wrapAndApplyHeader(buffer, offset, header));
             case SlotsChangedDecoder.TEMPLATE_ID ->

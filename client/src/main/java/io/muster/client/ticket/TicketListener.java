@@ -3,12 +3,19 @@ package io.muster.client.ticket;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.TicketState;
 
+import java.util.List;
+
 /**
  * Receives the events of a ticket. Each ticket ends once: by {@link #onEnded}, or by a seat, which the player's
  * listener gets.
  */
 public interface TicketListener
 {
+    /** The ticket of an earlier run of the client is open again, with its age. See {@link PlayerTickets#listen}. */
+    default void onRestored(final long ticketId, final List<String> queues)
+    {
+    }
+
     /**
      * The state of the ticket: after it is submitted, after a reconnect, at each change, and every few seconds.
      *

@@ -10,13 +10,14 @@ import io.muster.codecs.MatchFoundDecoder;
 import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.SubmitTicketEncoder;
-import io.muster.codecs.TicketAttributesEncoder;
 import io.muster.codecs.TicketEndedDecoder;
+import io.muster.codecs.TicketRestoredDecoder;
 import io.muster.codecs.TicketState;
 import io.muster.codecs.TicketStatusDecoder;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -26,13 +27,18 @@ import java.util.concurrent.TimeUnit;
 public final class TicketSession implements PlayerTickets, Facet
 {
     private static final long RETRY_NS = TimeUnit.SECONDS.toNanos(1);
+    private static final TicketListener NOBODY = new TicketListener()
+    {
+    };
 
     private final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer(0);
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
     private final MessageChannel channel;
-    private TicketRequest request;
+    private EncodedTicket ticket;
+    /** The restored ticket that must end before the present one is submitted, or null. */
+    private EncodedTicket replaced;
     private TicketListener listener;
-    private DirectBuffer attributes;
+    private TicketListener restoredListener = NOBODY;
     private String detail;
     private long eventSeq;
     private long welcomeEventSeq;
@@ -77,20 +83,62 @@ public final class TicketSession implements PlayerTickets, Facet
     @Override
     public boolean submit(final TicketRequest newRequest, final TicketListener newListener)
     {
-        if (isOpen() || channel.eventSeq() < 0)
+        if (isOpen() && listener != NOBODY || channel.eventSeq() < 0)
         {
-            return isOpen() && request.id() == newRequest.id();
+            return isOpen() && ticket.id() == newRequest.id();
         }
-        attributes = newRequest.attributes().encode(new TicketAttributesEncoder());
-        request = newRequest;
+        final EncodedTicket requested = EncodedTicket.of(newRequest);
         listener = newListener;
-        eventSeq = Math.max(channel.eventSeq(), welcomeEventSeq);
+        if (!isOpen())
+        {
+            open(requested, Math.max(channel.eventSeq(), welcomeEventSeq));
+        }
+        else if (isCancelled || !requested.equals(ticket))
+        {
+            replaced = ticket;
+            open(requested, eventSeq);
+        }
+        resend();
+        return true;
+    }
+
+    private void open(final EncodedTicket newTicket, final long newEventSeq)
+    {
+        ticket = newTicket;
+        eventSeq = newEventSeq;
         proof = 0;
         detail = "";
         isCancelled = false;
-        mayHaveMissedEnd = false;
+        mayHaveMissedEnd &= replaced != null;
+    }
+
+    @Override
+    public void listen(final TicketListener newListener)
+    {
+        restoredListener = Objects.requireNonNull(newListener);
+        if (isOpen() && listener == NOBODY)
+        {
+            announceRestored();
+        }
+    }
+
+    /** Adopts the ticket of an earlier connection, unless this client has that ticket or a newer one. */
+    public void on(final TicketRestoredDecoder message)
+    {
+        if (!isOpen())
+        {
+            open(EncodedTicket.of(message), message.eventSeq());
+            createdMs = message.createdMs();
+            proof = message.proof();
+            announceRestored();
+        }
+    }
+
+    private void announceRestored()
+    {
+        listener = restoredListener;
         resend();
-        return true;
+        listener.onRestored(ticket.id(), ticket.queueNames());
     }
 
     @Override
@@ -113,7 +161,7 @@ public final class TicketSession implements PlayerTickets, Facet
     @Override
     public boolean isOpen()
     {
-        return request != null;
+        return ticket != null;
     }
 
     @Override
@@ -144,9 +192,9 @@ public final class TicketSession implements PlayerTickets, Facet
 
     private int encode()
     {
-        if (isCancelled)
+        if (isCancelled || replaced != null)
         {
-            return new CancelTicketEncoder().wrapAndApplyHeader(buffer, 0, header).ticketId(request.id())
+            return new CancelTicketEncoder().wrapAndApplyHeader(buffer, 0, header).ticketId(submittedId())
                 .eventSeq(eventSeq).limit();
         }
         if (isConfirmed)
@@ -154,13 +202,13 @@ public final class TicketSession implements PlayerTickets, Facet
             return new AnswerMatchEncoder().wrapAndApplyHeader(buffer, 0, header).matchId(proposedMatchId)
                 .isAccepted(answer).limit();
         }
-        final SubmitTicketEncoder submit = new SubmitTicketEncoder().wrapAndApplyHeader(buffer, 0, header)
-            .ticketId(request.id()).eventSeq(eventSeq).createdMs(createdMs).proof(proof);
-        final SubmitTicketEncoder.QueuesEncoder queues = submit.queuesCount(request.queues().size());
-        request.queues().forEach((queue) -> queues.next().queue(Keyword.of(queue)));
-        final SubmitTicketEncoder.PartyEncoder party = submit.partyCount(request.party().size());
-        request.party().forEach((userId) -> party.next().userId(userId));
-        return submit.putAttributes(attributes, 0, attributes.capacity()).limit();
+        return ticket.writeTo(new SubmitTicketEncoder().wrapAndApplyHeader(buffer, 0, header)
+            .eventSeq(eventSeq).createdMs(createdMs).proof(proof));
+    }
+
+    private long submittedId()
+    {
+        return replaced == null ? ticket.id() : replaced.id();
     }
 
     @Override
@@ -180,17 +228,24 @@ public final class TicketSession implements PlayerTickets, Facet
 
     public void on(final TicketStatusDecoder message)
     {
-        if (!isOpen() || message.ticketId() != request.id())
+        if (!isOpen() || message.ticketId() != submittedId())
         {
             return;
         }
         if (message.state() == TicketState.REFUSED)
         {
             detail = message.detail();
-            if (message.code() == RefusalCode.TICKET_STALE && mayHaveMissedEnd)
+            // The session node learns of the end of a ticket before the player does. So the end was lost only if the
+            // player is past that event.
+            if (message.code() == RefusalCode.TICKET_STALE && mayHaveMissedEnd &&
+                message.ticketEpoch() <= channel.eventSeq())
             {
-                end(RefusalCode.TICKET_STALE);
+                onSubmittedEnded(RefusalCode.TICKET_STALE, channel.eventSeq());
             }
+            return;
+        }
+        if (replaced != null)
+        {
             return;
         }
         final long matchId = message.state() == TicketState.PROPOSED ? message.matchId() : 0;
@@ -221,14 +276,32 @@ public final class TicketSession implements PlayerTickets, Facet
     {
         if (channel.acceptEvent(message.eventSeq()) && message.eventSeq() > eventSeq)
         {
-            end(message.code());
+            onSubmittedEnded(message.code(), message.eventSeq());
+        }
+    }
+
+    private void onSubmittedEnded(final RefusalCode code, final long endEventSeq)
+    {
+        if (replaced == null || isCancelled)
+        {
+            end(code);
+        }
+        else
+        {
+            replaced = null;
+            open(ticket, endEventSeq);
+            resend();
         }
     }
 
     @Override
     public void onSeatGranted(final long seatEventSeq)
     {
-        request = seatEventSeq > eventSeq ? null : request;
+        if (seatEventSeq > eventSeq)
+        {
+            ticket = null;
+            replaced = null;
+        }
     }
 
     @Override
@@ -242,7 +315,8 @@ public final class TicketSession implements PlayerTickets, Facet
     {
         if (isOpen())
         {
-            request = null;
+            ticket = null;
+            replaced = null;
             listener.onEnded(code, detail);
         }
     }

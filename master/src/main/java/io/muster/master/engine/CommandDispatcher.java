@@ -26,6 +26,7 @@ import io.muster.codecs.RevokeAccountDecoder;
 import io.muster.codecs.SeatAcceptedDecoder;
 import io.muster.codecs.SeatDeclinedDecoder;
 import io.muster.codecs.SeatReleasedDecoder;
+import io.muster.codecs.StoreTicketDecoder;
 import io.muster.codecs.UserAckDecoder;
 import io.muster.codecs.UserDetachDecoder;
 import io.muster.codecs.UserEnterDecoder;
@@ -69,6 +70,7 @@ final class CommandDispatcher
     private final ReadQueueDecoder readQueue = new ReadQueueDecoder();
     private final ReadResultsDecoder readResults = new ReadResultsDecoder();
     private final EndTicketDecoder endTicket = new EndTicketDecoder();
+    private final StoreTicketDecoder storeTicket = new StoreTicketDecoder();
     private final ReportResultDecoder reportResult = new ReportResultDecoder();
     private final OfferStoreDecoder offerStore = new OfferStoreDecoder();
     private final DeclareCollectionDecoder declareCollection = new DeclareCollectionDecoder();
@@ -149,6 +151,8 @@ final class CommandDispatcher
                 matchmaking.on(from, readResults.wrapAndApplyHeader(buffer, offset, header));
             case EndTicketDecoder.TEMPLATE_ID ->
                 matchmaking.on(from, endTicket.wrapAndApplyHeader(buffer, offset, header));
+            case StoreTicketDecoder.TEMPLATE_ID ->
+                matchmaking.on(storeTicket.wrapAndApplyHeader(buffer, offset, header));
             case ReportResultDecoder.TEMPLATE_ID ->
                 matchmaking.on(from, reportResult.wrapAndApplyHeader(buffer, offset, header));
             case OfferStoreDecoder.TEMPLATE_ID -> world.on(from, offerStore.wrapAndApplyHeader(buffer, offset, header));

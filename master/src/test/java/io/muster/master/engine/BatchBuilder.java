@@ -9,6 +9,7 @@ import io.muster.codecs.DeregisterNodeEncoder;
 import io.muster.codecs.GameTypes;
 import io.muster.codecs.InstanceEndedEncoder;
 import io.muster.codecs.InstanceNotStartedEncoder;
+import io.muster.codecs.InstanceOverEncoder;
 import io.muster.codecs.InstanceStartedEncoder;
 import io.muster.codecs.JoinEncoder;
 import io.muster.codecs.Keyword;
@@ -22,6 +23,7 @@ import io.muster.codecs.ReportDrainEncoder;
 import io.muster.codecs.RevokeAccountEncoder;
 import io.muster.codecs.SeatAcceptedEncoder;
 import io.muster.codecs.SeatDeclinedEncoder;
+import io.muster.codecs.SeatReason;
 import io.muster.codecs.SeatReleasedEncoder;
 import io.muster.codecs.UserAckEncoder;
 import io.muster.codecs.UserDetachEncoder;
@@ -67,6 +69,7 @@ public final class BatchBuilder
     private final SeatReleasedEncoder seatReleased = new SeatReleasedEncoder();
     private final InstanceEndedEncoder instanceEnded = new InstanceEndedEncoder();
     private int playerVersion = MessageHeaderEncoder.SCHEMA_VERSION;
+    private long offerSeq;
     private int count;
     private int end;
     private long nameKeyOfNext;
@@ -83,6 +86,7 @@ public final class BatchBuilder
             .ackedEventSeq(ackedEventSeq)
             .nodeId(nodeId)
             .commandsCount(0);
+        offerSeq = SeatAcceptedEncoder.eventSeqNullValue();
         count = 0;
         end = GROUP + CommandBatchEncoder.CommandsEncoder.HEADER_SIZE;
         return this;
@@ -255,7 +259,7 @@ public final class BatchBuilder
     public BatchBuilder quit(final long userId, final long requestSeq, final long ackedEventSeq, final long instanceId)
     {
         final int message = request(userId, requestSeq, ackedEventSeq);
-        leave.wrapAndApplyHeader(buffer, message, header).requestSeq(requestSeq).instanceId(instanceId);
+        leave.wrapAndApplyHeader(buffer, message, header).requestSeq(requestSeq).instanceId(instanceId).inputSeq(0);
         return addRequest(message, leave.encodedLength());
     }
 
@@ -320,7 +324,8 @@ public final class BatchBuilder
     /** Adds a SeatAccepted. */
     public BatchBuilder accepted(final long instanceId, final long userId)
     {
-        seatAccepted.wrapAndApplyHeader(buffer, room(), header).instanceId(instanceId).userId(userId);
+        seatAccepted.wrapAndApplyHeader(buffer, room(), header).instanceId(instanceId).userId(userId)
+            .eventSeq(offerSeq);
         return add(seatAccepted.encodedLength());
     }
 
@@ -333,22 +338,56 @@ public final class BatchBuilder
     /** Adds a SeatDeclined with a reason of the game node. */
     public BatchBuilder declined(final long instanceId, final long userId, final RefusalCode code)
     {
-        seatDeclined.wrapAndApplyHeader(buffer, room(), header).instanceId(instanceId).userId(userId).code(code);
+        return declined(instanceId, userId, code, "");
+    }
+
+    /** Adds a SeatDeclined with a text of the game. */
+    public BatchBuilder declined(final long instanceId, final long userId, final RefusalCode code, final String text)
+    {
+        seatDeclined.wrapAndApplyHeader(buffer, room(), header).instanceId(instanceId).userId(userId).code(code)
+            .eventSeq(offerSeq).text(text);
         return add(seatDeclined.encodedLength());
     }
 
     /** Adds a SeatReleased. */
     public BatchBuilder released(final long instanceId, final long userId)
     {
-        seatReleased.wrapAndApplyHeader(buffer, room(), header).instanceId(instanceId).userId(userId);
+        return released(instanceId, userId, SeatReason.REMOVED_BY_GAME, "");
+    }
+
+    /** Adds a SeatReleased with a reason and a text. */
+    public BatchBuilder released(final long instanceId, final long userId, final SeatReason reason, final String text)
+    {
+        seatReleased.wrapAndApplyHeader(buffer, room(), header).instanceId(instanceId).userId(userId)
+            .eventSeq(offerSeq).reason(reason).text(text);
         return add(seatReleased.encodedLength());
     }
 
     /** Adds an InstanceEnded. */
     public BatchBuilder ended(final long instanceId)
     {
-        instanceEnded.wrapAndApplyHeader(buffer, room(), header).instanceId(instanceId);
+        return ended(instanceId, SeatReason.INSTANCE_ENDED);
+    }
+
+    /** Adds an InstanceEnded with a reason. */
+    public BatchBuilder ended(final long instanceId, final SeatReason reason)
+    {
+        instanceEnded.wrapAndApplyHeader(buffer, room(), header).instanceId(instanceId).reason(reason);
         return add(instanceEnded.encodedLength());
+    }
+
+    /** Adds an InstanceOver. */
+    public BatchBuilder over(final long instanceId, final SeatReason reason)
+    {
+        return add(new InstanceOverEncoder().wrapAndApplyHeader(buffer, room(), header)
+            .instanceId(instanceId).reason(reason).encodedLength());
+    }
+
+    /** Sets the offer that the following replies of this batch name. */
+    public BatchBuilder ofOffer(final long eventSeq)
+    {
+        offerSeq = eventSeq;
+        return this;
     }
 
     /** Adds a ChangeCapacity. */

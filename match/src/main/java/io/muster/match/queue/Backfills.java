@@ -1,6 +1,7 @@
 package io.muster.match.queue;
 
 import io.muster.codecs.BackfillSeatDecoder;
+import io.muster.codecs.BooleanType;
 import io.muster.codecs.match.TextHash;
 import io.muster.match.ticket.Member;
 import io.muster.match.ticket.Ticket;
@@ -20,7 +21,9 @@ final class Backfills
     private final MatchQueue queue;
     /** The players of the instance whose events are arriving. They follow each other. */
     private Member first;
+    private Member former;
     private long arrivingId;
+    private long arrivingGeneration;
     private int received;
     private boolean isValid = true;
 
@@ -37,14 +40,21 @@ final class Backfills
         {
             return;
         }
-        if (first != null && (event.instanceId() != arrivingId || event.generation() != first.eventSeq))
+        if (event.instanceId() != arrivingId || event.generation() != arrivingGeneration)
         {
-            // The events have waited for ratings, and this version of the queue was loaded between two of them.
+            // Earlier events may be incomplete, if this version of the queue was loaded between two of them.
             reset();
         }
         arrivingId = event.instanceId();
+        arrivingGeneration = event.generation();
         final Member member = new Member();
-        member.userId = event.userId();
+        member.identify(event.userId(), event.accountId(), event.ratingKey());
+        if (event.isFormer() == BooleanType.TRUE)
+        {
+            member.next = former;
+            former = member;
+            return;
+        }
         member.eventSeq = event.generation();
         member.createdMs = event.sinceMs();
         member.team = event.ruleTeam();
@@ -56,6 +66,7 @@ final class Backfills
             if (isValid && queue.definition.isBackfilled && received < queue.rules.playersMax())
             {
                 final Ticket ticket = queue.pool.add(first, event.seatsFree());
+                ticket.former = former;
                 byInstance.put(event.instanceId(), ticket);
                 instanceIds.put(ticket, event.instanceId());
             }
@@ -66,6 +77,7 @@ final class Backfills
     private void reset()
     {
         first = null;
+        former = null;
         received = 0;
         isValid = true;
     }

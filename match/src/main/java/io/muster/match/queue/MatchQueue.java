@@ -22,14 +22,11 @@ import io.muster.match.rule.RuleSet;
 import io.muster.match.ticket.Lineup;
 import io.muster.match.ticket.Member;
 import io.muster.match.ticket.Ticket;
-import org.agrona.DirectBuffer;
 import org.agrona.collections.Long2ObjectHashMap;
 import org.agrona.collections.LongArrayList;
 import org.agrona.concurrent.UnsafeBuffer;
 
 import java.util.ArrayDeque;
-import java.util.IdentityHashMap;
-import java.util.Map;
 import java.util.function.Predicate;
 
 /**
@@ -40,7 +37,6 @@ public final class MatchQueue
 {
     /** A ticket that its session node has not offered for this time is dropped. */
     static final int LEASE_MS = 15_000;
-    private static final DirectBuffer NO_ATTRIBUTES = new UnsafeBuffer(new byte[0]);
 
     public final QueueRoute route;
     public final QueueDefinition definition;
@@ -55,8 +51,6 @@ public final class MatchQueue
     final Parties parties = new Parties();
     final Proposals proposals;
     final Long2ObjectHashMap<Member> members = new Long2ObjectHashMap<>(16, 0.8f);
-    /** The master stores the attributes of players for backfill, so then they are kept as they came. */
-    private final Map<Member, UnsafeBuffer> keptAttributes = new IdentityHashMap<>();
     private final ArrayDeque<Member> spare = new ArrayDeque<>();
     private final LongArrayList expired = new LongArrayList();
     private final UnsafeBuffer attributes = new UnsafeBuffer(0, 0);
@@ -134,7 +128,7 @@ public final class MatchQueue
 
     private boolean admit(final Member member, final OfferTicketDecoder offer)
     {
-        member.userId = offer.userId();
+        member.identify(offer.userId(), offer.accountId(), offer.ratingKey());
         member.eventSeq = offer.eventSeq();
         member.createdMs = offer.createdMs();
         member.sessionNodeId = offer.nodeId();
@@ -185,20 +179,13 @@ public final class MatchQueue
         return isForeign;
     }
 
+    /** The game gets the attributes as they came, and the master stores them for backfill. */
     private void keepAttributes(final Member member)
     {
-        if (definition.isBackfilled)
-        {
-            final UnsafeBuffer kept = keptAttributes.computeIfAbsent(member, (key) -> new UnsafeBuffer(new byte[0]));
-            final int length = attributes.capacity();
-            kept.wrap(kept.byteArray().length < length ? new byte[length] : kept.byteArray(), 0, length);
-            kept.putBytes(0, attributes, 0, length);
-        }
-    }
-
-    DirectBuffer attributesOf(final Member member)
-    {
-        return definition.isBackfilled ? keptAttributes.get(member) : NO_ATTRIBUTES;
+        final int length = attributes.capacity();
+        member.attributes = member.attributes.length < length ? new byte[length] : member.attributes;
+        member.attributeBytes = (short)length;
+        attributes.getBytes(0, member.attributes, 0, length);
     }
 
     private void assemble(final Member member)

@@ -10,7 +10,6 @@ import io.muster.match.report.MatchCopy;
 import io.muster.match.ticket.Lineup;
 import io.muster.match.ticket.Member;
 import io.muster.match.ticket.Ticket;
-import org.agrona.DirectBuffer;
 import org.agrona.collections.Long2ObjectHashMap;
 
 import java.util.ArrayDeque;
@@ -148,10 +147,9 @@ final class Proposals
             final Ticket ticket = proposal.tickets.get(i);
             for (Member member = ticket.first; member != null; member = member.next)
             {
-                final DirectBuffer attributes = queue.attributesOf(member);
                 players.next().userId(member.userId).eventSeq(member.eventSeq).partyId(ticket.players == 1 ? 0 :
                     ticket.first.userId).team((short)queue.rules.shape.teams().get(match.teamOf(i)).side())
-                    .ruleTeam((short)match.teamOf(i)).putAttributes(attributes, 0, attributes.capacity());
+                    .ruleTeam((short)match.teamOf(i)).putAttributes(member.attributes, 0, member.attributeBytes);
             }
         }
         final byte[] region = queue.rules.regionOf(match);

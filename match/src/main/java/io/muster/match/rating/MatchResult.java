@@ -27,10 +27,12 @@ final class MatchResult
     /**
      * A player of a result.
      *
-     * @param key       of its rating in the queue.
-     * @param accountId 0 for a visitor.
+     * @param key        of its rating in the queue.
+     * @param accountId  0 for a visitor.
+     * @param isReplaced true if a later player of the result has its seat.
+     * @param hasOwnRank true if it has left, and its rank counts instead of that of its team.
      */
-    record RankedPlayer(long key, long accountId, int team, int rank)
+    record RankedPlayer(long key, long accountId, int team, int rank, boolean isReplaced, boolean hasOwnRank)
     {
         boolean isVisitor()
         {
@@ -47,19 +49,55 @@ final class MatchResult
     }
 
     /**
-     * Returns the new rating of each player: by Glicko-2 for two players, and by Weng-Lin otherwise. In a match of one
-     * team every player is a side.
+     * Returns the new rating of each player.
+     * <p>
+     * The strength of a team is the sum of its ratings, so a team must not count both a player and its replacement. The
+     * last players of all seats are rated as one match. Each player that was replaced is rated in a match of its own,
+     * in which it stands in for the newest player of its team.
      */
     Map<RankedPlayer, Rating> rate(final Function<RankedPlayer, Rating> ratingOf, final WengLin teamSystem)
     {
-        final List<List<RankedPlayer>> teams = List.copyOf(players.stream()
+        final List<RankedPlayer> last = players.stream().filter((player) -> !player.isReplaced).toList();
+        final Map<RankedPlayer, Rating> ratings = rate(last, null, ratingOf, teamSystem);
+        for (final RankedPlayer player : players)
+        {
+            if (player.isReplaced || player.hasOwnRank)
+            {
+                final List<RankedPlayer> lineup = player.isReplaced ? withStandIn(last, player) : last;
+                ratings.put(player, rate(lineup, player.hasOwnRank ? player : null, ratingOf, teamSystem).get(player));
+            }
+        }
+        return ratings;
+    }
+
+    private static List<RankedPlayer> withStandIn(final List<RankedPlayer> last, final RankedPlayer standIn)
+    {
+        final List<RankedPlayer> lineup = new ArrayList<>(last);
+        last.stream().filter((player) -> player.team == standIn.team).reduce((older, newer) -> newer)
+            .ifPresent(lineup::remove);
+        lineup.add(standIn);
+        return lineup;
+    }
+
+    /**
+     * Rates two players by Glicko-2, and more by Weng-Lin. In a match of one team every player is a side.
+     *
+     * @param decisive the player whose rank is that of its side, or null. Other sides have their best rank.
+     */
+    private static Map<RankedPlayer, Rating> rate(
+        final List<RankedPlayer> lineup,
+        final RankedPlayer decisive,
+        final Function<RankedPlayer, Rating> ratingOf,
+        final WengLin teamSystem)
+    {
+        final List<List<RankedPlayer>> teams = List.copyOf(lineup.stream()
             .collect(Collectors.groupingBy(RankedPlayer::team, TreeMap::new, Collectors.toList())).values());
-        final List<List<RankedPlayer>> sides = teams.size() > 1 ? teams : players.stream().map(List::of).toList();
-        final int[] ranks =
-            sides.stream().mapToInt((side) -> side.stream().mapToInt(RankedPlayer::rank).min().orElseThrow()).toArray();
+        final List<List<RankedPlayer>> sides = teams.size() > 1 ? teams : lineup.stream().map(List::of).toList();
+        final int[] ranks = sides.stream().mapToInt((side) -> decisive != null && side.contains(decisive) ?
+            decisive.rank : side.stream().mapToInt(RankedPlayer::rank).min().orElseThrow()).toArray();
         final List<List<Rating>> before = sides.stream().map((side) -> side.stream().map(ratingOf).toList()).toList();
-        final List<List<Rating>> after = players.size() == 2 ? List.of(duel(before, ranks, 0), duel(before, ranks, 1)) :
-            teamSystem.update(before, ranks);
+        final List<List<Rating>> after = lineup.size() < 2 ? before : lineup.size() == 2 ?
+            List.of(duel(before, ranks, 0), duel(before, ranks, 1)) : teamSystem.update(before, ranks);
 
         final Map<RankedPlayer, Rating> ratings = new LinkedHashMap<>();
         for (int side = 0; side < sides.size(); side++)

@@ -1,5 +1,6 @@
 package io.muster.match.rating;
 
+import io.muster.codecs.BooleanType;
 import io.muster.codecs.ResultsDecoder;
 import io.muster.codecs.match.TextHash;
 import io.muster.match.rating.MatchResult.RankedPlayer;
@@ -128,7 +129,8 @@ public final class RatingBook
     {
         final long accountId = Math.max(0, row.accountId());
         rows.add(new RankedPlayer(
-            keyOf(row.queue(), accountId == 0 ? row.ratingKey() : accountId), accountId, row.team(), row.rank()));
+            keyOf(row.queue(), accountId == 0 ? row.ratingKey() : accountId), accountId, row.team(), row.rank(),
+            row.isReplaced() == BooleanType.TRUE, row.hasOwnRank() == BooleanType.TRUE));
         if (row.playersLeft() == 0)
         {
             if (rows.size() == row.players() && rows.size() > 1)

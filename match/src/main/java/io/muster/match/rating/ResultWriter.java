@@ -79,7 +79,7 @@ final class ResultWriter
         final Map<RankedPlayer, Rating> after = book.rate(result, before);
         firstRatings = firstRatings == null ? after : firstRatings;
 
-        // An account that left a match and was filled in again has two rows. Its last one counts.
+        // Before feature level 5 an account that was filled in again has two rows. Its last one counts.
         final Map<Long, Rating> changed = new LinkedHashMap<>();
         after.forEach((player, rating) -> changed.put(player.accountId(), rating));
         changed.keySet().removeIf((accountId) -> !lacksResult(accountId));

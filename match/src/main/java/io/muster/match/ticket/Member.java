@@ -9,8 +9,11 @@ package io.muster.match.ticket;
 public final class Member
 {
     private static final double[] NO_VALUES = {};
+    private static final byte[] NO_ATTRIBUTES = {};
 
     public long userId;
+    /** The id of its account, or else the rating key of its name; 0 if it has neither. It outlives the user id. */
+    public long ownerId;
     /** The last event that the player had received when it created the ticket. */
     public long eventSeq;
     public long createdMs;
@@ -25,12 +28,28 @@ public final class Member
     public boolean isProvisional;
     public boolean hasAccepted;
     public double[] values = NO_VALUES;
+    /** Its message {@code TicketAttributes} for the game, in the first {@link #attributeBytes} bytes. */
+    public byte[] attributes = NO_ATTRIBUTES;
+    public short attributeBytes;
     /** Its ticket, or null while its party is not complete. */
     public Ticket ticket;
     /** The next player of the same ticket. */
     public Member next;
     /** The index of the list of blocked players in the values, or 0. */
     public short blocked;
+
+    /** Sets the ids of the player. The account id is not positive for a visitor. */
+    public void identify(final long newUserId, final long accountId, final long ratingKey)
+    {
+        userId = newUserId;
+        ownerId = accountId > 0 ? accountId : ratingKey;
+    }
+
+    /** True if both are one player, which may have logged in anew under the same name or account. */
+    public boolean isSamePlayer(final Member other)
+    {
+        return userId == other.userId || ownerId != 0 && ownerId == other.ownerId;
+    }
 
     /** Returns the index of the first element of a list or a map. */
     public int from(final int slot)

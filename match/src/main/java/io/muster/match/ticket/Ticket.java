@@ -10,6 +10,8 @@ public final class Ticket
     }
 
     public Member first;
+    /** The linked players that have left a running instance or were declined by its game; otherwise null. */
+    public Member former;
     public long createdMs;
     /** The value by which tickets are sorted, such as the mean rating of its players. */
     public double key;
@@ -39,6 +41,7 @@ public final class Ticket
     public Ticket of(final Member firstMember)
     {
         first = firstMember;
+        former = null;
         createdMs = 0;
         players = 0;
         seatsFree = 0;
@@ -58,7 +61,7 @@ public final class Ticket
         return seatsFree > 0;
     }
 
-    /** True if a player of one ticket has blocked a player of the other. */
+    /** True if a player of one ticket has blocked a player of the other, or is a former player of the other. */
     public boolean conflictsWith(final Ticket other)
     {
         for (Member one = first; one != null && (hasBlocks || other.hasBlocks); one = one.next)
@@ -66,6 +69,21 @@ public final class Ticket
             for (Member two = other.first; two != null; two = two.next)
             {
                 if (one.blocks(two) || two.blocks(one))
+                {
+                    return true;
+                }
+            }
+        }
+        return hasFormerPlayerOf(other) || other.hasFormerPlayerOf(this);
+    }
+
+    private boolean hasFormerPlayerOf(final Ticket other)
+    {
+        for (Member one = other.former; one != null; one = one.next)
+        {
+            for (Member two = first; two != null; two = two.next)
+            {
+                if (one.isSamePlayer(two))
                 {
                     return true;
                 }

@@ -13,6 +13,8 @@ import org.agrona.collections.LongArrayList;
 final class OpenTicket
 {
     final QueueEntry[] entries = new QueueEntry[SubmitTicketDecoder.QueuesDecoder.countMaxValue()];
+    /** As the player has named them, with repetitions. */
+    final LongArrayList queues = new LongArrayList();
     final LongArrayList party = new LongArrayList();
     final ExpandableArrayBuffer attributes = new ExpandableArrayBuffer();
     Player player;
@@ -21,6 +23,8 @@ final class OpenTicket
     long ticketId;
     long eventSeq;
     long createdMs;
+    /** A hash of its id, queues, party and attributes, which the proof of its age covers. */
+    long content;
     long proof;
     int entryCount;
     int attributeBytes;
@@ -86,6 +90,7 @@ final class OpenTicket
         dueNs = nowNs;
         entryCount = 0;
         proof = 0;
+        queues.clear();
         party.clear();
         endCode = RefusalCode.NONE;
         proposal = null;

@@ -6,6 +6,7 @@ import io.muster.codecs.CancelTicketDecoder;
 import io.muster.codecs.LogTimeDecoder;
 import io.muster.codecs.QueueChangedDecoder;
 import io.muster.codecs.RefusalCode;
+import io.muster.codecs.StoredTicketDecoder;
 import io.muster.codecs.SubmitTicketDecoder;
 import io.muster.codecs.TicketChangedDecoder;
 import io.muster.codecs.TicketState;
@@ -56,6 +57,7 @@ public final class TicketHandler implements Feature
     private final UserKeys keys;
     private final TicketPublisher publisher;
     private final TicketRouter router;
+    private final TicketHandover handover;
     private final TicketFacts[] factsBySlot;
     private final AtomicCounter openCount;
     private int cursor;
@@ -76,6 +78,7 @@ public final class TicketHandler implements Feature
         this.openCount = openCount;
         publisher = new TicketPublisher(backend, playerPublisher, nodeId);
         router = new TicketRouter(publisher);
+        handover = new TicketHandover(backend, playerPublisher, keys);
         factsBySlot = new TicketFacts[players.slots()];
     }
 
@@ -104,7 +107,7 @@ public final class TicketHandler implements Feature
             RefusalCode.TICKET_OPEN : RefusalCode.NONE;
         if (refusal != RefusalCode.NONE)
         {
-            publisher.refuse(player, ticketId, refusal, "");
+            publisher.refuse(player, ticketId, factsOf(player).epoch, refusal, "");
             return null;
         }
         if (known != null)
@@ -126,6 +129,7 @@ public final class TicketHandler implements Feature
         for (final SubmitTicketDecoder.QueuesDecoder entry : message.queues())
         {
             content = TextHash.mix(content) + entry.queue();
+            ticket.queues.addLong(entry.queue());
             areQueuesKnown &= router.hasQueue(entry.queue());
             if (ticket.entryOf(entry.queue()) == null)
             {
@@ -137,6 +141,7 @@ public final class TicketHandler implements Feature
         ticket.attributeBytes = attributes.capacity();
         ticket.attributes.putBytes(0, attributes, 0, ticket.attributeBytes);
         content = TextHash.mix(content + TextHash.of(attributes)) + ticket.party.hashCode();
+        ticket.content = content;
         final boolean isResumed = message.proof() != 0 && message.proof() == keys.ticketProof(ticket.userId,
             ticket.eventSeq, content, message.createdMs());
         ticket.createdMs = isResumed ? message.createdMs() : nowMs();
@@ -278,6 +283,16 @@ public final class TicketHandler implements Feature
     public void on(final LogTimeDecoder event)
     {
         logClock.onLogTime(event.nowMs(), clock.nanoTime());
+        handover.onMasterVersion(event.actingVersion());
+    }
+
+    public void on(final StoredTicketDecoder event)
+    {
+        final Player player = players.byUser(event.userId());
+        if (player != null && player.state().isLoggedIn())
+        {
+            handover.restore(player, event);
+        }
     }
 
     public void on(final TicketChangedDecoder event)
@@ -292,6 +307,7 @@ public final class TicketHandler implements Feature
     @Override
     public void onUserEntered(final Player player, final UserEnteredDecoder event)
     {
+        handover.onMasterVersion(event.actingVersion());
         factsOf(player).ratingKey = event.ratingKey();
         onChanged(player, event.ticketEpoch(), event.matchId());
     }
@@ -341,13 +357,14 @@ public final class TicketHandler implements Feature
         router.clear();
     }
 
-    /** Withdraws the ticket without ending it. The player submits the ticket again on its next connection. */
+    /** Withdraws and stores the ticket without ending it. The player submits it again on its next connection. */
     @Override
     public void onClosed(final Player player)
     {
         final OpenTicket ticket = ticketOf(player);
         if (ticket != null)
         {
+            handover.store(ticket);
             close(ticket);
         }
         factsOf(player).clear();
@@ -358,6 +375,7 @@ public final class TicketHandler implements Feature
     public void sweep(final long nowNs)
     {
         publisher.retry();
+        handover.retry();
         for (int left = (open.size() + SWEEP_STEPS - 1) / SWEEP_STEPS; left > 0; left--)
         {
             cursor = cursor <= 0 || cursor > open.size() ? open.size() - 1 : cursor - 1;
@@ -389,7 +407,7 @@ public final class TicketHandler implements Feature
 
     private void refuse(final OpenTicket ticket, final RefusalCode code, final String detail)
     {
-        publisher.refuse(ticket.player, ticket.ticketId, code, detail);
+        publisher.refuse(ticket.player, ticket.ticketId, ticket.facts.epoch, code, detail);
         end(ticket, code);
     }
 

@@ -110,14 +110,15 @@ final class TicketPublisher
             .proof(ticket.proof).matchId(isProposed ? ticket.proposedMatchId : ticket.facts.matchId)
             .waitedMs((int)Math.max(0, nowMs - ticket.createdMs)).expectedWaitMs(ticket.expectedWaitMs())
             .answerWithinMs(isProposed ? (int)Math.max(0, TimeUnit.NANOSECONDS.toMillis(ticket.answerUntilNs - nowNs)) :
-            0).code(RefusalCode.NONE).state(ticket.state()).putDetail(NO_DETAIL, 0, 0);
+            0).code(RefusalCode.NONE).state(ticket.state()).ticketEpoch(0).putDetail(NO_DETAIL, 0, 0);
         players.send(ticket.player, buffer, status.limit());
     }
 
-    void refuse(final Player player, final long ticketId, final RefusalCode code, final String detail)
+    void refuse(final Player player, final long ticketId, final long epoch, final RefusalCode code, final String detail)
     {
         status.wrapAndApplyHeader(buffer, 0, header).ticketId(ticketId).createdMs(0).proof(0).matchId(0).waitedMs(0)
-            .expectedWaitMs(-1).answerWithinMs(0).code(code).state(TicketState.REFUSED).detail(detail);
+            .expectedWaitMs(-1).answerWithinMs(0).code(code).state(TicketState.REFUSED).ticketEpoch(epoch)
+            .detail(detail);
         players.send(player, buffer, status.limit());
     }
 }

@@ -8,6 +8,7 @@ import io.muster.codecs.MatchFoundDecoder;
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.TicketEndedDecoder;
+import io.muster.codecs.TicketRestoredDecoder;
 import io.muster.codecs.TicketState;
 import io.muster.codecs.TicketStatusDecoder;
 import io.muster.codecs.match.PlayerAttributes;
@@ -28,9 +29,9 @@ import static io.muster.failover.simulation.runtime.InvariantViolation.check;
 /** The tickets of a simulated player, on the SDK's protocol. Checks that each has one outcome and keeps its age. */
 final class TicketFacet implements PlayerFacet, TicketSession.TicketChannel, TicketListener
 {
-    final TicketSession ticket = new TicketSession(this);
     final SimulatedPlayer player;
     final String name;
+    TicketSession ticket = new TicketSession(this);
     int skill;
     TicketRequest request;
     long matchId;
@@ -55,6 +56,7 @@ final class TicketFacet implements PlayerFacet, TicketSession.TicketChannel, Tic
     private long createdMs;
     private long proposedMatchId;
     private long matchedAfterMs;
+    private boolean hasLostTicket;
 
     record FoundMatch(long matchId, String queue, int team, String region)
     {
@@ -134,6 +136,15 @@ final class TicketFacet implements PlayerFacet, TicketSession.TicketChannel, Tic
         return this;
     }
 
+    /** Loses the connection and all that the SDK knows about the ticket, as a restart of the client does. */
+    void restart()
+    {
+        player.disconnect();
+        hasLostTicket = ticket.isOpen();
+        ticket = new TicketSession(this);
+        state = null;
+    }
+
     boolean isIdle()
     {
         return player.isFree() && !ticket.isOpen();
@@ -198,6 +209,8 @@ final class TicketFacet implements PlayerFacet, TicketSession.TicketChannel, Tic
         {
             case TicketStatusDecoder.TEMPLATE_ID ->
                 on(new TicketStatusDecoder().wrapAndApplyHeader(frame, 0, received));
+            case TicketRestoredDecoder.TEMPLATE_ID ->
+                on(new TicketRestoredDecoder().wrapAndApplyHeader(frame, 0, received));
             case MatchFoundDecoder.TEMPLATE_ID -> on(new MatchFoundDecoder().wrapAndApplyHeader(frame, 0, received));
             case TicketEndedDecoder.TEMPLATE_ID -> on(new TicketEndedDecoder().wrapAndApplyHeader(frame, 0, received));
             default ->
@@ -217,6 +230,13 @@ final class TicketFacet implements PlayerFacet, TicketSession.TicketChannel, Tic
             createdMs = message.createdMs();
             proposedMatchId = message.matchId();
         }
+        ticket.on(message);
+    }
+
+    private void on(final TicketRestoredDecoder message)
+    {
+        check(ticket.isOpen() || hasLostTicket, "CancelledStaysCancelled", name + " gets back a ticket that has ended");
+        hasLostTicket = false;
         ticket.on(message);
     }
 

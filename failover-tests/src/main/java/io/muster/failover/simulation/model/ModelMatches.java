@@ -9,7 +9,9 @@ import io.muster.codecs.PlaceMatchDecoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.frame.FrameSchema;
 import io.muster.failover.simulation.runtime.InvariantViolation;
+import io.muster.master.engine.settings.FeatureLevel;
 import org.agrona.DirectBuffer;
+import org.agrona.collections.IntArrayList;
 import org.agrona.concurrent.UnsafeBuffer;
 
 import java.io.ByteArrayOutputStream;
@@ -65,20 +67,23 @@ final class ModelMatches
         }
 
         final List<ModelUser> users = new ArrayList<>();
+        final IntArrayList ticketBytes = new IntArrayList();
         for (final PlaceMatchDecoder.PlayersDecoder player : command.players())
         {
             users.add(model.users.get(player.userId()));
-            player.skipAttributes();
+            final int attributeBytes = player.skipAttributes();
+            ticketBytes.addInt(model.featureLevel < FeatureLevel.WORLD ? 0 : attributeBytes);
         }
         command.skipRegion();
         final ModelInstance instance =
             command.instanceId() == 0 ? open(command) : model.instances.get(command.instanceId());
         check(instance != null && instance.isReserved && instance.node.isOpen(), command, "fills a closed instance");
-        for (final ModelUser user : users)
+        for (int i = 0; i < users.size(); i++)
         {
+            final ModelUser user = users.get(i);
             check(user != null && user.isAttached() && user.instance == null, command, "seats " + user);
             check(instance.freeSeat() >= 0, command, "has more players than seats");
-            requests.offer(user, instance, 0);
+            requests.offer(user, instance, 0, ticketBytes.getInt(i));
         }
     }
 

@@ -8,6 +8,7 @@ import io.muster.codecs.UserRequestDecoder;
 import io.muster.codecs.UserSeatedEncoder;
 import io.muster.codecs.UserUnseatedEncoder;
 import io.muster.failover.simulation.event.EventFields;
+import io.muster.master.engine.settings.FeatureLevel;
 
 import java.nio.charset.StandardCharsets;
 
@@ -143,6 +144,12 @@ final class ModelRequests
     /** @param requestSeq the request that waits for the seat, or 0. */
     void offer(final ModelUser user, final ModelInstance instance, final long requestSeq)
     {
+        offer(user, instance, requestSeq, 0);
+    }
+
+    /** @param ticketBytes the attributes and the join data of a matched player. */
+    void offer(final ModelUser user, final ModelInstance instance, final long requestSeq, final int ticketBytes)
+    {
         user.instance = instance;
         user.seat = instance.freeSeat();
         user.isAccepted = false;
@@ -153,7 +160,8 @@ final class ModelRequests
         model.events.send(instance.node,
             EventFields.of(OfferSeatEncoder.TEMPLATE_ID, instance.id, user.id, user.seat, user.name.hashCode()),
             OfferSeatEncoder.nameHeaderLength() + user.name.getBytes(StandardCharsets.UTF_8).length +
-                OfferSeatEncoder.joinDataHeaderLength());
+                OfferSeatEncoder.joinDataHeaderLength() + ticketBytes +
+                (model.featureLevel < FeatureLevel.WORLD ? 0 : OfferSeatEncoder.ticketHeaderLength()));
     }
 
     void join(final ModelUser user, final long instanceId)

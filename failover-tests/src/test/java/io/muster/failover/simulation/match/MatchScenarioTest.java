@@ -251,6 +251,44 @@ class MatchScenarioTest
         assertEquals(0, tooStrong.seats);
     }
 
+    private List<TicketFacet> threeThatPlayAndALeaver()
+    {
+        final List<TicketFacet> four = Stream.generate(() -> waiting(0, "teams")).limit(4).toList();
+        world.run(500);
+        four.get(3).player.leave();
+        world.run(500);
+        return four;
+    }
+
+    @Test
+    void shouldNotReturnALeaverToItsMatchAndRateEverybodyWhoPlayed()
+    {
+        match.game.ticks = 50;
+        final List<TicketFacet> four = threeThatPlayAndALeaver();
+        final TicketFacet leaver = four.get(3).submit("teams");
+        world.run(1_000);
+        assertEquals(TicketState.WAITING, leaver.state);
+
+        awaitTogether(1_000, four.get(0), waiting(0, "teams"));
+        world.await("test", 5_000, () -> match.agent().host.ratings.count() == 5, "not all five players are rated");
+    }
+
+    @Test
+    void shouldSkipOnlyThePlayerThatARunningGameDeclines()
+    {
+        final List<TicketFacet> four = threeThatPlayAndALeaver();
+        final TicketFacet banned = match.login(0);
+        match.game.bannedUserId = banned.userId();
+        banned.submit("teams");
+        world.await("test", 1_000, () -> banned.matchId != 0, "no backfill");
+        final long declinedMatchId = banned.matchId;
+        world.run(2_000);
+        assertEquals(declinedMatchId, banned.matchId);
+
+        awaitTogether(1_000, four.get(0), waiting(0, "teams"));
+        assertEquals(TicketState.WAITING, banned.state);
+    }
+
     @Test
     void shouldPlaceTwoHundredPlayersInOneCommand()
     {

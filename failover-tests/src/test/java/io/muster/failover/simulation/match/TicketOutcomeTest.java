@@ -117,6 +117,38 @@ class TicketOutcomeTest
         assertNull(player.outcome);
     }
 
+    /** The ticket ends between a resync and the repeat that follows it, so the refusal overtakes the outcome. */
+    @Test
+    void shouldWaitForAnOutcomeThatIsStillOnItsWayAfterAResync()
+    {
+        final TicketFacet player = waiting(0, "duel");
+        player.ticket.onResync();
+        refuseAsStale(player, player.eventSeq() + 1);
+        assertNull(player.outcome);
+
+        player.ticket.cancel();
+        world.run(200);
+        assertEquals(RefusalCode.TICKET_CANCELLED, player.outcome);
+    }
+
+    @Test
+    void shouldEndATicketWhoseOutcomeWasLostInAResync()
+    {
+        final TicketFacet player = waiting(0, "duel");
+        player.ticket.onResync();
+        refuseAsStale(player, player.eventSeq());
+        assertEquals(RefusalCode.TICKET_STALE, player.outcome);
+    }
+
+    private static void refuseAsStale(final TicketFacet player, final long ticketEpoch)
+    {
+        final UnsafeBuffer buffer = new UnsafeBuffer(new byte[128]);
+        new TicketStatusEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder())
+            .ticketId(player.request.id()).state(TicketState.REFUSED).code(RefusalCode.TICKET_STALE)
+            .ticketEpoch(ticketEpoch).detail("");
+        player.onFrame(TicketStatusEncoder.TEMPLATE_ID, buffer);
+    }
+
     @Test
     void shouldRefuseASecondTicketAndKeepTheFirst()
     {

@@ -150,6 +150,7 @@ public final class UserCommands
         features.onUserAttached(user, from);
         users.attach(user, from, connectionId);
         userEvents.userEntered(user, true);
+        features.onUserEntered(user);
         userEvents.resendSince(user, receivedEventSeq);
     }
 

@@ -43,6 +43,11 @@ public interface Feature
     {
     }
 
+    /** A known user is attached, and its session node was notified. The messages of its mailbox follow. */
+    default void onUserEntered(final int user)
+    {
+    }
+
     /** A user is about to be detached. The user keeps its seat for the grace time. */
     default void onUserDetached(final int user)
     {

@@ -78,6 +78,15 @@ public final class Features implements Feature
     }
 
     @Override
+    public void onUserEntered(final int user)
+    {
+        for (final Feature feature : features)
+        {
+            feature.onUserEntered(user);
+        }
+    }
+
+    @Override
     public void onUserDetached(final int user)
     {
         for (final Feature feature : features)

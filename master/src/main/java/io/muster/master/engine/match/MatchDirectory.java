@@ -28,6 +28,9 @@ import org.agrona.concurrent.UnsafeBuffer;
 /**
  * The instances that were created for matches, with their rosters. For backfill it sends the players of an instance
  * with free seats to all match nodes. Its generation lets only one of them fill it.
+ * <p>
+ * From feature level 5 a roster keeps its former players: those that have left, so that they are rated, and those that
+ * the game has declined. Backfill skips both.
  */
 final class MatchDirectory
 {
@@ -49,8 +52,11 @@ final class MatchDirectory
     private static final Field HAS_RESULT = MATCHES.flag("result", MatchRecordDecoder.hasResultEncodingOffset());
     private static final Field IS_OPEN = MATCHES.flag("open", MatchRecordDecoder.isOpenEncodingOffset());
 
+    private static final DirectBuffer NO_ATTRIBUTES = new UnsafeBuffer(new byte[0]);
+    /** Upper limit of the room that the event about a former player takes in an outbox. */
+    private static final int FORMER_BYTES_MAX = 160;
+
     private final BackfillSeatEncoder backfill = new BackfillSeatEncoder();
-    private final UnsafeBuffer attributes = new UnsafeBuffer(0, 0);
     private final Directories directories;
     private final StoredBytes bytes;
     private final OutboxWriter outboxes;
@@ -101,13 +107,16 @@ final class MatchDirectory
         table.link(match);
     }
 
-    /** Adds a user that has been offered its seat, in place of a player that has left this seat. */
-    void addPlayer(final int user, final PlaceMatchDecoder.PlayersDecoder player)
+    /** Adds a user that has been offered its seat. */
+    void addPlayer(final int user, final PlaceMatchDecoder.PlayersDecoder player, final DirectBuffer attributes)
     {
         final UserDirectory users = directories.users();
         final long instanceId = users.instanceId(user);
         final int match = table.find(instanceId);
-        removePlayer(playerAt(instanceId, users.seat(user)));
+        if (!keepsFormerPlayers())
+        {
+            removePlayer(playerAt(instanceId, users.seat(user)));
+        }
         final int row = rosterTable.allocate();
         final long rowId = rosterTable.takeId();
         rosters.put(row, RosterFields.ID, rowId);
@@ -117,14 +126,59 @@ final class MatchDirectory
         rosters.put(row, RosterFields.SEAT, users.seat(user));
         rosters.put(row, RosterFields.TEAM, player.team());
         rosters.put(row, RosterFields.RULE_TEAM, player.ruleTeam());
+        if (keepsFormerPlayers() && matches.get(match, SINCE_MS) != 0)
+        {
+            removePlayer(formerPlayerToForget(instanceId, row));
+        }
         rosterTable.link(row);
-        player.wrapAttributes(attributes);
         if (matches.get(match, IS_BACKFILLED) != 0 && !bytes.append(BytesPurpose.ATTRIBUTES, rowId, attributes,
             attributes.capacity()))
         {
             matches.put(match, IS_BACKFILLED, 0);
         }
         onChanged(match);
+    }
+
+    private boolean keepsFormerPlayers()
+    {
+        return directories.settings().level().hasRooms();
+    }
+
+    /**
+     * Returns an earlier row of a new player, or else the first former player if there is no room, or NONE. Former
+     * players must not take the last rows of the table from new matches.
+     */
+    private int formerPlayerToForget(final long instanceId, final int newRow)
+    {
+        int first = Slab.NONE;
+        int count = 0;
+        for (int row = byInstance.first(instanceId); row != Slab.NONE; row = byInstance.next(row), count++)
+        {
+            if (isFormer(row) && RosterFields.isSamePlayer(rosters, row, newRow))
+            {
+                return row;
+            }
+            first = first == Slab.NONE && isFormer(row) ? row : first;
+        }
+        final boolean isTableShort = rosters.count() > rosters.recordsMax() - rosters.recordsMax() / 10;
+        return count >= RosterFields.PLAYERS_MAX || isTableShort ? first : Slab.NONE;
+    }
+
+    private boolean isFormer(final int row)
+    {
+        return rosters.get(row, RosterFields.HAS_LEFT) != 0;
+    }
+
+    /** Returns the row of a user that has a seat or waits for it, or NONE if the user is a former player already. */
+    private int rowOf(final int user)
+    {
+        final UserDirectory users = directories.users();
+        int row = byInstance.first(users.instanceId(user));
+        while (row != Slab.NONE && (rosters.get(row, RosterFields.USER) != users.id(user) || isFormer(row)))
+        {
+            row = byInstance.next(row);
+        }
+        return row;
     }
 
     private int playerAt(final long instanceId, final int seat)
@@ -150,10 +204,10 @@ final class MatchDirectory
     void onLeave(final int user)
     {
         final UserDirectory users = directories.users();
-        final int row = playerAt(users.instanceId(user), users.seat(user));
-        if (users.isSeated(user))
+        final int row = rowOf(user);
+        if (row != Slab.NONE && users.isSeated(user))
         {
-            rosters.put(row, RosterFields.HAS_LEFT, 1);
+            becomeFormer(row);
         }
         else
         {
@@ -162,8 +216,32 @@ final class MatchDirectory
         onChanged(table.find(users.instanceId(user)));
     }
 
+    /** A running game has declined a user. Before feature level 5 that ends the backfill for all players. */
+    void onDeclined(final int user)
+    {
+        if (keepsFormerPlayers())
+        {
+            final int row = rowOf(user);
+            rosters.put(row, RosterFields.SEAT, RosterFields.NO_SEAT);
+            becomeFormer(row);
+        }
+        else
+        {
+            endBackfill(directories.users().instanceId(user));
+        }
+    }
+
+    private void becomeFormer(final int row)
+    {
+        rosters.put(row, RosterFields.HAS_LEFT, 1);
+        if (keepsFormerPlayers())
+        {
+            bytes.remove(BytesPurpose.ATTRIBUTES, rosters.get(row, RosterFields.ID));
+        }
+    }
+
     /** Ends the backfill of an instance, since its game takes no more players. */
-    void endBackfill(final long instanceId)
+    private void endBackfill(final long instanceId)
     {
         final int match = table.find(instanceId);
         matches.put(match, IS_BACKFILLED, 0);
@@ -248,8 +326,13 @@ final class MatchDirectory
     /** All players are sent at once, into outboxes that may be half full. */
     private boolean fitsOutboxes(final int instance)
     {
-        return directories.instances().seatsTakenCount(instance) * Outbox.MESSAGE_BYTES_MAX < directories.settings()
-            .inForce().outboxBytesMax() / 3;
+        int length = directories.instances().seatsTakenCount(instance) * Outbox.MESSAGE_BYTES_MAX;
+        for (int row = byInstance.first(directories.instances().id(instance)); row != Slab.NONE;
+            row = byInstance.next(row))
+        {
+            length += keepsFormerPlayers() && isFormer(row) ? FORMER_BYTES_MAX : 0;
+        }
+        return length < directories.settings().inForce().outboxBytesMax() / 3;
     }
 
     private boolean areMatchNodesResponsive()
@@ -270,29 +353,40 @@ final class MatchDirectory
         {
             matches.put(match, IS_OPEN, 0);
             encode(match).userId(0).ratingKey(0).players((short)0).seatsFree((short)0).ruleTeam((short)0).accountId(0)
-                .putAttributes(attributes, 0, 0);
+                .isFormer(BooleanType.FALSE).putAttributes(NO_ATTRIBUTES, 0, 0);
             outboxes.sendToAll(directories.nodes(), NodeKind.MATCH, backfill.limit());
         }
     }
 
     private void publishOpen(final int match, final int instance)
     {
-        final int players = directories.instances().seatsTakenCount(instance);
         if (matches.get(match, IS_OPEN) == 0)
         {
             matches.put(match, IS_OPEN, 1);
             matches.put(match, SINCE_MS, clock.nowMs());
         }
+        if (keepsFormerPlayers())
+        {
+            publishPlayers(match, instance, true);
+        }
+        publishPlayers(match, instance, false);
+    }
+
+    private void publishPlayers(final int match, final int instance, final boolean areFormer)
+    {
+        final int players = directories.instances().seatsTakenCount(instance);
         for (int row = byInstance.first(matches.get(match, ID)); row != Slab.NONE; row = byInstance.next(row))
         {
-            if (rosters.get(row, RosterFields.HAS_LEFT) == 0)
+            if (isFormer(row) == areFormer)
             {
                 encode(match).userId(rosters.get(row, RosterFields.USER))
                     .accountId(RosterFields.accountId(rosters, row))
                     .ratingKey(RosterFields.ratingKey(rosters, row)).players((short)players)
                     .seatsFree((short)(directories.instances().seatsMax(instance) - players))
-                    .ruleTeam((short)rosters.get(row, RosterFields.RULE_TEAM));
-                final DirectBuffer stored = bytes.read(BytesPurpose.ATTRIBUTES, rosters.get(row, RosterFields.ID));
+                    .ruleTeam((short)rosters.get(row, RosterFields.RULE_TEAM))
+                    .isFormer(areFormer ? BooleanType.TRUE : BooleanType.FALSE);
+                final DirectBuffer stored = areFormer ? NO_ATTRIBUTES :
+                    bytes.read(BytesPurpose.ATTRIBUTES, rosters.get(row, RosterFields.ID));
                 outboxes.sendToAll(directories.nodes(), NodeKind.MATCH,
                     backfill.putAttributes(stored, 0, stored.capacity()).limit());
             }

@@ -4,6 +4,7 @@ import io.muster.codecs.GameTypes;
 import io.muster.codecs.PlaceMatchDecoder;
 import io.muster.codecs.QueueState;
 import io.muster.codecs.RefusalCode;
+import io.muster.codecs.match.TicketContents;
 import io.muster.master.engine.directory.Directories;
 import io.muster.master.engine.directory.GameOffer;
 import io.muster.master.engine.directory.InstanceDirectory;
@@ -23,7 +24,8 @@ final class MatchPlacer
     private final int[] roster = new int[GameOffer.SEATS_MAX];
     private final UnsafeBuffer region = new UnsafeBuffer(0, 0);
     private final UnsafeBuffer parameters = new UnsafeBuffer(0, 0);
-    private final UnsafeBuffer noJoinData = new UnsafeBuffer(new byte[0]);
+    private final UnsafeBuffer attributes = new UnsafeBuffer(0, 0);
+    private final TicketContents contents = new TicketContents();
     private final Directories directories;
     private final TicketEpochs tickets;
     private final MatchDirectory matches;
@@ -68,8 +70,14 @@ final class MatchPlacer
         for (int i = 0; i < players; i++)
         {
             tickets.onPlaced(roster[i], command, directories.instances().id(instance), player.next().team(), region);
-            seats.offer(roster[i], instance, noJoinData, noJoinData, player.team(), player.partyId());
-            matches.addPlayer(roster[i], player);
+            player.wrapAttributes(attributes);
+            if (directories.settings().level().hasRooms())
+            {
+                contents.read(attributes);
+            }
+            seats.offer(roster[i], instance, contents.joinData(), contents.attributes(), player.team(),
+                player.partyId());
+            matches.addPlayer(roster[i], player, attributes);
         }
         return RefusalCode.NONE;
     }

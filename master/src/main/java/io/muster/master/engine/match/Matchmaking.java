@@ -14,6 +14,7 @@ import io.muster.codecs.ReadResultsDecoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.ReportResultDecoder;
 import io.muster.codecs.SeatReason;
+import io.muster.codecs.StoreTicketDecoder;
 import io.muster.codecs.frame.Flow;
 import io.muster.codecs.frame.FrameSchema;
 import io.muster.master.engine.directory.Directories;
@@ -56,6 +57,7 @@ public final class Matchmaking implements Feature
     private final StoredBytes bytes;
     private final QueueDirectory queues;
     private final QueueCommands queueCommands;
+    private final StoredTickets storedTickets;
     private final TicketEpochs tickets;
     private final MatchDirectory matches;
     private final ResultLog results;
@@ -79,7 +81,8 @@ public final class Matchmaking implements Feature
         bytes = new StoredBytes(directories.tables());
         queues = new QueueDirectory(directories, bytes, outboxes, clock);
         queueCommands = new QueueCommands(queues, directories.nodes());
-        tickets = new TicketEpochs(directories, queues, events);
+        storedTickets = new StoredTickets(directories, bytes, outboxes);
+        tickets = new TicketEpochs(directories, queues, storedTickets, events);
         matches = new MatchDirectory(directories, bytes, outboxes, clock);
         results = new ResultLog(directories, outboxes, resultIds);
         placer = new MatchPlacer(directories, tickets, matches, placement, seats, events.games(), clock);
@@ -121,6 +124,18 @@ public final class Matchmaking implements Feature
     }
 
     @Override
+    public void onUserEntered(final int user)
+    {
+        storedTickets.send(user);
+    }
+
+    @Override
+    public void onUserRemoved(final int user)
+    {
+        storedTickets.remove(user);
+    }
+
+    @Override
     public void onSeated(final int user)
     {
         tickets.onSeated(user);
@@ -140,14 +155,15 @@ public final class Matchmaking implements Feature
     }
 
     /**
-     * A running game may just be too far on. A player that a new game declines would spoil every further match. So
-     * would a player that the game node declines with a reason of its own, such as a store that is away.
+     * A player that a running game declines waits for another match. A player that a new game declines would spoil
+     * every further match. So would a player that the game node declines with a reason of its own, such as a store that
+     * is away.
      */
     private void onDeclined(final int user, final long instanceId, final RefusalCode code)
     {
         if (code == RefusalCode.SEAT_DECLINED && matches.wasOpen(instanceId))
         {
-            matches.endBackfill(instanceId);
+            matches.onDeclined(user);
         }
         else
         {
@@ -212,6 +228,11 @@ public final class Matchmaking implements Feature
     public void on(final Node from, final EndTicketDecoder command)
     {
         tickets.on(from, command);
+    }
+
+    public void on(final StoreTicketDecoder command)
+    {
+        tickets.on(command);
     }
 
     public void on(final Node from, final ReportResultDecoder command)

@@ -1,5 +1,6 @@
 package io.muster.master.engine.match;
 
+import io.muster.codecs.BooleanType;
 import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.codecs.NodeKind;
 import io.muster.codecs.ReadResultsDecoder;
@@ -7,7 +8,6 @@ import io.muster.codecs.ReportResultDecoder;
 import io.muster.codecs.ResultRecordDecoder;
 import io.muster.codecs.ResultsEncoder;
 import io.muster.master.engine.directory.Directories;
-import io.muster.master.engine.directory.GameOffer;
 import io.muster.master.engine.directory.Node;
 import io.muster.master.engine.directory.NodeDirectory;
 import io.muster.master.engine.event.OutboxWriter;
@@ -52,9 +52,13 @@ final class ResultLog
         RESULTS.number("account", ResultRecordDecoder.accountIdEncodingOffset(), Long.BYTES);
     private static final Field RESULT_ID =
         RESULTS.internal("result-id", ResultRecordDecoder.resultIdEncodingOffset(), Long.BYTES);
+    private static final Field IS_REPLACED =
+        RESULTS.internal("replaced", ResultRecordDecoder.reservedEncodingOffset(), Byte.BYTES);
+    private static final Field HAS_OWN_RANK =
+        RESULTS.internal("own-rank", ResultRecordDecoder.reservedEncodingOffset() + Byte.BYTES, Byte.BYTES);
 
     private final ResultsEncoder results = new ResultsEncoder();
-    private final short[] ranks = new short[GameOffer.SEATS_MAX];
+    private final ReportedRanks ranks;
     private final Table table;
     private final Slab slab;
     private final NodeDirectory nodes;
@@ -68,38 +72,51 @@ final class ResultLog
         this.outboxes = outboxes;
         table = directories.tables().add(RESULTS);
         slab = table.slab();
+        ranks = new ReportedRanks(directories);
         nodes = directories.nodes();
         level = directories.settings().level();
     }
 
     void add(final long queue, final ReportResultDecoder command, final Slab rosters, final GroupIndex byInstance)
     {
-        final ReportResultDecoder.SeatsDecoder seats = command.seats();
-        for (int seat = 0; seat < ranks.length; seat++)
-        {
-            ranks[seat] = seats.hasNext() ? seats.next().rank() : 0;
-        }
+        ranks.read(command);
         int players = 0;
         boolean hasAccount = false;
         for (int row = byInstance.first(command.instanceId()); row != Slab.NONE; row = byInstance.next(row))
         {
-            players += ranks[(int)rosters.get(row, RosterFields.SEAT)] == 0 ? 0 : 1;
+            players += ranks.of(rosters, row) == 0 ? 0 : 1;
             hasAccount |= RosterFields.accountId(rosters, row) != 0;
         }
         final long resultId = hasAccount ? resultIds.getAsLong() : 0;
         final long firstSeq = table.nextId();
         for (int row = byInstance.first(command.instanceId()); row != Slab.NONE; row = byInstance.next(row))
         {
-            if (ranks[(int)rosters.get(row, RosterFields.SEAT)] != 0)
+            if (ranks.of(rosters, row) != 0)
             {
                 final int slot = append(rosters, row);
                 slab.put(slot, QUEUE, queue);
                 slab.put(slot, RESULT_ID, resultId);
                 slab.put(slot, PLAYERS, players);
                 slab.put(slot, PLAYERS_LEFT, firstSeq + players - table.nextId());
+                slab.put(slot, IS_REPLACED, isReplaced(rosters, byInstance, row) ? 1 : 0);
+                slab.put(slot, HAS_OWN_RANK, ranks.hasOwnRank(rosters, row) ? 1 : 0);
             }
         }
         outboxes.sendToAll(nodes, NodeKind.MATCH, encode(firstSeq));
+    }
+
+    /** True if a later player has had the same seat, and is rated. */
+    private boolean isReplaced(final Slab rosters, final GroupIndex byInstance, final int row)
+    {
+        for (int later = byInstance.next(row); later != Slab.NONE; later = byInstance.next(later))
+        {
+            if (rosters.get(later, RosterFields.SEAT) == rosters.get(row, RosterFields.SEAT) &&
+                ranks.of(rosters, later) != 0)
+            {
+                return true;
+            }
+        }
+        return false;
     }
 
     private int append(final Slab rosters, final int row)
@@ -113,7 +130,7 @@ final class ResultLog
         slab.put(slot, RATING_KEY, RosterFields.ratingKey(rosters, row));
         slab.put(slot, ACCOUNT, RosterFields.accountId(rosters, row));
         slab.put(slot, TEAM, rosters.get(row, RosterFields.TEAM));
-        slab.put(slot, RANK, ranks[(int)rosters.get(row, RosterFields.SEAT)]);
+        slab.put(slot, RANK, ranks.of(rosters, row));
         table.link(slot);
         return slot;
     }
@@ -141,7 +158,9 @@ final class ResultLog
             rows.next().queue(slab.get(slot, QUEUE)).ratingKey(slab.get(slot, RATING_KEY))
                 .accountId(slab.get(slot, ACCOUNT)).resultId(slab.get(slot, RESULT_ID))
                 .team((short)slab.get(slot, TEAM)).rank((short)slab.get(slot, RANK))
-                .playersLeft((short)slab.get(slot, PLAYERS_LEFT)).players((short)slab.get(slot, PLAYERS));
+                .playersLeft((short)slab.get(slot, PLAYERS_LEFT)).players((short)slab.get(slot, PLAYERS))
+                .isReplaced(slab.get(slot, IS_REPLACED) == 0 ? BooleanType.FALSE : BooleanType.TRUE)
+                .hasOwnRank(slab.get(slot, HAS_OWN_RANK) == 0 ? BooleanType.FALSE : BooleanType.TRUE);
         }
         return results.limit();
     }

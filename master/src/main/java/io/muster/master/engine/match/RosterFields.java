@@ -31,6 +31,11 @@ final class RosterFields
     private static final Field IS_ACCOUNT =
         ROSTERS.internal("is-account", RosterRecordDecoder.reservedEncodingOffset(), Integer.BYTES);
 
+    /** The seat of a player that the game has declined. */
+    static final int NO_SEAT = 253;
+    /** Upper limit of the rows of one match, which a result must be able to count. */
+    static final int PLAYERS_MAX = 254;
+
     private RosterFields()
     {
     }
@@ -40,6 +45,14 @@ final class RosterFields
     {
         rosters.put(row, RATING_KEY, accountId == 0 ? ratingKey : accountId);
         rosters.put(row, IS_ACCOUNT, accountId == 0 ? 0 : 1);
+    }
+
+    /** True if two rows are of one player, which may have logged in anew under the same name or account. */
+    static boolean isSamePlayer(final Slab rosters, final int row, final int other)
+    {
+        return rosters.get(row, USER) == rosters.get(other, USER) || rosters.get(row, RATING_KEY) != 0 &&
+            rosters.get(row, RATING_KEY) == rosters.get(other, RATING_KEY) &&
+            rosters.get(row, IS_ACCOUNT) == rosters.get(other, IS_ACCOUNT);
     }
 
     static long ratingKey(final Slab rosters, final int row)

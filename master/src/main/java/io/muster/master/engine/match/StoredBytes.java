@@ -15,7 +15,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 /** Byte strings of any length, as chains of records. */
 final class StoredBytes
 {
-    /** Records of 232 bytes for queues and for the attributes of players. Near it new matches get no backfill. */
+    /** Records of 232 bytes for queues, tickets and attributes of players. Near it new matches get no backfill. */
     private static final int RECORDS_MAX = 65_536;
     private static final TableDefinition BYTES =
         new TableDefinition("bytes", BytesRecordDecoder.TEMPLATE_ID, BytesRecordDecoder.BLOCK_LENGTH)
@@ -46,7 +46,8 @@ final class StoredBytes
         ROUTE(100),
         COMMAND(90),
         REGION(80),
-        ATTRIBUTES(80);
+        ATTRIBUTES(80),
+        TICKET(50);
 
         private final int percent;
 

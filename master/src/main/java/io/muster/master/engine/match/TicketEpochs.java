@@ -4,6 +4,7 @@ import io.muster.codecs.EndTicketDecoder;
 import io.muster.codecs.MatchFoundEncoder;
 import io.muster.codecs.PlaceMatchDecoder;
 import io.muster.codecs.RefusalCode;
+import io.muster.codecs.StoreTicketDecoder;
 import io.muster.codecs.TicketChangedEncoder;
 import io.muster.codecs.TicketEndedEncoder;
 import io.muster.master.engine.directory.Directories;
@@ -32,12 +33,15 @@ final class TicketEpochs
     private final InstanceDirectory instances;
     private final NodeDirectory nodes;
     private final QueueDirectory queues;
+    private final StoredTickets stored;
     private final PlayerMessages players;
     private final OutboxWriter outboxes;
     private final FeatureLevel level;
 
-    TicketEpochs(final Directories directories, final QueueDirectory queues, final Events events)
+    TicketEpochs(final Directories directories, final QueueDirectory queues, final StoredTickets stored,
+        final Events events)
     {
+        this.stored = stored;
         this.queues = queues;
         players = events.players();
         outboxes = events.outboxes();
@@ -89,6 +93,16 @@ final class TicketEpochs
         end(user, command.ticketId(), level.codeOf(command.codeRaw(), RefusalCode.TICKET_CANCELLED));
     }
 
+    /** Stores the ticket of a closed connection, unless it has ended meanwhile. */
+    void on(final StoreTicketDecoder command)
+    {
+        final int user = users.byId(command.userId());
+        if (user != UserDirectory.NONE && isValid(user, command.eventSeq()) && !users.isSeated(user))
+        {
+            stored.store(user, command);
+        }
+    }
+
     /**
      * Ends the ticket of a user without a seat.
      *
@@ -96,6 +110,7 @@ final class TicketEpochs
      */
     void end(final int user, final long ticketId, final RefusalCode code)
     {
+        stored.remove(user);
         endWithNextEvent(user);
         notifySession(user, 0);
         ended.wrapAndApplyHeader(players.buffer(), 0, players.header()).ticketId(ticketId).code(code);
@@ -127,6 +142,7 @@ final class TicketEpochs
      */
     void onSeated(final int user)
     {
+        stored.remove(user);
         if (!queues.isEmpty())
         {
             endWithNextEvent(user);

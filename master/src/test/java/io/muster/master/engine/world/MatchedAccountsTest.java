@@ -106,6 +106,7 @@ class MatchedAccountsTest
             final ReportResultEncoder report = new ReportResultEncoder()
                 .wrapAndApplyHeader(buffer, at, new MessageHeaderEncoder()).instanceId(instanceId);
             report.seatsCount(2).next().rank((short)1).next().rank((short)2);
+            report.playersCount(0);
             return report.encodedLength();
         }));
         game.send((it) -> it.ended(instanceId));
@@ -113,7 +114,7 @@ class MatchedAccountsTest
 
     /** The last release sends 32 rows at once. */
     @ParameterizedTest
-    @CsvSource({ "4, 32", "5, 27" })
+    @CsvSource({ "4, 32", "5, 26" })
     void shouldSendAsManyRowsAsFitIntoAnEvent(final int featureLevel, final int rows)
     {
         placeAtLevel(featureLevel);

@@ -1,0 +1,86 @@
+package io.muster.master.engine.match;
+
+import io.muster.codecs.ReportResultDecoder;
+import io.muster.master.engine.directory.Directories;
+import io.muster.master.engine.directory.GameOffer;
+import io.muster.master.engine.directory.UserDirectory;
+import io.muster.master.engine.settings.FeatureLevel;
+import io.muster.master.engine.slab.Slab;
+
+/**
+ * The ranks of the last ReportResult. A player has the rank that the game gave to the player itself, or else that of
+ * its seat. So all players that have had one seat share its rank, unless the game distinguishes them.
+ */
+final class ReportedRanks
+{
+    private static final int UNNAMED = -1;
+
+    private final short[] bySeat = new short[RosterFields.NO_SEAT + 1];
+    private final long[] userIds = new long[ReportResultDecoder.PlayersDecoder.countMaxValue()];
+    private final short[] userRanks = new short[userIds.length];
+    private final UserDirectory users;
+    private final FeatureLevel level;
+    private int userCount;
+
+    ReportedRanks(final Directories directories)
+    {
+        users = directories.users();
+        level = directories.settings().level();
+    }
+
+    void read(final ReportResultDecoder command)
+    {
+        final ReportResultDecoder.SeatsDecoder seats = command.seats();
+        for (int seat = 0; seat < GameOffer.SEATS_MAX; seat++)
+        {
+            bySeat[seat] = seats.hasNext() ? seats.next().rank() : 0;
+        }
+        final ReportResultDecoder.PlayersDecoder players = command.players();
+        for (userCount = 0; players.hasNext(); userCount++)
+        {
+            userIds[userCount] = players.next().userId();
+            userRanks[userCount] = players.rank();
+        }
+    }
+
+    /** Returns the rank of a player of the roster, or 0 if the player is not rated. */
+    int of(final Slab rosters, final int row)
+    {
+        final int seat = (int)rosters.get(row, RosterFields.SEAT);
+        if (seat == RosterFields.NO_SEAT || level.hasRooms() && awaitsSeat(rosters, row))
+        {
+            return 0;
+        }
+        final int rank = rankOfUser(rosters.get(row, RosterFields.USER));
+        return rank == UNNAMED ? bySeat[seat] : rank;
+    }
+
+    private boolean awaitsSeat(final Slab rosters, final int row)
+    {
+        if (rosters.get(row, RosterFields.HAS_LEFT) != 0)
+        {
+            return false;
+        }
+        final int user = users.byId(rosters.get(row, RosterFields.USER));
+        return !users.isSeated(user) && !users.isAccepted(user);
+    }
+
+    /** True if a player has left, and the game has ranked the player itself. */
+    boolean hasOwnRank(final Slab rosters, final int row)
+    {
+        return rosters.get(row, RosterFields.HAS_LEFT) != 0 &&
+            rankOfUser(rosters.get(row, RosterFields.USER)) != UNNAMED;
+    }
+
+    private int rankOfUser(final long userId)
+    {
+        for (int i = 0; i < userCount; i++)
+        {
+            if (userIds[i] == userId)
+            {
+                return userRanks[i];
+            }
+        }
+        return UNNAMED;
+    }
+}
