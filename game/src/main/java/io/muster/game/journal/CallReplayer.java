@@ -8,7 +8,6 @@ import io.muster.codecs.GameDrainingDecoder;
 import io.muster.codecs.GameInputDecoder;
 import io.muster.codecs.GameJoinedDecoder;
 import io.muster.codecs.GameLeftDecoder;
-import io.muster.codecs.GameStateDecoder;
 import io.muster.codecs.GameTerminatedDecoder;
 import io.muster.codecs.GameTickedDecoder;
 import io.muster.codecs.GameTimerDecoder;
@@ -85,7 +84,6 @@ final class CallReplayer
             runner.advance(tick);
         }
         count++;
-        outputs.compareResults(header.version() >= GameStateDecoder.hasResultSinceVersion());
         return switch (templateId)
         {
             case GameBegunDecoder.TEMPLATE_ID -> on(begun.wrapAndApplyHeader(buffer, offset, header));
@@ -134,6 +132,7 @@ final class CallReplayer
     String restore(final String gameType, final CapturedState state)
     {
         lastCall = "restore";
+        outputs.start(state.players.length, state.version);
         type = typeOf(gameType);
         runner = state.restored(type, state.snapshot, outputs);
         outputs.clear();
@@ -143,6 +142,7 @@ final class CallReplayer
     private String on(final GameBegunDecoder message)
     {
         lastCall = "init";
+        outputs.start(message.seatsMax(), message.actingVersion());
         type = typeOf(message.gameType());
         final boolean hasParameters = message.actingVersion() >= GameBegunDecoder.parametersSinceVersion();
         final long loadedChecksum = hasParameters ? message.loadedChecksum() : 0;

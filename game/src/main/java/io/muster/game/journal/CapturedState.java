@@ -25,7 +25,9 @@ final class CapturedState
 {
     /** False in schema version 1, which has neither players nor timers: games of that version used neither. */
     final boolean hasPlayers;
-    /** False before schema version 5, which does not record if the game has reported its result. */
+    /** The version of the schema. */
+    final int version;
+    /** False before schema version 5, which records neither the room nor spectators. */
     final boolean hasRoom;
     final long random;
     final long tags;
@@ -58,7 +60,8 @@ final class CapturedState
         tick = message.tick();
         loadedChecksum = hasPlayers ? message.loadedChecksum() : 0;
         writeCount = message.actingVersion() >= GameStateDecoder.writeCountSinceVersion() ? message.writeCount() : 0;
-        hasRoom = message.actingVersion() >= GameStateDecoder.labelSinceVersion();
+        version = message.actingVersion();
+        hasRoom = version >= GameStateDecoder.labelSinceVersion();
         origin = MessageConverter.origin(message.matchId(), message.queue(), message.code(), message.isUnlisted());
         isLocked = message.isLocked() == BooleanType.TRUE;
         hasResult = message.hasResult() == BooleanType.TRUE;

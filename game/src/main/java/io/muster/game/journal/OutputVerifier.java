@@ -1,6 +1,7 @@
 package io.muster.game.journal;
 
 import io.muster.codecs.GameRankedDecoder;
+import io.muster.codecs.GameStateDecoder;
 import io.muster.game.WriteOutcome;
 import io.muster.game.runner.GameListener;
 import io.muster.game.runner.GameWrite;
@@ -49,10 +50,10 @@ final class OutputVerifier implements GameListener
                 payload.capacity() == other.payload.capacity() && Objects.equals(detail, other.detail);
         }
 
-        @Override
-        public String toString()
+        String describe(final int seatsMax)
         {
-            final String to = seat == ALL_SEATS ? "all seats" : "seat " + seat;
+            final String to =
+                seat == ALL_SEATS ? "all seats" : seat < seatsMax ? "seat " + seat : "spectator " + (seat - seatsMax);
             return switch (kind)
             {
                 case EVENT -> "an event of " + payload.capacity() + " bytes to " + to;
@@ -71,11 +72,17 @@ final class OutputVerifier implements GameListener
     private final Deque<Output> outputs = new ArrayDeque<>();
     private Throwable thrown;
     private boolean comparesResults;
+    private int seatsMax;
 
-    /** Sets if the journal has the results of games. Before schema version 5 it has none. */
-    void compareResults(final boolean isRecorded)
+    /**
+     * Prepares for the calls of an instance.
+     *
+     * @param version of the journal's schema. Before version 5 a journal has no results.
+     */
+    void start(final int newSeatsMax, final int version)
     {
-        comparesResults = isRecorded;
+        seatsMax = newSeatsMax;
+        comparesResults = version >= GameStateDecoder.hasResultSinceVersion();
     }
 
     /** Discards the actions of the last call. */
@@ -150,7 +157,7 @@ final class OutputVerifier implements GameListener
     /** Returns a description of an action that the live run did not have, or null. */
     String unexpectedOutput()
     {
-        return outputs.isEmpty() ? null : "live: no further output, replay: " + outputs.peek();
+        return outputs.isEmpty() ? null : "live: no further output, replay: " + outputs.peek().describe(seatsMax);
     }
 
     private String compare(final Output live)
@@ -158,14 +165,15 @@ final class OutputVerifier implements GameListener
         final Output replayed = outputs.poll();
         if (replayed == null)
         {
-            return "live: " + live + ", replay: no further output";
+            return "live: " + live.describe(seatsMax) + ", replay: no further output";
         }
         if (!replayed.isLike(live))
         {
-            return "live: " + live + ", replay: " + replayed;
+            return "live: " + live.describe(seatsMax) + ", replay: " + replayed.describe(seatsMax);
         }
         final int offset = ByteComparison.firstDifference(live.payload, replayed.payload);
-        return offset < 0 ? null : live + ", " + ByteComparison.difference(offset, live.payload, replayed.payload);
+        return offset < 0 ? null :
+            live.describe(seatsMax) + ", " + ByteComparison.difference(offset, live.payload, replayed.payload);
     }
 
     @Override

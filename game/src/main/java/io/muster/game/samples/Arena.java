@@ -18,7 +18,7 @@ import java.util.List;
 
 /**
  * Arena: up to 16 players move on a plane, and all of them receive all positions 20 times a second. A round lasts 200
- * ticks and starts when the first player joins.
+ * ticks and starts when the first player joins. Spectators receive the same broadcasts, so they need no code.
  * <p>
  * An arena can be found by its hall (small, up to eight seats, or large), by the tick at which its round ends, and by
  * the tag "fresh" while at least half of the round remains.
@@ -74,6 +74,12 @@ public final class Arena implements Game
         public List<String> tags()
         {
             return List.of("fresh");
+        }
+
+        @Override
+        public int spectatorsMax()
+        {
+            return 8;
         }
 
         @Override

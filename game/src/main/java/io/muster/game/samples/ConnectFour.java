@@ -25,7 +25,7 @@ import static io.muster.codecs.samples.GameOutcome.WON_BY_SEAT_1;
  * Connect Four: two seats, seven columns, six rows. It starts when both seats are taken, and a random number decides
  * who moves first. Both players receive every board, so both see the same result. A player who leaves a running game
  * abandons it. An account earns one of the {@link Coins} for each of its discs, and {@link #WIN_COINS} more for four in
- * a line.
+ * a line. A spectator receives the present board, and then every board too.
  * <p>
  * A board has one bit per cell, {@code column * 7 + row}. The seventh row stays empty, so that lines cannot wrap around
  * the edge.
@@ -62,6 +62,12 @@ public final class ConnectFour implements Game
         public int seatsMax()
         {
             return 2;
+        }
+
+        @Override
+        public int spectatorsMax()
+        {
+            return 8;
         }
 
         @Override
@@ -129,6 +135,13 @@ public final class ConnectFour implements Game
         {
             endWith(ABANDONED);
         }
+    }
+
+    @Override
+    public void spectatorJoined(final int spectator, final Player player)
+    {
+        encodeBoard();
+        stage.sendToSpectator(spectator, board, 0, BOARD_BYTES);
     }
 
     @Override

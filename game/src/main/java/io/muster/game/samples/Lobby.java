@@ -27,6 +27,7 @@ import java.util.zip.CRC32;
  * begins with {@code /team} is sent to the player's team only.</li>
  * <li><b>Events and states</b>: a chat line is an event, so every player receives it. The list of players and the
  * countdown are states, of which only the newest value matters.</li>
+ * <li><b>Room</b>: its label in lists is the welcome message, or else names the first player.</li>
  * <li><b>Timers</b>: one per seat limits a player to one line per second, and one runs the countdown.</li>
  * </ul>
  * All messages are UTF-8 text. That is simple, and allocates a little: one line per second and player.
@@ -104,6 +105,8 @@ public final class Lobby implements LoadingGame
     public void init(final Stage newStage)
     {
         stage = newStage;
+        final DirectBuffer welcome = stage.parameters().bytes();
+        stage.room().label(welcome.getStringWithoutLengthUtf8(0, welcome.capacity()));
     }
 
     @Override
@@ -119,6 +122,10 @@ public final class Lobby implements LoadingGame
         if (welcome.capacity() > 0)
         {
             stage.send(seat, welcome, 0, welcome.capacity());
+        }
+        else if (stage.room().label().capacity() == 0)
+        {
+            stage.room().label("the lobby of " + player.name());
         }
         updatePlayers();
     }

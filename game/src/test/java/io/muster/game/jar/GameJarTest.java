@@ -1,6 +1,17 @@
 package io.muster.game.jar;
 
+import io.muster.game.AttributeSchema;
+import io.muster.game.Game;
+import io.muster.game.GameParameters;
 import io.muster.game.GameType;
+import io.muster.game.LoadingGame;
+import io.muster.game.Player;
+import io.muster.game.Rehearsal;
+import io.muster.game.Stage;
+import io.muster.game.journal.Journal;
+import io.muster.game.runner.GameRunner;
+import io.muster.game.runner.GameSetup;
+import io.muster.game.runner.PreparedGame;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 import org.junit.jupiter.api.Test;
@@ -14,6 +25,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.spi.ToolProvider;
 
+import static io.muster.game.GameParameters.NONE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotSame;
 import static org.junit.jupiter.api.Assertions.assertSame;
@@ -37,22 +49,57 @@ class GameJarTest
         }
         """;
 
+    /** Throws in each call in which the context class loader does not find the service of this version of the jar. */
+    private static final String SERVICE_USER = """
+        package author;
+        import io.muster.game.*;
+        public class Toy implements LoadingGame
+        {
+            public interface Rules { }
+            public static class Classic implements Rules { }
+            static int find() { java.util.ServiceLoader.load(Rules.class).findFirst().orElseThrow(); return 0; }
+            public static class Type implements GameType
+            {
+                public Type() { find(); }
+                public String name() { return "toy"; }
+                public int seatsMax() { return 2; }
+                public int spectatorsMax() { return 1; }
+                public Game newGame() { find(); return new Toy(); }
+            }
+            public long load(GameParameters parameters) { return find(); }
+            public void init(Stage stage) { find(); stage.setTimer(0, 1); }
+            public boolean joinAttempt(int seat, Player player) { return find() == 0; }
+            public void join(int seat, Player player) { find(); }
+            public boolean spectateAttempt(int spectator, Player player) { return find() == 0; }
+            public void input(int seat, org.agrona.DirectBuffer payload, int offset, int length) { find(); }
+            public void timer(int timer) { find(); }
+            public void tick(long tick) { find(); }
+            public int snapshot(org.agrona.MutableDirectBuffer buffer, int offset) { return find(); }
+            public void restore(org.agrona.DirectBuffer buffer, int offset, int length) { find(); }
+        }
+        """;
+
     private final List<String> reports = new ArrayList<>();
 
     @TempDir
     private Path folder;
     private int builds;
 
-    /** Builds the jar and sets a unique time, since two builds within a millisecond would look the same. */
     private Path build(final String text, final int seats) throws IOException
     {
+        return build(SOURCE.replace("TEXT", text).replace("SEATS", Integer.toString(seats)));
+    }
+
+    /** Builds the jar and sets a unique time, since two builds within a millisecond would look the same. */
+    private Path build(final String code) throws IOException
+    {
         final Path classes = Files.createDirectories(folder.resolve("classes"));
-        final Path source = Files.writeString(folder.resolve("Toy.java"),
-            SOURCE.replace("TEXT", text).replace("SEATS", Integer.toString(seats)));
+        final Path source = Files.writeString(folder.resolve("Toy.java"), code);
         run("javac", "-proc:none", "-d", classes.toString(), "-cp", System.getProperty("java.class.path"),
             source.toString());
         final Path services = Files.createDirectories(classes.resolve("META-INF/services"));
         Files.writeString(services.resolve(GameType.class.getName()), "author.Toy$Type\n");
+        Files.writeString(services.resolve("author.Toy$Rules"), "author.Toy$Classic\n");
         final Path jar = folder.resolve("toy.jar");
         run("jar", "--create", "--file", jar.toString(), "-C", classes.toString(), ".");
         Files.setLastModifiedTime(jar, FileTime.fromMillis(1_000_000L * ++builds));
@@ -102,6 +149,27 @@ class GameJarTest
         assertEquals(2, reports.size(), reports::toString);
         assertTrue(reports.get(0).startsWith("M0150 "), reports::toString);
         assertTrue(reports.get(1).contains("seatsMax 4 is seatsMax 5 now"), reports::toString);
+    }
+
+    @Test
+    void shouldLetEveryCallFindTheServicesOfItsOwnVersionOfTheJar() throws IOException
+    {
+        final ClassLoader outer = Thread.currentThread().getContextClassLoader();
+        final Path file = build(SERVICE_USER);
+        final GameJar jar = new GameJar(file);
+        final GameType type = jar.types().get(0);
+        final PreparedGame old = new PreparedGame(new GameSetup(type, new AttributeSchema(type), 2, 1, NONE));
+        Files.setLastModifiedTime(file, FileTime.fromMillis(1));
+        reload(jar);
+
+        final Rehearsal rehearsal = new Rehearsal(type, 1);
+        assertTrue(rehearsal.join(0, "ann") && rehearsal.spectate(0, "cid"));
+        rehearsal.input(0, NONE.bytes());
+        rehearsal.tick();
+        assertEquals(1, rehearsal.restored().currentTick());
+        assertTrue(new GameRunner(old, Journal.off().of(1, old), null).init());
+        assertTrue(reports.get(0).startsWith("new instances of toy use the new "), reports::toString);
+        assertSame(outer, Thread.currentThread().getContextClassLoader());
     }
 
     @Test

@@ -30,6 +30,18 @@ class ArenaTest
     }
 
     @Test
+    void shouldShowASpectatorAllPositionsWithoutStartingTheRoundForIt()
+    {
+        assertTrue(rehearsal.spectate(0, "cid"));
+        rehearsal.tick();
+        rehearsal.join(0, "ann");
+        rehearsal.tick();
+
+        assertEquals(1, rehearsal.outputsToSpectator(0).size());
+        assertEquals(rehearsal.outputsTo(0), rehearsal.outputsToSpectator(0));
+    }
+
+    @Test
     void shouldDescribeItsHallItsEndAndItsFreshness()
     {
         assertEquals("large", rehearsal.description().word("hall"));

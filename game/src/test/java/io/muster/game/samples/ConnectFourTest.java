@@ -51,6 +51,17 @@ class ConnectFourTest
     }
 
     @Test
+    void shouldShowASpectatorThePresentBoardAndEachLaterOne()
+    {
+        play(first, 3);
+        assertTrue(rehearsal.spectate(0, "cid"));
+        play(second, 3);
+
+        assertEquals(List.of(1, 2),
+            rehearsal.outputsToSpectator(0).stream().map((board) -> (int)decode(board).moves()).toList());
+    }
+
+    @Test
     void shouldSendTheWinnerToBothPlayers()
     {
         for (int i = 0; i < 3; i++)

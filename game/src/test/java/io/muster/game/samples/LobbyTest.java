@@ -35,6 +35,20 @@ class LobbyTest
     }
 
     @Test
+    void shouldLabelItsRoomWithTheWelcomeOrTheFirstPlayer()
+    {
+        join(0, "ann", 0, "");
+        join(1, "bob", 0, "");
+        final DirectBuffer label = lobby.room().label();
+        assertEquals("the lobby of ann", label.getStringWithoutLengthUtf8(0, label.capacity()));
+
+        final DirectBuffer welcome = new UnsafeBuffer("beginners".getBytes(StandardCharsets.UTF_8));
+        lobby = lobby(GameParameters.NONE.withBytes(welcome, 0, welcome.capacity()));
+        join(0, "ann", 0, "");
+        assertEquals(welcome, lobby.room().label());
+    }
+
+    @Test
     void shouldSendATeamLineToTheTeamOnly()
     {
         join(0, "ann", 1, "");
