@@ -1,13 +1,8 @@
 package io.muster.game.jar;
 
 import io.muster.game.AttributeSchema;
-import io.muster.game.Game;
-import io.muster.game.GameParameters;
 import io.muster.game.GameType;
-import io.muster.game.LoadingGame;
-import io.muster.game.Player;
 import io.muster.game.Rehearsal;
-import io.muster.game.Stage;
 import io.muster.game.journal.Journal;
 import io.muster.game.runner.GameRunner;
 import io.muster.game.runner.GameSetup;
