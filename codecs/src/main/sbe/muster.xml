@@ -1070,6 +1070,7 @@
         <field name="ackedOutputSeq" id="5" type="int64" sinceVersion="5" description="The last output that was acknowledged; the later ones follow"/>
         <field name="ackedStateSeq" id="6" type="int64" sinceVersion="5" description="The last state that was acknowledged; the newest value of every key follows"/>
         <field name="code" id="7" type="Keyword" sinceVersion="5" description="The code of the room, or 0"/>
+        <field name="attachment" id="8" type="int32" sinceVersion="5" description="As in AttachSeat. The numbers for an earlier connection are not passed on"/>
     </sbe:message>
     <sbe:message name="SeatOutput" id="111" semanticType="game>session" description="A player's output">
         <field name="instanceId" id="1" type="int64"/>

@@ -157,6 +157,7 @@ final class GameActions implements GameListener
     public void onResult(final long[] userIds, final int[] ranks)
     {
         game.recordResult(userIds, ranks);
+        host.master().reportResult(id, userIds, ranks, seats.lastUserIds());
     }
 
     @Override
@@ -170,7 +171,7 @@ final class GameActions implements GameListener
     {
         final Seat seat = seats.at(seatNumber);
         endAccount(seat);
-        closing.closeReleased(seat, "", nowNs);
+        closing.closeReleased(seat, runner.releaseText(seatNumber), nowNs);
     }
 
     private void evictIfOverrun(final Seat seat)
@@ -183,7 +184,7 @@ final class GameActions implements GameListener
 
     private void endAccount(final Seat seat)
     {
-        if (accounts != null)
+        if (accounts != null && !seat.isSpectator)
         {
             accounts.onSeatEnded(seat.number);
         }

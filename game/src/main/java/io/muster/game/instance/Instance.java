@@ -49,8 +49,8 @@ public final class Instance implements InstanceAccounts.JoinListener
     private final SeatClosing closing;
     private final GameActions actions;
     private final SeatTraffic traffic;
+    private final RoomReports reports;
     private State state = State.RUNNING;
-    private long describeTick;
     private SeatReason endReason = SeatReason.INSTANCE_ENDED;
     private String endText = "";
     private boolean isOverReported;
@@ -63,13 +63,14 @@ public final class Instance implements InstanceAccounts.JoinListener
         this.host = host;
         type = prepared.setup().type();
         game = host.journal().of(id, prepared);
-        seats = new Seats(prepared.setup().seatsMax(), 0, host);
+        seats = new Seats(prepared.setup(), host);
         inputs = new PlayerInputs(id, type.inputBytesMax(), seats, host);
         accounts = type.usesStore() ? new InstanceAccounts(id, prepared.setup(), host.store(), this) : null;
         closing = new SeatClosing(id, seats, inputs, host);
         actions = new GameActions(id, prepared.setup(), game, seats, closing, accounts, host);
         runner = actions.runner;
         traffic = new SeatTraffic(id, seats, inputs, closing, actions, host);
+        reports = new RoomReports(id, runner, host.master());
     }
 
     /** Starts the game. Returns false if it threw: then there is no instance, and the caller notifies the master. */
@@ -96,6 +97,12 @@ public final class Instance implements InstanceAccounts.JoinListener
         return traffic;
     }
 
+    /** Tells the master who is admitted. To be called when the master has been told of the start. */
+    public void describeAccess()
+    {
+        reports.sendAccess();
+    }
+
     /** Returns the code that refuses players after the end of the game. */
     RefusalCode endCode()
     {
@@ -116,15 +123,16 @@ public final class Instance implements InstanceAccounts.JoinListener
     {
         final long userId = offer.player().userId();
         final Seat taken = seats.of(userId);
-        if (taken != null && taken.number == offer.seat())
+        if (taken != null && (taken.isSpectator ? offer.isSpectator() : taken.number == offer.seat()))
         {
             host.master().seatAccepted(id, userId, offer.eventSeq());
         }
-        else if (type.requiresAccount() && !offer.player().hasAccount())
+        else if (type.requiresAccount() && !offer.player().hasAccount() && !offer.isSpectator())
         {
             decline(offer, RefusalCode.ACCOUNT_REQUIRED);
         }
-        else if (accounts == null || !offer.player().hasAccount() || !isOpenTo(offer))
+        else if (accounts == null || !offer.player().hasAccount() || offer.isSpectator() ||
+            placeFor(offer) == Seats.NO_PLACE || runner.room().isLocked())
         {
             join(offer, nowNs);
         }
@@ -149,30 +157,46 @@ public final class Instance implements InstanceAccounts.JoinListener
     @Override
     public boolean join(final SeatOffer offer, final long nowNs)
     {
-        final long userId = offer.player().userId();
-        if (!isOpenTo(offer) || !runner.joinAttempt(offer.seat(), offer.player()))
+        final int place = placeFor(offer);
+        if (place == Seats.NO_PLACE)
         {
-            decline(offer, RefusalCode.NONE);
+            decline(offer, offer.isSpectator() && runner.isRunning() ? RefusalCode.SPECTATORS_FULL : RefusalCode.NONE);
             return false;
         }
-        seats.take(seats.at(offer.seat()), offer, nowNs);
-        host.master().seatAccepted(id, userId, offer.eventSeq());
-        runner.join(offer.seat(), offer.player());
+        if (!offer.isSpectator() && runner.room().isLocked())
+        {
+            decline(offer, host.master().atLevel(RefusalCode.INSTANCE_LOCKED, RefusalCode.NONE));
+            return false;
+        }
+        if (!runner.joinAttempt(place, offer.player()))
+        {
+            decline(offer, RefusalCode.NONE, runner.isRunning() ? runner.declineText() : "");
+            return false;
+        }
+        seats.take(place, offer, nowNs);
+        host.master().seatAccepted(id, offer.player().userId(), offer.eventSeq());
+        runner.join(place, offer.player());
         return true;
     }
 
-    private boolean isOpenTo(final SeatOffer offer)
+    private int placeFor(final SeatOffer offer)
     {
-        return state == State.RUNNING && seats.of(offer.player().userId()) == null && seats.isFree(offer.seat());
+        final boolean isOpen = state == State.RUNNING && seats.of(offer.player().userId()) == null;
+        return isOpen ? seats.freePlaceFor(offer) : Seats.NO_PLACE;
     }
 
     @Override
     public void decline(final SeatOffer offer, final RefusalCode code)
     {
+        decline(offer, code, "");
+    }
+
+    private void decline(final SeatOffer offer, final RefusalCode code, final String text)
+    {
         final RefusalCode cause =
             code == RefusalCode.NONE && !runner.isRunning() ? host.master().atLevel(endCode(), code) : code;
         host.counters().seatsDeclined.increment();
-        host.master().seatDeclined(id, offer.player().userId(), offer.eventSeq(), cause, "");
+        host.master().seatDeclined(id, offer.player().userId(), offer.eventSeq(), cause, text);
     }
 
     /** Removes a player, on behalf of the master. The game gets the queued inputs first, the player the outputs. */
@@ -268,10 +292,7 @@ public final class Instance implements InstanceAccounts.JoinListener
             runner.deliverOutcomes();
             inputs.applyTo(runner);
             runner.runTick();
-            if (newTick >= describeTick && host.master().describe(id, runner.stage().description()))
-            {
-                describeTick = newTick + type.ticksPerSecond();
-            }
+            reports.sendChanges(newTick);
         }
         applyEffects(nowNs);
         if (state == State.RUNNING)
@@ -296,6 +317,7 @@ public final class Instance implements InstanceAccounts.JoinListener
         }
         if (state == State.RUNNING)
         {
+            reports.sendAccess();
             closing.poll(nowNs);
         }
         else if (state == State.LINGERING)
@@ -335,7 +357,7 @@ public final class Instance implements InstanceAccounts.JoinListener
     /** Most games that end have nobody to wait for. Then one command to the master is enough. */
     private void linger(final long nowNs)
     {
-        final boolean isInOrder = host.master().closesSeatsInOrder();
+        final boolean isInOrder = host.master().knowsRooms();
         if (!closing.areAllDone(endReason, nowNs))
         {
             if (isInOrder && !isOverReported)

@@ -16,6 +16,7 @@ public final class InstanceCounters
     public final AtomicCounter statesFailed;
     public final AtomicCounter bufferBytes;
     public final AtomicCounter seatsTaken;
+    public final AtomicCounter spectators;
     public final AtomicCounter seatsDeclined;
     public final AtomicCounter seatsOverrun;
     public final AtomicCounter inputsApplied;
@@ -45,6 +46,7 @@ public final class InstanceCounters
         statesFailed = counters.counter("states_failed_total", "games whose snapshot could not be captured");
         bufferBytes = counters.counter("buffer_bytes", "memory for unacknowledged outputs and queued inputs");
         seatsTaken = counters.counter("seats_taken", "seats with a player");
+        spectators = counters.counter("spectators", "users that watch an instance without a seat");
         seatsDeclined = counters.counter("seats_declined_total", "players that were not accepted by a game");
         seatsOverrun = counters.counter("seats_overrun_total", "seats lost because of too many unacknowledged outputs");
         inputsApplied = counters.counter("inputs_applied_total", "inputs passed to games");

@@ -18,10 +18,15 @@ import io.muster.codecs.seat.Causes;
 import io.muster.game.AttributeSchema;
 import io.muster.game.InstanceDescription;
 import io.muster.game.journal.MessageConverter;
+import io.muster.game.runner.GameRoom;
+import io.muster.game.runner.GameRunner;
 import org.agrona.ExpandableRingBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.ringbuffer.RingBuffer;
+
+import java.util.Arrays;
+import java.util.stream.IntStream;
 
 /**
  * Publishes a worker's commands for the master to a ring buffer that the game agent reads. The type id of a ring
@@ -38,6 +43,9 @@ public final class MasterPublisher
     /** A queued message follows its type id. */
     private static final int MESSAGE_OFFSET = 8;
     private static final int MESSAGE_BYTES_MAX = 1024;
+    /** The ranks by user id that fit into one command, alone and beside the ranks of all seats. */
+    private static final int RANKED_USERS_MAX = 110;
+    private static final int RANKED_USERS_BESIDE_SEATS_MAX = 88;
     /** The commands of one duty cycle must fit, even if every game releases all of its players in it. */
     private static final int WAITING_BYTES_MAX = ExpandableRingBuffer.MAX_CAPACITY;
 
@@ -75,8 +83,8 @@ public final class MasterPublisher
         level = newLevel;
     }
 
-    /** True if the master knows InstanceOver, and the causes for which single seats end. */
-    boolean closesSeatsInOrder()
+    /** True if the master knows rooms, InstanceOver, results by player, and the causes for which seats end. */
+    boolean knowsRooms()
     {
         return level >= Causes.SINCE_VERSION;
     }
@@ -84,7 +92,7 @@ public final class MasterPublisher
     /** Returns the code for a cause, or the earlier code while the cluster does not know the cause. */
     public RefusalCode atLevel(final RefusalCode code, final RefusalCode earlier)
     {
-        return level >= Causes.SINCE_VERSION ? code : earlier;
+        return knowsRooms() ? code : earlier;
     }
 
     /** True if there is room for the commands that further events cause. */
@@ -162,7 +170,46 @@ public final class MasterPublisher
         send(instanceEnded.encodedLength());
     }
 
+    /** Sends a result by seat. */
     void reportResult(final long instanceId, final int[] ranks)
+    {
+        encodeSeatRanks(instanceId, ranks).playersCount(0);
+        send(reportResult.encodedLength());
+    }
+
+    /**
+     * Sends a result by player. If the users do not fit into the command, or the master knows only seats, the last user
+     * of each seat is ranked by that seat, which takes one byte.
+     *
+     * @param userIds     in ascending order.
+     * @param lastUserIds by seat.
+     */
+    void reportResult(final long instanceId, final long[] userIds, final int[] ranks, final long[] lastUserIds)
+    {
+        final boolean isBySeat = userIds.length > RANKED_USERS_MAX || !knowsRooms();
+        final int[] seatRanks = new int[isBySeat ? lastUserIds.length : 0];
+        final boolean[] isRanked = new boolean[userIds.length];
+        for (int seat = 0; seat < seatRanks.length; seat++)
+        {
+            final int user = Arrays.binarySearch(userIds, lastUserIds[seat]);
+            if (user >= 0)
+            {
+                seatRanks[seat] = ranks[user];
+                isRanked[user] = true;
+            }
+        }
+        final int[] others = IntStream.range(0, userIds.length).filter((user) -> !isRanked[user])
+            .limit(isBySeat ? RANKED_USERS_BESIDE_SEATS_MAX : RANKED_USERS_MAX).toArray();
+        final ReportResultEncoder.PlayersEncoder players =
+            encodeSeatRanks(instanceId, seatRanks).playersCount(others.length);
+        for (final int user : others)
+        {
+            players.next().userId(userIds[user]).rank((short)ranks[user]);
+        }
+        send(reportResult.encodedLength());
+    }
+
+    private ReportResultEncoder encodeSeatRanks(final long instanceId, final int[] ranks)
     {
         final ReportResultEncoder.SeatsEncoder seats = reportResult.wrapAndApplyHeader(message, MESSAGE_OFFSET, header)
             .instanceId(instanceId).seatsCount(ranks.length);
@@ -170,26 +217,25 @@ public final class MasterPublisher
         {
             seats.next().rank((short)rank);
         }
-        reportResult.playersCount(0);
-        send(reportResult.encodedLength());
+        return reportResult;
     }
 
-    /**
-     * Sends the instance's description if it has changed and there is room; otherwise a later tick retries. A game that
-     * changes its description at every tick thus causes one command per second.
-     *
-     * @return true if it was sent.
-     */
-    boolean describe(final long instanceId, final InstanceDescription description)
+    /** Sends the description and the room of an instance if there is room for the command. Returns true if so. */
+    boolean describe(final long instanceId, final GameRunner runner)
     {
-        if (!description.isChanged() || !hasRoom())
+        if (!hasRoom())
         {
             return false;
         }
-        describeInstance.wrapAndApplyHeader(message, MESSAGE_OFFSET, header).instanceId(instanceId)
-            .isLocked(BooleanType.FALSE).isUnlisted(BooleanType.FALSE).spectatorsMax(0);
+        final InstanceDescription description = runner.stage().description();
+        final GameRoom room = runner.room();
+        describeInstance.wrapAndApplyHeader(message, MESSAGE_OFFSET, header)
+            .instanceId(instanceId)
+            .isLocked(room.isLocked() ? BooleanType.TRUE : BooleanType.FALSE)
+            .isUnlisted(room.isUnlisted() ? BooleanType.TRUE : BooleanType.FALSE)
+            .spectatorsMax(runner.placesMax() - runner.setup().seatsMax());
         encode(description);
-        describeInstance.putLabel(message, 0, 0);
+        describeInstance.putLabel(room.label(), 0, room.label().capacity());
         send(describeInstance.encodedLength());
         description.markSent();
         return true;

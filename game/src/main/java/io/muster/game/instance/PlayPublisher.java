@@ -44,6 +44,7 @@ public final class PlayPublisher
                 .ackedInputSeq(seat.queuedInputSeq)
                 .ackedOutputSeq(seat.outputs.ackedSeq())
                 .ackedStateSeq(seat.states.ackedSeq())
+                .attachment(seat.attachment)
                 .code(roomCode);
             ring.commit(index);
         }

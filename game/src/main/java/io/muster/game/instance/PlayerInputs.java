@@ -33,7 +33,11 @@ final class PlayerInputs
     {
         final long inputSeq = packet.inputSeq();
         final int length = packet.payloadLength();
-        if (inputSeq != seat.queuedInputSeq + 1)
+        if (seat.isSpectator)
+        {
+            refuse(seat, nodeId, packet, RefusalCode.SPECTATING, nowNs);
+        }
+        else if (inputSeq != seat.queuedInputSeq + 1)
         {
             final boolean isRepeated = inputSeq <= seat.queuedInputSeq;
             (isRepeated ? host.counters().inputsRepeated : host.counters().inputsOutOfOrder).increment();
@@ -42,11 +46,7 @@ final class PlayerInputs
         else if (length > inputBytesMax || seat.inputsQueued() == host.limits().seatInputsMax() ||
             seat.inputBytesQueued + length > SEAT_BYTES_MAX)
         {
-            if (seat.mayReply(nowNs, host.limits().replyIntervalNs()))
-            {
-                final RefusalCode code = length > inputBytesMax ? PAYLOAD_TOO_LARGE : INPUTS_TOO_MANY;
-                host.players().seatRefused(nodeId, instanceId, seat.userId, packet.eventSeq(), code);
-            }
+            refuse(seat, nodeId, packet, length > inputBytesMax ? PAYLOAD_TOO_LARGE : INPUTS_TOO_MANY, nowNs);
         }
         else
         {
@@ -54,6 +54,15 @@ final class PlayerInputs
             queued.add(seat.number, packet.buffer(), offset, length);
             seat.queuedInputSeq = inputSeq;
             seat.inputBytesQueued += length;
+        }
+    }
+
+    private void refuse(
+        final Seat seat, final int nodeId, final SeatInputDecoder packet, final RefusalCode code, final long nowNs)
+    {
+        if (seat.mayReply(nowNs, host.limits().replyIntervalNs()))
+        {
+            host.players().seatRefused(nodeId, instanceId, seat.userId, packet.eventSeq(), code);
         }
     }
 

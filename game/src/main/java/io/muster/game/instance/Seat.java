@@ -12,7 +12,7 @@ import io.muster.game.output.UnackedOutputs;
 import io.muster.game.output.UnackedStates;
 import org.agrona.DirectBuffer;
 
-/** One seat of an instance: its player, the player's session node, and the sequence numbers of its traffic. */
+/** One seat, or the place of a spectator: its user, the user's session node, and the numbers of its traffic. */
 final class Seat
 {
     /** Limit for one flush. The rest follows at later ticks, so that a reconnect does not cause a burst. */
@@ -22,6 +22,7 @@ final class Seat
     private static final int RESTARTS_SINCE_VERSION = SeatAttachedDecoder.ackedStateSeqSinceVersion();
 
     final int number;
+    final boolean isSpectator;
     final UnackedOutputs outputs;
     final UnackedStates states;
     final CurrentStates currentStates;
@@ -29,6 +30,8 @@ final class Seat
 
     /** The user who has the seat; 0: it is free. */
     long userId;
+    /** The user who has the seat, or had it last. */
+    long lastUserId;
     /** The session node of the player; 0 while the player is detached. */
     int nodeId;
     /** The highest attachment number received. */
@@ -55,8 +58,14 @@ final class Seat
     /** False for a player with an earlier schema version, which receives states as outputs. */
     private boolean supportsStates;
 
-    Seat(final int number, final BufferPool pool, final OutputLimits limits, final UnackedStates broadcasts)
+    Seat(
+        final int number,
+        final boolean isSpectator,
+        final BufferPool pool,
+        final OutputLimits limits,
+        final UnackedStates broadcasts)
     {
+        this.isSpectator = isSpectator;
         this.number = number;
         this.limits = limits;
         memory = pool.budget();
@@ -68,6 +77,7 @@ final class Seat
     void take(final long newUserId, final long eventSeq, final long nowNs)
     {
         userId = newUserId;
+        lastUserId = newUserId;
         offeredEventSeq = eventSeq;
         attachedEventSeq = eventSeq;
         nodeId = 0;

@@ -56,7 +56,7 @@ final class SeatClosing
         {
             end.await(nowNs, host.limits().lingerNs() + INPUTS_WAIT_NS);
         }
-        end.lastInputSeq = packet.inputSeq();
+        end.lastInputSeq = seat.isSpectator ? 0 : packet.inputSeq();
         mayHaveWork = true;
     }
 
@@ -109,7 +109,7 @@ final class SeatClosing
             host.players().seatRefused(
                 seat.nodeId, instanceId, seat.userId, seat.attachedEventSeq, RefusalCode.OUTPUTS_OVERRUN);
         }
-        if (seat.isOverrun || !host.master().closesSeatsInOrder())
+        if (seat.isOverrun || !host.master().knowsRooms())
         {
             release(seat, nowNs);
         }
@@ -162,7 +162,7 @@ final class SeatClosing
             {
                 replyFlushed(seat);
             }
-            if (isDone(seat, nowNs) && (end.reason == LEFT || host.master().closesSeatsInOrder()))
+            if (isDone(seat, nowNs) && (end.reason == LEFT || host.master().knowsRooms()))
             {
                 release(seat, nowNs);
             }

@@ -1,85 +1,141 @@
 package io.muster.game.instance;
 
 import io.muster.codecs.AttachSeatDecoder;
+import io.muster.codecs.Keyword;
 import io.muster.game.output.UnackedStates;
 import io.muster.game.runner.GameListener;
+import io.muster.game.runner.GameSetup;
 import io.muster.game.store.SeatOffer;
 import org.agrona.DirectBuffer;
+import org.agrona.collections.Long2ObjectHashMap;
+import org.agrona.concurrent.status.AtomicCounter;
+
+import java.util.Arrays;
 
 /**
- * All seats of an instance, in the order of their numbers. A flush skips them all if nothing can be unacknowledged, as
- * after most ticks of most games.
+ * All places of an instance: its seats in the order of their numbers, and then those of spectators, which are created
+ * when they are first needed. A flush skips them all if nothing can be unacknowledged, as after most ticks of most
+ * games.
  */
 final class Seats
 {
+    static final int NO_PLACE = -1;
+
     /** The code of the room as a keyword, or 0. */
     final long roomCode;
     private final Seat[] seats;
+    private final int seatsMax;
+    /** Null if the game takes no spectators. */
+    private final Long2ObjectHashMap<Seat> spectators;
     /** The newest broadcast of each state key. */
     private final UnackedStates broadcasts;
     private final InstanceHost host;
+    private int places;
     private boolean mayHaveUnacked;
 
-    Seats(final int seatsMax, final long roomCode, final InstanceHost host)
+    Seats(final GameSetup setup, final InstanceHost host)
     {
-        this.roomCode = roomCode;
         this.host = host;
+        seatsMax = setup.seatsMax();
+        roomCode = setup.origin().code().isEmpty() ? Keyword.NONE : Keyword.of(setup.origin().code());
         broadcasts = new UnackedStates(host.pool());
-        seats = new Seat[seatsMax];
-        for (int i = 0; i < seatsMax; i++)
+        seats = new Seat[setup.placesMax()];
+        spectators = seats.length == seatsMax ? null : new Long2ObjectHashMap<>();
+        while (places < seatsMax)
         {
-            seats[i] = new Seat(i, host.pool(), host.limits().outputs(), broadcasts);
+            addPlace();
         }
     }
 
-    int count()
+    private void addPlace()
     {
-        return seats.length;
+        seats[places] = new Seat(places, places >= seatsMax, host.pool(), host.limits().outputs(), broadcasts);
+        places++;
     }
 
+    /** Returns the number of places that have been created. */
     int places()
     {
-        return seats.length;
+        return places;
     }
 
-    /** @throws IllegalArgumentException when there is no such seat. */
-    Seat at(final int number)
+    /** @throws IllegalArgumentException when there is no such place. */
+    Seat at(final int place)
     {
-        if (number < 0 || number >= seats.length)
+        if (place < 0 || place >= places)
         {
-            throw new IllegalArgumentException("there is no seat " + number);
+            throw new IllegalArgumentException("there is no seat " + place);
         }
-        return seats[number];
+        return seats[place];
     }
 
-    /** Returns the seat of a user, or null. */
+    /** Returns the place of a player or a spectator, or null. */
     Seat of(final long userId)
     {
-        for (final Seat seat : seats)
+        for (int i = 0; i < seatsMax; i++)
         {
-            if (seat.isTaken() && seat.userId == userId)
+            if (seats[i].isTaken() && seats[i].userId == userId)
             {
-                return seat;
+                return seats[i];
             }
         }
-        return null;
+        return spectators == null ? null : spectators.get(userId);
     }
 
-    boolean isFree(final int number)
+    /** Returns the free place for an offer: its seat, or the lowest place of a spectator. Otherwise NO_PLACE. */
+    int freePlaceFor(final SeatOffer offer)
     {
-        return number < seats.length && !seats[number].isTaken();
+        if (!offer.isSpectator())
+        {
+            return offer.seat() < seatsMax && !seats[offer.seat()].isTaken() ? offer.seat() : NO_PLACE;
+        }
+        for (int i = seatsMax; i < seats.length; i++)
+        {
+            if (i == places || !seats[i].isTaken())
+            {
+                return i;
+            }
+        }
+        return NO_PLACE;
     }
 
-    void take(final Seat seat, final SeatOffer offer, final long nowNs)
+    /** Gives a free place to a user. A spectator gets the states that were broadcast before it came. */
+    void take(final int place, final SeatOffer offer, final long nowNs)
     {
+        if (place == places)
+        {
+            addPlace();
+        }
+        final Seat seat = seats[place];
         seat.take(offer.player().userId(), offer.eventSeq(), nowNs);
-        host.counters().seatsTaken.increment();
+        if (seat.isSpectator)
+        {
+            spectators.put(seat.userId, seat);
+            seat.currentStates.addEarlierBroadcasts();
+            seat.currentStates.copyTo(seat.states);
+        }
+        counterOf(seat).increment();
     }
 
     void vacate(final Seat seat)
     {
+        if (seat.isSpectator)
+        {
+            spectators.remove(seat.userId);
+        }
         seat.vacate();
-        host.counters().seatsTaken.getAndAdd(-1);
+        counterOf(seat).getAndAdd(-1);
+    }
+
+    private AtomicCounter counterOf(final Seat seat)
+    {
+        return seat.isSpectator ? host.counters().spectators : host.counters().seatsTaken;
+    }
+
+    /** Returns the user that has or had each seat last; 0 for a seat that nobody has taken. */
+    long[] lastUserIds()
+    {
+        return Arrays.stream(seats, 0, seatsMax).mapToLong((seat) -> seat.lastUserId).toArray();
     }
 
     void attach(final Seat seat, final AttachSeatDecoder packet, final long nowNs)
@@ -129,8 +185,9 @@ final class Seats
         if (mayHaveUnacked)
         {
             mayHaveUnacked = false;
-            for (final Seat seat : seats)
+            for (int i = 0; i < places; i++)
             {
+                final Seat seat = seats[i];
                 seat.flush(instanceId, nowNs, host);
                 mayHaveUnacked |= !seat.isFullyAcked();
             }
@@ -145,6 +202,6 @@ final class Seats
 
     int last(final int seat)
     {
-        return seat == GameListener.ALL_SEATS ? count() - 1 : seat;
+        return seat == GameListener.ALL_SEATS ? places - 1 : seat;
     }
 }

@@ -1,5 +1,6 @@
 package io.muster.game.store;
 
+import io.muster.codecs.seat.RoomLimits;
 import io.muster.game.Player;
 
 /**
@@ -11,4 +12,9 @@ import io.muster.game.Player;
  */
 public record SeatOffer(int seat, Player player, long eventSeq, long fence)
 {
+    /** True if the user wants to watch, and takes no seat. */
+    public boolean isSpectator()
+    {
+        return seat == RoomLimits.SPECTATOR_SEAT;
+    }
 }

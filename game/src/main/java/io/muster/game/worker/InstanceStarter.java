@@ -67,7 +67,8 @@ final class InstanceStarter
         else
         {
             prepare(instanceId, wheel, new GameSetup(
-                wheel.type(), wheel.schema(), seatsMax, event.seed(), parametersOf(event)));
+                wheel.type(), wheel.schema(), seatsMax, event.seed(), parametersOf(event),
+                MessageConverter.origin(event.matchId(), event.queue(), event.code(), event.isUnlisted())));
         }
     }
 
@@ -110,6 +111,7 @@ final class InstanceStarter
             instances.add(instance, wheel);
             host.counters().instancesStarted.increment();
             host.master().instanceStarted(instanceId);
+            instance.describeAccess();
         }
         else
         {

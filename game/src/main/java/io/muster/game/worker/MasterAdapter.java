@@ -6,7 +6,6 @@ import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.NodeDrainingDecoder;
 import io.muster.codecs.OfferSeatDecoder;
 import io.muster.codecs.RefusalCode;
-import io.muster.codecs.SeatReason;
 import io.muster.codecs.StartInstanceDecoder;
 import io.muster.codecs.StopInstanceDecoder;
 import io.muster.codecs.VacateSeatDecoder;
@@ -188,17 +187,15 @@ final class MasterAdapter implements MessageHandler
     /** An instance that is still loading has no game to terminate, and no player that has seen it. */
     private void on(final EndInstanceDecoder event)
     {
-        final SeatReason reason = event.reasonRaw() == SeatReason.NODE_DRAINED.value() ?
-            SeatReason.NODE_DRAINED : SeatReason.CLOSED_BY_OPERATOR;
         final Instance instance = instances.byId(event.instanceId());
         if (instance != null)
         {
-            instance.end(reason, event.text(), nowNs);
+            instance.end(event.reason(), event.text(), nowNs);
             removeIfGone(instance);
         }
         else if (starts.loading.cancel(event.instanceId()))
         {
-            host.master().instanceEnded(event.instanceId(), reason);
+            host.master().instanceEnded(event.instanceId(), event.reason());
             host.master().instanceRemoved(event.instanceId());
         }
     }
@@ -227,7 +224,9 @@ final class MasterAdapter implements MessageHandler
         {
             final String name = event.name();
             event.wrapJoinData(bytes);
-            final Player visitor = MessageConverter.player(event.userId(), name, event.partyId(), event.team(), bytes);
+            final Player named = MessageConverter.player(event.userId(), name, event.partyId(), event.team(), bytes);
+            event.wrapTicket(bytes);
+            final Player visitor = MessageConverter.withTicket(named, bytes);
             // A master below level 5 sends the null value, which is negative.
             final Player player = event.accountId() > 0 ? visitor.withAccount(new Account(event.accountId())) : visitor;
             instance.offerSeat(

@@ -1,6 +1,7 @@
 package io.muster.game.instance;
 
 import io.muster.codecs.MessageHeaderDecoder;
+import io.muster.codecs.ReportResultDecoder;
 import io.muster.codecs.SeatAcceptedDecoder;
 import io.muster.codecs.SeatReason;
 import io.muster.game.worker.WorkerChannel;
@@ -12,7 +13,9 @@ import org.junit.jupiter.api.Test;
 
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -43,6 +46,26 @@ class MasterPublisherTest
             publisher.sendWaiting();
         }
         assertEquals(PLAYERS, sent);
+    }
+
+    @Test
+    void shouldFitAResultOfTwoHundredPlayersIntoOneCommand()
+    {
+        final long[] userIds = LongStream.rangeClosed(1, 200).toArray();
+        final int[] ranks = IntStream.rangeClosed(1, 200).toArray();
+        publisher.level(5);
+        publisher.reportResult(7, userIds, ranks, Arrays.copyOf(Arrays.copyOf(userIds, 112), 200));
+
+        final List<Integer> reported = new ArrayList<>();
+        ring.read((typeId, buffer, index, length) ->
+        {
+            final ReportResultDecoder result =
+                new ReportResultDecoder().wrapAndApplyHeader(buffer, index, new MessageHeaderDecoder());
+            result.seats().forEach((seat) -> reported.add((int)seat.rank()));
+            result.players().forEach((player) -> reported.add((int)player.rank()));
+        });
+        reported.removeIf((rank) -> rank == 0);
+        assertEquals(Arrays.stream(ranks).boxed().toList(), reported);
     }
 
     /** Some messages are shorter than the others, and fit into a ring buffer that is full for those. */

@@ -1,5 +1,6 @@
 package io.muster.game.worker;
 
+import io.muster.codecs.BooleanType;
 import io.muster.codecs.ChangeCapacityDecoder;
 import io.muster.codecs.DeclareGameTypeDecoder;
 import io.muster.codecs.DescribeInstanceDecoder;
@@ -9,6 +10,7 @@ import io.muster.codecs.InstanceOverDecoder;
 import io.muster.codecs.InstanceStartedDecoder;
 import io.muster.codecs.Keyword;
 import io.muster.codecs.MessageHeaderDecoder;
+import io.muster.codecs.ReportResultDecoder;
 import io.muster.codecs.SeatAcceptedDecoder;
 import io.muster.codecs.SeatAttachedDecoder;
 import io.muster.codecs.SeatDeclinedDecoder;
@@ -49,6 +51,7 @@ public final class MessageSummary
                 "ended " + new InstanceEndedDecoder().wrapAndApplyHeader(buffer, offset, header).instanceId();
             case InstanceOverDecoder.TEMPLATE_ID ->
                 "over " + new InstanceOverDecoder().wrapAndApplyHeader(buffer, offset, header).instanceId();
+            case ReportResultDecoder.TEMPLATE_ID -> "result";
             case SeatFlushedDecoder.TEMPLATE_ID -> "flushed";
             case DeclareGameTypeDecoder.TEMPLATE_ID ->
                 declared(new DeclareGameTypeDecoder().wrapAndApplyHeader(buffer, offset, header));
@@ -94,9 +97,33 @@ public final class MessageSummary
                 yield "outputs " + it.ackedOutputSeq() + " states " + it.ackedStateSeq() +
                     (it.code() == 0 ? "" : " code " + Keyword.text(it.code()));
             }
+            case DescribeInstanceDecoder.TEMPLATE_ID ->
+                room(new DescribeInstanceDecoder().wrapAndApplyHeader(buffer, offset, header));
+            case ReportResultDecoder.TEMPLATE_ID ->
+                ranks(new ReportResultDecoder().wrapAndApplyHeader(buffer, offset, header));
             default -> "";
         };
         return (of(buffer, offset) + " " + detail).trim();
+    }
+
+    private static String room(final DescribeInstanceDecoder command)
+    {
+        final String access = (command.isLocked() == BooleanType.TRUE ? "locked " : "") +
+            (command.isUnlisted() == BooleanType.TRUE ? "unlisted " : "") + "spectators " + command.spectatorsMax();
+        command.attributes().forEach((it) -> it.name());
+        command.tags().forEach((it) -> it.name());
+        final byte[] label = new byte[command.labelLength()];
+        command.getLabel(label, 0, label.length);
+        return access + " " + new String(label, StandardCharsets.UTF_8);
+    }
+
+    private static String ranks(final ReportResultDecoder command)
+    {
+        final StringBuilder text = new StringBuilder("seats");
+        command.seats().forEach((it) -> text.append(' ').append(it.rank()));
+        text.append(" players");
+        command.players().forEach((it) -> text.append(' ').append(it.userId()).append('=').append(it.rank()));
+        return text.toString();
     }
 
     private static String declared(final DeclareGameTypeDecoder command)

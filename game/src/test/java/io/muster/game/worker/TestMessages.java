@@ -20,6 +20,7 @@ import io.muster.codecs.StartInstanceEncoder;
 import io.muster.codecs.StopInstanceEncoder;
 import io.muster.codecs.VacateSeatEncoder;
 import io.muster.game.GameParameters;
+import io.muster.game.Origin;
 import io.muster.game.Player;
 import io.muster.game.journal.MessageConverter;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -41,6 +42,12 @@ public final class TestMessages
     /** The parameters in later calls of {@link #startInstance}. */
     public GameParameters parameters = GameParameters.NONE;
 
+    /** The match and the room in later calls of {@link #startInstance}. */
+    public Origin origin = Origin.NONE;
+
+    /** The TicketAttributes in later calls of {@link #offerSeat}. */
+    public byte[] ticket = new byte[0];
+
     /** Supplies the team, party and join data in later calls of {@link #offerSeat}. */
     public Player player = new Player(0, "");
 
@@ -55,10 +62,10 @@ public final class TestMessages
             .seed(instanceId)
             .putGameType(GameTypes.bytesOf(gameType), 0)
             .seatsMax((short)seatsMax)
-            .matchId(0)
-            .queue(0)
-            .code(0)
-            .isUnlisted(BooleanType.FALSE);
+            .matchId(origin.matchId())
+            .queue(origin.queue().isEmpty() ? 0 : Keyword.of(origin.queue()))
+            .code(origin.code().isEmpty() ? 0 : Keyword.of(origin.code()))
+            .isUnlisted(origin.isUnlisted() ? BooleanType.TRUE : BooleanType.FALSE);
         final StartInstanceEncoder.AttributesEncoder attributes =
             event.attributesCount(parameters.attributes().size());
         parameters.attributes().forEach((name, value) -> attributes.next()
@@ -108,7 +115,7 @@ public final class TestMessages
             .fence(0)
             .name(name)
             .putJoinData(player.joinData(), 0, player.joinData().capacity())
-            .putTicket(buffer, 0, 0)
+            .putTicket(ticket, 0, ticket.length)
             .encodedLength());
     }
 
