@@ -59,16 +59,29 @@ public final class Muster implements Runnable
     /** Exits with a status that {@code --help} lists. */
     public static void main(final String[] args)
     {
-        System.exit(commandLine(Boolean.getBoolean(IS_OWN_JVM), args).execute(args));
+        final CommandLine parser = commandLine(Boolean.getBoolean(IS_OWN_JVM), args);
+        System.exit(runAndFlush(parser, parser.getOut(), parser.getErr(), args));
     }
 
     /** Runs a command in this process, and returns its exit status. */
     public static int run(final PrintWriter out, final PrintWriter err, final String... args)
     {
-        final int status = commandLine(true, args).setOut(out).setErr(err).execute(args);
-        out.flush();
-        err.flush();
-        return status;
+        return runAndFlush(commandLine(true, args), out, err, args);
+    }
+
+    /** A writer buffers text until a line is printed with println. So all subcommands get the writers flushed here. */
+    private static int runAndFlush(
+        final CommandLine parser, final PrintWriter out, final PrintWriter err, final String... args)
+    {
+        try
+        {
+            return parser.setOut(out).setErr(err).execute(args);
+        }
+        finally
+        {
+            out.flush();
+            err.flush();
+        }
     }
 
     /** Returns the command line that starts a JVM for one command, whose arguments are to be appended. */
@@ -144,6 +157,7 @@ public final class Muster implements Runnable
 
     private static int fail(final Exception ex, final CommandLine command)
     {
+        command.getOut().flush();
         final PrintWriter err = command.getErr();
         if (ex instanceof CodedException known)
         {

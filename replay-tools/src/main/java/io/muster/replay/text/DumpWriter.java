@@ -1,5 +1,6 @@
 package io.muster.replay.text;
 
+import java.io.Flushable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Instant;
@@ -66,13 +67,17 @@ public final class DumpWriter
         }
     }
 
-    /** Writes the buffered text. */
+    /** Writes the buffered text, and flushes the output, so that a summary on another stream follows the text. */
     public void flush()
     {
         try
         {
             out.append(lines);
             lines.setLength(0);
+            if (out instanceof Flushable buffered)
+            {
+                buffered.flush();
+            }
         }
         catch (final IOException ex)
         {

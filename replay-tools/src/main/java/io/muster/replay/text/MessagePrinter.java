@@ -9,6 +9,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.collections.LongHashSet;
 
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.Map;
 
@@ -16,7 +17,8 @@ import static io.muster.codecs.frame.MusterFrames.FRAMES;
 
 /**
  * Prints a message as text or as JSON, and records the user, instance, node and connection that it names. Opaque bytes
- * are printed as hexadecimal digits, and a nested message as a message.
+ * are printed as hexadecimal digits, or in quotes if they are text. JSON always has the digits, and the text in a
+ * further field, such as {@code payloadText}. A nested message is printed as a message.
  */
 public final class MessagePrinter implements MessageVisitor
 {
@@ -254,8 +256,26 @@ public final class MessagePrinter implements MessageVisitor
     @Override
     public void onBytes(final String field, final DirectBuffer buffer, final int index, final int length)
     {
-        begin(field);
-        printQuoted(HexFormat.of().formatHex(bytes(buffer, index, length)));
+        final byte[] bytes = bytes(buffer, index, length);
+        final String words = new String(bytes, StandardCharsets.UTF_8);
+        final boolean isText = isText(bytes, words);
+        if (isJson || !isText)
+        {
+            begin(field);
+            printQuoted(HexFormat.of().formatHex(bytes));
+        }
+        if (isText)
+        {
+            begin(isJson ? field + "Text" : field);
+            printEscaped(words);
+        }
+    }
+
+    /** True if the bytes are valid UTF-8 without control characters, except for tabs and line ends. */
+    private static boolean isText(final byte[] bytes, final String decoded)
+    {
+        return bytes.length > 0 && Arrays.equals(bytes, decoded.getBytes(StandardCharsets.UTF_8)) &&
+            decoded.chars().noneMatch((it) -> Character.isISOControl(it) && it != '\t' && it != '\n' && it != '\r');
     }
 
     @Override
@@ -341,6 +361,11 @@ public final class MessagePrinter implements MessageVisitor
             text.append(words);
             return;
         }
+        printEscaped(words);
+    }
+
+    private void printEscaped(final String words)
+    {
         text.append('"');
         JsonStringEncoder.getInstance().quoteAsString(words, text);
         text.append('"');

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.muster.codecs.FindDecoder;
 import io.muster.codecs.FindEncoder;
+import io.muster.codecs.GameInputEncoder;
 import io.muster.codecs.GameStateEncoder;
 import io.muster.codecs.GroupSizeEncodingEncoder;
 import io.muster.codecs.InstanceRecordDecoder;
@@ -19,6 +20,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
 
 import static io.muster.codecs.frame.MusterFrames.FRAMES;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -76,6 +79,32 @@ class MessagePrinterTest
             " seatsMin=2 seatsMax=8 startTimeoutMs=0), (gameType=chess seatsMin=2 seatsMax=2 startTimeoutMs=0)]" +
             " eventEndpoint=localhost:1" +
             " playEndpoint=\"a \\\"b\\\"\" playerHost=\"\" webSocketUrl=\"\"", text(registerNode(), false));
+    }
+
+    private int input(final byte... payload)
+    {
+        return new GameInputEncoder().wrapAndApplyHeader(buffer, 0, header).putPayload(payload, 0, payload.length)
+            .limit();
+    }
+
+    @Test
+    void shouldPrintAPayloadThatIsTextInQuotes() throws IOException
+    {
+        final String move = "{\"to\":\"Z\u00fcrich\"}\n";
+        final byte[] bytes = move.getBytes(StandardCharsets.UTF_8);
+
+        assertTrue(text(input(bytes), false).endsWith(" payload=\"{\\\"to\\\":\\\"Z\u00fcrich\\\"}\\n\""));
+        assertEquals(move, json(input(bytes)).path("payloadText").asText());
+        assertEquals(HexFormat.of().formatHex(bytes), json(input(bytes)).path("payload").asText());
+        assertTrue(text(input((byte)'1', (byte)'2'), false).endsWith(" payload=\"12\""), "not to be read as digits");
+    }
+
+    @Test
+    void shouldPrintControlCharactersAndInvalidUtf8AsDigits() throws IOException
+    {
+        assertTrue(text(input((byte)0x1B, (byte)'c'), false).endsWith(" payload=1b63"));
+        assertTrue(text(input((byte)'a', (byte)0xC3), false).endsWith(" payload=61c3"));
+        assertFalse(json(input((byte)'a', (byte)0)).has("payloadText"));
     }
 
     @Test

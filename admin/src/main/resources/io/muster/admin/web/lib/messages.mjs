@@ -7,7 +7,8 @@ import { href } from './route.mjs';
 import { Schema } from '../sdk/sbe.mjs';
 
 const WAYS = { FROM_PLAYER: '→', TO_PLAYER: '←', PLAYER_CAME: 'connected', PLAYER_WENT: 'disconnected' };
-const TEXT_MAX = 110;
+const FIELDS_MAX = 110;
+const PAYLOAD_MAX = 600;
 
 /** Returns a promise of a schema of the protocol: muster or samples. */
 export const loadSchema = async name => new Schema(await (await fetch(`/sdk/${name}.xml`)).text());
@@ -27,14 +28,19 @@ export function messageList(entries)
         html`<ol class="passing">${entries.map(line)}</ol>`;
 }
 
-function line({ timeMs, position, way, message: { type, instanceId, step, payload, ...fields } })
+function line({ timeMs, position, way, message: { type, instanceId, step, payload, payloadText, ...fields } })
 {
-    const text = `${plain(way === 'JOURNAL' || !instanceId ? fields : { instanceId, ...fields })} ${decoded(payload)}`;
+    const shown = Object.fromEntries(Object.entries(fields).filter(([name]) => !(name + 'Text' in fields)));
+    const text = plain(way === 'JOURNAL' || !instanceId ? shown : { instanceId, ...shown }) + ' ' +
+        (payloadText ? '' : decoded(payload));
     return html`<li>${link(href('replay', { position }), clock(timeMs), 'more')}<span>${WAYS[way]} <b>${type}</b>
-        ${quiet(text.length > TEXT_MAX ? text.slice(0, TEXT_MAX) + '…' : text)}</span></li>`;
+        ${quiet(shortened(text, FIELDS_MAX))}
+        ${payloadText && html`<code class="payload">${shortened(payloadText, PAYLOAD_MAX)}</code>`}</span></li>`;
 }
 
-/** Only the payloads of the sample games can be decoded. Others remain hexadecimal. */
+const shortened = (text, lengthMax) => text.length > lengthMax ? text.slice(0, lengthMax) + '…' : text;
+
+/** Of the binary payloads only those of the sample games can be decoded. Others remain hexadecimal. */
 function decoded(hex = '')
 {
     try
