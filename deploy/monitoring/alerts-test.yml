@@ -347,3 +347,11 @@ tests:
       - expr: count by (cluster) (ALERTS{alertname="MusterOwnersParked",alertstate="firing",severity="ticket"})
         eval_time: 45m
         exp_samples: [{labels: '{cluster="bad"}', value: 1}]
+  - interval: 1m
+    input_series:
+      - {series: 'muster_master_crashes_total{cluster="good"}', values: 3x60}
+      - {series: 'muster_master_crashes_total{cluster="bad"}', values: 3x40 4x20}
+    promql_expr_test:
+      - expr: count by (cluster) (ALERTS{alertname="MusterGameCrashed",alertstate="firing",severity="ticket"})
+        eval_time: 45m
+        exp_samples: [{labels: '{cluster="bad"}', value: 1}]

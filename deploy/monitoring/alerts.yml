@@ -129,6 +129,14 @@ groups:
         annotations:
           summary: A game node runs ticks late, or skips them
           runbook: docs/monitoring.md#mustertickslate
+      - alert: MusterGameCrashed
+        expr: >-
+          max by (cluster) (muster_master_crashes_total) > max by (cluster) (muster_master_crashes_total offset 15m)
+          or sum by (cluster) (increase(muster_game_games_failed_total[15m])) > 0
+        labels: {severity: ticket}
+        annotations:
+          summary: A game has crashed in the last 15 minutes
+          runbook: docs/monitoring.md#mustergamecrashed
       - alert: MusterFull
         expr: muster_session_connections / muster_session_connections_limit > 0.85
         for: 5m

@@ -283,6 +283,18 @@
             <type name="length" primitiveType="uint16" maxValue="32000"/>
             <type name="varData" length="0" primitiveType="uint8" characterEncoding="UTF-8"/>
         </composite>
+        <type name="CrashText" primitiveType="char" length="248" characterEncoding="UTF-8" description="A text of a crash, padded with zeros"/>
+        <composite name="crashString" description="A text of a crash: at most 248 bytes of UTF-8">
+            <type name="length" primitiveType="uint16" maxValue="248"/>
+            <type name="varData" length="0" primitiveType="uint8" characterEncoding="UTF-8"/>
+        </composite>
+        <enum name="CrashKind" encodingType="uint8" description="The way in which an instance has crashed">
+            <validValue name="THREW" description="The running game threw an exception">1</validValue>
+            <validValue name="NOT_LOADED" description="newGame or load threw an exception, so the instance has no journal">2</validValue>
+            <validValue name="NOT_STARTED" description="init threw an exception">3</validValue>
+            <validValue name="STUCK" description="A call of the game did not return">4</validValue>
+            <validValue name="FATAL" description="The game called System.exit, or the JVM failed in a call of the game. The node ends">5</validValue>
+        </enum>
         <type name="StoredPart" primitiveType="char" length="232" characterEncoding="ISO-8859-1" description="A part of stored bytes"/>
         <enum name="ValueKind" encodingType="uint8" description="The type of an attribute of a ticket">
             <validValue name="NUMBER" description="One number">1</validValue>
@@ -1953,6 +1965,40 @@
         <field name="untilMs" id="3" type="int64" description="The time at which the record is removed"/>
         <field name="keyEpoch" id="4" type="int32"/>
         <field name="code" id="5" type="RefusalCode"/>
+    </sbe:message>
+
+    <!-- Crashes: instances whose games have failed, for operators -->
+    <sbe:message name="ReportCrash" id="480" semanticType="game>master" sinceVersion="5" description="Adds an instance to the list of crashes, and changes nothing else. ReportTraceLine follows">
+        <field name="instanceId" id="1" type="int64"/>
+        <field name="tick" id="2" type="int64" description="0 if it is unknown"/>
+        <field name="gameType" id="3" type="GameType" description="Empty if only the master knows it"/>
+        <field name="kind" id="4" type="CrashKind"/>
+        <data name="exception" id="5" type="crashString" description="The class and message of the exception"/>
+        <data name="capture" id="6" type="crashString" description="The directory of the node's capture; empty without a capture"/>
+        <data name="jars" id="7" type="crashString" description="The node's jars of games, separated by commas"/>
+    </sbe:message>
+    <sbe:message name="ReportTraceLine" id="481" semanticType="game>master" sinceVersion="5" description="Appends a line to the stack trace of a crash">
+        <field name="instanceId" id="1" type="int64"/>
+        <data name="line" id="2" type="crashString"/>
+    </sbe:message>
+    <sbe:message name="CrashRecord" id="482" blockLength="808" semanticType="master>master" sinceVersion="5" description="A recent ReportCrash">
+        <field name="instanceId" id="1" type="int64"/>
+        <field name="newest" id="2" type="int64" description="The negated number of the crash, so that ascending order has the newest first"/>
+        <field name="timestampMs" id="3" type="int64"/>
+        <field name="reportedMs" id="4" type="int64" description="By the clock of the log"/>
+        <field name="tick" id="5" type="int64"/>
+        <field name="gameType" id="6" type="GameType"/>
+        <field name="exception" id="7" type="CrashText"/>
+        <field name="capture" id="8" type="CrashText"/>
+        <field name="jars" id="9" type="CrashText"/>
+        <field name="nodeId" id="10" type="int32"/>
+        <field name="lineCount" id="11" type="int16"/>
+        <field name="kind" id="12" type="CrashKind"/>
+    </sbe:message>
+    <sbe:message name="TraceLineRecord" id="483" semanticType="master>master" sinceVersion="5" description="A line of the stack trace of a CrashRecord">
+        <field name="recordId" id="1" type="int64"/>
+        <field name="instanceId" id="2" type="int64"/>
+        <field name="line" id="3" type="CrashText"/>
     </sbe:message>
 
     <!-- The store: packets to and from world nodes, which do not pass through the master. A sender repeats a request until it has a reply -->

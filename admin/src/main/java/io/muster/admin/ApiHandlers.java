@@ -8,6 +8,8 @@ import io.muster.admin.access.Role;
 import io.muster.admin.access.TokenFile;
 import io.muster.admin.monitor.ClusterMonitor;
 import io.muster.admin.recorded.Recordings;
+import io.muster.console.crash.CrashReader;
+import io.muster.console.find.Records;
 import io.muster.console.local.LocalCluster;
 import io.muster.console.local.LocalNode;
 import io.muster.console.match.MatchNodes;
@@ -137,6 +139,7 @@ final class ApiHandlers
             case "listQueues" -> (request) -> items(new MatchNodes(monitor.cluster()).queues());
             case "explainMatch" -> (request) -> JSON.valueToTree(
                 Map.of("explanations", new MatchNodes(monitor.cluster()).explain(request.id())));
+            case "getCrash" -> (request) -> new CrashReader(new Records(monitor.replicas())).of(request.id());
             case "replayLog" -> (request) -> recordings.replay(request.parameters());
             case "getUserMessages" -> (request) -> recordings.messagesOfUser(request.id());
             case "getInstanceMessages" -> (request) -> recordings.messagesOfInstance(request.id());

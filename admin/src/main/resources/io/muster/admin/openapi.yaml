@@ -64,6 +64,27 @@ paths:
       x-table: instances
       parameters: *query
       responses: *records
+  /v1/crashes:
+    get:
+      operationId: listCrashes
+      summary: The latest 100 crashed instances. The order `newest` has the newest first.
+      x-role: viewer
+      x-table: crashes
+      x-hidden-from-viewer: [exception, capture, jars]
+      parameters: *query
+      responses:
+        "200": {$ref: "#/components/responses/Records"}
+        default: {$ref: "#/components/responses/Problem"}
+  /v1/crashes/{id}:
+    get:
+      operationId: getCrash
+      summary: The crash of an instance, with `stackTrace` and, if it has a journal, the command `replay`.
+      x-role: operator
+      parameters:
+        - {$ref: "#/components/parameters/id"}
+      responses:
+        "200": {$ref: "#/components/responses/Record"}
+        default: {$ref: "#/components/responses/Problem"}
   /v1/mailboxes:
     get:
       operationId: listMailboxes

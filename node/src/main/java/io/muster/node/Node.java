@@ -18,6 +18,17 @@ public interface Node extends AutoCloseable
      */
     String start(ErrorHandler onFailure);
 
+    /**
+     * Returns the failure with which the process ends. A node may add what it knows about the cause. Any thread may
+     * call this, also while the heap is full.
+     *
+     * @param thread on which the failure occurred.
+     */
+    default Throwable explain(final Thread thread, final Throwable failure)
+    {
+        return failure;
+    }
+
     /** Stops in order: refuses new work, deregisters, and closes all resources. Called once, even without a start. */
     @Override
     void close();

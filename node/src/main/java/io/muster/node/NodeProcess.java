@@ -36,6 +36,8 @@ public final class NodeProcess
     private final NodeLog log = new NodeLog();
     private final SuspensionWatch suspensionWatch = new SuspensionWatch(System.nanoTime());
 
+    private volatile Node running;
+
     private NodeProcess()
     {
     }
@@ -68,7 +70,9 @@ public final class NodeProcess
             else
             {
                 settings.validate();
-                Runtime.getRuntime().addShutdownHook(new Thread(this::onSignal, "shutdown"));
+                running = node;
+                Thread.setDefaultUncaughtExceptionHandler(this::onUncaught);
+                Runtime.getRuntime().addShutdownHook(new Thread(this::onShutdown, "shutdown"));
                 if (arguments.stopsWithParent())
                 {
                     startDaemon(this::awaitParentExit, "parent-watch");
@@ -113,11 +117,42 @@ public final class NodeProcess
         thread.start();
     }
 
+    /** A thread of a game or a library may end with an exception, but the node cannot survive a failure of the JVM. */
+    private void onUncaught(final Thread thread, final Throwable thrown)
+    {
+        if (thrown instanceof VirtualMachineError && !(thrown instanceof StackOverflowError))
+        {
+            onFailure(thread, thrown);
+        }
+        else
+        {
+            System.err.println(NodeLog.withTrace("muster: the thread " + thread.getName() + " has ended", thrown));
+        }
+    }
+
+    private void onFailure(final Throwable thrown)
+    {
+        onFailure(Thread.currentThread(), thrown);
+    }
+
+    /** Without memory for the report there is none for an orderly stop either, so the process is halted. */
+    private void onFailure(final Thread thread, final Throwable thrown)
+    {
+        try
+        {
+            fail(running == null ? thrown : running.explain(thread, thrown));
+        }
+        catch (final OutOfMemoryError ex)
+        {
+            Runtime.getRuntime().halt(ErrorCode.MEMORY_SHORT.exitStatus());
+        }
+    }
+
     /**
      * Reports the first failure only, since later ones are usually its consequences. After a suspension many threads
      * may fail before the watch notices it, so the watch is queried first.
      */
-    private void onFailure(final Throwable thrown)
+    private void fail(final Throwable thrown)
     {
         final CodedException suspension = suspensionWatch.failure(System.nanoTime());
         final Throwable cause = suspension == null ? thrown : suspension;
@@ -148,9 +183,13 @@ public final class NodeProcess
         stop.countDown();
     }
 
-    /** The JVM waits for this thread; without the halt it would exit with the status of the signal. */
-    private void onSignal()
+    /**
+     * The JVM waits for this thread; without the halt it would exit with the status of the signal. A call of
+     * System.exit before the node has closed is a failure, since with the status 0 nothing would restart the node.
+     */
+    private void onShutdown()
     {
+        ExitCall.find().filter((call) -> closed.getCount() > 0).ifPresent((call) -> onFailure(call.thread(), call));
         stop.countDown();
         haltIfNotClosed();
     }
@@ -168,8 +207,14 @@ public final class NodeProcess
         {
             Thread.currentThread().interrupt();
         }
-        log.stop();
-        Runtime.getRuntime().halt(exitStatus());
+        try
+        {
+            log.stop();
+        }
+        finally
+        {
+            Runtime.getRuntime().halt(exitStatus());
+        }
     }
 
     private int exitStatus()

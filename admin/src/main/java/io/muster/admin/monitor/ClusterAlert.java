@@ -17,6 +17,7 @@ record ClusterAlert(String target, boolean isCritical, String text, String advic
 {
     private static final long BEHIND_BYTES = 8 << 20;
     private static final double FULL = 0.85;
+    private static final long CRASH_SHOWN_MS = 15 * 60_000;
 
     /** Returns the alerts of a reading, the critical ones first. */
     static List<ClusterAlert> of(final ClusterReading cluster)
@@ -44,6 +45,11 @@ record ClusterAlert(String target, boolean isCritical, String text, String advic
         }
         alerts.addAll(StoreAlerts.of(cluster));
         cluster.processes().forEach((process) -> alerts.addAll(of(cluster, process)));
+        cluster.crashes().stream().filter((crash) -> crash.path("ageMs").asLong() < CRASH_SHOWN_MS)
+            .map((crash) -> crash.path("game").asText()).distinct()
+            .forEach((game) -> alerts.add(new ClusterAlert("", false, "The game " + game + " has crashed",
+                "The page Crashes and ./muster crashes have the stack trace, and the command that replays the crash." +
+                " This alert ends 15 minutes after the last crash.")));
         alerts.sort(Comparator.comparing((alert) -> !alert.isCritical));
         return alerts;
     }

@@ -27,12 +27,14 @@ final class ClusterReader implements AutoCloseable
 {
     private static final int THREADS = 16;
     private static final int OPERATIONS = 20;
+    private static final int CRASHES = 10;
     private static final List<String> HIDDEN_FROM_VIEWER = List.of("by", "reason", "parameters", "cancelledBy", "key");
 
     private final ExecutorService threads = Executors.newFixedThreadPool(THREADS);
     private final OperationCounts counts;
     private List<ObjectNode> rows = List.of();
     private List<ObjectNode> operations = List.of();
+    private List<ObjectNode> crashes = List.of();
 
     ClusterReader(final OperationCounts counts)
     {
@@ -56,7 +58,7 @@ final class ClusterReader implements AutoCloseable
         readRecords(new Replicas(cluster, cluster.nodes(ProcessKind.MASTER).stream().filter(pages::containsKey)
             .sorted(Comparator.comparingLong((master) -> -pages.get(master).path(NodeStatus.POSITION).asLong()))
                 .toList()));
-        return new ClusterReading(nowMs, processes(cluster, pages), latencies, operations);
+        return new ClusterReading(nowMs, processes(cluster, pages), latencies, operations, crashes);
     }
 
     private void readRecords(final Replicas replicas)
@@ -71,6 +73,8 @@ final class ClusterReader implements AutoCloseable
             operations = List.copyOf(byId.values());
             rows = records.all("nodes", "");
             counts.onReading(operations, (id) -> records.byId("operations", id));
+            // Last, since a master of an earlier build refuses the query.
+            crashes = records.find("crashes", "", "newest", CRASHES);
         }
         catch (final CodedException ignore)
         {

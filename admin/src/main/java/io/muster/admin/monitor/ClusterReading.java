@@ -16,10 +16,22 @@ import java.util.Optional;
  *
  * @param latencies the histogram of control latency of each session node, by its name.
  * @param operations the active and the latest ones, newest first.
+ * @param crashes the latest crashed instances, newest first.
  */
 record ClusterReading(
-    long timeMs, List<ProcessReading> processes, Map<String, BucketCounts> latencies, List<ObjectNode> operations)
+    long timeMs,
+    List<ProcessReading> processes,
+    Map<String, BucketCounts> latencies,
+    List<ObjectNode> operations,
+    List<ObjectNode> crashes)
 {
+    /** Creates a reading without crashes. */
+    ClusterReading(final long timeMs, final List<ProcessReading> processes, final Map<String, BucketCounts> latencies,
+        final List<ObjectNode> operations)
+    {
+        this(timeMs, processes, latencies, operations, List.of());
+    }
+
     List<ProcessReading> masters()
     {
         return processes.stream().filter(ProcessReading::isMaster).toList();

@@ -17,6 +17,7 @@ import { dismissToast, drawToasts, toast } from './lib/toast.mjs';
 import * as accountsPage from './pages/accounts.mjs';
 import * as apiPage from './pages/api.mjs';
 import * as auditPage from './pages/audit.mjs';
+import * as crashesPage from './pages/crashes.mjs';
 import * as drillsPage from './pages/drills.mjs';
 import * as instancesPage from './pages/instances.mjs';
 import * as mastersPage from './pages/masters.mjs';
@@ -33,7 +34,7 @@ import * as usersPage from './pages/users.mjs';
 const GROUPS = {
     Cluster: { overview: overviewPage, masters: mastersPage, nodes: nodesPage, operations: operationsPage },
     Players: { instances: instancesPage, users: usersPage, accounts: accountsPage, matches: matchesPage },
-    History: { timeline: timelinePage, replay: replayPage, audit: auditPage },
+    History: { timeline: timelinePage, crashes: crashesPage, replay: replayPage, audit: auditPage },
     Tools: { drills: drillsPage, api: apiPage, play: playPage }
 };
 const PAGES = Object.assign(Object.create(null), ...Object.values(GROUPS));

@@ -118,6 +118,20 @@ class MonitorTest
     }
 
     @Test
+    void shouldRaiseOneAlertForEachGameThatHasCrashedLately()
+    {
+        final List<ObjectNode> crashes = List.of(crash("arena", 0), crash("arena", 899_000), crash("chess", 900_000));
+
+        assertEquals(List.of("The game arena has crashed"),
+            alerts(new ClusterReading(0, atLevel(5).processes(), Map.of(), List.of(), crashes)));
+    }
+
+    private static ObjectNode crash(final String game, final long ageMs)
+    {
+        return JsonNodeFactory.instance.objectNode().put("game", game).put("ageMs", ageMs);
+    }
+
+    @Test
     void shouldRaiseTheAlertsOfTheStore()
     {
         assertEquals(List.of("The store is away", "The database of accounts is away",

@@ -197,7 +197,8 @@ public enum ProcessKind
      * <ul>
      * <li>Direct memory of a master: computed from its tables at their default limits.</li>
      * <li>No shared performance data: writing the file causes pauses.</li>
-     * <li>Exit on out of memory: a node that continues without one of its threads is worse than a stopped one.</li>
+     * <li>Exit on out of memory: a node that continues without one of its threads is worse than a stopped one. A game
+     * node stops by itself, after it has named the instance.</li>
      * </ul>
      */
     List<String> jvmFlags()
@@ -207,6 +208,6 @@ public enum ProcessKind
             "-Xmx" + heapMb + "m",
             directMb == COMPUTED ? NodeProgram.memoryFlag(word()) : "-XX:MaxDirectMemorySize=" + directMb + "m",
             "-XX:+PerfDisableSharedMem",
-            "-XX:+ExitOnOutOfMemoryError");
+            this == GAME ? "-XX:-ExitOnOutOfMemoryError" : "-XX:+ExitOnOutOfMemoryError");
     }
 }

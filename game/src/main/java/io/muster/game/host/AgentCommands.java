@@ -13,10 +13,12 @@ import java.util.List;
 
 /**
  * The game agent's own commands to the master, which precede those of the workers: declarations of games, the node's
- * capacity, and instances that were abandoned. Each is retained until the link has accepted it.
+ * capacity, crashes, and instances that were abandoned. Each is retained until the link has accepted it.
  */
 final class AgentCommands
 {
+    final CrashSender crashes;
+
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
     private final ChangeCapacityEncoder changeCapacity = new ChangeCapacityEncoder();
     private final InstanceEndedEncoder instanceEnded = new InstanceEndedEncoder();
@@ -34,8 +36,9 @@ final class AgentCommands
     private int reportedLeft;
 
     /** @param registeredCapacity maximum number of instances in the node's registration. */
-    AgentCommands(final List<GameType> types, final int registeredCapacity)
+    AgentCommands(final List<GameType> types, final int registeredCapacity, final CrashSender crashes)
     {
+        this.crashes = crashes;
         declarations = new GameTypeDeclarations(types);
         collections = new CollectionDeclarations(types);
         this.registeredCapacity = registeredCapacity;
@@ -104,7 +107,7 @@ final class AgentCommands
     boolean send(final MasterPort master)
     {
         return declarations.sendPending(master) && collections.sendPending(master) && sendCapacity(master) &&
-            sendAbandoned(master);
+            (!isLinkUp || crashes.send(master)) && sendAbandoned(master);
     }
 
     private boolean sendCapacity(final MasterPort master)

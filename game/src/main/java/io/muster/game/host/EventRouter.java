@@ -73,6 +73,7 @@ final class EventRouter implements LinkListener
     @Override
     public void onEvent(final int templateId, final DirectBuffer buffer, final int offset, final int length)
     {
+        commands.crashes.onEvent(header.wrap(buffer, offset).version());
         switch (templateId)
         {
             case StartInstanceDecoder.TEMPLATE_ID ->

@@ -60,7 +60,7 @@ public final class GameAgent implements Agent
         this.clock = clock;
         this.counters = counters;
         workers = new WorkerPool(channels);
-        commands = new AgentCommands(types, settings.instancesMax);
+        commands = new AgentCommands(types, settings.instancesMax, new CrashSender(environment.reports()::nextCrash));
         watchdog = new WorkerWatchdog(workers, commands, counters, environment, settings);
         store = environment.store();
         packets = new PacketRouter(workers, store, counters);
@@ -165,6 +165,7 @@ public final class GameAgent implements Agent
     @Override
     public void onClose()
     {
+        commands.crashes.send(master);
         master.close();
         players.close();
     }

@@ -3,6 +3,8 @@ package io.muster.game.host;
 import io.aeron.Aeron;
 import io.muster.codecs.NodeKind;
 import io.muster.game.GameType;
+import io.muster.game.crash.CrashQueue;
+import io.muster.game.crash.FatalFaults;
 import io.muster.game.journal.Journal;
 import io.muster.game.report.HostLog;
 import io.muster.game.report.TickReport;
@@ -48,6 +50,7 @@ public final class GameNode implements Node
     private final Counters counters = new Counters();
     private final NodeResources resources = new NodeResources();
     private Capture capture;
+    private volatile FatalFaults fatalFaults;
 
     public GameNode(final Settings settings)
     {
@@ -80,17 +83,22 @@ public final class GameNode implements Node
         final Aeron aeron = Aeron.connect(threads.clientContext());
         resources.add(threads.run(aeron.conductorAgentInvoker(), aeron));
         final SpoolThread spool = startSpool(threads, onFailure);
-        final HostLog log = new HostLog(System.err, game.dumpDir, "game-" + node.nodeId);
+        final CrashQueue crashes = new CrashQueue(SystemNanoClock.INSTANCE, captureSettings.dir, game.jars);
+        final HostLog log = new HostLog(System.err, game.dumpDir, "game-" + node.nodeId, crashes);
+        final LoaderThreads loaders = resources.add(new LoaderThreads(game.loaders, game.instancesMax));
         final HostEnvironment environment = new HostEnvironment(
             (listener) -> MasterPort.of(
                 new MasterLink(link, aeron, registration, listener, counters, capture.createRing())),
             PlayPort.of(new PlayPeers(node, aeron, playEndpoint, counters)),
-            resources.add(new LoaderThreads(game.loaders, game.instancesMax)),
+            loaders,
             () -> new Journal(capture.createRing(), captureSettings.stateIntervalNs),
             spool.channel(),
             log);
         final GameHost host =
             new GameHost(game, gameTypes.types(), SystemNanoClock.INSTANCE, counters, environment);
+        fatalFaults = new FatalFaults(crashes, (thread) -> host.workers().stream()
+            .filter((worker) -> worker.roleName().equals(thread.getName()))
+            .mapToLong(WorkerAgent::calledInstanceId).findFirst().orElse(loaders.instanceOf(thread)));
 
         // These close in the reverse order: games save as they end, and the game agent still carries their writes.
         resources.add(threads.run(host.agent()));
@@ -108,6 +116,12 @@ public final class GameNode implements Node
             .metrics((text) -> text.metric("muster_game_instances_limit", "game.instancesMax").add(game.instancesMax))
             .start();
         return "game " + node.nodeId + " play=" + playEndpoint + " types=" + gameTypes.names();
+    }
+
+    @Override
+    public Throwable explain(final Thread thread, final Throwable failure)
+    {
+        return fatalFaults == null ? failure : fatalFaults.explain(thread, failure);
     }
 
     /** A node whose games never store has no such thread, unless an earlier process has left a spool. */

@@ -1,5 +1,9 @@
 package io.muster.game.host;
 
+import io.muster.game.worker.LoadTask;
+
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -10,6 +14,7 @@ final class LoaderThreads implements Executor, AutoCloseable
 {
     private static final int IDLE_MAX_S = 10;
 
+    private final Map<Thread, Runnable> running = new ConcurrentHashMap<>();
     private final ThreadPoolExecutor threads;
 
     /** @param waitingMax games that may be queued; more are rejected. */
@@ -23,7 +28,19 @@ final class LoaderThreads implements Executor, AutoCloseable
     @Override
     public void execute(final Runnable task)
     {
-        threads.execute(task);
+        threads.execute(() ->
+        {
+            running.put(Thread.currentThread(), task);
+            task.run();
+            // After a fatal error the entry stays, so that the report can name the instance.
+            running.remove(Thread.currentThread());
+        });
+    }
+
+    /** Returns the instance whose game a thread is loading, or 0. Thread-safe. */
+    long instanceOf(final Thread thread)
+    {
+        return running.get(thread) instanceof LoadTask task ? task.instanceId() : 0;
     }
 
     /** Interrupts running tasks and does not wait for them. */

@@ -1,5 +1,6 @@
 package io.muster.game.instance;
 
+import io.muster.codecs.CrashKind;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.SeatReason;
 import io.muster.codecs.seat.Causes;
@@ -416,6 +417,8 @@ public final class Instance implements InstanceAccounts.JoinListener
     private void reportFailure(final Throwable failure)
     {
         host.counters().gamesFailed.increment();
-        host.failures().onError(new GameFailure(type.name(), id, runner.stage().tick(), failure));
+        final CrashKind kind =
+            prepared.failure() != null ? CrashKind.NOT_LOADED : wheel == null ? CrashKind.NOT_STARTED : CrashKind.THREW;
+        host.failures().onError(new GameFailure(type.name(), id, runner.stage().tick(), kind, failure));
     }
 }

@@ -63,6 +63,12 @@ public final class InstanceRegistry
         return byId.size() + loading >= instancesMax;
     }
 
+    /** Records that the game of an instance, which is not added yet, is about to be called. */
+    public void startCall(final long instanceId)
+    {
+        progress.startCall(instanceId);
+    }
+
     /** Returns an instance or null. The caller is about to call its game. */
     public Instance byId(final long instanceId)
     {

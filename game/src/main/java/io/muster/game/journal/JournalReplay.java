@@ -291,6 +291,12 @@ public final class JournalReplay
         return difference;
     }
 
+    /** Returns the exception that has ended the replayed game, or null. */
+    public Throwable failure()
+    {
+        return calls.runner() == null ? null : calls.runner().failure();
+    }
+
     /** Returns the replayed game, or null before its first call. */
     public Game game()
     {

@@ -1,5 +1,6 @@
 package io.muster.game.report;
 
+import io.muster.game.crash.CrashCommands;
 import org.agrona.ErrorHandler;
 
 /**
@@ -20,4 +21,10 @@ public interface HostListener extends ErrorHandler
 
     /** The instances of a stuck worker have been ended. */
     void onInstancesAbandoned(int worker, int instances);
+
+    /** Removes and returns the next report for the master's list of crashes, or returns null. */
+    default CrashCommands nextCrash()
+    {
+        return null;
+    }
 }

@@ -1,16 +1,24 @@
 package io.muster.game.report;
 
+import io.muster.codecs.CrashKind;
+import io.muster.game.crash.Crash;
+import io.muster.game.crash.CrashCommands;
+import io.muster.game.crash.CrashQueue;
+import io.muster.game.instance.GameFailure;
 import io.muster.node.error.ErrorCode;
 
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.TimeoutException;
 
 /**
  * Prints failures of games and stuck workers, writes a thread dump for each stuck worker, and reports it on the status
- * page until it returns. Separate threads write the dumps, because agents must not block.
+ * page until it returns. Separate threads write the dumps, because agents must not block. Failed and abandoned
+ * instances are also queued for the master's list of crashes.
  */
 public final class HostLog implements HostListener
 {
@@ -18,13 +26,16 @@ public final class HostLog implements HostListener
     private final FailureLog failures;
     private final ThreadDumpWriter dumps;
     private final Map<Integer, String> stuck = Collections.synchronizedMap(new TreeMap<>());
+    private final Map<Integer, Long> stuckInstances = new HashMap<>();
+    private final CrashQueue crashes;
 
     /**
      * @param dumpDir directory of the thread dumps.
      * @param node    prefix of their file names.
      */
-    public HostLog(final PrintStream out, final Path dumpDir, final String node)
+    public HostLog(final PrintStream out, final Path dumpDir, final String node, final CrashQueue crashes)
     {
+        this.crashes = crashes;
         this.out = out;
         failures = new FailureLog(out);
         dumps = new ThreadDumpWriter(dumpDir, node);
@@ -43,6 +54,10 @@ public final class HostLog implements HostListener
     public void onError(final Throwable failure)
     {
         failures.onError(failure);
+        if (failure instanceof GameFailure ofGame)
+        {
+            crashes.add(ofGame.crash());
+        }
     }
 
     @Override
@@ -51,6 +66,7 @@ public final class HostLog implements HostListener
         final String problem = "the game of instance " + instanceId + " does not return; worker " + worker +
             " is stuck";
         stuck.put(worker, problem);
+        stuckInstances.put(worker, instanceId);
         final Thread writer = new Thread(() -> out.println("muster: " + ErrorCode.GAME_STUCK.code() + " " + problem +
             "; thread dump: " + dumps.write("game-worker-" + worker)), "thread-dump");
         writer.setDaemon(true);
@@ -61,6 +77,7 @@ public final class HostLog implements HostListener
     public void onWorkerReturned(final int worker)
     {
         stuck.remove(worker);
+        stuckInstances.remove(worker);
         out.println("muster: worker " + worker + " is no longer stuck");
     }
 
@@ -69,5 +86,20 @@ public final class HostLog implements HostListener
     {
         out.println("muster: " + ErrorCode.GAME_STUCK.code() + " " + instances +
             " instances of worker " + worker + " are abandoned");
+        final Long instanceId = stuckInstances.remove(worker);
+        if (instanceId != null && instanceId != 0)
+        {
+            final Throwable call = new TimeoutException("the game does not return");
+            call.setStackTrace(Thread.getAllStackTraces().entrySet().stream()
+                .filter((it) -> it.getKey().getName().equals("game-worker-" + worker))
+                .map(Map.Entry::getValue).findFirst().orElse(new StackTraceElement[0]));
+            crashes.add(Crash.of(instanceId, "", 0, CrashKind.STUCK, call));
+        }
+    }
+
+    @Override
+    public CrashCommands nextCrash()
+    {
+        return crashes.poll();
     }
 }

@@ -75,6 +75,7 @@ final class InstanceStarter
     /** Starts an instance whose game has loaded. Returns false if the game has failed. */
     boolean start(final LoadingInstance loaded)
     {
+        instances.startCall(loaded.instanceId);
         return start(loaded.instanceId, loaded.wheel, loaded.game);
     }
 

@@ -8,7 +8,6 @@ import org.agrona.concurrent.UnsafeBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executor;
-import java.util.concurrent.FutureTask;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 
@@ -32,14 +31,14 @@ final class LoadingInstances
         final PreparedGame game;
         final TickWheel wheel;
         private final List<WaitingPlayer> players = new ArrayList<>();
-        private final FutureTask<Void> task;
+        private final LoadTask task;
 
         LoadingInstance(final long instanceId, final PreparedGame game, final TickWheel wheel)
         {
             this.instanceId = instanceId;
             this.game = game;
             this.wheel = wheel;
-            task = new FutureTask<>(game::load, null);
+            task = new LoadTask(instanceId, game::load);
         }
 
         /** Stores the OfferSeat of a player until the instance has started. */

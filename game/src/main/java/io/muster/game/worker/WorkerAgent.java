@@ -75,6 +75,12 @@ public final class WorkerAgent implements Agent
         return slowest;
     }
 
+    /** Returns the instance that the worker has called last in its present cycle, or 0. Any thread may read it. */
+    public long calledInstanceId()
+    {
+        return progress.instanceId();
+    }
+
     /** Returns how long the worker may sleep without a message. Called by its own thread. */
     public long timerNs()
     {

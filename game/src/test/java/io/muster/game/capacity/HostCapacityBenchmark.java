@@ -2,9 +2,10 @@ package io.muster.game.capacity;
 
 import com.sun.management.OperatingSystemMXBean;
 import io.muster.game.GameType;
+import io.muster.game.crash.CrashQueue;
 import io.muster.game.host.GameHost;
-import io.muster.game.host.HostEnvironment;
 import io.muster.game.host.GameSettings;
+import io.muster.game.host.HostEnvironment;
 import io.muster.game.instance.InstanceCounters;
 import io.muster.game.journal.Journal;
 import io.muster.game.report.HostLog;
@@ -65,7 +66,8 @@ public final class HostCapacityBenchmark
                 "game.outputsMax", "64k", "game.controlRing", "16m", "game.packetRing", "8m"))),
             List.<GameType>of(arenaType, boardType), SystemNanoClock.INSTANCE, counters,
             new HostEnvironment(players::begin, players, Runnable::run, Journal::off,
-                new HostLog(System.err, Path.of(SystemUtil.tmpDirName()), "capacity")));
+                new HostLog(System.err, Path.of(SystemUtil.tmpDirName()), "capacity",
+                    new CrashQueue(System::nanoTime, null, ""))));
         final InstanceCounters counted = host.counted();
         host.workers().forEach((worker) -> runners.add(runnerOf(worker)));
         runners.add(runnerOf(host.agent()));

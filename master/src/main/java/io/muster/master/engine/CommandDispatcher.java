@@ -20,8 +20,10 @@ import io.muster.codecs.ReadQueueDecoder;
 import io.muster.codecs.ReadResultsDecoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.RegisterNodeDecoder;
+import io.muster.codecs.ReportCrashDecoder;
 import io.muster.codecs.ReportDrainDecoder;
 import io.muster.codecs.ReportResultDecoder;
+import io.muster.codecs.ReportTraceLineDecoder;
 import io.muster.codecs.RevokeAccountDecoder;
 import io.muster.codecs.SeatAcceptedDecoder;
 import io.muster.codecs.SeatDeclinedDecoder;
@@ -37,6 +39,7 @@ import io.muster.master.engine.command.DescriptionCommands;
 import io.muster.master.engine.command.GameCommands;
 import io.muster.master.engine.command.NodeCommands;
 import io.muster.master.engine.command.UserCommands;
+import io.muster.master.engine.crash.Crashes;
 import io.muster.master.engine.directory.Node;
 import io.muster.master.engine.match.Matchmaking;
 import io.muster.master.engine.world.World;
@@ -75,6 +78,8 @@ final class CommandDispatcher
     private final OfferStoreDecoder offerStore = new OfferStoreDecoder();
     private final DeclareCollectionDecoder declareCollection = new DeclareCollectionDecoder();
     private final RevokeAccountDecoder revokeAccount = new RevokeAccountDecoder();
+    private final ReportCrashDecoder reportCrash = new ReportCrashDecoder();
+    private final ReportTraceLineDecoder reportTraceLine = new ReportTraceLineDecoder();
     private final NodeCommands nodes;
     private final UserCommands users;
     private final RequestDispatcher requests;
@@ -82,6 +87,7 @@ final class CommandDispatcher
     private final DescriptionCommands descriptions;
     private final Matchmaking matchmaking;
     private final World world;
+    private final Crashes crashes;
 
     CommandDispatcher(
         final NodeCommands nodes,
@@ -90,6 +96,7 @@ final class CommandDispatcher
         final GameCommands games,
         final DescriptionCommands descriptions,
         final Matchmaking matchmaking,
+        final Crashes crashes,
         final World world)
     {
         this.nodes = nodes;
@@ -99,6 +106,7 @@ final class CommandDispatcher
         this.descriptions = descriptions;
         this.matchmaking = matchmaking;
         this.world = world;
+        this.crashes = crashes;
     }
 
     /** Applies a command that {@link CommandBatchReader} has checked, from a node that is up and may send it. */
@@ -160,6 +168,10 @@ final class CommandDispatcher
                 world.on(declareCollection.wrapAndApplyHeader(buffer, offset, header));
             case RevokeAccountDecoder.TEMPLATE_ID ->
                 world.on(from, revokeAccount.wrapAndApplyHeader(buffer, offset, header));
+            case ReportCrashDecoder.TEMPLATE_ID ->
+                crashes.on(from, reportCrash.wrapAndApplyHeader(buffer, offset, header));
+            case ReportTraceLineDecoder.TEMPLATE_ID ->
+                crashes.on(reportTraceLine.wrapAndApplyHeader(buffer, offset, header));
             default ->
             {
                 // The schema may have commands that this build does not apply. An exception would crash every replica.

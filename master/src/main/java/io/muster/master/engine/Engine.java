@@ -18,6 +18,7 @@ import io.muster.master.engine.command.DescriptionCommands;
 import io.muster.master.engine.command.GameCommands;
 import io.muster.master.engine.command.NodeCommands;
 import io.muster.master.engine.command.UserCommands;
+import io.muster.master.engine.crash.Crashes;
 import io.muster.master.engine.directory.Directories;
 import io.muster.master.engine.event.EventObserver;
 import io.muster.master.engine.event.Events;
@@ -132,7 +133,7 @@ public final class Engine
         final RequestDispatcher requests = new RequestDispatcher(
             directories, events, new SeatRequests(directories, events, placement, seats, clock));
         final CommandDispatcher commands = new CommandDispatcher(nodeCommands, users, requests, games,
-            new DescriptionCommands(directories, nodeCommands), matchmaking, world);
+            new DescriptionCommands(directories, nodeCommands), matchmaking, new Crashes(directories, clock), world);
         links = new LinkReceiver(
             directories, new Incarnations(clock, directories.settings()), roles, commands, nodeCommands, events);
         settingsCommands = new SettingsCommands(directories, clock);

@@ -3,6 +3,7 @@ package io.muster.master.metrics;
 import io.muster.codecs.OperationKind;
 import io.muster.master.engine.Engine;
 import io.muster.master.engine.NodeView;
+import io.muster.master.engine.crash.Crashes;
 import io.muster.master.engine.table.Table;
 import io.muster.node.status.Counters;
 
@@ -32,7 +33,13 @@ public final class EngineMetrics
         final List<Runnable> all = new ArrayList<>();
         for (int i = 0; i < engine.tables().count(); i++)
         {
-            all.addAll(updatesOf(engine.tables().get(i), counters));
+            final Table table = engine.tables().get(i);
+            all.addAll(updatesOf(table, counters));
+            if (table.definition().name().equals(Crashes.TABLE))
+            {
+                all.add(copy(() -> table.nextId() - 1,
+                    counters.sample("muster_master_crashes_total", "crashed instances that game nodes have reported")));
+            }
         }
         for (final OperationKind kind : EnumSet.complementOf(EnumSet.of(SBE_UNKNOWN, NULL_VAL)))
         {

@@ -315,6 +315,9 @@ public enum ErrorCode
         "./muster account export shows the balances and the ledger of one account"),
     BENCH_LEDGER_WRONG(613, ErrorCode.VERDICT, "a ledger does not match the writes of a benchmark",
         "please report it with the message"),
+    GAME_FATAL(860, ErrorCode.SYSTEM,
+        "a game has called System.exit, or the JVM has failed while it ran games, most often for lack of memory",
+        "correct the game, or raise -Xmx if it needs that memory; ./muster crashes lists the instance"),
     COMMAND_BUG(299, ErrorCode.DEFECT, "an unexpected error occurred in the muster command; this is a bug of Muster",
         "please report it with the stack trace");
 

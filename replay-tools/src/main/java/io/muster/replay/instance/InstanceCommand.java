@@ -6,7 +6,10 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.game.GameType;
 import io.muster.game.jar.GameJar;
 import io.muster.game.journal.JournalReplay;
+import io.muster.node.ExitCall;
+import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
+import io.muster.node.log.NodeLog;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -29,7 +32,8 @@ import java.util.concurrent.Callable;
     description = {
         "Calls the game in this process with everything that it received live, and compares each output and each" +
             " captured state. Without --instance it lists the instances. To stop at a breakpoint, use InstanceReplay" +
-            " in a test. Exit status 1: the game behaved differently, 3: the capture cannot be used."
+            " in a test. If the game throws, its stack trace is printed. Exit status 1: the game behaved" +
+            " differently, 3: the capture cannot be used, or the game has a fatal fault."
     },
     footer = {
         "  ./muster replay instance data/game-1",
@@ -81,7 +85,7 @@ public final class InstanceCommand implements Callable<Integer>
         {
             replay.onStoreStep(isJson ? storeSteps::add : spec.commandLine().getOut()::println);
         }
-        replay.toTick(toTick == null ? Long.MAX_VALUE : toTick).run();
+        run(replay.toTick(toTick == null ? Long.MAX_VALUE : toTick));
         if (isJson)
         {
             spec.commandLine().getOut().println(json(replay));
@@ -91,6 +95,35 @@ public final class InstanceCommand implements Callable<Integer>
             print(spec.commandLine().getOut(), replay);
         }
         return replay.difference() == null ? 0 : 1;
+    }
+
+    /** A game that has ended its node does the same to this process, which then must not exit as if all were well. */
+    private void run(final InstanceReplay replay)
+    {
+        final Thread hook = new Thread(() -> ExitCall.find().ifPresent((call) ->
+        {
+            spec.commandLine().getErr().println(fatal(replay, call).report());
+            Runtime.getRuntime().halt(ErrorCode.GAME_FATAL.exitStatus());
+        }));
+        Runtime.getRuntime().addShutdownHook(hook);
+        try
+        {
+            replay.run();
+        }
+        catch (final VirtualMachineError error)
+        {
+            throw fatal(replay, error);
+        }
+        finally
+        {
+            Runtime.getRuntime().removeShutdownHook(hook);
+        }
+    }
+
+    private CodedException fatal(final InstanceReplay replay, final Throwable fault)
+    {
+        return ErrorCode.GAME_FATAL.exception(NodeLog.withTrace("instance " + instanceId + " has a fatal fault in " +
+            "tick " + replay.rerun().tick() + ", " + replay.rerun().call() + ":", fault));
     }
 
     private Collection<GameType> types()
@@ -146,9 +179,15 @@ public final class InstanceCommand implements Callable<Integer>
         {
             out.printf(Locale.ROOT, "%,d writes to the store compared%n", rerun.writesCompared());
         }
+        if (replay.failure() != null)
+        {
+            out.println(NodeLog.withTrace(
+                "the game threw" + (replay.difference() == null ? ", as in the live run, in tick " + rerun.tick() +
+                ", " + rerun.call() : " in this replay") + ":", replay.failure()));
+        }
         if (replay.difference() == null)
         {
-            out.println("identical to the live run");
+            out.println(replay.failure() == null ? "identical to the live run" : "the crash is reproduced");
             return;
         }
         out.println(ErrorCode.INSTANCE_DIFFERS.exception("first difference at " + replay.difference()).getMessage());
@@ -179,6 +218,11 @@ public final class InstanceCommand implements Callable<Integer>
             .put("words", rerun.outputsCompared()) // Deprecated: the name of "outputs" in release 022749e.
             .put("states", rerun.states())
             .put("same", replay.difference() == null);
+        if (replay.failure() != null)
+        {
+            root.put("exception", replay.failure().toString())
+                .put("stackTrace", NodeLog.withTrace("", replay.failure()).strip());
+        }
         if (rerun.type().usesStore())
         {
             root.put("writes", rerun.writesCompared());

@@ -221,6 +221,12 @@ public final class InstanceReplay
         return rerun.difference() == null ? null : rerun.difference().toString();
     }
 
+    /** Returns the exception that the game threw in this replay, or null. Without a difference it threw live too. */
+    public Throwable failure()
+    {
+        return rerun.failure();
+    }
+
     /** The fields of the game that differ from the first live state captured after the difference. */
     public List<String> fields()
     {

@@ -8,7 +8,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+import java.io.BufferedWriter;
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -57,6 +60,18 @@ class CaptureDumpTest
     {
         return dump(arguments).stream().map((line) -> line.replaceFirst(".*  (\\S+).*", "$1")
             .replaceFirst("\\bplayer-(\\w+) .*", "player-$1")).map((line) -> line.replaceFirst(" .*", "")).toList();
+    }
+
+    @Test
+    void shouldFlushAllLinesBeforeTheSummary()
+    {
+        final StringWriter terminal = new StringWriter();
+        final CaptureFilter all = new CaptureFilter(Long.MIN_VALUE, Long.MAX_VALUE, null, 0, 0, null, false);
+
+        new CaptureDump(new BufferedWriter(terminal), all, false).print(dir, false, new PrintWriter(terminal));
+
+        tool.run(dir);
+        assertEquals(tool.text(), terminal.toString());
     }
 
     @Test

@@ -169,6 +169,19 @@ class InstanceReplayTest
         assertEquals(1, replay.fields().size());
     }
 
+    @Test
+    void shouldReturnTheExceptionOfACrash()
+    {
+        final GameType throwing = new SumGame.SumGameType((sum) -> 3 / (sum - 3) + 4);
+        play(throwing, 2);
+
+        final InstanceReplay replay = replay(2, throwing).run();
+
+        assertNull(replay.difference());
+        assertEquals(ArithmeticException.class, replay.failure().getClass());
+        assertNull(replay(2, throwing).toTick(19).run().failure());
+    }
+
     /** Outputs of the last replayed tick are compared too. */
     @Test
     void shouldCompareTheLastCall()

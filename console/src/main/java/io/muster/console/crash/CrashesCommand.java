@@ -1,0 +1,108 @@
+package io.muster.console.crash;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.muster.codecs.crash.CrashLimits;
+import io.muster.console.command.JsonFileOption;
+import io.muster.console.command.MusterCommand;
+import io.muster.console.command.OptionRange;
+import io.muster.console.local.BackgroundCluster;
+import io.muster.console.remote.AdminClient;
+import io.muster.console.remote.ServerOption;
+import io.muster.node.error.ErrorCode;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+import java.io.PrintWriter;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Lists the crashed instances. */
+@Command(
+    name = "crashes",
+    header = "List the crashed game instances, with stack traces and the commands that replay them.",
+    description = "The masters keep the latest " + CrashLimits.CRASHES_MAX + " crashes, from feature level 5. Run a" +
+        " replay on the machine of its game node, or copy the capture from there.",
+    footer = {
+        "  ./muster crashes",
+        "  ./muster crashes 42",
+        "  ./muster crashes --where kind=fatal --json"
+    })
+public final class CrashesCommand implements MusterCommand
+{
+    @Spec
+    private CommandSpec spec;
+    @Mixin
+    private ServerOption server;
+    @Parameters(arity = "0..1", paramLabel = "INSTANCE", description = "only the crash of this instance")
+    private Long instanceId;
+    @Option(names = "--where", paramLabel = "CONDITIONS", defaultValue = "",
+        description = "conditions on id, node, kind, tick or time-ms, as for muster find (default: none)")
+    private String where;
+    @Option(names = "--limit", paramLabel = "N", defaultValue = "10", description = "maximum number of crashes")
+    @OptionRange(min = 1, max = CrashLimits.CRASHES_MAX)
+    private int limit;
+    @Option(names = "--json", description = "print JSON instead of text")
+    private boolean isJson;
+
+    @Override
+    public Integer call()
+    {
+        if (instanceId != null && instanceId <= 0)
+        {
+            throw ErrorCode.OPTION_INVALID.exception("the id of an instance is at least 1, not " + instanceId);
+        }
+        final List<? extends JsonNode> crashes = server.isRemote() ? readRemote(server.client()) : readLocal();
+        final PrintWriter out = spec.commandLine().getOut();
+        if (isJson)
+        {
+            final ObjectNode root = JsonNodeFactory.instance.objectNode();
+            root.putArray("found").addAll(crashes);
+            out.println(JsonFileOption.pretty(root));
+            return 0;
+        }
+        crashes.forEach((crash) -> out.println(textOf(crash) + System.lineSeparator()));
+        out.println(crashes.isEmpty() ? "No crash is listed." : crashes.size() + " found, newest first" +
+            (instanceId == null && crashes.size() == limit ? "; a higher --limit may show more." : "."));
+        return 0;
+    }
+
+    private List<ObjectNode> readLocal()
+    {
+        final CrashReader reader = new CrashReader(BackgroundCluster.find(server.data()));
+        return instanceId == null ? reader.newest(where, limit) : List.of(reader.of(instanceId));
+    }
+
+    private List<JsonNode> readRemote(final AdminClient client)
+    {
+        final Stream<Long> ids = instanceId != null ? Stream.of(instanceId) :
+            client.read("crashes", where, "newest", limit).rows().stream().map((row) -> row.path("id").asLong());
+        return ids.map((id) -> client.get("/v1/crashes/" + id)).toList();
+    }
+
+    /** Returns the lines that describe a crash of {@link CrashReader}. */
+    public static String textOf(final JsonNode crash)
+    {
+        final String kind = crash.path("kind").asText();
+        final String event = switch (kind)
+        {
+            case "threw" -> "threw in tick " + crash.path("tick").asLong();
+            case "not-loaded", "not-started" -> "failed to start";
+            case "stuck" -> "did not return";
+            default -> "ended its node";
+        };
+        final String replay = crash.has("replay") ? crash.path("replay").asText() : "none, since " +
+            (kind.equals("not-loaded") ? "the game failed before its first call" : "the node has no capture.dir");
+        return "instance " + crash.path("id").asLong() + " of " + crash.path("game").asText() + " " + event +
+            ", on node " + crash.path("node").asInt() + " at " +
+            Instant.ofEpochMilli(crash.path("timeMs").asLong()).truncatedTo(ChronoUnit.SECONDS) + "\n" +
+            crash.path("stackTrace").asText().indent(2) + "  replay: " + replay;
+    }
+}
