@@ -295,6 +295,7 @@
             <validValue name="STUCK" description="A call of the game did not return">4</validValue>
             <validValue name="FATAL" description="The game called System.exit, or the JVM failed in a call of the game. The node ends">5</validValue>
         </enum>
+        <type name="RoomLabel" primitiveType="char" length="256" characterEncoding="ISO-8859-1" description="The label of a room, padded with zeros"/>
         <type name="StoredPart" primitiveType="char" length="232" characterEncoding="ISO-8859-1" description="A part of stored bytes"/>
         <enum name="ValueKind" encodingType="uint8" description="The type of an attribute of a ticket">
             <validValue name="NUMBER" description="One number">1</validValue>
@@ -1310,7 +1311,7 @@
         <field name="nodeId" id="13" type="int32" description="The session node, or -1 while detached"/>
         <field name="attachment" id="14" type="int32" description="The number of times that the user was attached"/>
         <field name="replyNodeId" id="15" type="int32" description="The lower half of the event number of the reply. Versions 0 and 1: a node"/>
-        <field name="replyGameType" id="16" type="int32" description="The number of a GameTypeRecord"/>
+        <field name="replyGameType" id="16" type="int32" description="The lower half: the number of a GameTypeRecord. The upper half, from version 5 on: a tag of the latest OfferSeat"/>
         <field name="replyCode" id="17" type="RefusalCode" description="The reason of a refusal, or the granted seat"/>
         <field name="state" id="18" type="UserState"/>
         <field name="seat" id="19" type="uint8"/>
@@ -2326,7 +2327,7 @@
     </sbe:message>
     <sbe:message name="EndInstance" id="422" semanticType="master>game" sinceVersion="5" description="Terminates the game of an instance that has players. The reply is InstanceOver">
         <field name="instanceId" id="1" type="int64"/>
-        <field name="reason" id="2" type="SeatReason" description="CLOSED_BY_OPERATOR or NODE_DRAINED"/>
+        <field name="reason" id="2" type="SeatReason" description="CLOSED_BY_OPERATOR, NODE_DRAINED, or ABANDONED if only spectators are left"/>
         <data name="text" id="3" type="causeString" description="From the operator, for the players; or empty"/>
     </sbe:message>
     <sbe:message name="InstanceOver" id="423" semanticType="game>master" sinceVersion="5" description="The game has ended, so the instance is not listed and takes nobody. SeatReleased follows for each player that has acknowledged its last outputs, and InstanceEnded after the linger time">
@@ -2484,4 +2485,31 @@
     </sbe:message>
 
     <!-- Records of rooms and kicks -->
+    <sbe:message name="RoomRecord" id="450" semanticType="master>master" sinceVersion="5" description="The facts of an instance as a room. The record has the slot of its InstanceRecord">
+        <field name="instanceId" id="1" type="int64"/>
+        <field name="code" id="2" type="Keyword" description="The code of the room, or 0"/>
+        <field name="createKey" id="3" type="int64" description="The hash of the game, seats, attributes and parameters with which a player created the room, or 0"/>
+        <field name="openKey" id="4" type="int64" description="The same as createKey while join or create may choose the room, else 0"/>
+        <field name="endByMs" id="5" type="int64" description="The time at which the master stops waiting for InstanceOver"/>
+        <field name="endedBy" id="6" type="int64" description="The operation that has ended the game, or 0"/>
+        <field name="spectators" id="7" type="int16" description="Accepted or not"/>
+        <field name="spectatorsMax" id="8" type="int16"/>
+        <field name="labelBytes" id="9" type="int16"/>
+        <field name="isLocked" id="10" type="BooleanType"/>
+        <field name="isUnlisted" id="11" type="BooleanType"/>
+        <field name="label" id="12" type="RoomLabel"/>
+        <field name="phase" id="13" type="uint8" description="0 while the game is played, 1 after EndInstance, 2 after InstanceOver"/>
+        <field name="endReason" id="14" type="SeatReason" description="From the later of these two messages, or 0"/>
+    </sbe:message>
+    <sbe:message name="KickRecord" id="451" semanticType="master>master" sinceVersion="5" description="A user that an operator has kicked lately">
+        <field name="recordId" id="1" type="int64"/>
+        <field name="userId" id="2" type="int64"/>
+        <field name="loginHash" id="3" type="NumberSecret" description="The hash of the account, or of name and clientId. 0 after the kick was sent to the player"/>
+        <field name="operationId" id="4" type="int64" description="The operation, whose reason is the text for the player"/>
+        <field name="untilMs" id="5" type="int64" description="The time at which the record is removed"/>
+    </sbe:message>
+    <sbe:message name="GuessRecord" id="452" semanticType="master>master" sinceVersion="5" description="A user that has sent a wrong code of a room">
+        <field name="userId" id="1" type="int64"/>
+        <field name="untilMs" id="2" type="int64" description="The time up to which the user has used its rate of wrong codes"/>
+    </sbe:message>
 </sbe:messageSchema>

@@ -11,6 +11,7 @@ import io.muster.codecs.DescribeInstanceDecoder;
 import io.muster.codecs.EndTicketDecoder;
 import io.muster.codecs.InstanceEndedDecoder;
 import io.muster.codecs.InstanceNotStartedDecoder;
+import io.muster.codecs.InstanceOverDecoder;
 import io.muster.codecs.InstanceStartedDecoder;
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.OfferStoreDecoder;
@@ -59,6 +60,7 @@ final class CommandDispatcher
     private final SeatAcceptedDecoder seatAccepted = new SeatAcceptedDecoder();
     private final SeatDeclinedDecoder seatDeclined = new SeatDeclinedDecoder();
     private final SeatReleasedDecoder seatReleased = new SeatReleasedDecoder();
+    private final InstanceOverDecoder instanceOver = new InstanceOverDecoder();
     private final InstanceEndedDecoder instanceEnded = new InstanceEndedDecoder();
     private final DeclareGameTypeDecoder declareGameType = new DeclareGameTypeDecoder();
     private final DescribeInstanceDecoder describeInstance = new DescribeInstanceDecoder();
@@ -131,6 +133,8 @@ final class CommandDispatcher
                 games.on(from, seatDeclined.wrapAndApplyHeader(buffer, offset, header));
             case SeatReleasedDecoder.TEMPLATE_ID ->
                 games.on(from, seatReleased.wrapAndApplyHeader(buffer, offset, header));
+            case InstanceOverDecoder.TEMPLATE_ID ->
+                games.on(from, instanceOver.wrapAndApplyHeader(buffer, offset, header));
             case InstanceEndedDecoder.TEMPLATE_ID ->
                 games.on(from, instanceEnded.wrapAndApplyHeader(buffer, offset, header));
             case DeclareGameTypeDecoder.TEMPLATE_ID ->

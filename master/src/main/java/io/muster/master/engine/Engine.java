@@ -16,6 +16,7 @@ import io.muster.master.engine.command.ApplyResult;
 import io.muster.master.engine.command.Deadlines;
 import io.muster.master.engine.command.DescriptionCommands;
 import io.muster.master.engine.command.GameCommands;
+import io.muster.master.engine.command.Kicks;
 import io.muster.master.engine.command.NodeCommands;
 import io.muster.master.engine.command.UserCommands;
 import io.muster.master.engine.crash.Crashes;
@@ -37,6 +38,7 @@ import io.muster.master.engine.role.NodeRoles;
 import io.muster.master.engine.role.SessionRole;
 import io.muster.master.engine.schema1.Schema1Log;
 import io.muster.master.engine.seat.Placement;
+import io.muster.master.engine.seat.RoomCodes;
 import io.muster.master.engine.seat.SeatAssigner;
 import io.muster.master.engine.seat.SeatRequests;
 import io.muster.master.engine.settings.ClusterSettings;
@@ -114,26 +116,28 @@ public final class Engine
 
         final Placement placement = new Placement(directories, operations);
         store = new StoreDirectory(directories.tables(), clock);
-        final SeatAssigner seats = new SeatAssigner(directories, events, features, store::nextFence);
-        final UserCommands users = new UserCommands(directories, events, seats, features, clock);
+        final SeatAssigner seats = new SeatAssigner(directories, operations, events, features, clock, store::nextFence);
+        final RoomCodes codes = new RoomCodes(directories, clock);
+        final Kicks kicks = new Kicks(directories, operations, events, clock);
+        final UserCommands users = new UserCommands(directories, events, seats, kicks, features, clock);
         final GameCommands games = new GameCommands(directories, seats);
         final NodeRoles roles = new NodeRoles(
             new SessionRole(directories.users(), users::detach),
             new GameRole(directories.instances(), seats::closeLost),
             new MatchRole());
-        final NodeDrains drains =
-            new NodeDrains(directories, operations, events.nodes(), clock, features, seats::stop);
+        final NodeDrains drains = new NodeDrains(directories, operations, events.nodes(), clock, features, seats::end);
         nodeCommands = new NodeCommands(directories, roles, events, drains, features, clock);
         operationCommands = new OperationCommands(operations, drains, clock, directories.settings().level(),
-            (kind, target) -> kind == OperationKind.KICK ? users.kick(target) : games.close(target));
+            (kind, target, id) -> kind == OperationKind.KICK ? users.kick(target, id) : games.close(target, id));
 
         final Matchmaking matchmaking = new Matchmaking(directories, events, placement, seats, clock, store::nextFence);
         final World world = new World(directories, store, events, nodeCommands, users, clock);
 
         final RequestDispatcher requests = new RequestDispatcher(
-            directories, events, new SeatRequests(directories, events, placement, seats, clock));
+            directories, events, new SeatRequests(directories, events, placement, seats, codes, clock));
         final CommandDispatcher commands = new CommandDispatcher(nodeCommands, users, requests, games,
-            new DescriptionCommands(directories, nodeCommands), matchmaking, new Crashes(directories, clock), world);
+            new DescriptionCommands(directories, nodeCommands, features), matchmaking,
+            new Crashes(directories, clock), world);
         links = new LinkReceiver(
             directories, new Incarnations(clock, directories.settings()), roles, commands, nodeCommands, events);
         settingsCommands = new SettingsCommands(directories, clock);
@@ -152,7 +156,10 @@ public final class Engine
             new MovedUsers(directories, operations, clock),
             matchmaking,
             operationCommands,
-            world);
+            world,
+            seats,
+            codes,
+            kicks);
     }
 
     /**

@@ -1,7 +1,9 @@
 package io.muster.master.engine;
 
 import io.muster.codecs.CreateDecoder;
+import io.muster.codecs.CreateRoomDecoder;
 import io.muster.codecs.JoinDecoder;
+import io.muster.codecs.JoinRoomDecoder;
 import io.muster.codecs.LeaveDecoder;
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.RefusalCode;
@@ -35,6 +37,8 @@ final class RequestDispatcher
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final CreateDecoder create = new CreateDecoder();
     private final JoinDecoder join = new JoinDecoder();
+    private final CreateRoomDecoder createRoom = new CreateRoomDecoder();
+    private final JoinRoomDecoder joinRoom = new JoinRoomDecoder();
     private final LeaveDecoder leave = new LeaveDecoder();
     private final UnsafeBuffer message = new UnsafeBuffer(0, 0);
     private final UserDirectory users;
@@ -108,6 +112,8 @@ final class RequestDispatcher
         {
             case CreateDecoder.TEMPLATE_ID -> seats.on(user, create.wrapAndApplyHeader(message, 0, header));
             case JoinDecoder.TEMPLATE_ID -> seats.on(user, join.wrapAndApplyHeader(message, 0, header));
+            case CreateRoomDecoder.TEMPLATE_ID -> seats.on(user, createRoom.wrapAndApplyHeader(message, 0, header));
+            case JoinRoomDecoder.TEMPLATE_ID -> seats.on(user, joinRoom.wrapAndApplyHeader(message, 0, header));
             case LeaveDecoder.TEMPLATE_ID -> seats.on(user, leave.wrapAndApplyHeader(message, 0, header));
             default -> players.refuse(user, RefusalCode.TEMPLATE_UNKNOWN);
         }

@@ -4,14 +4,17 @@ import io.muster.codecs.BooleanType;
 import io.muster.codecs.ChangeCapacityEncoder;
 import io.muster.codecs.CommandBatchEncoder;
 import io.muster.codecs.CreateEncoder;
+import io.muster.codecs.CreateRoomEncoder;
 import io.muster.codecs.DeclareCollectionEncoder;
 import io.muster.codecs.DeregisterNodeEncoder;
+import io.muster.codecs.DescribeInstanceEncoder;
 import io.muster.codecs.GameTypes;
 import io.muster.codecs.InstanceEndedEncoder;
 import io.muster.codecs.InstanceNotStartedEncoder;
 import io.muster.codecs.InstanceOverEncoder;
 import io.muster.codecs.InstanceStartedEncoder;
 import io.muster.codecs.JoinEncoder;
+import io.muster.codecs.JoinRoomEncoder;
 import io.muster.codecs.Keyword;
 import io.muster.codecs.LeaveEncoder;
 import io.muster.codecs.MessageHeaderEncoder;
@@ -36,6 +39,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
+import java.util.function.Consumer;
 import java.util.function.ToIntBiFunction;
 
 /** Encodes a CommandBatch, command by command. Objects are reused. */
@@ -247,6 +251,48 @@ public final class BatchBuilder
             join.putJoinData(NO_BYTES, 0, 0);
         }
         return addRequest(message, join.encodedLength());
+    }
+
+    /** Adds a CreateRoom with the default seats. @param options sets flags; all are false before. */
+    public BatchBuilder createRoom(
+        final long userId,
+        final long requestSeq,
+        final String game,
+        final String parameters,
+        final Consumer<CreateRoomEncoder> options)
+    {
+        final int message = request(userId, requestSeq, 0);
+        final CreateRoomEncoder room = new CreateRoomEncoder().wrapAndApplyHeader(buffer, message, header)
+            .requestSeq(requestSeq).putGameType(GameTypes.bytesOf(game), 0).seatsMax((short)0)
+            .joinsExisting(BooleanType.FALSE).isUnlisted(BooleanType.FALSE).hasCode(BooleanType.FALSE);
+        options.accept(room);
+        room.attributesCount(0);
+        room.putParameters(parameters.getBytes(StandardCharsets.US_ASCII), 0, parameters.length());
+        return addRequest(message, room.putJoinData(NO_BYTES, 0, 0).encodedLength());
+    }
+
+    /** Adds a JoinRoom. @param code 0 if the id names the room. */
+    public BatchBuilder joinRoom(
+        final long userId, final long requestSeq, final long instanceId, final long code, final boolean isSpectator)
+    {
+        final int message = request(userId, requestSeq, 0);
+        return addRequest(message, new JoinRoomEncoder().wrapAndApplyHeader(buffer, message, header)
+            .requestSeq(requestSeq).instanceId(instanceId).code(code)
+            .isSpectator(isSpectator ? BooleanType.TRUE : BooleanType.FALSE)
+            .putJoinData(NO_BYTES, 0, 0).encodedLength());
+    }
+
+    /** Adds a DescribeInstance without attributes and tags, for a game with one spectator. */
+    public BatchBuilder describeRoom(
+        final long instanceId, final boolean isLocked, final boolean isUnlisted, final String label)
+    {
+        final DescribeInstanceEncoder room = new DescribeInstanceEncoder().wrapAndApplyHeader(buffer, room(), header)
+            .instanceId(instanceId).spectatorsMax(1)
+            .isLocked(isLocked ? BooleanType.TRUE : BooleanType.FALSE)
+            .isUnlisted(isUnlisted ? BooleanType.TRUE : BooleanType.FALSE);
+        room.attributesCount(0);
+        room.tagsCount(0);
+        return add(room.putLabel(label.getBytes(StandardCharsets.US_ASCII), 0, label.length()).encodedLength());
     }
 
     /** Adds a request to leave a seat. */

@@ -4,6 +4,7 @@ import io.muster.codecs.AccountRevokedDecoder;
 import io.muster.codecs.CollectionDeclaredDecoder;
 import io.muster.codecs.CommandsAppliedDecoder;
 import io.muster.codecs.CommandsWantedDecoder;
+import io.muster.codecs.EndInstanceDecoder;
 import io.muster.codecs.Keyword;
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.NodeDownDecoder;
@@ -79,6 +80,8 @@ public final class EventText
                 of(new StartInstanceDecoder().wrapAndApplyHeader(buffer, offset, HEADER));
             case StopInstanceDecoder.TEMPLATE_ID -> "StopInstance " +
                 new StopInstanceDecoder().wrapAndApplyHeader(buffer, offset, HEADER).instanceId();
+            case EndInstanceDecoder.TEMPLATE_ID ->
+                of(new EndInstanceDecoder().wrapAndApplyHeader(buffer, offset, HEADER));
             case OfferSeatDecoder.TEMPLATE_ID ->
                 of(new OfferSeatDecoder().wrapAndApplyHeader(buffer, offset, HEADER));
             case VacateSeatDecoder.TEMPLATE_ID ->
@@ -132,7 +135,7 @@ public final class EventText
 
     private static String of(final UserRefusedDecoder event)
     {
-        return "UserRefused " + event.connectionId() + " " + event.code();
+        return "UserRefused " + event.connectionId() + " " + event.code() + quoted(event.text());
     }
 
     private static String of(final UserMovedDecoder event)
@@ -142,7 +145,19 @@ public final class EventText
 
     private static String of(final UserLeftDecoder event)
     {
-        return "UserLeft " + event.connectionId() + " user " + event.userId();
+        return "UserLeft " + event.connectionId() + " user " + event.userId() +
+            (event.code() == RefusalCode.LOGGED_OUT || event.code() == RefusalCode.NULL_VAL ? "" : " " + event.code()) +
+            quoted(event.text());
+    }
+
+    private static String of(final EndInstanceDecoder event)
+    {
+        return "EndInstance " + event.instanceId() + " " + event.reason() + quoted(event.text());
+    }
+
+    private static String quoted(final String text)
+    {
+        return text.isEmpty() ? "" : " '" + text + "'";
     }
 
     private static String of(final UserSeatedDecoder event)
@@ -184,13 +199,13 @@ public final class EventText
     {
         return "SeatGranted " + userId + " request " + message.requestSeq() + " event " + message.eventSeq() +
             " in " + message.instanceId() + " " + message.gameType() + " seat " + message.seat() +
-            "/" + message.seatsMax();
+            "/" + message.seatsMax() + (message.code() > 0 ? " code " + Keyword.text(message.code()) : "");
     }
 
     private static String of(final long userId, final SeatClosedDecoder message)
     {
         return "SeatClosed " + userId + " request " + message.requestSeq() + " event " + message.eventSeq() +
-            " in " + message.instanceId() + " " + message.reason();
+            " in " + message.instanceId() + " " + message.reason() + quoted(message.text());
     }
 
     private static String of(final long userId, final RefusedDecoder message)
@@ -198,7 +213,8 @@ public final class EventText
         final RefusalCode code = message.code();
         final String text = "Refused " + userId + " request " + message.requestSeq() +
             " event " + message.eventSeq() + " " + code;
-        return message.sentence().equals(RefusalSentences.of(code)) ? text : text + " without its sentence";
+        final String sentence = message.sentence();
+        return sentence.equals(RefusalSentences.of(code)) ? text : text + " '" + sentence + "'";
     }
 
     private static String of(final long userId, final ResyncDecoder message)

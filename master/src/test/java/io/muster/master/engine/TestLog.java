@@ -1,10 +1,14 @@
 package io.muster.master.engine;
 
+import io.muster.codecs.BeginOperationEncoder;
 import io.muster.codecs.BooleanType;
 import io.muster.codecs.ClusterSetting;
 import io.muster.codecs.MessageHeaderEncoder;
+import io.muster.codecs.OperationKind;
 import io.muster.codecs.RaiseFeatureLevelEncoder;
+import io.muster.codecs.RefusalCode;
 import io.muster.codecs.RevokeKeysEncoder;
+import io.muster.codecs.TargetKind;
 import io.muster.master.engine.command.ApplyResult;
 import io.muster.master.engine.settings.EngineSettings;
 import org.agrona.DirectBuffer;
@@ -111,6 +115,18 @@ public final class TestLog
         final RaiseFeatureLevelEncoder command = new RaiseFeatureLevelEncoder()
             .wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder()).featureLevel(featureLevel);
         return apply(buffer, MessageHeaderEncoder.ENCODED_LENGTH + command.encodedLength());
+    }
+
+    /** Kicks a user or closes an instance, with an operator's reason. @return the code of the operation. */
+    public RefusalCode remove(final OperationKind kind, final long target, final String reason)
+    {
+        final UnsafeBuffer buffer = new UnsafeBuffer(new byte[256]);
+        final int length = new BeginOperationEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder())
+            .operationKey(position + 1).target(target).timeoutMs(1).kind(kind)
+            .targetKind(kind == OperationKind.KICK ? TargetKind.USER : TargetKind.INSTANCE)
+            .requestedBy("ada").reason(reason).parameters("").limit();
+        assertEquals(ApplyResult.APPLIED, apply(buffer, length));
+        return engine().operationReply().code();
     }
 
     /** Starts a term of another leader on all replicas. */

@@ -2,6 +2,7 @@ package io.muster.failover.simulation.event;
 
 import io.muster.codecs.CommandsAppliedDecoder;
 import io.muster.codecs.CommandsWantedDecoder;
+import io.muster.codecs.EndInstanceDecoder;
 import io.muster.codecs.GameTypes;
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.NodeDownDecoder;
@@ -41,7 +42,8 @@ public final class EventFieldsReader
         NodeDrainingDecoder.TEMPLATE_ID, UserEnteredDecoder.TEMPLATE_ID, UserRefusedDecoder.TEMPLATE_ID,
         UserMovedDecoder.TEMPLATE_ID, UserLeftDecoder.TEMPLATE_ID, UserSeatedDecoder.TEMPLATE_ID,
         UserUnseatedDecoder.TEMPLATE_ID, UserMessageDecoder.TEMPLATE_ID, StartInstanceDecoder.TEMPLATE_ID,
-        StopInstanceDecoder.TEMPLATE_ID, OfferSeatDecoder.TEMPLATE_ID, VacateSeatDecoder.TEMPLATE_ID);
+        StopInstanceDecoder.TEMPLATE_ID, OfferSeatDecoder.TEMPLATE_ID, VacateSeatDecoder.TEMPLATE_ID,
+        EndInstanceDecoder.TEMPLATE_ID);
     private static final Set<Integer> USER_MESSAGES = Set.of(
         SeatGrantedDecoder.TEMPLATE_ID, SeatClosedDecoder.TEMPLATE_ID, RefusedDecoder.TEMPLATE_ID,
         ResyncDecoder.TEMPLATE_ID);
@@ -89,6 +91,8 @@ public final class EventFieldsReader
                 EventFields.of(template, buffer.getLong(at));
             case UserMovedDecoder.TEMPLATE_ID, UserLeftDecoder.TEMPLATE_ID ->
                 EventFields.of(template, buffer.getLong(at), buffer.getLong(at + Long.BYTES));
+            case EndInstanceDecoder.TEMPLATE_ID ->
+                EventFields.of(template, buffer.getLong(at), buffer.getByte(at + Long.BYTES));
             case NodeGoneDecoder.TEMPLATE_ID -> EventFields.of(template, buffer.getInt(at));
             case NodeDownDecoder.TEMPLATE_ID ->
                 EventFields.of(template, nodeDown.wrapAndApplyHeader(buffer, offset, header).codeRaw());

@@ -1,5 +1,7 @@
 package io.muster.failover.simulation.model;
 
+import io.muster.codecs.MessageHeaderDecoder;
+import io.muster.codecs.StartInstanceDecoder;
 import io.muster.codecs.frame.FrameSchema;
 import io.muster.failover.simulation.event.EventFields;
 import io.muster.failover.simulation.event.EventFieldsReader;
@@ -12,6 +14,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.function.Predicate;
 
 /**
@@ -26,6 +30,7 @@ final class ForeignMessages implements EventObserver
 {
     private final EventFieldsReader reader = new EventFieldsReader();
     private final Deque<Output> outputs = new ArrayDeque<>();
+    private final Map<Long, Long> codes = new HashMap<>();
     private final MasterModel model;
     private final Engine engine;
 
@@ -67,6 +72,7 @@ final class ForeignMessages implements EventObserver
     void record(final long timestampMs, final long position, final DirectBuffer payload)
     {
         outputs.clear();
+        codes.clear();
         commandsBefore = engine.commandsApplied();
         if (payload == null)
         {
@@ -81,6 +87,12 @@ final class ForeignMessages implements EventObserver
     @Override
     public void onEvent(final int nodeId, final DirectBuffer event, final int length)
     {
+        if (FrameSchema.templateId(event, 0) == StartInstanceDecoder.TEMPLATE_ID)
+        {
+            final StartInstanceDecoder start =
+                new StartInstanceDecoder().wrapAndApplyHeader(event, 0, new MessageHeaderDecoder());
+            codes.put(start.instanceId(), start.code());
+        }
         UnsafeBuffer copy = null;
         if (!EventFieldsReader.isKnownEvent(FrameSchema.templateId(event, 0)))
         {
@@ -98,6 +110,12 @@ final class ForeignMessages implements EventObserver
         outputs.add(new UserOutput(engine.commandsApplied() - commandsBefore, isForeign, userId,
             new ModelMailbox.StoredMessage(
                 event, message.eventSeq(), message.requestSeq(), message.topic(), message.length())));
+    }
+
+    /** Returns the random code of a room that the present entry has created, or 0. */
+    long codeOf(final long instanceId)
+    {
+        return codes.getOrDefault(instanceId, 0L);
     }
 
     /** Skips the recorded message that the model has just predicted. */

@@ -29,12 +29,15 @@ public final class MasterModel
     final Map<String, ModelUser> usersByName = new TreeMap<>();
     final Set<ModelUser> detached = new LinkedHashSet<>();
     final Map<Long, ModelInstance> instances = new TreeMap<>();
+    /** The instances whose games were asked to end and have not replied, in that order. */
+    final Map<ModelInstance, Long> endingSinceMs = new LinkedHashMap<>();
     final Set<ModelUser> touched = new LinkedHashSet<>();
     final Map<Long, Map<Long, ModelUser.UserFacts>> facts = new TreeMap<>();
     final ForeignMessages foreign;
     final ModelEventSender events;
     final ModelOperations operations;
     final ModelWorld world;
+    final ModelKicks kicks;
     long nextUserId = 1;
     long nextInstanceId = 1;
     int featureLevel = FeatureLevel.FIRST;
@@ -56,6 +59,7 @@ public final class MasterModel
         foreign = new ForeignMessages(this);
         events = new ModelEventSender(settings.outboxBytesMax(), foreign, () -> featureLevel);
         final ModelUsers modelUsers = new ModelUsers(this);
+        kicks = new ModelKicks(this, modelUsers);
         operations = new ModelOperations(this, modelUsers);
         final ModelNodes modelNodes = new ModelNodes(this, modelUsers, operations.drains());
         world = new ModelWorld(this, modelNodes, modelUsers);
@@ -141,6 +145,17 @@ public final class MasterModel
         enter(entry);
         featureLevel = level;
         return ApplyResult.APPLIED;
+    }
+
+    boolean hasRooms()
+    {
+        return featureLevel >= FeatureLevel.ROOMS;
+    }
+
+    /** Returns the bytes that a data field of the level of rooms takes, its length included. */
+    int dataBytes(final int length)
+    {
+        return hasRooms() ? Short.BYTES + length : 0;
     }
 
     /** Returns the lowest feature level among the nodes that are up. */

@@ -1,14 +1,17 @@
 package io.muster.failover.simulation.model;
 
+import io.muster.codecs.BooleanType;
 import io.muster.codecs.CommandPartDecoder;
 import io.muster.codecs.CreateDecoder;
+import io.muster.codecs.CreateRoomDecoder;
 import io.muster.codecs.DeregisterNodeDecoder;
 import io.muster.codecs.DescribeInstanceDecoder;
-import io.muster.codecs.GameTypes;
 import io.muster.codecs.InstanceEndedDecoder;
 import io.muster.codecs.InstanceNotStartedDecoder;
+import io.muster.codecs.InstanceOverDecoder;
 import io.muster.codecs.InstanceStartedDecoder;
 import io.muster.codecs.JoinDecoder;
+import io.muster.codecs.JoinRoomDecoder;
 import io.muster.codecs.LeaveDecoder;
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.OfferStoreDecoder;
@@ -36,6 +39,7 @@ final class ModelCommands
     private final ModelNodes nodes;
     private final ModelUsers users;
     private final ModelRequests requests;
+    private final ModelRooms rooms;
     private final ModelMatches matches;
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final UserEnterDecoder userEnter = new UserEnterDecoder();
@@ -51,6 +55,7 @@ final class ModelCommands
         this.nodes = nodes;
         this.users = users;
         requests = new ModelRequests(model, users);
+        rooms = new ModelRooms(model, users, requests);
         matches = new ModelMatches(model, requests);
     }
 
@@ -70,12 +75,16 @@ final class ModelCommands
             case InstanceStartedDecoder.TEMPLATE_ID -> requests.started(from, buffer.getLong(at));
             case InstanceNotStartedDecoder.TEMPLATE_ID -> requests.notStarted(
                 from, buffer.getLong(at), notStarted.wrapAndApplyHeader(buffer, offset, header).code());
-            case InstanceEndedDecoder.TEMPLATE_ID -> requests.ended(from, buffer.getLong(at));
-            case SeatAcceptedDecoder.TEMPLATE_ID -> requests.accepted(from, buffer.getLong(at), second(buffer, at));
+            case InstanceOverDecoder.TEMPLATE_ID ->
+                requests.on(from, new InstanceOverDecoder().wrapAndApplyHeader(buffer, offset, header));
+            case InstanceEndedDecoder.TEMPLATE_ID ->
+                requests.on(from, new InstanceEndedDecoder().wrapAndApplyHeader(buffer, offset, header));
+            case SeatAcceptedDecoder.TEMPLATE_ID ->
+                requests.on(from, new SeatAcceptedDecoder().wrapAndApplyHeader(buffer, offset, header));
             case SeatDeclinedDecoder.TEMPLATE_ID ->
-                decline(from, new SeatDeclinedDecoder().wrapAndApplyHeader(buffer, offset, header));
+                requests.on(from, new SeatDeclinedDecoder().wrapAndApplyHeader(buffer, offset, header));
             case SeatReleasedDecoder.TEMPLATE_ID ->
-                requests.removeUser(from, buffer.getLong(at), second(buffer, at), false, RefusalCode.SEAT_DECLINED);
+                requests.on(from, new SeatReleasedDecoder().wrapAndApplyHeader(buffer, offset, header));
             case DescribeInstanceDecoder.TEMPLATE_ID ->
                 describe(from, describe.wrapAndApplyHeader(buffer, offset, header));
             case ReportDrainDecoder.TEMPLATE_ID -> from.drainLeft = buffer.getInt(at);
@@ -98,6 +107,10 @@ final class ModelCommands
 
     private void enter(final ModelNode from, final UserEnterDecoder command)
     {
+        if (model.kicks.refuse(from, command))
+        {
+            return;
+        }
         if (command.userId() != 0)
         {
             users.enterProven(
@@ -112,14 +125,6 @@ final class ModelCommands
         {
             model.users.get(model.nextUserId - 1).keyGeneration = command.keyGeneration();
         }
-    }
-
-    private void decline(final ModelNode from, final SeatDeclinedDecoder command)
-    {
-        final boolean hasCode = model.featureLevel >= FeatureLevel.WORLD && command.code() != RefusalCode.NONE &&
-            command.code() != RefusalCode.NULL_VAL;
-        requests.removeUser(
-            from, command.instanceId(), command.userId(), true, hasCode ? command.code() : RefusalCode.SEAT_DECLINED);
     }
 
     private void detach(final ModelNode from, final long userId, final long connection)
@@ -161,13 +166,17 @@ final class ModelCommands
             return;
         }
         final int instanceId = MessageHeaderDecoder.ENCODED_LENGTH + Long.BYTES;
-        switch (template)
+        final boolean isOfRooms = template == CreateRoomDecoder.TEMPLATE_ID || template == JoinRoomDecoder.TEMPLATE_ID;
+        switch (isOfRooms && !model.hasRooms() ? 0 : template)
         {
-            case CreateDecoder.TEMPLATE_ID -> requests.create(
-                user,
-                GameTypes.head(message, MessageHeaderDecoder.ENCODED_LENGTH + CreateDecoder.gameTypeEncodingOffset()),
-                message.getByte(MessageHeaderDecoder.ENCODED_LENGTH + CreateDecoder.seatsMaxEncodingOffset()) & 0xFF);
-            case JoinDecoder.TEMPLATE_ID -> requests.join(user, message.getLong(instanceId));
+            case CreateDecoder.TEMPLATE_ID ->
+                rooms.on(user, new CreateDecoder().wrapAndApplyHeader(message, 0, header));
+            case JoinDecoder.TEMPLATE_ID ->
+                rooms.on(user, new JoinDecoder().wrapAndApplyHeader(message, 0, header));
+            case CreateRoomDecoder.TEMPLATE_ID ->
+                rooms.on(user, new CreateRoomDecoder().wrapAndApplyHeader(message, 0, header));
+            case JoinRoomDecoder.TEMPLATE_ID ->
+                rooms.on(user, new JoinRoomDecoder().wrapAndApplyHeader(message, 0, header));
             case LeaveDecoder.TEMPLATE_ID -> requests.leave(user, message.getLong(instanceId));
             default -> model.foreign.passOver();
         }
@@ -184,5 +193,11 @@ final class ModelCommands
         instance.tags.clear();
         command.attributes().forEach((attribute) -> instance.attributes.put(attribute.name(), attribute.value()));
         command.tags().forEach((tag) -> instance.tags.add(tag.name()));
+        if (model.hasRooms() && command.actingVersion() >= DescribeInstanceDecoder.labelSinceVersion())
+        {
+            instance.isLocked = command.isLocked() == BooleanType.TRUE;
+            instance.isUnlisted = command.isUnlisted() == BooleanType.TRUE;
+            instance.spectatorsMax = command.spectatorsMax();
+        }
     }
 }

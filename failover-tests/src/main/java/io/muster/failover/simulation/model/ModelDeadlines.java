@@ -10,6 +10,8 @@ import java.util.ArrayList;
 /** Applies the deadlines of the model: leases, grace times and start timeouts. */
 final class ModelDeadlines
 {
+    private static final long END_TIMEOUT_MS = 3_000;
+
     private final MasterModel model;
     private final ModelNodes nodes;
     private final ModelUsers users;
@@ -47,6 +49,13 @@ final class ModelDeadlines
         }
         nodes.declareOverflowedDown();
         model.operations.enforceDeadlines();
+        for (final ModelInstance instance : new ArrayList<>(model.endingSinceMs.keySet()))
+        {
+            if (model.nowMs - model.endingSinceMs.get(instance) >= END_TIMEOUT_MS)
+            {
+                users.stop(instance);
+            }
+        }
         nodes.finish();
     }
 

@@ -4,9 +4,7 @@ import io.muster.codecs.DeadlineAction;
 import io.muster.codecs.NodeDrainingEncoder;
 import io.muster.codecs.NodeKind;
 import io.muster.codecs.OperationState;
-import io.muster.codecs.RefusalCode;
 import io.muster.codecs.SeatReason;
-import io.muster.codecs.StopInstanceEncoder;
 import io.muster.failover.simulation.event.EventFields;
 import io.muster.failover.simulation.model.ModelOperations.ModelOperation;
 
@@ -198,8 +196,7 @@ final class ModelDrains
         }
         for (final ModelInstance instance : new ArrayList<>(node.instances.values()))
         {
-            model.events.sendRequired(node, EventFields.of(StopInstanceEncoder.TEMPLATE_ID, instance.id));
-            users.close(instance, SeatReason.INSTANCE_ENDED, RefusalCode.INSTANCE_ENDED);
+            users.end(instance, SeatReason.NODE_DRAINED, operation.reasonBytes);
         }
         return false;
     }

@@ -60,11 +60,16 @@ final class ModelEventSender
     /** Sends an event that frees a seat or an instance, even if the outbox is full. */
     void sendRequired(final ModelNode node, final EventFields event)
     {
+        sendRequired(node, event, 0);
+    }
+
+    void sendRequired(final ModelNode node, final EventFields event, final int textBytes)
+    {
         foreign.catchUp();
         if (node.isUp && !node.isOverflowed)
         {
             foreign.onPredicted();
-            node.append(event, position, recordBytes(event, 0), Integer.MAX_VALUE);
+            node.append(event, position, recordBytes(event, textBytes), Integer.MAX_VALUE);
         }
     }
 

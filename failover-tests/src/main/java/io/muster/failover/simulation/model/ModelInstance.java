@@ -1,5 +1,7 @@
 package io.muster.failover.simulation.model;
 
+import io.muster.codecs.SeatReason;
+
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
@@ -21,6 +23,16 @@ public final class ModelInstance
     boolean isRunning;
     /** True if only a match may seat players here. */
     boolean isReserved;
+    /** Null unless a player has created the instance at the level of rooms. */
+    ModelRooms.RoomKind kind;
+    long code;
+    boolean isLocked;
+    boolean isUnlisted;
+    int spectatorsMax;
+    /** Null until the game is over or was asked to end. */
+    SeatReason endReason;
+    /** The length of the operator's text for that reason. */
+    int endTextBytes;
 
     ModelInstance(final long id, final ModelNode node, final long type, final int seatsMax, final long createdMs)
     {
@@ -61,7 +73,7 @@ public final class ModelInstance
 
     public int seatsTaken()
     {
-        return users.size();
+        return (int)users.stream().filter((user) -> !user.isSpectator()).count();
     }
 
     public int seatsMax()
@@ -77,7 +89,12 @@ public final class ModelInstance
     /** True if players find it while it has free seats. */
     public boolean isOpen()
     {
-        return isRunning && node.isOpen();
+        return isRunning && takesStrangers();
+    }
+
+    boolean takesStrangers()
+    {
+        return node.isOpen() && !isLocked && !isUnlisted && endReason == null;
     }
 
     /** Values of the attributes, by name. */

@@ -16,6 +16,8 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
+import static io.muster.codecs.frame.MusterFrames.FRAMES;
+
 /** The messages that a user has not acknowledged. */
 final class ModelMailbox
 {
@@ -62,25 +64,27 @@ final class ModelMailbox
         predict(message(
             SeatGrantedEncoder.TEMPLATE_ID,
             requestSeq,
-            HEADER_BYTES + SeatGrantedEncoder.BLOCK_LENGTH,
+            HEADER_BYTES + FRAMES.blockLength(SeatGrantedEncoder.TEMPLATE_ID, model.featureLevel),
             instance.id, instance.type, user.seat, instance.seats.length));
     }
 
     /** @param requestSeq the request that caused it, or 0: then a later loss of a seat replaces this message. */
-    void closed(final long requestSeq, final long instanceId, final SeatReason reason)
+    void closed(final long requestSeq, final long instanceId, final SeatReason reason, final int textBytes)
     {
         model.foreign.catchUp();
         predict(message(
             SeatClosedEncoder.TEMPLATE_ID,
             requestSeq,
-            HEADER_BYTES + SeatClosedEncoder.BLOCK_LENGTH,
+            HEADER_BYTES + SeatClosedEncoder.BLOCK_LENGTH + model.dataBytes(textBytes),
             instanceId, reason.value()));
     }
 
-    void refused(final long requestSeq, final RefusalCode code)
+    /** @param textBytes length of the text that replaces the sentence of the code, or 0. */
+    void refused(final long requestSeq, final RefusalCode code, final int textBytes)
     {
         model.foreign.catchUp();
-        predict(message(RefusedEncoder.TEMPLATE_ID, requestSeq, refusedBytes(code), code.value()));
+        final int bytes = refusedBytes(code) + (textBytes == 0 ? 0 : textBytes - RefusalSentences.of(code).length());
+        predict(message(RefusedEncoder.TEMPLATE_ID, requestSeq, bytes, code.value()));
     }
 
     /** Sends a refusal that is not stored. */

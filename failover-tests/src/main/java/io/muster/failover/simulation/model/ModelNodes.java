@@ -8,6 +8,7 @@ import io.muster.codecs.NodeUpEncoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.RegisterNodeDecoder;
 import io.muster.codecs.SeatReason;
+import io.muster.codecs.seat.Causes;
 import io.muster.failover.simulation.event.EventFields;
 
 import java.util.ArrayList;
@@ -89,8 +90,11 @@ final class ModelNodes
         node.hasStore = false;
         node.lastContactMs = model.nowMs;
         new ArrayList<>(node.carried).forEach(users::detach);
-        new ArrayList<>(node.instances.values()).forEach((instance) ->
-            users.close(instance, SeatReason.GAME_NODE_LOST, RefusalCode.GAME_NODE_LOST));
+        for (final ModelInstance instance : new ArrayList<>(node.instances.values()))
+        {
+            final SeatReason reason = instance.endReason == null ? SeatReason.GAME_NODE_LOST : instance.endReason;
+            users.close(instance, reason, Causes.codeOf(reason));
+        }
         for (final ModelNode other : model.nodes.values())
         {
             if (other.isUp && other.isNotifiedOf(node))

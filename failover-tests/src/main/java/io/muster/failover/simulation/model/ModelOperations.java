@@ -7,7 +7,7 @@ import io.muster.codecs.DeadlineAction;
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.OperationKind;
 import io.muster.codecs.OperationState;
-import io.muster.codecs.RefusalCode;
+import io.muster.codecs.SeatReason;
 import io.muster.codecs.TargetKind;
 import io.muster.codecs.UpdateOperationDecoder;
 import io.muster.codecs.frame.FrameSchema;
@@ -45,6 +45,7 @@ public final class ModelOperations
         final long partOf;
         final long leaseMs;
         final long beganMs;
+        final int reasonBytes;
         OperationState state = OperationState.RUNNING;
         boolean isCancelled;
         long executor;
@@ -67,6 +68,8 @@ public final class ModelOperations
             spreadMs = request.spreadMs();
             atDeadline = request.atDeadline();
             beganMs = timestampMs;
+            request.skipRequestedBy();
+            reasonBytes = request.reasonLength();
         }
 
         private static String lockOf(final OperationKind kind, final TargetKind targetKind, final long target)
@@ -180,6 +183,10 @@ public final class ModelOperations
         {
             kick(operation);
         }
+        else if (operation.kind == OperationKind.CLOSE_INSTANCE)
+        {
+            closeInstance(operation);
+        }
         else
         {
             active.put(operation.id, operation);
@@ -204,7 +211,17 @@ public final class ModelOperations
         operation.state = user == null ? OperationState.REFUSED : OperationState.DONE;
         if (user != null)
         {
-            users.kick(user, RefusalCode.LOGGED_OUT);
+            model.kicks.kick(user, operation.reasonBytes);
+        }
+    }
+
+    private void closeInstance(final ModelOperation operation)
+    {
+        final ModelInstance instance = model.instances.get(operation.target);
+        operation.state = instance == null ? OperationState.REFUSED : OperationState.DONE;
+        if (instance != null)
+        {
+            users.end(instance, SeatReason.CLOSED_BY_OPERATOR, operation.reasonBytes);
         }
     }
 

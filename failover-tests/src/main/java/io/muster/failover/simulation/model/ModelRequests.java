@@ -1,12 +1,18 @@
 package io.muster.failover.simulation.model;
 
+import io.muster.codecs.InstanceEndedDecoder;
+import io.muster.codecs.InstanceOverDecoder;
 import io.muster.codecs.OfferSeatEncoder;
 import io.muster.codecs.RefusalCode;
+import io.muster.codecs.SeatAcceptedDecoder;
+import io.muster.codecs.SeatDeclinedDecoder;
 import io.muster.codecs.SeatReason;
+import io.muster.codecs.SeatReleasedDecoder;
 import io.muster.codecs.StartInstanceEncoder;
 import io.muster.codecs.UserRequestDecoder;
 import io.muster.codecs.UserSeatedEncoder;
 import io.muster.codecs.UserUnseatedEncoder;
+import io.muster.codecs.seat.Causes;
 import io.muster.failover.simulation.event.EventFields;
 import io.muster.master.engine.settings.FeatureLevel;
 
@@ -16,7 +22,6 @@ import java.nio.charset.StandardCharsets;
 final class ModelRequests
 {
     private static final int UNANSWERED_MAX = 8;
-    private static final int CREATES_AHEAD_MAX = 9;
 
     private final MasterModel model;
     private final ModelUsers users;
@@ -59,33 +64,6 @@ final class ModelRequests
         return user;
     }
 
-    private static RefusalCode refusalOfSeat(final ModelUser user)
-    {
-        return user.isPending() ? RefusalCode.REQUEST_PENDING : RefusalCode.ALREADY_SEATED;
-    }
-
-    void create(final ModelUser user, final long type, final int seats)
-    {
-        if (user.instance != null)
-        {
-            users.refuse(user, refusalOfSeat(user));
-            return;
-        }
-        if (user.createsUntilMs - model.nowMs > CREATES_AHEAD_MAX * model.settings.createIntervalMs())
-        {
-            users.refuse(user, RefusalCode.RATE_LIMITED);
-            return;
-        }
-        final Placement placement = place(type, seats);
-        if (placement.refusal != RefusalCode.NONE)
-        {
-            users.refuse(user, placement.refusal);
-            return;
-        }
-        user.createsUntilMs = Math.max(user.createsUntilMs, model.nowMs) + model.settings.createIntervalMs();
-        offer(user, open(placement, 0), user.requestSeq);
-    }
-
     /** Selects the game node for an instance. @param seats 0 for the default of the game. */
     Placement place(final long type, final int seats)
     {
@@ -111,7 +89,7 @@ final class ModelRequests
         return new Placement(refusal, best, type, best == null ? 0 : best.games.get(type).seatsFor(seats));
     }
 
-    private boolean isResponsive(final ModelNode node)
+    boolean isResponsive(final ModelNode node)
     {
         return node.bytes() <= model.settings.outboxBytesMax() / 2;
     }
@@ -141,48 +119,34 @@ final class ModelRequests
         return instance;
     }
 
-    /** @param requestSeq the request that waits for the seat, or 0. */
-    void offer(final ModelUser user, final ModelInstance instance, final long requestSeq)
+    /**
+     * @param requestSeq the request that waits for the seat, or 0.
+     * @param dataBytes  length of the join data and the ticket together.
+     */
+    void offer(final ModelUser user, final ModelInstance instance, final long requestSeq, final int dataBytes)
     {
-        offer(user, instance, requestSeq, 0);
+        offerAt(user, instance, instance.freeSeat(), requestSeq, dataBytes);
     }
 
-    /** @param ticketBytes the attributes and the join data of a matched player. */
-    void offer(final ModelUser user, final ModelInstance instance, final long requestSeq, final int ticketBytes)
+    void offerAt(
+        final ModelUser user, final ModelInstance instance, final int seat, final long requestSeq, final int dataBytes)
     {
+        model.foreign.catchUp();
+        user.offerSeq = model.hasRooms() ? user.eventSeq : -1;
         user.instance = instance;
-        user.seat = instance.freeSeat();
+        user.seat = seat;
         user.isAccepted = false;
         user.seatRequestSeq = requestSeq;
-        instance.seats[user.seat] = user;
+        if (!user.isSpectator())
+        {
+            instance.seats[seat] = user;
+        }
         instance.users.add(user);
         model.touched.add(user);
         model.events.send(instance.node,
             EventFields.of(OfferSeatEncoder.TEMPLATE_ID, instance.id, user.id, user.seat, user.name.hashCode()),
             OfferSeatEncoder.nameHeaderLength() + user.name.getBytes(StandardCharsets.UTF_8).length +
-                OfferSeatEncoder.joinDataHeaderLength() + ticketBytes +
-                (model.featureLevel < FeatureLevel.WORLD ? 0 : OfferSeatEncoder.ticketHeaderLength()));
-    }
-
-    void join(final ModelUser user, final long instanceId)
-    {
-        final ModelInstance instance = model.instances.get(instanceId);
-        final boolean hasExisted = instanceId > 0 && instanceId < model.nextInstanceId;
-        final RefusalCode refusal = user.instance != null ? refusalOfSeat(user) :
-            instance == null && hasExisted ? RefusalCode.INSTANCE_ENDED :
-                instance == null ? RefusalCode.INSTANCE_UNKNOWN :
-                    instance.isReserved ? RefusalCode.INSTANCE_MATCHED :
-            instance.freeSeat() < 0 ? RefusalCode.INSTANCE_FULL :
-                        !instance.node.isOpen() ? RefusalCode.NODE_DRAINING :
-                            isResponsive(instance.node) ? RefusalCode.NONE : RefusalCode.GAME_NODES_FULL;
-        if (refusal != RefusalCode.NONE)
-        {
-            users.refuse(user, refusal);
-        }
-        else
-        {
-            offer(user, instance, user.requestSeq);
-        }
+                OfferSeatEncoder.joinDataHeaderLength() + model.dataBytes(0) + dataBytes);
     }
 
     void leave(final ModelUser user, final long instanceId)
@@ -197,7 +161,7 @@ final class ModelRequests
             users.send(user, EventFields.of(UserUnseatedEncoder.TEMPLATE_ID,
                 user.id, user.requestSeq, user.mailbox.nextEventSeq(),
                 instanceId, SeatReason.LEFT.value()));
-            user.mailbox.closed(user.requestSeq, instanceId, SeatReason.LEFT);
+            user.mailbox.closed(user.requestSeq, instanceId, SeatReason.LEFT, 0);
         }
     }
 
@@ -207,11 +171,12 @@ final class ModelRequests
         return instance != null && instance.node == from ? instance : null;
     }
 
-    private ModelUser offered(final ModelNode from, final long instanceId, final long userId)
+    private ModelUser offered(final ModelNode from, final long instanceId, final long userId, final long offerSeq)
     {
         final ModelInstance instance = hosted(from, instanceId);
         final ModelUser user = instance == null ? null : model.users.get(userId);
-        return user != null && user.instance == instance ? user : null;
+        return user != null && user.instance == instance &&
+            (offerSeq < 0 || user.offerSeq < 0 || offerSeq == user.offerSeq) ? user : null;
     }
 
     void started(final ModelNode from, final long instanceId)
@@ -244,18 +209,35 @@ final class ModelRequests
         }
     }
 
-    void ended(final ModelNode from, final long instanceId)
+    void on(final ModelNode from, final InstanceOverDecoder command)
     {
-        final ModelInstance instance = hosted(from, instanceId);
-        if (instance != null)
+        final ModelInstance instance = hosted(from, command.instanceId());
+        if (instance != null && model.hasRooms())
         {
-            users.close(instance, SeatReason.INSTANCE_ENDED, RefusalCode.INSTANCE_ENDED);
+            instance.endTextBytes = command.reason() == instance.endReason ? instance.endTextBytes : 0;
+            instance.endReason = reasonOf(command.reason(), SeatReason.INSTANCE_ENDED);
+            model.endingSinceMs.remove(instance);
         }
     }
 
-    void accepted(final ModelNode from, final long instanceId, final long userId)
+    private SeatReason reasonOf(final SeatReason sent, final SeatReason defaultReason)
     {
-        final ModelUser user = offered(from, instanceId, userId);
+        return model.hasRooms() && sent != SeatReason.NULL_VAL && sent != SeatReason.SBE_UNKNOWN ? sent : defaultReason;
+    }
+
+    void on(final ModelNode from, final InstanceEndedDecoder command)
+    {
+        final ModelInstance instance = hosted(from, command.instanceId());
+        if (instance != null)
+        {
+            final SeatReason reason = reasonOf(command.reason(), SeatReason.INSTANCE_ENDED);
+            users.close(instance, reason, Causes.codeOf(reason));
+        }
+    }
+
+    void on(final ModelNode from, final SeatAcceptedDecoder command)
+    {
+        final ModelUser user = offered(from, command.instanceId(), command.userId(), command.eventSeq());
         if (user != null && !user.isAccepted)
         {
             user.isAccepted = true;
@@ -267,14 +249,28 @@ final class ModelRequests
         }
     }
 
-    /** @param isOffer true if the game declined an offered seat, false if it removed a user from a seat. */
-    void removeUser(
-        final ModelNode from, final long instanceId, final long userId, final boolean isOffer, final RefusalCode code)
+    void on(final ModelNode from, final SeatDeclinedDecoder command)
     {
-        final ModelUser user = offered(from, instanceId, userId);
-        if (user != null && user.isAccepted != isOffer)
+        final ModelUser user = offered(from, command.instanceId(), command.userId(), command.eventSeq());
+        if (user != null && !user.isAccepted)
         {
-            users.closeSeat(user, SeatReason.REMOVED_BY_GAME, code);
+            final boolean hasCode = model.featureLevel >= FeatureLevel.WORLD && command.code() != RefusalCode.NONE &&
+                command.code() != RefusalCode.NULL_VAL;
+            final SeatReason end = user.instance.endReason;
+            users.closeSeat(user, end == null ? SeatReason.REMOVED_BY_GAME : end,
+                end != null ? Causes.codeOf(end) : hasCode ? command.code() : RefusalCode.SEAT_DECLINED,
+                model.hasRooms() ? command.textLength() : 0);
+            users.free(user);
+        }
+    }
+
+    void on(final ModelNode from, final SeatReleasedDecoder command)
+    {
+        final ModelUser user = offered(from, command.instanceId(), command.userId(), command.eventSeq());
+        if (user != null && user.isAccepted)
+        {
+            users.closeSeat(user, reasonOf(command.reason(), SeatReason.REMOVED_BY_GAME), RefusalCode.SEAT_DECLINED,
+                model.hasRooms() ? command.textLength() : 0);
             users.free(user);
         }
     }

@@ -1,5 +1,7 @@
 package io.muster.failover.simulation.model;
 
+import io.muster.codecs.seat.RoomLimits;
+
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -28,7 +30,11 @@ public final class ModelUser
     long requestSeq;
     /** The time up to which the user has used its rate of Creates. */
     long createsUntilMs;
+    /** The time up to which the user has used its rate of wrong codes. */
+    long guessesUntilMs;
     long eventSeq;
+    /** The eventSeq of the latest OfferSeat; negative below the level of rooms. */
+    long offerSeq;
     ModelInstance instance;
     int seat;
     boolean isAccepted;
@@ -47,6 +53,12 @@ public final class ModelUser
     boolean isSeated()
     {
         return instance != null && isAccepted && instance.isRunning;
+    }
+
+    /** True if the user is in an instance without taking a seat. */
+    public boolean isSpectator()
+    {
+        return instance != null && seat == RoomLimits.SPECTATOR_SEAT;
     }
 
     boolean isPending()

@@ -1,5 +1,6 @@
 package io.muster.failover.simulation.model;
 
+import io.muster.codecs.EndInstanceEncoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.SeatReason;
 import io.muster.codecs.StopInstanceEncoder;
@@ -9,6 +10,7 @@ import io.muster.codecs.UserMovedEncoder;
 import io.muster.codecs.UserRefusedEncoder;
 import io.muster.codecs.UserUnseatedEncoder;
 import io.muster.codecs.VacateSeatEncoder;
+import io.muster.codecs.seat.Causes;
 import io.muster.failover.simulation.event.EventFields;
 
 /** Logins, disconnects, logouts and seats of users in the model, and the events that these cause. */
@@ -88,7 +90,11 @@ final class ModelUsers
 
     void kick(final ModelUser user, final RefusalCode code)
     {
-        if (user.session != null)
+        if (user.session != null && user.isSeated() && model.hasRooms())
+        {
+            sendLeft(user.session, user, user.connectionId, 0);
+        }
+        else if (user.session != null)
         {
             refuse(user.session, user.connectionId, code);
         }
@@ -97,7 +103,13 @@ final class ModelUsers
 
     void refuse(final ModelNode from, final long connection, final RefusalCode code)
     {
-        model.events.send(from, EventFields.of(UserRefusedEncoder.TEMPLATE_ID, connection, code.value()));
+        refuse(from, connection, code, 0);
+    }
+
+    void refuse(final ModelNode from, final long connection, final RefusalCode code, final int textBytes)
+    {
+        model.events.send(
+            from, EventFields.of(UserRefusedEncoder.TEMPLATE_ID, connection, code.value()), model.dataBytes(textBytes));
     }
 
     private void attach(
@@ -167,7 +179,13 @@ final class ModelUsers
     void logOut(final ModelNode from, final ModelUser user, final long connection)
     {
         remove(user);
-        model.events.send(from, EventFields.of(UserLeftEncoder.TEMPLATE_ID, connection, user.id));
+        sendLeft(from, user, connection, 0);
+    }
+
+    void sendLeft(final ModelNode session, final ModelUser user, final long connection, final int textBytes)
+    {
+        model.events.send(
+            session, EventFields.of(UserLeftEncoder.TEMPLATE_ID, connection, user.id), model.dataBytes(textBytes));
     }
 
     void remove(final ModelUser user)
@@ -199,11 +217,47 @@ final class ModelUsers
             model.events.sendRequired(instance.node, EventFields.of(StopInstanceEncoder.TEMPLATE_ID, instance.id));
             remove(instance);
         }
+        else if (instance.seatsTaken() == 0)
+        {
+            end(instance, SeatReason.ABANDONED, 0);
+        }
+    }
+
+    /** Asks the game to end; stops a starting instance, and every instance below the level of rooms. */
+    void end(final ModelInstance instance, final SeatReason reason, final int textBytes)
+    {
+        if (instance.endReason != null)
+        {
+            return;
+        }
+        instance.endReason = model.hasRooms() ? reason : SeatReason.INSTANCE_ENDED;
+        instance.endTextBytes = model.hasRooms() ? textBytes : 0;
+        if (model.hasRooms() && instance.isRunning)
+        {
+            model.endingSinceMs.put(instance, model.nowMs);
+            model.events.sendRequired(instance.node,
+                EventFields.of(EndInstanceEncoder.TEMPLATE_ID, instance.id, reason.value()),
+                model.dataBytes(textBytes));
+        }
+        else
+        {
+            stop(instance);
+        }
+    }
+
+    /** Closes an instance that has its reason, without waiting for its game. */
+    void stop(final ModelInstance instance)
+    {
+        model.events.sendRequired(instance.node, EventFields.of(StopInstanceEncoder.TEMPLATE_ID, instance.id));
+        close(instance, instance.endReason, Causes.codeOf(instance.endReason));
     }
 
     private void unseat(final ModelUser user)
     {
-        user.instance.seats[user.seat] = null;
+        if (!user.isSpectator())
+        {
+            user.instance.seats[user.seat] = null;
+        }
         user.instance.users.remove(user);
         user.instance = null;
         user.isAccepted = false;
@@ -213,6 +267,7 @@ final class ModelUsers
     private void remove(final ModelInstance instance)
     {
         model.instances.remove(instance.id);
+        model.endingSinceMs.remove(instance);
         instance.node.instances.remove(instance.id);
     }
 
@@ -220,31 +275,34 @@ final class ModelUsers
     {
         for (final ModelUser user : instance.users.toArray(new ModelUser[0]))
         {
-            closeSeat(user, reason, code);
+            closeSeat(user, reason, code, 0);
             unseat(user);
         }
         remove(instance);
     }
 
-    void closeSeat(final ModelUser user, final SeatReason reason, final RefusalCode code)
+    /** @param gameTextBytes length of the game's text. Without one, the operator's text goes with its reason. */
+    void closeSeat(final ModelUser user, final SeatReason reason, final RefusalCode code, final int gameTextBytes)
     {
+        final int textBytes =
+            gameTextBytes == 0 && reason == user.instance.endReason ? user.instance.endTextBytes : gameTextBytes;
         if (!user.isSeated())
         {
-            refuseSeat(user, code);
+            refuseSeat(user, code, textBytes);
             return;
         }
         send(user, EventFields.of(UserUnseatedEncoder.TEMPLATE_ID,
             user.id, 0, user.mailbox.nextEventSeq(), user.instance.id, reason.value()));
-        user.mailbox.closed(0, user.instance.id, reason);
+        user.mailbox.closed(0, user.instance.id, reason, textBytes);
         model.touched.add(user);
     }
 
     /** Refuses the request that waits for a game node. A seat of a match has no request. */
-    private void refuseSeat(final ModelUser user, final RefusalCode code)
+    private void refuseSeat(final ModelUser user, final RefusalCode code, final int textBytes)
     {
         if (user.seatRequestSeq != 0)
         {
-            user.mailbox.refused(user.seatRequestSeq, code);
+            user.mailbox.refused(user.seatRequestSeq, code, textBytes);
         }
         user.seatRequestSeq = 0;
         model.touched.add(user);
@@ -253,7 +311,7 @@ final class ModelUsers
     /** Refuses the latest request. */
     void refuse(final ModelUser user, final RefusalCode code)
     {
-        user.mailbox.refused(user.requestSeq, code);
+        user.mailbox.refused(user.requestSeq, code, 0);
         model.touched.add(user);
     }
 }

@@ -67,6 +67,23 @@ class EngineModelTest
             "Refused STORE_AWAY", "SlotsChanged", "UserRefused ACCOUNT_BANNED")), receivedKinds::toString);
     }
 
+    @Test
+    void shouldFollowTheModelFromLevelFourToRoomsAndKicks()
+    {
+        for (long seed = 301; seed <= 300 + RUNS / 4; seed++)
+        {
+            final RandomEngineRun randomRun =
+                new RandomEngineRun(seed, receivedKinds, RandomEngineRun.SETTINGS.with(ClusterSetting.NODES_MAX, 7));
+            randomRun.useRooms();
+            run(randomRun, seed, STEPS / 8, STEPS);
+            randomRun.addWorld();
+            run(randomRun, seed, 2 * STEPS, STEPS);
+        }
+
+        assertTrue(receivedKinds.containsAll(List.of("EndInstance", "Refused CODE_UNKNOWN", "Refused INSTANCE_LOCKED",
+            "SeatClosed CLOSED_BY_OPERATOR", "SeatClosed GAME_FAILED", "UserRefused KICKED")), receivedKinds::toString);
+    }
+
     private void run(final long seed, final int stepsBetweenSnapshots)
     {
         run(new RandomEngineRun(seed, receivedKinds), seed, STEPS, stepsBetweenSnapshots);

@@ -114,7 +114,7 @@ final class ModelComparison
         final long type = GameTypes.head(new UnsafeBuffer(name), 0);
 
         assertEquals(
-            model.instances().stream().filter((it) -> it.isRunning && it.type == type && it.freeSeat() >= 0)
+            model.instances().stream().filter((it) -> it.isOpen() && it.type == type && it.freeSeat() >= 0)
             .map(ModelInstance::id).toList(),
             scan.open(name));
     }

@@ -16,6 +16,7 @@ import io.muster.codecs.RefusalCode;
 import io.muster.codecs.RevokeAccountEncoder;
 import io.muster.codecs.SeatAcceptedEncoder;
 import io.muster.codecs.SeatDeclinedEncoder;
+import io.muster.codecs.SeatReason;
 import io.muster.codecs.SeatReleasedEncoder;
 import io.muster.codecs.UserAckEncoder;
 import io.muster.codecs.UserDetachEncoder;
@@ -41,6 +42,7 @@ final class RandomCommands
     private final Random random;
     private final MasterModel model;
     private boolean usesAccounts;
+    private RandomRoomCommands rooms;
 
     RandomCommands(final Random random, final MasterModel model)
     {
@@ -54,6 +56,12 @@ final class RandomCommands
         usesAccounts = true;
     }
 
+    /** From now on also draws the commands of rooms. */
+    void useRooms()
+    {
+        rooms = new RandomRoomCommands(random, model);
+    }
+
     /** Adds a command to the next batch of a node. */
     void add(final ScriptedNode from)
     {
@@ -62,6 +70,10 @@ final class RandomCommands
         if (from.kind == NodeKind.WORLD)
         {
             ofWorld(from);
+        }
+        else if (rooms != null && user != null && random.nextInt(from.kind == NodeKind.SESSION ? 2 : 4) == 0)
+        {
+            rooms.add(from, user, instanceId(user));
         }
         else if (usesAccounts && random.nextInt(8) == 0)
         {
@@ -105,7 +117,7 @@ final class RandomCommands
                 .accountId(account).keyEpoch(random.nextInt(3)).name(NAMES[account]).limit() :
             random.nextBoolean() ?
                 new SeatDeclinedEncoder().wrapAndApplyHeader(buffer, 0, header).instanceId(instanceId).userId(userId)
-                    .code(RefusalCode.STORE_AWAY).limit() :
+                    .code(RefusalCode.STORE_AWAY).eventSeq(offerSeq(userId)).text("").limit() :
                 new DeclareCollectionEncoder().wrapAndApplyHeader(buffer, 0, header).collection(Keyword.of("saves"))
                     .bytesMax(account).limit());
     }
@@ -235,16 +247,23 @@ final class RandomCommands
             case 0 -> new InstanceNotStartedEncoder().wrapAndApplyHeader(buffer, 0, header)
                 .instanceId(instanceId).code(RefusalCode.NONE).limit();
             case 1, 2 -> new InstanceEndedEncoder().wrapAndApplyHeader(buffer, 0, header)
-                .instanceId(instanceId).limit();
+                .instanceId(instanceId).reason(SeatReason.INSTANCE_ENDED).limit();
             case 3, 4 -> new SeatDeclinedEncoder().wrapAndApplyHeader(buffer, 0, header)
-                .instanceId(instanceId).userId(userId).limit();
+                .instanceId(instanceId).userId(userId).code(RefusalCode.NONE).eventSeq(offerSeq(userId))
+                .text("").limit();
             case 5, 6 -> new SeatReleasedEncoder().wrapAndApplyHeader(buffer, 0, header)
-                .instanceId(instanceId).userId(userId).limit();
+                .instanceId(instanceId).userId(userId).eventSeq(offerSeq(userId)).reason(SeatReason.REMOVED_BY_GAME)
+                .text("").limit();
             case 7, 8, 9, 10, 11 -> new InstanceStartedEncoder().wrapAndApplyHeader(buffer, 0, header)
                 .instanceId(instanceId).limit();
             default -> new SeatAcceptedEncoder().wrapAndApplyHeader(buffer, 0, header)
-                .instanceId(instanceId).userId(userId).limit();
+                .instanceId(instanceId).userId(userId).eventSeq(offerSeq(userId)).limit();
         });
+    }
+
+    private long offerSeq(final long userId)
+    {
+        return model.user(userId) == null ? 0 : model.user(userId).offerSeq;
     }
 
     /** Returns a random user, usually one of this node. */

@@ -1,12 +1,15 @@
 package io.muster.failover.simulation.model;
 
+import io.muster.codecs.BeginOperationEncoder;
 import io.muster.codecs.BooleanType;
 import io.muster.codecs.ClusterSetting;
 import io.muster.codecs.DeregisterNodeEncoder;
 import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.codecs.NodeKind;
+import io.muster.codecs.OperationKind;
 import io.muster.codecs.RaiseFeatureLevelEncoder;
 import io.muster.codecs.RevokeKeysEncoder;
+import io.muster.codecs.TargetKind;
 import io.muster.master.engine.Engine;
 import io.muster.master.engine.command.ApplyResult;
 import io.muster.master.engine.settings.EngineSettings;
@@ -49,6 +52,7 @@ final class RandomEngineRun
 
     private long timestampMs = 1_700_000_000_000L;
     private long position;
+    private boolean usesRooms;
 
     /** @param receivedKinds receives the kinds of all events. */
     RandomEngineRun(final long seed, final Set<String> receivedKinds)
@@ -78,6 +82,10 @@ final class RandomEngineRun
         else if (choice < 22)
         {
             node.isSilent = random.nextInt(3) == 0;
+        }
+        else if (usesRooms && (choice == 61 || choice == 62))
+        {
+            remove(choice == 61 ? OperationKind.KICK : OperationKind.CLOSE_INSTANCE);
         }
         else if (choice == 60)
         {
@@ -122,6 +130,25 @@ final class RandomEngineRun
         assertEquals(ApplyResult.APPLIED, apply(new UnsafeBuffer(buffer, 0, length)));
         nodes.addAll(List.of(early, new ScriptedNode(7, NodeKind.WORLD, 1)));
         commands.useAccounts();
+    }
+
+    /** From now on players use the requests of rooms, and operators kick users and close instances. */
+    void useRooms()
+    {
+        usesRooms = true;
+        commands.useRooms();
+    }
+
+    private void remove(final OperationKind kind)
+    {
+        final boolean isKick = kind == OperationKind.KICK;
+        final UnsafeBuffer buffer = new UnsafeBuffer(new byte[256]);
+        final int length = new BeginOperationEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder())
+            .operationKey(position + 1).timeoutMs(1).kind(kind)
+            .targetKind(isKick ? TargetKind.USER : TargetKind.INSTANCE)
+            .target(Math.max(0, (isKick ? model.nextUserId : model.nextInstanceId) - random.nextInt(isKick ? 9 : 4)))
+            .requestedBy("ada").reason("x".repeat(random.nextInt(161))).parameters("").limit();
+        assertEquals(ApplyResult.APPLIED, apply(new UnsafeBuffer(buffer, 0, length)));
     }
 
     /** Returns the first replica. */

@@ -1,6 +1,7 @@
 package io.muster.master.engine.command;
 
 import io.muster.codecs.AttributeKind;
+import io.muster.codecs.BooleanType;
 import io.muster.codecs.DeclareGameTypeDecoder;
 import io.muster.codecs.DescribeInstanceDecoder;
 import io.muster.codecs.GameTypes;
@@ -12,6 +13,10 @@ import io.muster.master.engine.directory.GameTypeDirectory;
 import io.muster.master.engine.directory.InstanceDirectory;
 import io.muster.master.engine.directory.Node;
 import io.muster.master.engine.directory.NodeDirectory;
+import io.muster.master.engine.directory.RoomDirectory;
+import io.muster.master.engine.feature.Features;
+import io.muster.master.engine.settings.FeatureLevel;
+import org.agrona.concurrent.UnsafeBuffer;
 
 import static io.muster.codecs.RefusalCode.ATTRIBUTES_DIFFER;
 import static io.muster.codecs.RefusalCode.NONE;
@@ -31,14 +36,19 @@ public final class DescriptionCommands
     private final InstanceDirectory instances;
     private final NodeDirectory nodes;
     private final NodeCommands nodeCommands;
+    private final Features features;
+    private final FeatureLevel level;
+    private final UnsafeBuffer label = new UnsafeBuffer(0, 0);
     private final long[] names = new long[NAMES_MAX];
     private final AttributeKind[] kinds = new AttributeKind[AttributeDirectory.ATTRIBUTES_MAX];
     private final long[] values = new long[AttributeDirectory.ATTRIBUTES_MAX];
     private int attributeCount;
     private int nameCount;
 
-    public DescriptionCommands(final Directories directories, final NodeCommands nodeCommands)
+    public DescriptionCommands(final Directories directories, final NodeCommands nodeCommands, final Features features)
     {
+        this.features = features;
+        level = directories.settings().level();
         attributes = directories.attributes();
         gameTypes = directories.gameTypes();
         instances = directories.instances();
@@ -192,6 +202,23 @@ public final class DescriptionCommands
             tags |= number == AttributeDirectory.NONE ? 0 : 1L << number;
         }
         instances.describe(instance, attributesSet, values, tags);
+        if (command.actingVersion() >= DescribeInstanceDecoder.labelSinceVersion() && level.hasRooms())
+        {
+            describeRoom(instance, command);
+        }
+    }
+
+    private void describeRoom(final int instance, final DescribeInstanceDecoder command)
+    {
+        final RoomDirectory rooms = instances.rooms();
+        final boolean tookPlayers = rooms.takesPlayers(instance);
+        command.wrapLabel(label);
+        rooms.describe(instance, command.isLocked() == BooleanType.TRUE, command.isUnlisted() == BooleanType.TRUE,
+            command.spectatorsMax(), label);
+        if (rooms.takesPlayers(instance) != tookPlayers)
+        {
+            features.onAdmissionChanged(instance);
+        }
     }
 
     private long readValues(final int type, final DescribeInstanceDecoder.AttributesDecoder attribute)

@@ -2,18 +2,21 @@ package io.muster.master.engine.command;
 
 import io.muster.codecs.InstanceEndedDecoder;
 import io.muster.codecs.InstanceNotStartedDecoder;
+import io.muster.codecs.InstanceOverDecoder;
 import io.muster.codecs.InstanceStartedDecoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.SeatAcceptedDecoder;
 import io.muster.codecs.SeatDeclinedDecoder;
 import io.muster.codecs.SeatReason;
 import io.muster.codecs.SeatReleasedDecoder;
+import io.muster.codecs.seat.Causes;
 import io.muster.master.engine.directory.Directories;
 import io.muster.master.engine.directory.InstanceDirectory;
 import io.muster.master.engine.directory.Node;
 import io.muster.master.engine.directory.UserDirectory;
 import io.muster.master.engine.seat.SeatAssigner;
 import io.muster.master.engine.settings.FeatureLevel;
+import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * Handles the commands of game nodes about their instances and seats. Commands about an instance or a seat that no
@@ -21,6 +24,7 @@ import io.muster.master.engine.settings.FeatureLevel;
  */
 public final class GameCommands
 {
+    private final UnsafeBuffer text = new UnsafeBuffer(0, 0);
     private final UserDirectory users;
     private final InstanceDirectory instances;
     private final SeatAssigner seats;
@@ -53,30 +57,49 @@ public final class GameCommands
         }
     }
 
+    public void on(final Node from, final InstanceOverDecoder command)
+    {
+        final int instance = instanceOf(from, command.instanceId());
+        if (instance != InstanceDirectory.NONE && level.hasRooms())
+        {
+            seats.setOver(instance, endReasonOf(command.reason(), SeatReason.INSTANCE_ENDED));
+        }
+    }
+
+    /** Returns a reason for which a game can end, or the default. */
+    private static SeatReason endReasonOf(final SeatReason sent, final SeatReason defaultReason)
+    {
+        return switch (sent)
+        {
+            case INSTANCE_ENDED, GAME_FAILED, CLOSED_BY_OPERATOR, NODE_DRAINED, ABANDONED -> sent;
+            default -> defaultReason;
+        };
+    }
+
     public void on(final Node from, final InstanceEndedDecoder command)
     {
         final int instance = instanceOf(from, command.instanceId());
         if (instance != InstanceDirectory.NONE)
         {
-            seats.close(instance, SeatReason.INSTANCE_ENDED, RefusalCode.INSTANCE_ENDED);
+            seats.closeEnded(instance, endReasonOf(command.reason(), SeatReason.INSTANCE_ENDED));
         }
     }
 
     /** Closes an instance at an operator's request. */
-    public RefusalCode close(final long instanceId)
+    public RefusalCode close(final long instanceId, final long operationId)
     {
         final int instance = instances.byId(instanceId);
         if (instance == InstanceDirectory.NONE)
         {
             return RefusalCode.INSTANCE_UNKNOWN;
         }
-        seats.stop(instance);
+        seats.end(instance, SeatReason.CLOSED_BY_OPERATOR, operationId);
         return RefusalCode.NONE;
     }
 
     public void on(final Node from, final SeatAcceptedDecoder command)
     {
-        final int user = userOf(from, command.instanceId(), command.userId());
+        final int user = userOf(from, command.instanceId(), command.userId(), command.eventSeq());
         if (user != UserDirectory.NONE && !users.isAccepted(user))
         {
             seats.accept(user, instances.byId(command.instanceId()));
@@ -85,27 +108,31 @@ public final class GameCommands
 
     public void on(final Node from, final SeatDeclinedDecoder command)
     {
-        final int user = userOf(from, command.instanceId(), command.userId());
+        final int user = userOf(from, command.instanceId(), command.userId(), command.eventSeq());
         if (user != UserDirectory.NONE && !users.isAccepted(user))
         {
-            revokeSeatOf(user, level.codeOf(command.codeRaw(), RefusalCode.SEAT_DECLINED));
+            // A game that is over has nothing against the player, who therefore keeps its ticket.
+            final int instance = instances.byId(command.instanceId());
+            final SeatReason end = instances.rooms().endReason(instance);
+            final RefusalCode code =
+                end == null ? level.codeOf(command.codeRaw(), RefusalCode.SEAT_DECLINED) : Causes.codeOf(end);
+            command.wrapText(text);
+            seats.revoke(user, instance, end == null ? SeatReason.REMOVED_BY_GAME : end, code, text);
         }
     }
 
     /** Ignores seats that are offered but not accepted: the user left the released seat and has requested a new one. */
     public void on(final Node from, final SeatReleasedDecoder command)
     {
-        final int user = userOf(from, command.instanceId(), command.userId());
+        final int user = userOf(from, command.instanceId(), command.userId(), command.eventSeq());
         if (user != UserDirectory.NONE && users.isAccepted(user))
         {
-            revokeSeatOf(user, RefusalCode.SEAT_DECLINED);
+            final SeatReason sent = command.reason();
+            final SeatReason reason = sent == SeatReason.LEFT || sent == SeatReason.OUTPUTS_OVERRUN ?
+                sent : endReasonOf(sent, SeatReason.REMOVED_BY_GAME);
+            command.wrapText(text);
+            seats.revoke(user, instances.byId(command.instanceId()), reason, RefusalCode.SEAT_DECLINED, text);
         }
-    }
-
-    private void revokeSeatOf(final int user, final RefusalCode code)
-    {
-        final int instance = instances.byId(users.instanceId(user));
-        seats.revoke(user, instance, SeatReason.REMOVED_BY_GAME, code);
     }
 
     private int instanceOf(final Node from, final long instanceId)
@@ -115,10 +142,11 @@ public final class GameCommands
             instance : InstanceDirectory.NONE;
     }
 
-    private int userOf(final Node from, final long instanceId, final long userId)
+    private int userOf(final Node from, final long instanceId, final long userId, final long offerSeq)
     {
         final int instance = instanceOf(from, instanceId);
         final int user = instance == InstanceDirectory.NONE ? UserDirectory.NONE : users.byId(userId);
-        return user != UserDirectory.NONE && users.instanceId(user) == instanceId ? user : UserDirectory.NONE;
+        return user != UserDirectory.NONE && users.instanceId(user) == instanceId &&
+            users.isLatestOffer(user, offerSeq) ? user : UserDirectory.NONE;
     }
 }

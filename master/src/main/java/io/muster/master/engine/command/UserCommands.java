@@ -11,6 +11,7 @@ import io.muster.master.engine.directory.Node;
 import io.muster.master.engine.directory.PlayerName;
 import io.muster.master.engine.directory.UserDirectory;
 import io.muster.master.engine.directory.UserFields;
+import io.muster.master.engine.event.CauseText;
 import io.muster.master.engine.event.Events;
 import io.muster.master.engine.event.MailboxEvents;
 import io.muster.master.engine.event.UserEvents;
@@ -31,6 +32,7 @@ public final class UserCommands
     private final UserDirectory users;
     private final ClusterSettings settings;
     private final SeatAssigner seats;
+    private final Kicks kicks;
     private final UserEvents userEvents;
     private final MailboxEvents mailboxes;
     private final LogClock clock;
@@ -41,6 +43,7 @@ public final class UserCommands
         final Directories directories,
         final Events events,
         final SeatAssigner seats,
+        final Kicks kicks,
         final Features features,
         final LogClock clock)
     {
@@ -49,6 +52,7 @@ public final class UserCommands
         users = directories.users();
         settings = directories.settings();
         this.seats = seats;
+        this.kicks = kicks;
         userEvents = events.users();
         this.clock = clock;
     }
@@ -66,7 +70,8 @@ public final class UserCommands
         {
             enter(user, from, command.connectionId(), command.eventSeq());
         }
-        else
+        else if (refusal != RefusalCode.USER_UNKNOWN ||
+            !kicks.refuseResume(from, command.connectionId(), command.userId()))
         {
             userEvents.userRefused(from, command.connectionId(), refusal);
         }
@@ -105,6 +110,10 @@ public final class UserCommands
         if (refusal != RefusalCode.NONE)
         {
             userEvents.userRefused(from, connectionId, refusal);
+            return;
+        }
+        if (kicks.refuseVisitor(from, connectionId, clientId, name))
+        {
             return;
         }
 
@@ -213,21 +222,39 @@ public final class UserCommands
     }
 
     /** Logs a user out. Its client does not log in again by itself. */
-    public RefusalCode kick(final long userId)
+    public RefusalCode kick(final long userId, final long operationId)
     {
         final int user = users.byId(userId);
         if (user == UserDirectory.NONE)
         {
             return RefusalCode.USER_UNKNOWN;
         }
-        logOut(user, RefusalCode.LOGGED_OUT);
+        if (settings.level().hasRooms())
+        {
+            kicks.add(user, operationId);
+            remove(user);
+        }
+        else
+        {
+            logOut(user, RefusalCode.LOGGED_OUT);
+        }
         return RefusalCode.NONE;
+    }
+
+    /** Returns the users that were kicked lately. */
+    public Kicks kicks()
+    {
+        return kicks;
     }
 
     /** Removes a user, and closes its connection with a reason. */
     public void logOut(final int user, final RefusalCode code)
     {
-        if (!users.isDetached(user))
+        if (!users.isDetached(user) && users.isSeated(user) && settings.level().hasRooms())
+        {
+            userEvents.userRemoved(user, code, CauseText.NONE);
+        }
+        else if (!users.isDetached(user))
         {
             userEvents.userDisconnected(user, code);
         }

@@ -81,6 +81,12 @@ public final class Directories
         return instances;
     }
 
+    /** Returns the facts of instances as rooms. */
+    public RoomDirectory rooms()
+    {
+        return instances.rooms();
+    }
+
     /** Returns the users, attached or detached. */
     public UserDirectory users()
     {

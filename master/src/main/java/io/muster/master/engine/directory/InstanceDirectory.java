@@ -30,9 +30,10 @@ public final class InstanceDirectory
     private final SortedIndex byOpenType;
     private final SortedCursor cursor = new SortedCursor();
     private final NodeDirectory nodes;
+    private final RoomDirectory rooms;
 
     /**
-     * @param tables       receives the table of instances.
+     * @param tables       receives the tables of instances and rooms.
      * @param nodes        the nodes that run them, whose load is updated.
      */
     public InstanceDirectory(final Tables tables, final NodeDirectory nodes)
@@ -48,6 +49,23 @@ public final class InstanceDirectory
             .insteadOf(InstanceFields.CREATED_MS));
         table.show(ResultColumn.number("seats-taken", Byte.BYTES, (instance, nowMs) -> seatsTakenCount(instance))
             .insteadOf(InstanceFields.OPEN_TYPE));
+        rooms = new RoomDirectory(tables, this::updateOpenType);
+        RoomColumns.addTo(this, rooms);
+    }
+
+    /** Returns the facts of the instances as rooms. */
+    public RoomDirectory rooms()
+    {
+        return rooms;
+    }
+
+    /** Gives each instance its room, after the feature level has risen. */
+    public void openRooms()
+    {
+        for (int instance = slab.next(0); instance != NONE; instance = slab.next(instance + 1))
+        {
+            rooms.open(instance, id(instance));
+        }
     }
 
     /** Adds an instance that is starting and whose seats are all free. */
@@ -65,6 +83,7 @@ public final class InstanceDirectory
         slab.put(instance, InstanceFields.SEATS_MAX, seatsMax);
         slab.put(instance, InstanceFields.SEATS_FREE, seatsMax);
         table.link(instance);
+        rooms.open(instance, id(instance));
         gameNode.addLoad(1);
         gameNode.addStarting(1);
         return instance;
@@ -100,8 +119,10 @@ public final class InstanceDirectory
 
     private void updateOpenType(final int instance)
     {
-        final boolean isOpen = isRunning(instance) && !isFull(instance) && nodes.byId(nodeId(instance)).isOpen() &&
-            matchId(instance) == 0;
+        final boolean mayJoin = !isFull(instance) && nodes.byId(nodeId(instance)).isOpen() && matchId(instance) == 0 &&
+            rooms.takesPlayers(instance) && !rooms.isUnlisted(instance);
+        final boolean isOpen = mayJoin && isRunning(instance);
+        rooms.setOpen(instance, mayJoin);
         table.put(instance, InstanceFields.OPEN_TYPE, isOpen ? type(instance) : 0);
     }
 
@@ -191,6 +212,7 @@ public final class InstanceDirectory
         final Node gameNode = nodes.byId(nodeId(instance));
         gameNode.addLoad(-1);
         gameNode.addStarting(isRunning(instance) ? 0 : -1);
+        rooms.close(instance);
         table.remove(instance);
     }
 
@@ -235,6 +257,24 @@ public final class InstanceDirectory
     {
         cursor.seek(byOpenType.tree(), type, id + 1);
         return type != 0 && cursor.slot() != NONE && cursor.value() == type ? cursor.slot() : NONE;
+    }
+
+    /** Returns the oldest instance of a game type, or {@link #NONE}. */
+    public int firstOf(final int type)
+    {
+        return byType.first(type);
+    }
+
+    /** Returns the next younger instance of the same game type, or {@link #NONE}. */
+    public int nextOf(final int instance)
+    {
+        return byType.next(instance);
+    }
+
+    /** True if lists that include full rooms show the instance: it runs, and is neither unlisted nor over. */
+    public boolean isListed(final int instance)
+    {
+        return isRunning(instance) && !rooms.isUnlisted(instance) && !rooms.isOver(instance);
     }
 
     /** Visits the instances on a node, oldest first. The visitor may close the current one. */

@@ -1,6 +1,7 @@
 package io.muster.master.engine.directory;
 
 import io.muster.codecs.UserState;
+import io.muster.codecs.seat.RoomLimits;
 import io.muster.master.engine.index.GroupIndex;
 import io.muster.master.engine.index.IndexDefinition;
 import io.muster.master.engine.index.UniqueIndex;
@@ -166,6 +167,31 @@ public final class UserDirectory
         table.put(user, UserFields.INSTANCE, instanceId);
         slab.put(user, UserFields.SEAT, seat);
         become(user, UserState.OFFERED);
+    }
+
+    /** Records that the user's seat is offered with the user's latest event number. */
+    public void tagOffer(final int user)
+    {
+        slab.put(user, UserFields.OFFER_TAG, tagOf(eventSeq(user)));
+    }
+
+    /** True unless a game's reply belongs to an earlier offer. @param offerSeq negative if the reply names no offer. */
+    public boolean isLatestOffer(final int user, final long offerSeq)
+    {
+        final long tag = slab.get(user, UserFields.OFFER_TAG);
+        return offerSeq < 0 || tag == 0 || tag == tagOf(offerSeq);
+    }
+
+    /** Two offers that a game node has at the same time are only a few events apart. */
+    private static long tagOf(final long offerSeq)
+    {
+        return offerSeq % Short.MAX_VALUE + 1;
+    }
+
+    /** True if the user's place in its instance is that of a spectator. */
+    public boolean isSpectator(final int user)
+    {
+        return instanceId(user) != 0 && seat(user) == RoomLimits.SPECTATOR_SEAT;
     }
 
     /** Marks the seat as accepted by the game. */

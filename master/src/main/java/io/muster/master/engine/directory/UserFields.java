@@ -83,7 +83,10 @@ public final class UserFields
         USERS.internal("reply-event", UserRecordDecoder.replyNodeIdEncodingOffset(), Integer.BYTES);
     /** The game type of the granted seat. */
     public static final Field REPLY_TYPE =
-        USERS.internal("reply-type", UserRecordDecoder.replyGameTypeEncodingOffset(), Integer.BYTES);
+        USERS.internal("reply-type", UserRecordDecoder.replyGameTypeEncodingOffset(), Short.BYTES);
+    /** A tag of the latest OfferSeat, or 0. It takes unused bytes, since a longer record would need more memory. */
+    static final Field OFFER_TAG =
+        USERS.internal("offer-tag", UserRecordDecoder.replyGameTypeEncodingOffset() + Short.BYTES, Short.BYTES);
     /** The reason of a refusal, or the granted seat. */
     public static final Field REPLY_CODE =
         USERS.internal("reply-code", UserRecordDecoder.replyCodeEncodingOffset(), Short.BYTES);

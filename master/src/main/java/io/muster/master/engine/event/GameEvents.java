@@ -2,6 +2,7 @@ package io.muster.master.engine.event;
 
 import io.muster.codecs.BooleanType;
 import io.muster.codecs.CreateDecoder;
+import io.muster.codecs.EndInstanceEncoder;
 import io.muster.codecs.GameTypes;
 import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.codecs.OfferSeatEncoder;
@@ -25,6 +26,7 @@ public final class GameEvents
 
     private final StartInstanceEncoder startInstance = new StartInstanceEncoder();
     private final StopInstanceEncoder stopInstance = new StopInstanceEncoder();
+    private final EndInstanceEncoder endInstance = new EndInstanceEncoder();
     private final OfferSeatEncoder offerSeat = new OfferSeatEncoder();
     private final VacateSeatEncoder vacateSeat = new VacateSeatEncoder();
     private final UnsafeBuffer data = new UnsafeBuffer(0, 0);
@@ -81,13 +83,23 @@ public final class GameEvents
             .seatsMax((short)instances.seatsMax(instance))
             .matchId(instances.matchId(instance))
             .queue(queue)
-            .code(0)
-            .isUnlisted(BooleanType.FALSE);
+            .code(instances.rooms().code(instance))
+            .isUnlisted(instances.rooms().isUnlisted(instance) ? BooleanType.TRUE : BooleanType.FALSE);
         GameTypes.put(
             outboxes.scratch(),
             HEADER_BYTES + StartInstanceEncoder.gameTypeEncodingOffset(),
             gameTypes.head(instances.type(instance)),
             gameTypes.tail(instances.type(instance)));
+    }
+
+    /** Asks the game node to end a game, and to release each seat after its last outputs. */
+    public void endInstance(final int instance, final SeatReason reason, final DirectBuffer text)
+    {
+        endInstance.wrapAndApplyHeader(outboxes.scratch(), 0, outboxes.header())
+            .instanceId(instances.id(instance))
+            .reason(reason)
+            .putText(text, 0, text.capacity());
+        outboxes.sendRequired(gameNodeOf(instance), HEADER_BYTES + endInstance.encodedLength());
     }
 
     public void stopInstance(final int instance)

@@ -1,5 +1,6 @@
 package io.muster.master.engine.event;
 
+import io.muster.codecs.Keyword;
 import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.SeatReason;
@@ -10,6 +11,7 @@ import io.muster.master.engine.directory.UserDirectory;
 import io.muster.master.engine.log.RefusalCounts;
 import io.muster.master.engine.mailbox.LatestReply;
 import io.muster.master.engine.mailbox.MailboxMessage;
+import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 
 import java.nio.ByteOrder;
@@ -97,7 +99,7 @@ public final class PlayerMessages
     /** Refuses the user's latest request, and counts the refusal. */
     public void refuse(final int user, final RefusalCode code)
     {
-        refused(user, users.requestSeq(user), code);
+        refused(user, users.requestSeq(user), code, CauseText.NONE);
         refusals.count(code);
     }
 
@@ -107,9 +109,10 @@ public final class PlayerMessages
         final int instance = instances.byId(users.instanceId(user));
         final int type = instances.type(instance);
         final int seatsMax = instances.seatsMax(instance);
+        final long code = instances.rooms().code(instance);
         begin(requestSeq, eventSeq);
-        writer.seatGranted(message, instances.id(instance), type, users.seat(user), seatsMax);
-        if (requestSeq == 0)
+        writer.seatGranted(message, instances.id(instance), type, users.seat(user), seatsMax, code);
+        if (requestSeq == 0 || code != Keyword.NONE) // The latest reply has no field for a code.
         {
             mailboxes.deliver(user, message);
         }
@@ -121,10 +124,15 @@ public final class PlayerMessages
 
     /** Replies to a request to leave, or reports a seat that was lost without a request (requestSeq 0). */
     void seatClosed(
-        final int user, final long requestSeq, final long eventSeq, final long instanceId, final SeatReason reason)
+        final int user,
+        final long requestSeq,
+        final long eventSeq,
+        final long instanceId,
+        final SeatReason reason,
+        final DirectBuffer text)
     {
         begin(requestSeq, eventSeq);
-        writer.seatClosed(message, instanceId, reason);
+        writer.seatClosed(message, instanceId, reason, text);
         if (requestSeq == 0)
         {
             mailboxes.deliver(user, message);
@@ -136,12 +144,16 @@ public final class PlayerMessages
     }
 
     /** Replies to a request with a refusal. */
-    void refused(final int user, final long requestSeq, final RefusalCode code)
+    void refused(final int user, final long requestSeq, final RefusalCode code, final DirectBuffer text)
     {
         final long eventSeq = users.nextEventSeq(user);
         begin(requestSeq, eventSeq);
-        writer.refused(message, code);
-        if (mailboxes.deliverReply(user, message))
+        writer.refused(message, code, text);
+        if (text.capacity() > 0) // The latest reply has no field for a text.
+        {
+            mailboxes.deliver(user, message);
+        }
+        else if (mailboxes.deliverReply(user, message))
         {
             latestReply.setRefused(user, requestSeq, eventSeq, code);
         }

@@ -1,6 +1,7 @@
 package io.muster.master.engine.event;
 
 import io.muster.codecs.GameTypes;
+import io.muster.codecs.Keyword;
 import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.RefusedEncoder;
@@ -13,6 +14,7 @@ import io.muster.master.engine.directory.Directories;
 import io.muster.master.engine.directory.GameTypeDirectory;
 import io.muster.master.engine.mailbox.MailboxMessage;
 import io.muster.master.engine.settings.FeatureLevel;
+import org.agrona.DirectBuffer;
 
 import java.nio.charset.StandardCharsets;
 import java.util.stream.Stream;
@@ -40,9 +42,20 @@ public final class ReplyWriter
         level = directories.settings().level();
     }
 
-    /** Encodes the grant of a seat. @param type the number of the game type. */
+    /** Encodes the grant of a seat in a room without a code. @param type the number of the game type. */
     public void seatGranted(
         final MailboxMessage message, final long instanceId, final int type, final int seat, final int seatsMax)
+    {
+        seatGranted(message, instanceId, type, seat, seatsMax, Keyword.NONE);
+    }
+
+    void seatGranted(
+        final MailboxMessage message,
+        final long instanceId,
+        final int type,
+        final int seat,
+        final int seatsMax,
+        final long code)
     {
         seatGranted.wrapAndApplyHeader(message.buffer(), 0, header)
             .requestSeq(message.requestSeq())
@@ -50,7 +63,7 @@ public final class ReplyWriter
             .instanceId(instanceId)
             .seat((short)seat)
             .seatsMax((short)seatsMax)
-            .code(0);
+            .code(code);
         GameTypes.put(message.buffer(), HEADER_BYTES + SeatGrantedEncoder.gameTypeEncodingOffset(),
             gameTypes.head(type), gameTypes.tail(type));
         finish(message, MailboxMessage.ORDERED, seatGranted.encodedLength());
@@ -59,12 +72,18 @@ public final class ReplyWriter
     /** Encodes the end of a seat. Without a request it is a lost seat. */
     public void seatClosed(final MailboxMessage message, final long instanceId, final SeatReason reason)
     {
+        seatClosed(message, instanceId, reason, CauseText.NONE);
+    }
+
+    void seatClosed(
+        final MailboxMessage message, final long instanceId, final SeatReason reason, final DirectBuffer text)
+    {
         seatClosed.wrapAndApplyHeader(message.buffer(), 0, header)
             .requestSeq(message.requestSeq())
             .eventSeq(message.eventSeq())
             .instanceId(instanceId)
             .reason(reason)
-            .putText(CauseText.NONE, 0, 0);
+            .putText(text, 0, text.capacity());
         finish(message, message.requestSeq() == 0 ? MailboxMessage.SEAT_LOST : MailboxMessage.ORDERED,
             seatClosed.encodedLength());
     }
@@ -72,13 +91,25 @@ public final class ReplyWriter
     /** Encodes a refusal. */
     public void refused(final MailboxMessage message, final RefusalCode code)
     {
-        final byte[] sentence = SENTENCES[code.ordinal()];
+        refused(message, code, CauseText.NONE);
+    }
+
+    /** @param text replaces the sentence of the code, unless it is empty. */
+    void refused(final MailboxMessage message, final RefusalCode code, final DirectBuffer text)
+    {
         refused.wrapAndApplyHeader(message.buffer(), 0, header)
             .requestSeq(message.requestSeq())
             .queryId(0)
             .eventSeq(message.eventSeq())
-            .code(code)
-            .putSentence(sentence, 0, sentence.length);
+            .code(code);
+        if (text.capacity() == 0)
+        {
+            refused.putSentence(SENTENCES[code.ordinal()], 0, SENTENCES[code.ordinal()].length);
+        }
+        else
+        {
+            refused.putSentence(text, 0, text.capacity());
+        }
         finish(message, MailboxMessage.ORDERED, refused.encodedLength());
     }
 

@@ -21,6 +21,7 @@ import io.muster.master.engine.directory.UserDirectory;
 import io.muster.master.engine.directory.UserFields;
 import io.muster.master.engine.log.RefusalCounts;
 import io.muster.master.engine.settings.ClusterSettings;
+import org.agrona.DirectBuffer;
 
 /**
  * Sends events about users to their session nodes. Replies and lost seats go into the user's mailbox.
@@ -94,10 +95,17 @@ public final class UserEvents
 
     public void userRefused(final Node session, final long connectionId, final RefusalCode code)
     {
+        userRefused(session, connectionId, code, CauseText.NONE);
+    }
+
+    /** Refuses a login or a resume, with a text for the player. */
+    public void userRefused(
+        final Node session, final long connectionId, final RefusalCode code, final DirectBuffer text)
+    {
         userRefused.wrapAndApplyHeader(outboxes.scratch(), 0, outboxes.header())
             .connectionId(connectionId)
             .code(code)
-            .putText(CauseText.NONE, 0, 0);
+            .putText(text, 0, text.capacity());
         outboxes.send(session, HEADER_BYTES + userRefused.encodedLength());
         refusals.count(code);
     }
@@ -119,11 +127,24 @@ public final class UserEvents
 
     public void userLeft(final Node session, final long connectionId, final long userId)
     {
+        userLeft(session, connectionId, userId, RefusalCode.LOGGED_OUT, CauseText.NONE);
+    }
+
+    /** Closes the connection of an attached user that is about to be removed, after the last outputs of its seat. */
+    public void userRemoved(final int user, final RefusalCode code, final DirectBuffer text)
+    {
+        userLeft(nodes.byId(users.nodeId(user)), users.connectionId(user), users.id(user), code, text);
+        refusals.count(code);
+    }
+
+    private void userLeft(
+        final Node session, final long connectionId, final long userId, final RefusalCode code, final DirectBuffer text)
+    {
         userLeft.wrapAndApplyHeader(outboxes.scratch(), 0, outboxes.header())
             .connectionId(connectionId)
             .userId(userId)
-            .code(RefusalCode.LOGGED_OUT)
-            .putText(CauseText.NONE, 0, 0);
+            .code(code)
+            .putText(text, 0, text.capacity());
         outboxes.send(session, HEADER_BYTES + userLeft.encodedLength());
     }
 
@@ -140,27 +161,27 @@ public final class UserEvents
     /** Replies to the user's request to leave. */
     public void userLeftSeat(final int user, final long instanceId)
     {
-        closeSeat(user, users.requestSeq(user), instanceId, SeatReason.LEFT);
+        closeSeat(user, users.requestSeq(user), instanceId, SeatReason.LEFT, CauseText.NONE);
     }
 
     /** Notifies the user of a seat that was lost without a request. */
-    public void userLostSeat(final int user, final long instanceId, final SeatReason reason)
+    public void userLostSeat(final int user, final long instanceId, final SeatReason reason, final DirectBuffer text)
     {
-        closeSeat(user, 0, instanceId, reason);
+        closeSeat(user, 0, instanceId, reason, text);
     }
 
     private void closeSeat(
-        final int user, final long requestSeq, final long instanceId, final SeatReason reason)
+        final int user, final long requestSeq, final long instanceId, final SeatReason reason, final DirectBuffer text)
     {
         final long eventSeq = users.nextEventSeq(user);
         sendToSession(user, encodeUnseated(user, requestSeq, eventSeq, instanceId, reason));
-        playerMessages.seatClosed(user, requestSeq, eventSeq, instanceId, reason);
+        playerMessages.seatClosed(user, requestSeq, eventSeq, instanceId, reason, text);
     }
 
     /** Refuses the request that waits for its game. */
-    public void seatRefused(final int user, final RefusalCode code)
+    public void seatRefused(final int user, final RefusalCode code, final DirectBuffer text)
     {
-        playerMessages.refused(user, replies.seatRequestSeq(user), code);
+        playerMessages.refused(user, replies.seatRequestSeq(user), code, text);
         replies.setSeatRequest(user, 0);
         refusals.count(code);
     }

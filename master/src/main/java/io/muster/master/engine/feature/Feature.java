@@ -63,13 +63,18 @@ public interface Feature
     {
     }
 
-    /** A user does not get the seat that it waits for: the game has declined the user, or the instance ends. */
+    /** A player, but no spectator, does not get the seat that it waits for: it is declined, or the instance ends. */
     default void onSeatRefused(final int user, final int instance, final SeatReason reason, final RefusalCode code)
     {
     }
 
-    /** A user is about to lose a seat, which it has or still waits for. */
+    /** A player, but no spectator, is about to lose a seat, which it has or still waits for. */
     default void onUnseated(final int user, final int instance)
+    {
+    }
+
+    /** An instance takes no more players because it is locked or over, or takes players again. */
+    default void onAdmissionChanged(final int instance)
     {
     }
 

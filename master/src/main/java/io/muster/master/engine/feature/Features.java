@@ -132,6 +132,15 @@ public final class Features implements Feature
     }
 
     @Override
+    public void onAdmissionChanged(final int instance)
+    {
+        for (final Feature feature : features)
+        {
+            feature.onAdmissionChanged(instance);
+        }
+    }
+
+    @Override
     public void onInstanceClosed(final int instance)
     {
         for (final Feature feature : features)

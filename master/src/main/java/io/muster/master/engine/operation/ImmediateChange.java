@@ -10,8 +10,9 @@ public interface ImmediateChange
     /**
      * Checks the target, then changes the state.
      *
-     * @param kind KICK or CLOSE_INSTANCE.
+     * @param kind        KICK or CLOSE_INSTANCE.
+     * @param operationId of the operation, whose reason is the text for players.
      * @return NONE, or the reason for which nothing was changed.
      */
-    RefusalCode apply(OperationKind kind, long target);
+    RefusalCode apply(OperationKind kind, long target, long operationId);
 }

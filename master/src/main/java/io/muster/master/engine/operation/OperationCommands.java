@@ -141,7 +141,8 @@ public final class OperationCommands implements Feature
 
     private RefusalCode carryOut(final int operation)
     {
-        final RefusalCode code = immediate.apply(begin.kind(), begin.target());
+        final RefusalCode code =
+            immediate.apply(begin.kind(), begin.target(), operations.slab().get(operation, OperationDirectory.ID));
         operations.end(operation, code == RefusalCode.NONE ? OperationState.DONE : OperationState.REFUSED, code,
             clock.timestampMs());
         return code;

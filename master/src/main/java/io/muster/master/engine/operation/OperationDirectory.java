@@ -6,6 +6,7 @@ import io.muster.codecs.OperationRecordDecoder;
 import io.muster.codecs.OperationState;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.TargetKind;
+import io.muster.master.engine.event.CauseText;
 import io.muster.master.engine.index.GroupIndex;
 import io.muster.master.engine.index.IndexDefinition;
 import io.muster.master.engine.index.UniqueIndex;
@@ -15,6 +16,8 @@ import io.muster.master.engine.table.ResultColumn;
 import io.muster.master.engine.table.Table;
 import io.muster.master.engine.table.TableDefinition;
 import io.muster.master.engine.table.Tables;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
 
 import java.util.List;
 import java.util.function.IntFunction;
@@ -101,6 +104,7 @@ public final class OperationDirectory
     static final Field CONTENT_HASH =
         OPERATIONS.internal("content-hash", OperationRecordDecoder.contentHashEncodingOffset(), Long.BYTES);
 
+    private final UnsafeBuffer reason = new UnsafeBuffer(0, 0);
     private final Table table;
     private final Slab slab;
     private final UniqueIndex byKey;
@@ -265,5 +269,23 @@ public final class OperationDirectory
     Slab slab()
     {
         return slab;
+    }
+
+    /** Returns the reason of an operation as a whole buffer, valid until the next call. Empty without a record. */
+    public DirectBuffer reasonOf(final long operationId)
+    {
+        final int operation = find(operationId);
+        if (operation == Slab.NONE)
+        {
+            return CauseText.NONE;
+        }
+        final int offset = slab.offset(operation) + REASON.offset();
+        int length = REASON.bytes();
+        while (length > 0 && slab.buffer(operation).getByte(offset + length - 1) == 0)
+        {
+            length--;
+        }
+        reason.wrap(slab.buffer(operation), offset, length);
+        return reason;
     }
 }

@@ -66,6 +66,20 @@ public final class Placement
         return refusal == RefusalCode.NONE && instances.isFull() ? RefusalCode.INSTANCES_FULL : refusal;
     }
 
+    /** Returns the requested number of seats, or for 0 the default of the game; 0 if no node has the game. */
+    int seatsOf(final long typeHead, final long typeTail, final int seatsAsked)
+    {
+        for (Node next = nodes.first(); next != null && seatsAsked == 0; next = nodes.next(next))
+        {
+            final GameOffer offer = next.isUp() ? next.registration().offerOf(typeHead, typeTail) : null;
+            if (offer != null)
+            {
+                return offer.seatsFor(0);
+            }
+        }
+        return seatsAsked;
+    }
+
     private static GameOffer offerOf(final Node candidate, final long typeHead, final long typeTail)
     {
         return candidate.isUp() && !candidate.isDraining() ?

@@ -2,25 +2,48 @@ package io.muster.master.engine.seat;
 
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.SeatReason;
+import io.muster.codecs.seat.Causes;
+import io.muster.codecs.seat.RoomLimits;
 import io.muster.master.engine.directory.Directories;
 import io.muster.master.engine.directory.InstanceDirectory;
+import io.muster.master.engine.directory.RoomDirectory;
 import io.muster.master.engine.directory.UserDirectory;
+import io.muster.master.engine.event.CauseText;
 import io.muster.master.engine.event.Events;
 import io.muster.master.engine.event.GameEvents;
 import io.muster.master.engine.event.UserEvents;
+import io.muster.master.engine.feature.Feature;
 import io.muster.master.engine.feature.Features;
+import io.muster.master.engine.log.LogClock;
+import io.muster.master.engine.operation.OperationDirectory;
+import io.muster.master.engine.settings.FeatureLevel;
 import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
 
 import java.util.function.LongSupplier;
 
 /**
  * Assigns and frees seats. Users and instances change together here, so that they always agree on who has which seat.
  * An instance without users is stopped.
+ * <p>
+ * A game with users ends in two steps, so that no closed seat overtakes its last outputs. First the game is over, and
+ * the instance takes nobody. Then the game node releases each seat when its player has acknowledged the outputs. If the
+ * game node does not end a game in time, the master closes all seats itself.
  */
-public final class SeatAssigner
+public final class SeatAssigner implements Feature
 {
+    /** The time that a game node has to answer EndInstance, by the log's clock. */
+    public static final long END_TIMEOUT_MS = 3_000;
+
+    /** The ticket of a user that no match has placed. */
+    static final DirectBuffer NO_TICKET = new UnsafeBuffer(new byte[0]);
+
     private final UserDirectory users;
     private final InstanceDirectory instances;
+    private final RoomDirectory rooms;
+    private final OperationDirectory operations;
+    private final FeatureLevel level;
+    private final LogClock clock;
     private final UserEvents userEvents;
     private final GameEvents gameEvents;
     private final Features features;
@@ -28,14 +51,42 @@ public final class SeatAssigner
 
     /** @param fences returns the fence for the next seat of an account. */
     public SeatAssigner(
-        final Directories directories, final Events events, final Features features, final LongSupplier fences)
+        final Directories directories,
+        final OperationDirectory operations,
+        final Events events,
+        final Features features,
+        final LogClock clock,
+        final LongSupplier fences)
     {
+        this.operations = operations;
+        this.clock = clock;
+        rooms = directories.rooms();
+        level = directories.settings().level();
         this.fences = fences;
         users = directories.users();
         instances = directories.instances();
         userEvents = events.users();
         gameEvents = events.games();
         this.features = features;
+    }
+
+    @Override
+    public void onLevelRaised()
+    {
+        instances.openRooms();
+    }
+
+    /** Closes the instances whose games did not end in time. */
+    @Override
+    public void tick()
+    {
+        int instance = rooms.firstOverdue(clock.nowMs());
+        while (instance != InstanceDirectory.NONE)
+        {
+            gameEvents.stopInstance(instance);
+            closeEnded(instance, rooms.endReason(instance));
+            instance = rooms.firstOverdue(clock.nowMs());
+        }
     }
 
     /**
@@ -56,7 +107,25 @@ public final class SeatAssigner
     {
         users.seat(user, instances.id(instance), instances.takeSeat(instance));
         final long fence = users.accountId(user) == 0 ? 0 : fences.getAsLong();
+        tagOffer(user);
         gameEvents.offerSeat(user, instance, joinData, ticket, team, partyId, fence);
+    }
+
+    /** Offers a user to the game as a spectator, which takes no seat and gets no fence. */
+    void offerSpectator(final int user, final int instance, final DirectBuffer joinData)
+    {
+        users.seat(user, instances.id(instance), RoomLimits.SPECTATOR_SEAT);
+        rooms.addSpectators(instance, 1);
+        tagOffer(user);
+        gameEvents.offerSeat(user, instance, joinData, NO_TICKET, (short)0, 0, 0);
+    }
+
+    private void tagOffer(final int user)
+    {
+        if (level.hasRooms())
+        {
+            users.tagOffer(user);
+        }
     }
 
     /** Handles the game's acceptance. The user is notified once the instance is running. */
@@ -93,42 +162,92 @@ public final class SeatAssigner
         free(user, instance);
     }
 
-    /** Frees a seat that the game has withdrawn, and notifies the user. */
-    public void revoke(final int user, final int instance, final SeatReason reason, final RefusalCode code)
+    /** Frees a seat that the game has withdrawn, and notifies the user. @param text from the game, or empty. */
+    public void revoke(
+        final int user, final int instance, final SeatReason reason, final RefusalCode code, final DirectBuffer text)
     {
-        notifyLost(user, instance, reason, code);
+        notifyLost(user, instance, reason, code, text.capacity() > 0 ? text : operatorText(instance, reason));
         free(user, instance);
     }
 
     private void free(final int user, final int instance)
     {
         leave(user, instance);
-        if (instances.isEmpty(instance))
+        if (instances.isEmpty(instance) && rooms.spectators(instance) == 0)
         {
             gameEvents.stopInstance(instance);
             remove(instance);
+        }
+        else if (instances.isEmpty(instance))
+        {
+            end(instance, SeatReason.ABANDONED, 0);
         }
     }
 
     private void leave(final int user, final int instance)
     {
         final int seat = users.seat(user);
-        features.onUnseated(user, instance);
+        final boolean isSpectator = users.isSpectator(user);
+        if (!isSpectator)
+        {
+            features.onUnseated(user, instance);
+        }
         users.unseat(user);
-        instances.freeSeat(instance, seat);
+        if (isSpectator)
+        {
+            rooms.addSpectators(instance, -1);
+        }
+        else
+        {
+            instances.freeSeat(instance, seat);
+        }
     }
 
-    /** Ends an instance, and notifies its game and its users. */
-    public void stop(final int instance)
+    /**
+     * Ends the game of an instance, unless the game is over already.
+     *
+     * @param operationId whose reason is the text for the players, or 0.
+     */
+    public void end(final int instance, final SeatReason reason, final long operationId)
     {
-        gameEvents.stopInstance(instance);
-        close(instance, SeatReason.INSTANCE_ENDED, RefusalCode.INSTANCE_ENDED);
+        if (!level.hasRooms())
+        {
+            gameEvents.stopInstance(instance);
+            closeEnded(instance, SeatReason.INSTANCE_ENDED);
+        }
+        else if (!rooms.isOver(instance))
+        {
+            rooms.setEnding(instance, reason, operationId, clock.nowMs() + END_TIMEOUT_MS);
+            if (instances.isRunning(instance))
+            {
+                gameEvents.endInstance(instance, reason, operatorText(instance, reason));
+                features.onAdmissionChanged(instance);
+            }
+            else
+            {
+                gameEvents.stopInstance(instance);
+                closeEnded(instance, reason);
+            }
+        }
     }
 
-    /** Closes an instance whose node is down. */
+    /** Marks a game that has ended. Its seats stay until the game node releases them. */
+    public void setOver(final int instance, final SeatReason reason)
+    {
+        rooms.setOver(instance, reason);
+        features.onAdmissionChanged(instance);
+    }
+
+    /** Closes an instance whose game has ended. */
+    public void closeEnded(final int instance, final SeatReason reason)
+    {
+        close(instance, reason, Causes.codeOf(reason));
+    }
+
+    /** Closes an instance whose node is down. A game that was over before keeps its reason. */
     public void closeLost(final int instance)
     {
-        close(instance, SeatReason.GAME_NODE_LOST, RefusalCode.GAME_NODE_LOST);
+        closeEnded(instance, rooms.isOver(instance) ? rooms.endReason(instance) : SeatReason.GAME_NODE_LOST);
     }
 
     /** Closes an instance. Seated users lose their seats for a reason, and pending requests are refused with a code. */
@@ -138,11 +257,16 @@ public final class SeatAssigner
         while (user != UserDirectory.NONE)
         {
             final int next = users.nextIn(user);
-            notifyLost(user, instance, reason, code);
+            notifyLost(user, instance, reason, code, operatorText(instance, reason));
             leave(user, instance);
             user = next;
         }
         remove(instance);
+    }
+
+    private DirectBuffer operatorText(final int instance, final SeatReason reason)
+    {
+        return reason == rooms.endReason(instance) ? operations.reasonOf(rooms.endedBy(instance)) : CauseText.NONE;
     }
 
     private void remove(final int instance)
@@ -152,17 +276,21 @@ public final class SeatAssigner
     }
 
     /** A seat that a feature has offered has no request that could be refused. That feature notifies the user. */
-    private void notifyLost(final int user, final int instance, final SeatReason reason, final RefusalCode code)
+    private void notifyLost(
+        final int user, final int instance, final SeatReason reason, final RefusalCode code, final DirectBuffer text)
     {
         if (users.isSeated(user))
         {
-            userEvents.userLostSeat(user, users.instanceId(user), reason);
+            userEvents.userLostSeat(user, users.instanceId(user), reason, text);
             return;
         }
         if (users.replies().seatRequestSeq(user) != 0)
         {
-            userEvents.seatRefused(user, code);
+            userEvents.seatRefused(user, code, text);
         }
-        features.onSeatRefused(user, instance, reason, code);
+        if (!users.isSpectator(user))
+        {
+            features.onSeatRefused(user, instance, reason, code);
+        }
     }
 }

@@ -1,23 +1,31 @@
 package io.muster.master.engine.seat;
 
 import io.muster.codecs.AttributeKind;
+import io.muster.codecs.BooleanType;
 import io.muster.codecs.CreateDecoder;
+import io.muster.codecs.CreateRoomDecoder;
 import io.muster.codecs.GameTypes;
 import io.muster.codecs.JoinDecoder;
+import io.muster.codecs.JoinRoomDecoder;
 import io.muster.codecs.Keyword;
 import io.muster.codecs.LeaveDecoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.SeatReason;
+import io.muster.codecs.seat.Causes;
+import io.muster.codecs.seat.RoomLimits;
 import io.muster.master.engine.directory.Directories;
+import io.muster.master.engine.directory.GameTypeDirectory;
 import io.muster.master.engine.directory.InstanceDirectory;
 import io.muster.master.engine.directory.Node;
 import io.muster.master.engine.directory.NodeDirectory;
+import io.muster.master.engine.directory.RoomDirectory;
 import io.muster.master.engine.directory.UserDirectory;
 import io.muster.master.engine.event.Events;
 import io.muster.master.engine.event.GameEvents;
 import io.muster.master.engine.event.PlayerMessages;
 import io.muster.master.engine.event.UserEvents;
 import io.muster.master.engine.log.LogClock;
+import io.muster.master.engine.settings.FeatureLevel;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
@@ -26,10 +34,18 @@ import org.agrona.concurrent.UnsafeBuffer;
  */
 public final class SeatRequests
 {
+    /** If the game nodes of so many open rooms are behind, join or create makes a new room. */
+    private static final int ROOMS_TRIED_MAX = 16;
+
     private final UnsafeBuffer joinData = new UnsafeBuffer(0, 0);
-    private final UnsafeBuffer noTicket = new UnsafeBuffer(new byte[0]);
+    private final CreateKeys keys = new CreateKeys();
+    private final CreateConverter asCreate = new CreateConverter();
     private final UserDirectory users;
     private final InstanceDirectory instances;
+    private final RoomDirectory rooms;
+    private final RoomCodes codes;
+    private final GameTypeDirectory gameTypes;
+    private final FeatureLevel level;
     private final NodeDirectory nodes;
     private final Placement placement;
     private final CreateRate rate;
@@ -44,10 +60,15 @@ public final class SeatRequests
         final Events events,
         final Placement placement,
         final SeatAssigner seats,
+        final RoomCodes codes,
         final LogClock clock)
     {
         users = directories.users();
         instances = directories.instances();
+        rooms = directories.rooms();
+        this.codes = codes;
+        gameTypes = directories.gameTypes();
+        level = directories.settings().level();
         nodes = directories.nodes();
         this.placement = placement;
         rate = new CreateRate(directories);
@@ -60,13 +81,68 @@ public final class SeatRequests
 
     public void on(final int user, final CreateDecoder request)
     {
-        final int typeIndex = request.offset() + CreateDecoder.gameTypeEncodingOffset();
-        RefusalCode refusal = refusalOfSeat(user);
-        refusal = refusal != RefusalCode.NONE ? refusal : refusalOf(request.attributes());
-        refusal = refusal != RefusalCode.NONE || rate.mayCreate(user, clock.nowMs()) ? refusal :
-            RefusalCode.RATE_LIMITED;
-        refusal = refusal != RefusalCode.NONE ? refusal : placement.find(
-            GameTypes.head(request.buffer(), typeIndex), GameTypes.tail(request.buffer(), typeIndex),
+        final RefusalCode refusal = refusalOf(user, request);
+        if (refusal == RefusalCode.NONE)
+        {
+            create(user, request, false, false);
+        }
+        else
+        {
+            players.refuse(user, refusal);
+        }
+    }
+
+    public void on(final int user, final CreateRoomDecoder request)
+    {
+        final CreateDecoder create = asCreate.of(request);
+        final RefusalCode refusal = level.hasRooms() ? refusalOf(user, create) : RefusalCode.TEMPLATE_UNKNOWN;
+        if (refusal != RefusalCode.NONE)
+        {
+            players.refuse(user, refusal);
+            return;
+        }
+        final int existing = request.joinsExisting() == BooleanType.TRUE ? openRoomFor(create) : InstanceDirectory.NONE;
+        if (existing == InstanceDirectory.NONE)
+        {
+            create(user, create, request.isUnlisted() == BooleanType.TRUE, request.hasCode() == BooleanType.TRUE);
+        }
+        else
+        {
+            create.wrapJoinData(joinData);
+            offer(user, existing);
+        }
+    }
+
+    private RefusalCode refusalOf(final int user, final CreateDecoder request)
+    {
+        final RefusalCode refusal = refusalOfSeat(user);
+        return refusal != RefusalCode.NONE ? refusal : refusalOf(request.attributes());
+    }
+
+    /** Returns the oldest open room that was created by an equal request, or NONE. Reads the request up to joinData. */
+    private int openRoomFor(final CreateDecoder request)
+    {
+        final long head = GameTypes.head(request.buffer(), typeIndexOf(request));
+        final long tail = GameTypes.tail(request.buffer(), typeIndexOf(request));
+        final int type = gameTypes.numberOf(head, tail);
+        final long key = keys.keyOf(request, type, placement.seatsOf(head, tail, request.seatsMax()));
+        int instance = rooms.openAfter(key, 0);
+        for (int tried = 0; instance != InstanceDirectory.NONE && tried < ROOMS_TRIED_MAX; tried++)
+        {
+            if (instances.type(instance) == type && refusalOfNode(instance) == RefusalCode.NONE)
+            {
+                return instance;
+            }
+            instance = rooms.openAfter(key, instances.id(instance));
+        }
+        return InstanceDirectory.NONE;
+    }
+
+    private void create(final int user, final CreateDecoder request, final boolean isUnlisted, final boolean hasCode)
+    {
+        final RefusalCode refusal = !rate.mayCreate(user, clock.nowMs()) ? RefusalCode.RATE_LIMITED : placement.find(
+            GameTypes.head(request.buffer(), typeIndexOf(request)),
+            GameTypes.tail(request.buffer(), typeIndexOf(request)),
             request.seatsMax());
         if (refusal != RefusalCode.NONE)
         {
@@ -76,9 +152,19 @@ public final class SeatRequests
 
         rate.count(user, clock.nowMs());
         final int instance = open();
+        if (level.hasRooms())
+        {
+            rooms.setOptions(instance, keys.keyOf(request, placement.type(), placement.seats()),
+                hasCode ? codes.draw(user, instances.id(instance)) : Keyword.NONE, isUnlisted);
+        }
         gameEvents.startInstance(instance, seedOf(instances.id(instance), clock.timestampMs()), request.sbeRewind());
         request.wrapJoinData(joinData);
         offer(user, instance);
+    }
+
+    private static int typeIndexOf(final CreateDecoder request)
+    {
+        return request.offset() + CreateDecoder.gameTypeEncodingOffset();
     }
 
     private static RefusalCode refusalOf(final CreateDecoder.AttributesDecoder attributes)
@@ -115,28 +201,90 @@ public final class SeatRequests
 
     public void on(final int user, final JoinDecoder request)
     {
-        final int instance = instances.byId(request.instanceId());
-        final RefusalCode refusal = refusalOfJoin(user, instance, request.instanceId());
+        request.wrapJoinData(joinData);
+        joinById(user, request.instanceId(), false);
+    }
+
+    public void on(final int user, final JoinRoomDecoder request)
+    {
+        final boolean isSpectator = request.isSpectator() == BooleanType.TRUE;
+        request.wrapJoinData(joinData);
+        if (!level.hasRooms())
+        {
+            players.refuse(user, RefusalCode.TEMPLATE_UNKNOWN);
+        }
+        else if (request.code() == Keyword.NONE)
+        {
+            joinById(user, request.instanceId(), isSpectator);
+        }
+        else
+        {
+            joinByCode(user, request.code(), isSpectator);
+        }
+    }
+
+    /** Ids are easy to guess, so an unlisted room with a code is unknown to those who only have its id. */
+    private void joinById(final int user, final long instanceId, final boolean isSpectator)
+    {
+        final int instance = instances.byId(instanceId);
+        if (users.instanceId(user) != 0)
+        {
+            players.refuse(user, refusalOfSeat(user));
+        }
+        else if (instance == InstanceDirectory.NONE)
+        {
+            players.refuse(
+                user, instances.hasExisted(instanceId) ? RefusalCode.INSTANCE_ENDED : RefusalCode.INSTANCE_UNKNOWN);
+        }
+        else if (rooms.isUnlisted(instance) && rooms.code(instance) != Keyword.NONE)
+        {
+            players.refuse(user, RefusalCode.INSTANCE_UNKNOWN);
+        }
+        else
+        {
+            join(user, instance, isSpectator);
+        }
+    }
+
+    private void joinByCode(final int user, final long code, final boolean isSpectator)
+    {
+        if (users.instanceId(user) != 0 || !codes.mayGuess(user))
+        {
+            players.refuse(user, users.instanceId(user) != 0 ? refusalOfSeat(user) : RefusalCode.CODES_TOO_MANY);
+            return;
+        }
+        final int instance = codes.find(user, code);
+        if (instance == InstanceDirectory.NONE)
+        {
+            players.refuse(user, RefusalCode.CODE_UNKNOWN);
+        }
+        else
+        {
+            join(user, instance, isSpectator);
+        }
+    }
+
+    private void join(final int user, final int instance, final boolean isSpectator)
+    {
+        final RefusalCode refusal = rooms.isOver(instance) ? Causes.codeOf(rooms.endReason(instance)) :
+            isSpectator ? refusalOfSpectator(instance) : refusalOfPlayer(instance);
         if (refusal != RefusalCode.NONE)
         {
             players.refuse(user, refusal);
-            return;
         }
-        request.wrapJoinData(joinData);
-        offer(user, instance);
+        else if (isSpectator)
+        {
+            users.replies().setSeatRequest(user, users.requestSeq(user));
+            seats.offerSpectator(user, instance, joinData);
+        }
+        else
+        {
+            offer(user, instance);
+        }
     }
 
-    private RefusalCode refusalOfJoin(final int user, final int instance, final long instanceId)
+    private RefusalCode refusalOfPlayer(final int instance)
     {
-        final RefusalCode refusal = refusalOfSeat(user);
-        if (refusal != RefusalCode.NONE)
-        {
-            return refusal;
-        }
-        if (instance == InstanceDirectory.NONE)
-        {
-            return instances.hasExisted(instanceId) ? RefusalCode.INSTANCE_ENDED : RefusalCode.INSTANCE_UNKNOWN;
-        }
         if (instances.matchId(instance) != 0)
         {
             return RefusalCode.INSTANCE_MATCHED;
@@ -145,6 +293,19 @@ public final class SeatRequests
         {
             return RefusalCode.INSTANCE_FULL;
         }
+        return rooms.isLocked(instance) ? RefusalCode.INSTANCE_LOCKED : refusalOfNode(instance);
+    }
+
+    /** The limit 0 may mean that the description has not arrived yet. The game node then decides. */
+    private RefusalCode refusalOfSpectator(final int instance)
+    {
+        final int limit =
+            rooms.spectatorsMax(instance) == 0 ? RoomLimits.SPECTATORS_MAX : rooms.spectatorsMax(instance);
+        return rooms.spectators(instance) >= limit ? RefusalCode.SPECTATORS_FULL : refusalOfNode(instance);
+    }
+
+    private RefusalCode refusalOfNode(final int instance)
+    {
         final Node gameNode = nodes.byId(instances.nodeId(instance));
         return !gameNode.isOpen() ? RefusalCode.NODE_DRAINING :
             gameNode.isResponsive() ? RefusalCode.NONE : RefusalCode.GAME_NODES_FULL;
@@ -162,7 +323,7 @@ public final class SeatRequests
     private void offer(final int user, final int instance)
     {
         users.replies().setSeatRequest(user, users.requestSeq(user));
-        seats.offer(user, instance, joinData, noTicket, (short)0, 0);
+        seats.offer(user, instance, joinData, SeatAssigner.NO_TICKET, (short)0, 0);
     }
 
     public void on(final int user, final LeaveDecoder request)

@@ -1,5 +1,7 @@
 package io.muster.master.engine.slab;
 
+import org.agrona.DirectBuffer;
+
 /**
  * A 64-bit hash of numbers. It spreads each input bit over all output bits, so that hashes and digests can be cheap.
  */
@@ -27,6 +29,17 @@ public final class Hash64
     public static long of(final long first, final long second)
     {
         return of(first * GOLDEN ^ second);
+    }
+
+    /** Returns a hash of a number and of bytes. */
+    public static long of(final long seed, final DirectBuffer bytes, final int offset, final int length)
+    {
+        long hash = of(seed, length);
+        for (int at = 0; at < length; at += Long.BYTES)
+        {
+            hash = of(hash, TextKey.word(bytes, offset, length, at));
+        }
+        return hash;
     }
 
     /** Multiplies two numbers to 128 bits and folds them to 64, as wyhash does. A factor of 0 erases the other one. */

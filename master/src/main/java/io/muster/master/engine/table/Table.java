@@ -174,11 +174,17 @@ public final class Table
      */
     public int allocate()
     {
-        if (level < definition.firstLevel())
+        if (!isInLevel())
         {
             throw new IllegalStateException("feature level " + level + " has no table " + definition.name());
         }
         return slab.allocate();
+    }
+
+    /** True if the feature level has this table. */
+    public boolean isInLevel()
+    {
+        return level >= definition.firstLevel();
     }
 
     /** Adds a record to all indexes, after its fields were set. */

@@ -132,9 +132,9 @@ public final class TableDefinition
     }
 
     /** Declares a {@link Keyword} that queries may name. */
-    public Field keyword(final String fieldName, final int offset)
+    public Field keyword(final String fieldName, final int offset, final IndexDefinition.Kind... kinds)
     {
-        return add(new Column(new Field(fieldName, offset, Long.BYTES), Column.ColumnType.KEYWORD, List.of()));
+        return add(new Column(new Field(fieldName, offset, Long.BYTES), Column.ColumnType.KEYWORD, List.of()), kinds);
     }
 
     /** Declares the number of a game type, which queries may name by its text. */

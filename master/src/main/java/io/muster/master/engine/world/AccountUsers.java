@@ -43,6 +43,10 @@ final class AccountUsers
 
     void on(final Node from, final UserEnterDecoder command)
     {
+        if (userCommands.kicks().refuseAccount(from, command.connectionId(), command.accountId()))
+        {
+            return;
+        }
         command.wrapName(name);
         final int known = users.byAccount(command.accountId());
         final RefusalCode refusal = refusalOf(command, known);

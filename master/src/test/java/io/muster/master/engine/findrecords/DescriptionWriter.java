@@ -1,6 +1,7 @@
 package io.muster.master.engine.findrecords;
 
 import io.muster.codecs.AttributeKind;
+import io.muster.codecs.BooleanType;
 import io.muster.codecs.DeclareGameTypeEncoder;
 import io.muster.codecs.DescribeInstanceEncoder;
 import io.muster.codecs.GameTypes;
@@ -45,7 +46,8 @@ public final class DescriptionWriter
         final List<String> attributes = Stream.of(texts).filter((text) -> !text.startsWith("#")).toList();
         final List<String> tags = Stream.of(texts).filter((text) -> text.startsWith("#")).toList();
         final DescribeInstanceEncoder encoder = new DescribeInstanceEncoder();
-        encoder.wrapAndApplyHeader(buffer, offset, new MessageHeaderEncoder()).instanceId(instanceId);
+        encoder.wrapAndApplyHeader(buffer, offset, new MessageHeaderEncoder()).instanceId(instanceId)
+            .isLocked(BooleanType.FALSE).isUnlisted(BooleanType.FALSE).spectatorsMax(0);
         final DescribeInstanceEncoder.AttributesEncoder attribute = encoder.attributesCount(attributes.size());
         for (final String text : attributes)
         {
@@ -55,6 +57,6 @@ public final class DescriptionWriter
         }
         final DescribeInstanceEncoder.TagsEncoder tag = encoder.tagsCount(tags.size());
         tags.forEach((text) -> tag.next().name(Keyword.of(text.substring(1))));
-        return encoder.encodedLength();
+        return encoder.putLabel(new byte[0], 0, 0).encodedLength();
     }
 }

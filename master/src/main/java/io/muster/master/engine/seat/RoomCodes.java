@@ -1,0 +1,126 @@
+package io.muster.master.engine.seat;
+
+import io.muster.codecs.GuessRecordDecoder;
+import io.muster.codecs.Keyword;
+import io.muster.codecs.seat.RoomLimits;
+import io.muster.master.engine.directory.Directories;
+import io.muster.master.engine.directory.InstanceDirectory;
+import io.muster.master.engine.directory.RoomDirectory;
+import io.muster.master.engine.directory.UserDirectory;
+import io.muster.master.engine.directory.UserFields;
+import io.muster.master.engine.feature.Feature;
+import io.muster.master.engine.log.LogClock;
+import io.muster.master.engine.settings.FeatureLevel;
+import io.muster.master.engine.slab.Field;
+import io.muster.master.engine.slab.Hash64;
+import io.muster.master.engine.slab.Slab;
+import io.muster.master.engine.table.Table;
+import io.muster.master.engine.table.TableDefinition;
+
+/**
+ * Draws the codes of rooms, finds rooms by them, and limits how often a user may guess: five wrong codes at once, and
+ * one in ten seconds on average. Beyond that rate a right code is refused too, or the limit would hide nothing.
+ */
+public final class RoomCodes implements Feature
+{
+    /** Without 0, 1, i, l and o, which players confuse. */
+    private static final String CHARACTERS = "23456789abcdefghjkmnpqrstuvwxyz";
+    private static final int GUESS_BURST = 5;
+    private static final long GUESS_INTERVAL_MS = 10_000;
+    /** Beyond this number of users with wrong codes, the guesses of another user are forgotten. */
+    private static final int RECORDS_MAX = 16_384;
+
+    private static final TableDefinition GUESSES =
+        new TableDefinition("guesses", GuessRecordDecoder.TEMPLATE_ID, GuessRecordDecoder.BLOCK_LENGTH)
+            .limit(RECORDS_MAX)
+            .recordBytes(48)
+            .firstLevel(FeatureLevel.ROOMS);
+    private static final Field USER = GUESSES.id("id", GuessRecordDecoder.userIdEncodingOffset(), Long.BYTES);
+    private static final Field UNTIL_MS =
+        GUESSES.number("until-ms", GuessRecordDecoder.untilMsEncodingOffset(), Long.BYTES);
+
+    private final StringBuilder text = new StringBuilder(RoomLimits.CODE_LENGTH);
+    private final UserDirectory users;
+    private final RoomDirectory rooms;
+    private final Table guesses;
+    private final LogClock clock;
+
+    /** @param directories receives the table of guesses. */
+    public RoomCodes(final Directories directories, final LogClock clock)
+    {
+        users = directories.users();
+        rooms = directories.rooms();
+        guesses = directories.tables().add(GUESSES);
+        this.clock = clock;
+    }
+
+    /**
+     * Returns a code that no room has. Replicas have no random numbers of their own. So the code derives from the
+     * random number that a session node drew for the keys of the creator, which no other player knows.
+     */
+    long draw(final int creator, final long instanceId)
+    {
+        long random = Hash64.of(users.table().slab().get(creator, UserFields.KEY_GENERATION), clock.timestampMs());
+        long code;
+        do
+        {
+            random = Hash64.of(random, instanceId);
+            code = codeOf(random >>> 1);
+        }
+        while (rooms.byCode(code) != InstanceDirectory.NONE);
+        return code;
+    }
+
+    private long codeOf(final long random)
+    {
+        text.setLength(0);
+        for (long rest = random; text.length() < RoomLimits.CODE_LENGTH; rest /= CHARACTERS.length())
+        {
+            text.append(CHARACTERS.charAt((int)(rest % CHARACTERS.length())));
+        }
+        return Keyword.of(text);
+    }
+
+    boolean mayGuess(final int user)
+    {
+        final int slot = guesses.find(users.id(user));
+        return slot == Slab.NONE ||
+            guesses.slab().get(slot, UNTIL_MS) - clock.nowMs() <= (GUESS_BURST - 1) * GUESS_INTERVAL_MS;
+    }
+
+    /** Returns the instance with a code. If there is none, counts a wrong guess of the user and returns NONE. */
+    int find(final int user, final long code)
+    {
+        final int instance = rooms.byCode(code);
+        if (instance == InstanceDirectory.NONE)
+        {
+            final int known = guesses.find(users.id(user));
+            final int slot = known == Slab.NONE ? add(users.id(user)) : known;
+            guesses.slab().put(
+                slot, UNTIL_MS, Math.max(guesses.slab().get(slot, UNTIL_MS), clock.nowMs()) + GUESS_INTERVAL_MS);
+        }
+        return instance;
+    }
+
+    private int add(final long userId)
+    {
+        if (guesses.slab().isFull())
+        {
+            guesses.remove((int)(userId % RECORDS_MAX));
+        }
+        final int slot = guesses.allocate();
+        guesses.slab().put(slot, USER, userId);
+        guesses.link(slot);
+        return slot;
+    }
+
+    @Override
+    public void onUserRemoved(final int user)
+    {
+        final int slot = guesses.find(users.id(user));
+        if (slot != Slab.NONE)
+        {
+            guesses.remove(slot);
+        }
+    }
+}
