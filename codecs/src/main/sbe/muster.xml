@@ -609,7 +609,7 @@
         <field name="instanceId" id="2" type="int64"/>
         <data name="joinData" id="3" type="joinBytes" sinceVersion="2" description="Opaque data of the joining player, passed to the game's joinAttempt and join; at most 256 bytes"/>
     </sbe:message>
-    <sbe:message name="Leave" id="13" semanticType="player>master" description="Gives up the seat; the reply is SeatClosed or Refused">
+    <sbe:message name="Leave" id="13" semanticType="player>master,session" description="Gives up the seat; the reply is SeatClosed or Refused">
         <field name="requestSeq" id="1" type="int64"/>
         <field name="instanceId" id="2" type="int64"/>
         <field name="inputSeq" id="3" type="int64" sinceVersion="5" description="The last input that the player has sent, or 0. The game gets it before the seat closes"/>
@@ -655,7 +655,7 @@
         <field name="seatsMax" id="6" type="uint8"/>
         <field name="code" id="7" type="Keyword" sinceVersion="5" description="The code of the room, or 0"/>
     </sbe:message>
-    <sbe:message name="SeatClosed" id="19" semanticType="master>player" description="The user has lost or given up its seat">
+    <sbe:message name="SeatClosed" id="19" semanticType="master,session>player" description="The user has lost or given up its seat">
         <field name="requestSeq" id="1" type="int64" description="The Leave to which this is the reply, or 0"/>
         <field name="eventSeq" id="2" type="int64"/>
         <field name="instanceId" id="3" type="int64"/>
@@ -1641,7 +1641,7 @@
         <field name="team" id="5" type="uint8" description="From 1, in the order of the rule set"/>
         <data name="region" id="6" type="nameString" description="The best region for all players, if the queue has a latency rule"/>
     </sbe:message>
-    <sbe:message name="TicketEnded" id="216" semanticType="master>player" sinceVersion="4" description="The ticket has ended without a match, and is never matched afterwards">
+    <sbe:message name="TicketEnded" id="216" semanticType="master,session>player" sinceVersion="4" description="The ticket has ended without a match, and is never matched afterwards">
         <field name="eventSeq" id="1" type="int64"/>
         <field name="ticketId" id="2" type="int64"/>
         <field name="code" id="3" type="RefusalCode"/>
@@ -2351,7 +2351,7 @@
         <data name="parameters" id="11" type="parameterBytes" description="As in Create"/>
         <data name="joinData" id="12" type="joinBytes" description="As in Create"/>
     </sbe:message>
-    <sbe:message name="JoinRoom" id="431" semanticType="player>master" sinceVersion="5" description="Join by a code, or as a spectator; the reply is SeatGranted or Refused">
+    <sbe:message name="JoinRoom" id="431" semanticType="player>master,session" sinceVersion="5" description="Join by a code, or as a spectator; the reply is SeatGranted or Refused">
         <field name="requestSeq" id="1" type="int64"/>
         <field name="instanceId" id="2" type="int64" description="0 if the code names the room"/>
         <field name="code" id="3" type="Keyword" description="Six characters in lower case, or 0"/>

@@ -10,7 +10,10 @@ import io.muster.session.feature.Feature;
 import io.muster.session.key.UserKeys;
 import io.muster.session.player.Player;
 import io.muster.session.player.PlayerPublisher;
+import io.muster.session.player.PlayerState;
 import io.muster.session.player.Players;
+import io.muster.session.player.Seat;
+import org.agrona.concurrent.UnsafeBuffer;
 
 import java.util.function.Consumer;
 
@@ -33,6 +36,7 @@ final class AttachedUsers implements Feature
 {
     private final Consumer<Player> onLinkDown = this::onLinkDown;
 
+    private final UnsafeBuffer text = new UnsafeBuffer(0, 0);
     private final CycleClock clock;
     private final Players players;
     private final PlayerPublisher publisher;
@@ -77,10 +81,14 @@ final class AttachedUsers implements Feature
         player.keyGeneration = event.keyGeneration();
         player.accountId = Math.max(0, event.accountId()); // An event below feature level 5 has the null value.
         player.login.keyEpoch = Math.max(0, event.keyEpoch());
+        player.isEntered = true;
         if (player.state() == LOGGING_OUT)
         {
             player.seat.attachment = event.attachment();
-            commands.userLeave(player);
+            if (player.seat.flush != Seat.Flush.PENDING)
+            {
+                commands.userLeave(player);
+            }
             return null;
         }
         if (player.state() == LOGGING_IN)
@@ -97,13 +105,29 @@ final class AttachedUsers implements Feature
 
     void on(final UserMovedDecoder event)
     {
-        closeDetached(event.connectionId(), event.userId(), USER_MOVED);
+        final Player player = players.byConnection(event.connectionId());
+        if (player != null && player.userId() == event.userId())
+        {
+            closer.closeDetached(player, USER_MOVED);
+        }
     }
 
-    void on(final UserLeftDecoder event)
+    /** Returns the player whose user is deleted and whose connection must be closed, or null. */
+    Player on(final UserLeftDecoder event)
     {
         commands.leaves().remove(event.userId());
-        closeDetached(event.connectionId(), event.userId(), LOGGED_OUT);
+        final Player player = players.byConnection(event.connectionId());
+        if (player == null || player.userId() != event.userId() || player.state() == PlayerState.DELETED)
+        {
+            return null;
+        }
+
+        player.become(PlayerState.DELETED);
+        player.isEntered = false;
+        player.deletedCode = event.code() == RefusalCode.NULL_VAL ? LOGGED_OUT : event.code(); // Null below level 5.
+        event.wrapText(text);
+        player.closeText(text);
+        return player;
     }
 
     @Override
@@ -138,18 +162,10 @@ final class AttachedUsers implements Feature
         publisher.welcome(player, event, key, keyExpiresMs);
     }
 
-    private void closeDetached(final long connectionId, final long userId, final RefusalCode code)
-    {
-        final Player player = players.byConnection(connectionId);
-        if (player != null && player.userId() == userId)
-        {
-            closer.closeDetached(player, code);
-        }
-    }
-
     private void onLinkDown(final Player player)
     {
         player.isEnterSent = false;
+        player.isEntered = false;
         player.isLeaveSent = false;
         if (player.state() == LOGGED_IN)
         {

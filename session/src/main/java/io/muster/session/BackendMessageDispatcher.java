@@ -13,6 +13,7 @@ import io.muster.codecs.QueueChangedDecoder;
 import io.muster.codecs.RecordsFoundDecoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.SeatAttachedDecoder;
+import io.muster.codecs.SeatFlushedDecoder;
 import io.muster.codecs.SeatOutputDecoder;
 import io.muster.codecs.SeatRefusedDecoder;
 import io.muster.codecs.SeatStateDecoder;
@@ -61,6 +62,7 @@ final class BackendMessageDispatcher implements BackendListener
     private final SeatOutputDecoder seatOutput = new SeatOutputDecoder();
     private final SeatStateDecoder seatState = new SeatStateDecoder();
     private final SeatRefusedDecoder seatRefused = new SeatRefusedDecoder();
+    private final SeatFlushedDecoder seatFlushed = new SeatFlushedDecoder();
     private final QueueChangedDecoder queueChanged = new QueueChangedDecoder();
     private final LogTimeDecoder logTime = new LogTimeDecoder();
     private final StoredTicketDecoder storedTicket = new StoredTicketDecoder();
@@ -106,7 +108,7 @@ final class BackendMessageDispatcher implements BackendListener
                 features.logins.on(userRefused.wrapAndApplyHeader(buffer, offset, header));
             case UserMovedDecoder.TEMPLATE_ID ->
                 features.users.on(userMoved.wrapAndApplyHeader(buffer, offset, header));
-            case UserLeftDecoder.TEMPLATE_ID -> features.users.on(userLeft.wrapAndApplyHeader(buffer, offset, header));
+            case UserLeftDecoder.TEMPLATE_ID -> on(userLeft.wrapAndApplyHeader(buffer, offset, header));
             case UserMessageDecoder.TEMPLATE_ID ->
                 features.requests.on(userMessage.wrapAndApplyHeader(buffer, offset, header));
             case UserSeatedDecoder.TEMPLATE_ID -> on(userSeated.wrapAndApplyHeader(buffer, offset, header));
@@ -137,6 +139,15 @@ final class BackendMessageDispatcher implements BackendListener
         if (player != null)
         {
             features.onUserEntered(player, event);
+        }
+    }
+
+    private void on(final UserLeftDecoder event)
+    {
+        final Player player = features.users.on(event);
+        if (player != null)
+        {
+            features.logouts.proceed(player, 0);
         }
     }
 
@@ -201,6 +212,8 @@ final class BackendMessageDispatcher implements BackendListener
                 features.seats.on(seatAttached.wrapAndApplyHeader(buffer, offset, header));
             case SeatRefusedDecoder.TEMPLATE_ID ->
                 features.seats.on(seatRefused.wrapAndApplyHeader(buffer, offset, header));
+            case SeatFlushedDecoder.TEMPLATE_ID ->
+                features.seats.on(seatFlushed.wrapAndApplyHeader(buffer, offset, header));
             case TicketUpdateDecoder.TEMPLATE_ID ->
                 features.tickets.on(ticketUpdate.wrapAndApplyHeader(buffer, offset, header));
             case AuthenticatedDecoder.TEMPLATE_ID ->

@@ -18,6 +18,7 @@ final class ConnectionCloser
     private final PlayerPublisher publisher;
     private final CommandPublisher commands;
     private final SeatHandler seats;
+    private final RequestForwarder requests;
     private final Consumer<Player> onClosed;
 
     /** @param onClosed called once for each connection with a user, before the user is removed. */
@@ -26,12 +27,14 @@ final class ConnectionCloser
         final PlayerPublisher publisher,
         final CommandPublisher commands,
         final SeatHandler seats,
+        final RequestForwarder requests,
         final Consumer<Player> onClosed)
     {
         this.players = players;
         this.publisher = publisher;
         this.commands = commands;
         this.seats = seats;
+        this.requests = requests;
         this.onClosed = onClosed;
     }
 
@@ -56,7 +59,7 @@ final class ConnectionCloser
         removeUser(player);
         if (player.closeCode == RefusalCode.NONE)
         {
-            player.closeCode = code;
+            player.closeCode = player.state() == PlayerState.DELETED ? player.deletedCode : code;
         }
         retry(player);
     }
@@ -95,6 +98,11 @@ final class ConnectionCloser
         {
             return; // Not attached yet. If the master attaches the user later, the reply to that event is UserDetach.
         }
+        if (player.state() == PlayerState.DELETED)
+        {
+            return; // The master has already notified the game node.
+        }
+        requests.onConnectionLost(player);
         if (player.state() == PlayerState.LOGGING_OUT)
         {
             if (!player.isLeaveSent)

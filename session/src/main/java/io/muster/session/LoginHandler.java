@@ -1,13 +1,13 @@
 package io.muster.session;
 
 import io.muster.codecs.LoginDecoder;
-import io.muster.codecs.LogoutDecoder;
 import io.muster.codecs.NameCheckedDecoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.ResumeDecoder;
 import io.muster.codecs.UserRefusedDecoder;
 import io.muster.session.backend.CommandPublisher;
 import io.muster.session.feature.Feature;
+import io.muster.session.frame.RefusalPublisher;
 import io.muster.session.key.UserKeys;
 import io.muster.session.name.CheckedName;
 import io.muster.session.name.NameRules;
@@ -15,23 +15,23 @@ import io.muster.session.player.Player;
 import io.muster.session.player.PlayerPublisher;
 import io.muster.session.player.Players;
 import io.muster.session.world.WorldNodes;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
 
 import static io.muster.codecs.RefusalCode.ALREADY_LOGGED_IN;
 import static io.muster.codecs.RefusalCode.CONNECTIONS_FULL;
 import static io.muster.codecs.RefusalCode.LOGIN_TOO_LATE;
 import static io.muster.codecs.RefusalCode.MASTER_UNAVAILABLE;
 import static io.muster.codecs.RefusalCode.NONE;
-import static io.muster.codecs.RefusalCode.NOT_LOGGED_IN;
 import static io.muster.codecs.RefusalCode.TEMPLATE_UNKNOWN;
 import static io.muster.codecs.RefusalCode.USER_MOVED;
 import static io.muster.session.player.PlayerState.CONNECTED;
-import static io.muster.session.player.PlayerState.LOGGED_IN;
 import static io.muster.session.player.PlayerState.LOGGING_IN;
 import static io.muster.session.player.PlayerState.LOGGING_OUT;
 import static io.muster.session.player.PlayerState.REATTACHING;
 
 /**
- * Handles Login, Resume and Logout, and the deadlines of connections that have not logged in. The master decides about
+ * Handles Login and Resume, and the deadlines of connections that have not logged in. The master decides about
  * logins; {@link AttachedUsers} handles the users that it has accepted. While the cluster has world nodes, one of them
  * first checks that the name of a visitor is not an account's. Owned by the session agent's thread.
  */
@@ -42,6 +42,7 @@ final class LoginHandler implements Feature
 
     private final byte[] givenName = new byte[NameRules.GIVEN_BYTES_MAX];
 
+    private final UnsafeBuffer text = new UnsafeBuffer(0, 0);
     private final SessionSettings settings;
     private final CycleClock clock;
     private final WorldNodes world;
@@ -92,17 +93,6 @@ final class LoginHandler implements Feature
         {
             closer.onConnectionLost(player);
         }
-    }
-
-    /** A player has logged out by closing its connection; there is no reply. */
-    void onLoggedOut(final long connectionId)
-    {
-        final Player player = players.byConnection(connectionId);
-        if (player != null && player.state().isLoggedIn())
-        {
-            leave(player);
-        }
-        onConnectionLost(connectionId);
     }
 
     /** Refuses a message of the schema that this node does not handle. */
@@ -175,7 +165,7 @@ final class LoginHandler implements Feature
         {
             // Earlier clients retry after MASTER_UNAVAILABLE, which is the right reaction to each other code.
             final boolean isKnown = packet.code() == RefusalCode.NAME_TAKEN || player.schemaVersion >= ACCOUNTS_VERSION;
-            refuseLogin(player, isKnown ? packet.code() : MASTER_UNAVAILABLE);
+            refuseLogin(player, isKnown ? packet.code() : MASTER_UNAVAILABLE, RefusalPublisher.NO_TEXT);
         }
     }
 
@@ -206,26 +196,6 @@ final class LoginHandler implements Feature
         enter(player);
     }
 
-    void on(final Player player, final LogoutDecoder message)
-    {
-        if (!player.state().isLoggedIn())
-        {
-            publisher.refused(player, NOT_LOGGED_IN);
-            return;
-        }
-        leave(player);
-    }
-
-    /** While the link to the master is down, the command is delayed. */
-    private void leave(final Player player)
-    {
-        if (player.state() == LOGGED_IN)
-        {
-            commands.userLeave(player);
-        }
-        player.become(LOGGING_OUT);
-    }
-
     /** Handles a refused login. A new connection may retry; one that was logged in before is closed. */
     void on(final UserRefusedDecoder event)
     {
@@ -234,11 +204,15 @@ final class LoginHandler implements Feature
         {
             return;
         }
+        event.wrapText(text);
         if (player.state() == LOGGING_IN)
         {
-            refuseLogin(player, event.code());
+            refuseLogin(player, event.code(), text);
+            return;
         }
-        else if (player.state() == REATTACHING)
+
+        player.closeText(text);
+        if (player.state() == REATTACHING)
         {
             closer.closeDetached(player, event.code());
         }
@@ -248,13 +222,13 @@ final class LoginHandler implements Feature
         }
     }
 
-    private void refuseLogin(final Player player, final RefusalCode code)
+    private void refuseLogin(final Player player, final RefusalCode code, final DirectBuffer sentence)
     {
         player.become(CONNECTED);
         player.isEnterSent = false;
         player.login.callId = 0;
         player.deadlineNs = clock.nanoTime() + settings.loginMaxNs;
-        publisher.refused(player, code);
+        publisher.loginRefused(player, code, sentence);
     }
 
     /** Closes connections whose deadline has passed, and sends UserEnter for logins that have not been sent yet. */
@@ -270,7 +244,7 @@ final class LoginHandler implements Feature
         {
             closer.close(player, MASTER_UNAVAILABLE);
         }
-        else if (player.state() != CONNECTED && player.state() != LOGGED_IN)
+        else if (player.state() == LOGGING_IN || player.state() == REATTACHING || player.state() == LOGGING_OUT)
         {
             proceed(player);
         }

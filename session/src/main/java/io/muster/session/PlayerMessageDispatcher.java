@@ -17,6 +17,7 @@ import io.muster.codecs.ResumeDecoder;
 import io.muster.codecs.SubmitTicketDecoder;
 import io.muster.session.frame.FrameKind;
 import io.muster.session.player.Player;
+import io.muster.session.player.PlayerState;
 import io.muster.session.ring.InboundListener;
 import org.agrona.DirectBuffer;
 
@@ -62,14 +63,18 @@ final class PlayerMessageDispatcher implements InboundListener
     @Override
     public void onLoggedOut(final long connectionId)
     {
-        features.logins.onLoggedOut(connectionId);
+        final Player player = features.players.byConnection(connectionId);
+        if (player != null)
+        {
+            features.logouts.onClosedNormally(player);
+        }
     }
 
     @Override
     public void onFrame(final long connectionId, final DirectBuffer buffer, final int offset, final int length)
     {
         final Player player = features.players.byConnection(connectionId);
-        if (player == null || player.closeCode != RefusalCode.NONE)
+        if (player == null || player.closeCode != RefusalCode.NONE || player.state() == PlayerState.DELETED)
         {
             return; // The player had not received the Closing message yet.
         }
@@ -86,7 +91,7 @@ final class PlayerMessageDispatcher implements InboundListener
             case ResumeDecoder.TEMPLATE_ID ->
                 features.logins.on(player, resume.wrapAndApplyHeader(buffer, offset, header));
             case LogoutDecoder.TEMPLATE_ID ->
-                features.logins.on(player, logout.wrapAndApplyHeader(buffer, offset, header));
+                features.logouts.on(player, logout.wrapAndApplyHeader(buffer, offset, header));
             case FindDecoder.TEMPLATE_ID ->
                 features.queries.on(player, find.wrapAndApplyHeader(buffer, offset, header));
             case DescribeUserDecoder.TEMPLATE_ID ->

@@ -1,43 +1,65 @@
 package io.muster.session;
 
+import io.muster.codecs.JoinRoomDecoder;
+import io.muster.codecs.LeaveDecoder;
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.RefusalCode;
+import io.muster.codecs.RefusedEncoder;
 import io.muster.codecs.UserEnteredDecoder;
 import io.muster.codecs.UserMessageDecoder;
+import io.muster.codecs.frame.FrameSchema;
 import io.muster.session.backend.CommandPublisher;
 import io.muster.session.feature.Feature;
+import io.muster.session.limit.WrongCodes;
 import io.muster.session.player.PendingRequest;
 import io.muster.session.player.PendingRequests;
 import io.muster.session.player.Player;
 import io.muster.session.player.PlayerPublisher;
-import io.muster.session.player.PlayerState;
 import io.muster.session.player.Players;
 import org.agrona.DirectBuffer;
+import org.agrona.concurrent.NanoClock;
 
 import java.nio.ByteOrder;
-import java.util.function.BiConsumer;
 
 /**
- * Forwards messages between players and the master without decoding them: requests to the master, and mailbox messages
- * to the player. Owned by the session agent's thread; allocates nothing in the steady state.
+ * Forwards messages between players and the master: requests to the master, and mailbox messages to the player. Owned
+ * by the session agent's thread; allocates nothing in the steady state.
  * <p>
  * A player may have eight pending requests, which are sent in order. After a loss of the link they are sent again once
  * the user is attached, except for those that the master has already applied.
+ * <p>
+ * Only two requests are read. A Leave waits at the {@link SeatBarrier}, and all later requests wait behind it. A
+ * JoinRoom with a code counts towards the {@link WrongCodes} of its network.
  */
 final class RequestForwarder implements Feature
 {
-    private final BiConsumer<Player, PendingRequest> send = this::send;
+    private static final int CODE_OFFSET = MessageHeaderDecoder.ENCODED_LENGTH + RefusedEncoder.codeEncodingOffset();
 
+    private final MessageHeaderDecoder header = new MessageHeaderDecoder();
+    private final LeaveDecoder leave = new LeaveDecoder();
+    private final JoinRoomDecoder joinRoom = new JoinRoomDecoder();
+    private final NanoClock clock;
     private final Players players;
     private final PendingRequests pending;
     private final PlayerPublisher publisher;
     private final CommandPublisher commands;
+    private final SeatBarrier barrier;
+    private final WrongCodes wrongCodes;
 
-    RequestForwarder(final Players players, final PlayerPublisher publisher, final CommandPublisher commands)
+    RequestForwarder(
+        final NanoClock clock,
+        final Players players,
+        final PlayerPublisher publisher,
+        final CommandPublisher commands,
+        final SeatBarrier barrier,
+        final WrongCodes wrongCodes)
     {
+        this.clock = clock;
         this.players = players;
         this.publisher = publisher;
         this.commands = commands;
+        this.barrier = barrier;
+        this.wrongCodes = wrongCodes;
         pending = players.requests();
     }
 
@@ -52,19 +74,29 @@ final class RequestForwarder implements Feature
             publisher.requestRefused(player, code, requestSeq);
             return;
         }
-        final PendingRequest request = pending.add(player, requestSeq, buffer, offset, length);
-        if (player.state() == PlayerState.LOGGED_IN) // Otherwise it is sent when the user is attached again.
+        final boolean hasCode = FrameSchema.templateId(buffer, offset) == JoinRoomDecoder.TEMPLATE_ID &&
+            joinRoom.wrapAndApplyHeader(buffer, offset, header).code() != 0;
+        if (hasCode && !wrongCodes.admit(player.network, clock.nanoTime()))
         {
-            send(player, request);
+            publisher.requestRefused(player, RefusalCode.CODES_TOO_MANY, requestSeq);
+            return;
         }
+
+        pending.add(player, requestSeq, buffer, offset, length).hasCode = hasCode;
+        sendUnsent(player);
     }
 
     /** Sends requests again that were lost with the link. */
     @Override
     public void onUserEntered(final Player player, final UserEnteredDecoder event)
     {
+        player.appliedRequestSeq = event.requestSeq();
         pending.removeApplied(player, event.requestSeq());
-        pending.visit(player, send);
+        for (PendingRequest request = player.firstRequest(); request != null; request = request.next())
+        {
+            request.isSent = false;
+        }
+        sendUnsent(player);
     }
 
     /** Forwards a message of the user's mailbox. Drops it if it was already forwarded before a loss of the link. */
@@ -75,16 +107,90 @@ final class RequestForwarder implements Feature
         {
             return;
         }
+
+        final long eventSeq = event.eventSeq();
         if (event.requestSeq() != 0)
         {
+            forgiveCodes(player, event);
             pending.removeAnswered(player, event.requestSeq());
+            player.appliedRequestSeq = Math.max(player.appliedRequestSeq, eventSeq == 0 ? 0 : event.requestSeq());
         }
-        final long eventSeq = event.eventSeq();
         if (eventSeq == 0 || eventSeq > player.eventSeq)
         {
             player.eventSeq = Math.max(player.eventSeq, eventSeq);
             publisher.forward(player, event);
         }
+    }
+
+    /** Sends requests for which the backlog had no room. */
+    @Override
+    public void sweep(final Player player, final long nowNs)
+    {
+        sendUnsent(player);
+    }
+
+    /** Sends the requests of an attached user in order, up to a Leave that must wait. */
+    void sendUnsent(final Player player)
+    {
+        sendUnsent(player, false);
+    }
+
+    /** Sends the requests that wait at the barrier, since a player that disconnects after Leave may never return. */
+    void onConnectionLost(final Player player)
+    {
+        sendUnsent(player, true);
+    }
+
+    private void sendUnsent(final Player player, final boolean isDisconnected)
+    {
+        for (PendingRequest request = player.firstRequest(); request != null; request = request.next())
+        {
+            if (!request.isSent)
+            {
+                if (!player.isEntered || !commands.hasRoom() || !isDisconnected && !tryPassBarrier(player, request))
+                {
+                    return;
+                }
+                request.isSent = true;
+                commands.userRequest(player, request);
+                player.ack.onSent();
+            }
+        }
+    }
+
+    /** A repeated Leave only gets its reply again. It must not end a later seat in the same instance. */
+    private boolean tryPassBarrier(final Player player, final PendingRequest request)
+    {
+        if (FrameSchema.templateId(request.buffer(), 0) != LeaveDecoder.TEMPLATE_ID ||
+            request.requestSeq() <= player.appliedRequestSeq)
+        {
+            return true;
+        }
+
+        leave.wrapAndApplyHeader(request.buffer(), 0, header);
+        return leave.instanceId() != player.seat.instanceId || barrier.tryPass(player, leave.inputSeq());
+    }
+
+    /**
+     * Forgives the code of a request unless its reply is CODE_UNKNOWN. Requests that repeat the number are forgiven
+     * too: the master applies only the first of them.
+     */
+    private void forgiveCodes(final Player player, final UserMessageDecoder reply)
+    {
+        for (PendingRequest request = player.firstRequest(); request != null; request = request.next())
+        {
+            if (request.hasCode && request.requestSeq() == reply.requestSeq() && !isCodeUnknown(reply))
+            {
+                wrongCodes.forgive(player.network);
+            }
+        }
+    }
+
+    private static boolean isCodeUnknown(final UserMessageDecoder reply)
+    {
+        final int offset = reply.limit() + UserMessageDecoder.messageHeaderLength();
+        return FrameSchema.templateId(reply.buffer(), offset) == RefusedEncoder.TEMPLATE_ID &&
+            reply.buffer().getShort(offset + CODE_OFFSET, ByteOrder.LITTLE_ENDIAN) == RefusalCode.CODE_UNKNOWN.value();
     }
 
     private RefusalCode refusalOf(final Player player, final int length)
@@ -102,11 +208,5 @@ final class RequestForwarder implements Feature
             return RefusalCode.REQUESTS_TOO_MANY;
         }
         return commands.hasRoom() ? RefusalCode.NONE : RefusalCode.MASTER_UNAVAILABLE;
-    }
-
-    private void send(final Player player, final PendingRequest request)
-    {
-        commands.userRequest(player, request);
-        player.ack.onSent();
     }
 }

@@ -4,13 +4,14 @@ import io.muster.codecs.InputDecoder;
 import io.muster.codecs.OutputAckDecoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.SeatAttachedDecoder;
+import io.muster.codecs.SeatFlushedDecoder;
 import io.muster.codecs.SeatOutputDecoder;
-import io.muster.codecs.SeatReason;
 import io.muster.codecs.SeatRefusedDecoder;
 import io.muster.codecs.SeatStateDecoder;
 import io.muster.codecs.UserEnteredDecoder;
 import io.muster.codecs.UserSeatedDecoder;
 import io.muster.codecs.UserUnseatedDecoder;
+import io.muster.codecs.seat.Causes;
 import io.muster.session.backend.GameNodePublisher;
 import io.muster.session.feature.Feature;
 import io.muster.session.player.Player;
@@ -29,6 +30,7 @@ final class SeatHandler implements Feature
     private final Players players;
     private final PlayerPublisher publisher;
     private final GameNodePublisher play;
+    private final SeatBarrier barrier;
     private final SessionCounters counters;
     private final long attachRetryNs;
 
@@ -37,6 +39,7 @@ final class SeatHandler implements Feature
         final Players players,
         final PlayerPublisher publisher,
         final GameNodePublisher play,
+        final SeatBarrier barrier,
         final SessionCounters counters,
         final long attachRetryNs)
     {
@@ -44,6 +47,7 @@ final class SeatHandler implements Feature
         this.players = players;
         this.publisher = publisher;
         this.play = play;
+        this.barrier = barrier;
         this.counters = counters;
         this.attachRetryNs = attachRetryNs;
     }
@@ -54,6 +58,7 @@ final class SeatHandler implements Feature
         if (checkSeat(player, message.instanceId()))
         {
             player.seat.ackedOutputSeq = Math.max(player.seat.ackedOutputSeq, message.ackedOutputSeq());
+            player.seat.inputSeq = Math.max(player.seat.inputSeq, message.inputSeq());
             play.seatInput(player, message);
             counters.inputs.increment();
         }
@@ -96,6 +101,20 @@ final class SeatHandler implements Feature
         {
             player.seat.isAttached = true;
             publisher.attached(player, packet);
+            player.seat.isFlushUnknown = packet.actingVersion() < SeatBarrier.SINCE_VERSION;
+            if (player.seat.isFlushUnknown)
+            {
+                barrier.open(player);
+            }
+        }
+    }
+
+    void on(final SeatFlushedDecoder packet)
+    {
+        final Player player = playerWithSeat(packet.userId(), packet.instanceId(), packet.eventSeq());
+        if (player != null)
+        {
+            barrier.open(player);
         }
     }
 
@@ -120,6 +139,7 @@ final class SeatHandler implements Feature
         if (event.instanceId() == 0)
         {
             seat.instanceId = 0;
+            seat.flush = Seat.Flush.NONE;
         }
         else
         {
@@ -148,11 +168,15 @@ final class SeatHandler implements Feature
         }
         final Seat seat = player.seat;
         seat.closedInstanceId = event.instanceId();
-        seat.closedCode = codeOf(event.reason());
+        seat.closedCode = Causes.codeOf(event.reason());
         if (event.eventSeq() > seat.eventSeq)
         {
             seat.eventSeq = event.eventSeq();
             seat.instanceId = seat.instanceId == event.instanceId() ? 0 : seat.instanceId;
+            if (!seat.isTaken())
+            {
+                barrier.open(player);
+            }
         }
     }
 
@@ -185,9 +209,11 @@ final class SeatHandler implements Feature
 
     private boolean checkSeat(final Player player, final long instanceId)
     {
-        final RefusalCode code =
-            player.state().isLoggedIn() ? codeFor(player.seat, instanceId) : RefusalCode.NOT_LOGGED_IN;
-        if (code != RefusalCode.NONE)
+        // A player that logs out repeats the inputs that the game node still lacks. Closing is its only other reply.
+        final boolean isLoggedIn = player.state().isLoggedIn();
+        final RefusalCode code = isLoggedIn || player.seat.flush == Seat.Flush.PENDING ?
+            codeFor(player.seat, instanceId) : RefusalCode.NOT_LOGGED_IN;
+        if (code != RefusalCode.NONE && (isLoggedIn || player.seat.flush == Seat.Flush.NONE))
         {
             publisher.refused(player, code);
         }
@@ -219,7 +245,10 @@ final class SeatHandler implements Feature
         {
             seat.instanceId = instanceId;
             seat.ackedOutputSeq = 0;
+            seat.inputSeq = 0;
+            seat.isFlushUnknown = false;
         }
+        seat.flush = Seat.Flush.NONE; // A Leave that still waits sends FlushSeat for the new attachment.
         seat.gameNodeId = gameNodeId;
         seat.isAttached = false;
         attach(player);
@@ -238,15 +267,5 @@ final class SeatHandler implements Feature
             return RefusalCode.NONE;
         }
         return seat.closedInstanceId == instanceId ? seat.closedCode : RefusalCode.NOT_SEATED;
-    }
-
-    private static RefusalCode codeOf(final SeatReason reason)
-    {
-        return switch (reason)
-        {
-            case INSTANCE_ENDED -> RefusalCode.INSTANCE_ENDED;
-            case GAME_NODE_LOST -> RefusalCode.GAME_NODE_LOST;
-            default -> RefusalCode.NOT_SEATED;
-        };
     }
 }

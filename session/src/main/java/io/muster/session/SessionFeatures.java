@@ -13,6 +13,7 @@ import io.muster.session.drain.PlayerMover;
 import io.muster.session.feature.Feature;
 import io.muster.session.frame.RefusalPublisher;
 import io.muster.session.key.UserKeys;
+import io.muster.session.limit.WrongCodes;
 import io.muster.session.match.TicketHandler;
 import io.muster.session.player.Player;
 import io.muster.session.player.PlayerPublisher;
@@ -35,6 +36,7 @@ final class SessionFeatures
     final AttachedUsers users;
     final SeatHandler seats;
     final LoginHandler logins;
+    final LogoutHandler logouts;
     final AccountLoginHandler accountLogins;
     final WorldNodes world;
     final CallForwarder calls;
@@ -64,14 +66,18 @@ final class SessionFeatures
         players = new Players(settings.gateway.eventLoops, settings.gateway.slotsPerLoop());
         commands = new CommandPublisher(backend, settings.gateway.connectionsMax);
         nodes = new PeerNodes(clock, backend, sessionNodes, publisher, counters);
-        seats = new SeatHandler(clock, players, publisher, play, counters, settings.attachRetryNs);
-        closer = new ConnectionCloser(players, publisher, commands, seats, this::onClosed);
+        final SeatBarrier barrier =
+            new SeatBarrier(clock, play, counters.flushesTimedOut, settings.attachRetryNs, this::onBarrierPassed);
+        seats = new SeatHandler(clock, players, publisher, play, barrier, counters, settings.attachRetryNs);
+        requests = new RequestForwarder(
+            clock, players, publisher, commands, barrier, new WrongCodes(settings.gateway.limits));
+        closer = new ConnectionCloser(players, publisher, commands, seats, requests, this::onClosed);
+        logouts = new LogoutHandler(publisher, commands, closer, barrier);
         users = new AttachedUsers(clock, players, publisher, keys, commands, closer, counters);
         world = new WorldNodes(clock, players, publisher, backend, nodeId);
         logins = new LoginHandler(settings, clock, players, publisher, keys, commands, closer, world);
         accountLogins = new AccountLoginHandler(settings.accountLoginMaxNs, clock, publisher, world, logins);
         calls = new CallForwarder(world, publisher, counters.calls, counters.messagesUnknown);
-        requests = new RequestForwarder(players, publisher, commands);
         queries = new PlayerQueryHandler(clock, players, publisher,
             new QueryPublisher(backend, pending, nodeId), pending, settings.playerQueriesMax);
         acks = new EventAckCollector(clock, publisher, commands);
@@ -80,7 +86,7 @@ final class SessionFeatures
         tickets = new TicketHandler(clock, players, publisher, keys, backend, nodeId, counters.tickets);
 
         // A new feature goes last, so that it sees the user, its seat and its requests up to date.
-        inOrder = new Feature[]{ nodes, users, seats, logins, requests, acks, drain, tickets, world };
+        inOrder = new Feature[]{ nodes, users, seats, logins, requests, acks, drain, tickets, world, barrier };
     }
 
     void onRegistered()
@@ -138,6 +144,13 @@ final class SessionFeatures
         {
             inOrder[i].sweep(player, nowNs);
         }
+    }
+
+    /** Requests go first, since the player has sent them before its Logout. */
+    private void onBarrierPassed(final Player player)
+    {
+        requests.sendUnsent(player);
+        logouts.proceed(player, 0);
     }
 
     private void onClosed(final Player player)

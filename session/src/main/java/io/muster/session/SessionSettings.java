@@ -37,7 +37,8 @@ public final class SessionSettings
         enterMaxNs = settings.durationNs(
             "session.enterMax", "15s", "100ms", "600s", "timeout of the master's reply to a login");
         attachRetryNs = settings.durationNs(
-            "session.attachRetry", "200ms", "10ms", "10s", "interval at which AttachSeat is repeated without a reply");
+            "session.attachRetry", "200ms", "10ms", "10s",
+            "interval at which AttachSeat and FlushSeat are repeated without a reply");
         drainSettleNs = settings.durationNs("session.drainSettle", "5s", "0s", "600s",
             "time between the start of a drain and the first moved player, in which load balancers notice it");
         playerQueriesMax = settings.count(

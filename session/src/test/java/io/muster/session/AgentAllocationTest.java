@@ -163,7 +163,7 @@ class AgentAllocationTest implements OutboundListener
     }
 
     @Override
-    public void onClose(final long connectionId, final RefusalCode code)
+    public void onClose(final long connectionId, final RefusalCode code, final DirectBuffer text)
     {
         throw new AssertionError("closed for " + code);
     }

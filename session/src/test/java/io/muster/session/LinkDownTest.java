@@ -144,6 +144,7 @@ class LinkDownTest
         final RawPlayer player = fixture.seated(500, 70);
         linkDown();
         player.sendMessage(PlayerFrameEncoder.logout()).endOutput();
+        fixture.awaitFlushSeat();
         assertEquals(DetachSeatDecoder.TEMPLATE_ID, fixture.packet().templateId());
         fixture.await(() -> fixture.agent.features().players.connections() == 0);
         linkUp();

@@ -4,20 +4,24 @@ import io.muster.codecs.CheckInEncoder;
 import io.muster.codecs.ConditionGroupEncoder;
 import io.muster.codecs.ConditionTest;
 import io.muster.codecs.CreateEncoder;
+import io.muster.codecs.CreateRoomEncoder;
 import io.muster.codecs.DescribeUserEncoder;
 import io.muster.codecs.EventAckEncoder;
 import io.muster.codecs.FindEncoder;
 import io.muster.codecs.GameTypes;
 import io.muster.codecs.InputEncoder;
 import io.muster.codecs.JoinEncoder;
+import io.muster.codecs.JoinRoomEncoder;
 import io.muster.codecs.Keyword;
 import io.muster.codecs.LeaveEncoder;
 import io.muster.codecs.LoginEncoder;
 import io.muster.codecs.LogoutEncoder;
+import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.codecs.OutputAckEncoder;
 import io.muster.codecs.PlayerHeartbeatEncoder;
 import io.muster.codecs.ResumeEncoder;
+import io.muster.codecs.frame.MusterFrames;
 import org.agrona.concurrent.UnsafeBuffer;
 
 import java.nio.ByteBuffer;
@@ -92,9 +96,41 @@ public final class PlayerFrameEncoder
 
     public static byte[] leave(final long requestSeq, final long instanceId)
     {
+        return leave(requestSeq, instanceId, 0);
+    }
+
+    public static byte[] leave(final long requestSeq, final long instanceId, final long inputSeq)
+    {
         final UnsafeBuffer buffer = buffer();
         return bytes(buffer, new LeaveEncoder().wrapAndApplyHeader(buffer, 0, HEADER)
-            .requestSeq(requestSeq).instanceId(instanceId).encodedLength());
+            .requestSeq(requestSeq).instanceId(instanceId).inputSeq(inputSeq).encodedLength());
+    }
+
+    public static byte[] joinByCode(final long requestSeq, final String code)
+    {
+        final UnsafeBuffer buffer = buffer();
+        return bytes(buffer, new JoinRoomEncoder().wrapAndApplyHeader(buffer, 0, HEADER)
+            .requestSeq(requestSeq).code(Keyword.of(code)).putJoinData(new byte[0], 0, 0).encodedLength());
+    }
+
+    public static byte[] createRoom(final long requestSeq, final String gameType)
+    {
+        final UnsafeBuffer buffer = buffer();
+        final CreateRoomEncoder encoder = new CreateRoomEncoder().wrapAndApplyHeader(buffer, 0, HEADER)
+            .requestSeq(requestSeq).putGameType(GameTypes.bytesOf(gameType), 0);
+        encoder.attributesCount(0);
+        encoder.putParameters(new byte[0], 0, 0).putJoinData(new byte[0], 0, 0);
+        return bytes(buffer, encoder.encodedLength());
+    }
+
+    /** Returns a message as a client of version 4 sends it. Only fixed fields may be of a later version. */
+    public static byte[] ofVersion4(final byte[] message)
+    {
+        final MessageHeaderDecoder header = new MessageHeaderDecoder().wrap(new UnsafeBuffer(message), 0);
+        final int blockLength = MusterFrames.FRAMES.blockLength(header.templateId(), 4);
+        final byte[] earlier = earlier(message, 4, header.blockLength() - blockLength);
+        new MessageHeaderEncoder().wrap(new UnsafeBuffer(earlier), 0).blockLength(blockLength);
+        return earlier;
     }
 
     public static byte[] find(final long queryId, final String gameType, final int instancesMax)
@@ -186,7 +222,8 @@ public final class PlayerFrameEncoder
         return new byte[][]{
             checkIn(1), login(7, "ada"), resume(3, new byte[56]), logout(), heartbeat(5), create(1, "arena", 4),
             join(1, 2), leave(1, 2), findRated(1, "arena", 2, 3, "elo", "age"),
-            describeUser(1), input(2, 1, 0, 40), outputAck(2, 9), eventAck(0) };
+            describeUser(1), input(2, 1, 0, 40), outputAck(2, 9), eventAck(0), createRoom(1, "arena"),
+            joinByCode(1, "kq7zx2") };
     }
 
     /** Returns the message with a Simple Open Framing Header. */

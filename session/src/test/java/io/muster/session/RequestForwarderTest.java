@@ -1,5 +1,6 @@
 package io.muster.session;
 
+import io.muster.codecs.CreateRoomEncoder;
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.codecs.RefusalCode;
@@ -132,6 +133,7 @@ class RequestForwarderTest
         fixture.expectMessage(player, SeatGrantedDecoder.TEMPLATE_ID);
 
         player.sendMessage(PlayerFrameEncoder.leave(4, 70));
+        fixture.flushSeat();
         assertEquals(4, request().requestSeq());
     }
 
@@ -143,6 +145,7 @@ class RequestForwarderTest
         {
             player.sendMessage(PlayerFrameEncoder.leave(requestSeq, 70));
         }
+        fixture.flushSeat();
         fixture.await(() -> fixture.backend.commands.size() == 8);
         fixture.master.unseated(500, 0, 8, 70, SeatReason.INSTANCE_ENDED);
         fixture.expectMessage(player, SeatClosedDecoder.TEMPLATE_ID);
@@ -218,6 +221,11 @@ class RequestForwarderTest
     /** Returns a request in its first version. Its other fields are zero, and its data are empty. */
     private static byte[] emptyRequest(final int templateId, final long requestSeq)
     {
+        if (templateId == CreateRoomEncoder.TEMPLATE_ID)
+        {
+            return PlayerFrameEncoder.createRoom(requestSeq, "arena"); // Its group needs a block length.
+        }
+
         final int version = FRAMES.sinceVersion(templateId);
         final UnsafeBuffer buffer = new UnsafeBuffer(new byte[1_024]);
         new MessageHeaderEncoder().wrap(buffer, 0).blockLength(FRAMES.blockLength(templateId, version))

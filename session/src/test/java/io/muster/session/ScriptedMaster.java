@@ -16,6 +16,7 @@ import io.muster.codecs.RefusalCode;
 import io.muster.codecs.RefusedEncoder;
 import io.muster.codecs.SeatAttachedEncoder;
 import io.muster.codecs.SeatClosedEncoder;
+import io.muster.codecs.SeatFlushedEncoder;
 import io.muster.codecs.SeatGrantedEncoder;
 import io.muster.codecs.SeatOutputEncoder;
 import io.muster.codecs.SeatReason;
@@ -235,6 +236,13 @@ public final class ScriptedMaster
         backend.enqueuePacket(buffer, new SeatAttachedEncoder().wrapAndApplyHeader(buffer, 0, header)
             .instanceId(instanceId).userId(userId).eventSeq(packetEventSeq).ackedInputSeq(ackedInputSeq)
             .encodedLength());
+    }
+
+    public void seatFlushed(final long instanceId, final long userId, final long eventSeq)
+    {
+        final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();
+        backend.enqueuePacket(buffer, new SeatFlushedEncoder().wrapAndApplyHeader(buffer, 0, header)
+            .instanceId(instanceId).userId(userId).eventSeq(eventSeq).encodedLength());
     }
 
     public void seatOutput(final long instanceId, final long userId, final long outputSeq, final String payload)

@@ -1,6 +1,8 @@
 package io.muster.session;
 
 import io.muster.codecs.ClosingDecoder;
+import io.muster.codecs.FlushSeatDecoder;
+import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.RefusedDecoder;
 import io.muster.codecs.UserEnterDecoder;
@@ -117,6 +119,24 @@ public final class SessionFixture implements AutoCloseable
         await(player::receive);
         backend.packets.clear();
         return player;
+    }
+
+    /** Waits for FlushSeat, and replies as a game node does. */
+    public void flushSeat()
+    {
+        final FlushSeatDecoder flush = awaitFlushSeat();
+        master.seatFlushed(flush.instanceId(), flush.userId(), flush.eventSeq());
+    }
+
+    /** Returns the next FlushSeat, and discards the packets before it. */
+    public FlushSeatDecoder awaitFlushSeat()
+    {
+        FakeBackend.SentMessage sent = packet();
+        while (sent.templateId() != FlushSeatDecoder.TEMPLATE_ID)
+        {
+            sent = packet();
+        }
+        return new FlushSeatDecoder().wrapAndApplyHeader(sent.buffer(), 0, new MessageHeaderDecoder());
     }
 
     public UserEnterDecoder awaitUserEnter()

@@ -2,6 +2,7 @@ package io.muster.session.backend;
 
 import io.muster.codecs.AttachSeatEncoder;
 import io.muster.codecs.DetachSeatEncoder;
+import io.muster.codecs.FlushSeatEncoder;
 import io.muster.codecs.InputBytesDecoder;
 import io.muster.codecs.InputDecoder;
 import io.muster.codecs.MessageHeaderEncoder;
@@ -21,6 +22,7 @@ public final class GameNodePublisher
     private final AttachSeatEncoder attachSeat = new AttachSeatEncoder();
     private final DetachSeatEncoder detachSeat = new DetachSeatEncoder();
     private final SeatInputEncoder seatInput = new SeatInputEncoder();
+    private final FlushSeatEncoder flushSeat = new FlushSeatEncoder();
     private final SeatAckEncoder seatAck = new SeatAckEncoder();
     private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[MessageHeaderEncoder.ENCODED_LENGTH +
         SeatInputEncoder.BLOCK_LENGTH + SeatInputEncoder.payloadHeaderLength() + InputBytesDecoder.lengthMaxValue()]);
@@ -68,6 +70,19 @@ public final class GameNodePublisher
             final int length = MessageHeaderEncoder.ENCODED_LENGTH + detachSeat.encodedLength();
             detaches.add(player.seat.gameNodeId, buffer, length, nowNs);
         }
+    }
+
+    /** Requests the game node to apply the last inputs of a player that leaves, and to send its last outputs. */
+    public void flushSeat(final Player player)
+    {
+        flushSeat.wrapAndApplyHeader(buffer, 0, header)
+            .instanceId(player.seat.instanceId)
+            .userId(player.userId())
+            .inputSeq(player.seat.inputSeq)
+            .eventSeq(player.seat.eventSeq)
+            .nodeId(nodeId)
+            .reason(player.seat.flushReason);
+        offer(player, flushSeat.encodedLength());
     }
 
     /** Forwards an input. */

@@ -15,6 +15,7 @@ import io.muster.codecs.frame.FrameSchema;
 import org.agrona.DirectBuffer;
 
 import java.nio.ByteOrder;
+import java.util.Set;
 
 import static io.muster.codecs.RefusalCode.FRAME_MALFORMED;
 import static io.muster.codecs.RefusalCode.LIMIT_OUT_OF_RANGE;
@@ -33,8 +34,8 @@ public final class FrameCheck
     public static final int FIND_INSTANCES_MAX = 100;
 
     private static final Flow RECEIVED = Flow.of("player>session,master,replica,world");
-    /** Compared by name, since only the master decodes this message. */
-    private static final String CREATE = "Create";
+    /** Compared by name, since only the master decodes these messages. */
+    private static final Set<String> CREATES = Set.of("Create", "CreateRoom");
     private static final int NUMBER_OFFSET = MessageHeaderDecoder.ENCODED_LENGTH;
 
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
@@ -83,10 +84,10 @@ public final class FrameCheck
         return kind;
     }
 
-    /** True if the last message creates an instance. Call this only after a valid message. */
+    /** True if the last message may create an instance. Call this only after a valid message. */
     public boolean isCreate()
     {
-        return kind == FrameKind.REQUEST && CREATE.equals(FRAMES.nameOf(templateId));
+        return kind == FrameKind.REQUEST && CREATES.contains(FRAMES.nameOf(templateId));
     }
 
     /** Returns the number of the last request, for its refusal; 0 if it was not a request. */

@@ -6,7 +6,9 @@ import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.RefusedEncoder;
 import io.muster.codecs.frame.RefusalSentences;
+import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
 
 import java.nio.charset.StandardCharsets;
 import java.util.stream.Stream;
@@ -22,8 +24,12 @@ public final class RefusalPublisher
     public static final int CALL_REFUSED_BYTES = MessageHeaderEncoder.ENCODED_LENGTH +
         CallRefusedEncoder.BLOCK_LENGTH + CallRefusedEncoder.detailHeaderLength();
 
-    private static final byte[][] SENTENCES = Stream.of(RefusalCode.values())
-        .map((code) -> RefusalSentences.of(code).getBytes(StandardCharsets.UTF_8)).toArray(byte[][]::new);
+    /** The text of a refusal that has its standard sentence. */
+    public static final DirectBuffer NO_TEXT = new UnsafeBuffer(new byte[0]);
+
+    private static final DirectBuffer[] SENTENCES = Stream.of(RefusalCode.values())
+        .map((code) -> RefusalSentences.of(code).getBytes(StandardCharsets.UTF_8))
+        .map(UnsafeBuffer::new).toArray(DirectBuffer[]::new);
 
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
     private final RefusedEncoder refused = new RefusedEncoder();
@@ -36,33 +42,31 @@ public final class RefusalPublisher
         this.counters = counters;
     }
 
-    /** Returns the length of {@code Refused} with a code, header included. */
-    public static int refusedLength(final RefusalCode code)
+    /** Returns the text of a game or an operator, or the standard sentence of a code if the text is empty. */
+    public static DirectBuffer sentenceOf(final RefusalCode code, final DirectBuffer text)
+    {
+        return text.capacity() > 0 ? text : SENTENCES[code.ordinal()];
+    }
+
+    /** Returns the length of {@code Refused} with a code and a text, header included. */
+    public static int refusedLength(final RefusalCode code, final DirectBuffer text)
     {
         return MessageHeaderEncoder.ENCODED_LENGTH + RefusedEncoder.BLOCK_LENGTH +
-            RefusedEncoder.sentenceHeaderLength() + sentenceOf(code).length;
+            RefusedEncoder.sentenceHeaderLength() + sentenceOf(code, text).capacity();
     }
 
-    /** Returns the length of {@code Closing} with a code, header included. */
-    public static int closingLength(final RefusalCode code)
+    /** Writes {@code Refused} and counts it. The caller sets the number of the request or query. */
+    public RefusedEncoder refused(
+        final MutableDirectBuffer buffer, final int offset, final RefusalCode code, final DirectBuffer text)
     {
-        return MessageHeaderEncoder.ENCODED_LENGTH + ClosingEncoder.BLOCK_LENGTH +
-            ClosingEncoder.sentenceHeaderLength() + sentenceOf(code).length;
-    }
-
-    /**
-     * Writes {@code Refused} and counts it. The caller sets the number of the request or query.
-     */
-    public RefusedEncoder refused(final MutableDirectBuffer buffer, final int offset, final RefusalCode code)
-    {
-        final byte[] sentence = sentenceOf(code);
+        final DirectBuffer sentence = sentenceOf(code, text);
         counters.count(code);
         return refused.wrapAndApplyHeader(buffer, offset, header)
             .requestSeq(0)
             .queryId(0)
             .eventSeq(0)
             .code(code)
-            .putSentence(sentence, 0, sentence.length);
+            .putSentence(sentence, 0, sentence.capacity());
     }
 
     /** Writes the fields of {@code CallRefused} and counts it. The caller appends the detail. */
@@ -73,18 +77,15 @@ public final class RefusalPublisher
         return callRefused.wrapAndApplyHeader(buffer, offset, header).callId(callId).untilMs(0).code(code);
     }
 
-    /** Writes {@code Closing} and counts it. */
-    public void closing(final MutableDirectBuffer buffer, final int offset, final RefusalCode code)
+    /** Writes {@code Closing}, counts it, and returns its length with the header. */
+    public int closing(
+        final MutableDirectBuffer buffer, final int offset, final RefusalCode code, final DirectBuffer text)
     {
-        final byte[] sentence = sentenceOf(code);
-        closing.wrapAndApplyHeader(buffer, offset, header)
-            .code(code)
-            .putSentence(sentence, 0, sentence.length);
+        final DirectBuffer sentence = sentenceOf(code, text);
         counters.countClosing(code);
-    }
-
-    private static byte[] sentenceOf(final RefusalCode code)
-    {
-        return SENTENCES[code.ordinal()];
+        return closing.wrapAndApplyHeader(buffer, offset, header)
+            .code(code)
+            .putSentence(sentence, 0, sentence.capacity())
+            .limit() - offset;
     }
 }

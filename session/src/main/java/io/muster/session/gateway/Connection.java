@@ -46,7 +46,7 @@ final class Connection
     boolean isPaused;
     boolean isClosing;
     boolean isClosed;
-    /** The player has logged out by closing its WebSocket with status 1000. */
+    /** The player has closed its WebSocket with status 1000, which is a logout in versions before 5. */
     boolean isLoggedOut;
     /** The agent knows the connection. */
     boolean isKnownToAgent;

@@ -71,8 +71,8 @@ final class ConnectionWriter
     /** Sends Refused, with the number of the request or query, or 0. */
     void sendRefused(final Connection connection, final RefusalCode code, final long requestSeq, final long queryId)
     {
-        refusals.refused(reply, 0, code).requestSeq(requestSeq).queryId(queryId);
-        send(connection, reply, 0, RefusalPublisher.refusedLength(code));
+        send(connection, reply, 0,
+            refusals.refused(reply, 0, code, RefusalPublisher.NO_TEXT).requestSeq(requestSeq).queryId(queryId).limit());
     }
 
     /** Sends CallRefused. */
@@ -114,6 +114,12 @@ final class ConnectionWriter
      */
     void close(final Connection connection, final RefusalCode code)
     {
+        close(connection, code, RefusalPublisher.NO_TEXT);
+    }
+
+    /** Closes a connection with a text in place of the standard sentence. */
+    void close(final Connection connection, final RefusalCode code, final DirectBuffer text)
+    {
         if (connection.isClosing || connection.isClosed)
         {
             return;
@@ -128,8 +134,7 @@ final class ConnectionWriter
         {
             connection.discardOutgoing(); // It is sent again after the player has reconnected.
         }
-        refusals.closing(reply, 0, code);
-        if (append(connection, reply, 0, RefusalPublisher.closingLength(code)))
+        if (append(connection, reply, 0, refusals.closing(reply, 0, code, text)))
         {
             connection.flushAndClose(code);
         }

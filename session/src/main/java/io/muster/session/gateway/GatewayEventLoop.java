@@ -123,7 +123,7 @@ final class GatewayEventLoop implements OutboundListener
         }
     }
 
-    /** The player closed its WebSocket with status 1000, which logs it out and frees its seat. */
+    /** The player closed its WebSocket with status 1000, which is a logout in versions before 5. */
     void onLogout(final Connection connection)
     {
         connection.isLoggedOut = true;
@@ -194,13 +194,13 @@ final class GatewayEventLoop implements OutboundListener
     }
 
     @Override
-    public void onClose(final long connectionId, final RefusalCode code)
+    public void onClose(final long connectionId, final RefusalCode code, final DirectBuffer text)
     {
         final Connection connection = connections.open(connectionId);
         if (connection != null)
         {
             connection.isKnownToAgent = false; // The agent has removed it already.
-            writer.close(connection, code);
+            writer.close(connection, code, text);
         }
     }
 

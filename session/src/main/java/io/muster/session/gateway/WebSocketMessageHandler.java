@@ -201,8 +201,8 @@ final class WebSocketMessageHandler extends ChannelInboundHandlerAdapter
     }
 
     /**
-     * Replies to a close frame, unless it is the reply to ours; the socket can be closed then. Status 1000 is a logout.
-     * Browsers send 1001 when the page is left, and the player may reconnect.
+     * Replies to a close frame, unless it is the reply to ours; the socket can be closed then. Status 1000 is a logout
+     * for clients before version 5. Browsers send 1001 when the page is left, and the player may reconnect.
      */
     private void onClose(final ChannelHandlerContext context, final CloseWebSocketFrame close)
     {

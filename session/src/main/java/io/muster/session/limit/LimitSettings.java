@@ -15,6 +15,7 @@ public final class LimitSettings
     public final RateLimit receivedBytes;
     public final int outboundBytesMax;
     final RateLimit addressCreates;
+    final RateLimit addressCodes;
     /** Limit of users, above which only players with a valid key may log in. */
     public final int guestsMax;
     final long bufferBytesMax;
@@ -30,6 +31,8 @@ public final class LimitSettings
             "limit of connections of an IPv4 address, or of an IPv6 network (/64)");
         addressCreates = RateLimit.perSecond(settings.count("session.addressCreateRate", 200, 1, 1_000_000,
             "instances a second that players of one address or IPv6 network create; bursts: twice as many"));
+        addressCodes = RateLimit.perMinute(settings.count("session.addressWrongCodesMax", 120, 1, 1_000_000,
+            "wrong room codes a minute from the players of one address or IPv6 network"));
         guestsMax = connectionsMax - settings.count("session.keyConnections", connectionsMax / 10, 0,
             connectionsMax - 1, "connections that only players with a valid key may use");
         outboundBytesMax = (int)settings.bytes(

@@ -37,6 +37,16 @@ final class NetworkRates
         return true;
     }
 
+    /** Returns a token that a network has taken. */
+    void giveBack(final long network)
+    {
+        final long known = fullNs.get(network);
+        if (known != Long.MIN_VALUE)
+        {
+            fullNs.put(network, known - rate.intervalNs());
+        }
+    }
+
     private void removeFull(final long nowNs)
     {
         final Long2LongHashMap.EntryIterator entries = fullNs.entrySet().iterator();

@@ -17,6 +17,12 @@ public record RateLimit(long intervalNs, long burstNs)
         return new RateLimit(TimeUnit.SECONDS.toNanos(1) / count, TimeUnit.SECONDS.toNanos(2));
     }
 
+    /** Returns a limit with a rate per minute, and a burst of one minute's worth of tokens. */
+    public static RateLimit perMinute(final int count)
+    {
+        return new RateLimit(TimeUnit.MINUTES.toNanos(1) / count, TimeUnit.MINUTES.toNanos(1));
+    }
+
     /** True if a token is available. @param fullNs time at which the bucket will be full. */
     public boolean admits(final long fullNs, final long nowNs)
     {

@@ -8,6 +8,11 @@ public final class PendingRequest
 {
     private static final int BYTES = 64;
 
+    /** True if the request was sent since the user was last attached. */
+    public boolean isSent;
+    /** True if the request has a room's code, which counts as wrong until the reply arrives. */
+    public boolean hasCode;
+
     final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer(BYTES);
     long requestSeq;
     int length;
@@ -20,6 +25,12 @@ public final class PendingRequest
     public long requestSeq()
     {
         return requestSeq;
+    }
+
+    /** Returns the next request of the same player, or null. */
+    public PendingRequest next()
+    {
+        return next;
     }
 
     /** Returns the message, which begins at 0 with its header. */

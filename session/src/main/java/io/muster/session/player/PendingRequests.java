@@ -2,8 +2,6 @@ package io.muster.session.player;
 
 import org.agrona.DirectBuffer;
 
-import java.util.function.BiConsumer;
-
 /**
  * The requests of all players without a reply of the master. They are stored to be sent again after a loss of the link.
  * Players without requests need no memory, and request objects are reused. Owned by the session agent's thread.
@@ -23,6 +21,8 @@ public final class PendingRequests
         free = request.next;
         request.requestSeq = requestSeq;
         request.length = length;
+        request.isSent = false;
+        request.hasCode = false;
         request.buffer.putBytes(0, buffer, offset, length);
         request.next = null;
         if (player.lastRequest == null)
@@ -66,15 +66,6 @@ public final class PendingRequests
                 previous = request;
             }
             request = next;
-        }
-    }
-
-    /** Visits the requests of a player in the order in which it sent them. */
-    public void visit(final Player player, final BiConsumer<Player, PendingRequest> visitor)
-    {
-        for (PendingRequest request = player.firstRequest; request != null; request = request.next)
-        {
-            visitor.accept(player, request);
         }
     }
 

@@ -1,7 +1,10 @@
 package io.muster.session.player;
 
 import io.muster.codecs.RefusalCode;
+import io.muster.session.frame.RefusalPublisher;
 import io.muster.session.name.CheckedName;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * The state of a connection and its user in the session agent. The object is created once for each slot and reused.
@@ -27,6 +30,8 @@ public final class Player
     public long authenticatedUserId;
     /** The last mailbox message that was sent to the player, on this connection or an earlier one. */
     public long eventSeq;
+    /** The last request that the master is known to have applied. */
+    public long appliedRequestSeq;
     /** The log position of the last query result; later results must not be older. */
     public long position;
     public int queries;
@@ -36,13 +41,18 @@ public final class Player
     public long deadlineNs;
     /** UserEnter was sent, and there is no reply yet. */
     public boolean isEnterSent;
+    /** The master has attached the user to this connection since the link was last lost. */
+    public boolean isEntered;
     /** UserLeave was sent since the link was last lost. */
     public boolean isLeaveSent;
     /** NONE, or the reason for which the connection will be closed as soon as the ring to its event loop has space. */
     public RefusalCode closeCode = RefusalCode.NONE;
+    /** The reason for Closing in the state DELETED. */
+    public RefusalCode deletedCode = RefusalCode.NONE;
 
     final int slot;
     private final Players players;
+    DirectBuffer closeText = RefusalPublisher.NO_TEXT;
     PendingRequest firstRequest;
     PendingRequest lastRequest;
     int requests;
@@ -73,6 +83,12 @@ public final class Player
         return requests;
     }
 
+    /** Returns the oldest request without a reply of the master, or null. */
+    public PendingRequest firstRequest()
+    {
+        return firstRequest;
+    }
+
     /** Returns the user that is reached through this connection, or 0. */
     public long userId()
     {
@@ -82,6 +98,17 @@ public final class Player
     public PlayerState state()
     {
         return state;
+    }
+
+    /** Copies an operator's text, which replaces the standard sentence of Closing. An empty text allocates nothing. */
+    public void closeText(final DirectBuffer text)
+    {
+        if (text.capacity() > 0)
+        {
+            final byte[] copy = new byte[text.capacity()];
+            text.getBytes(0, copy);
+            closeText = new UnsafeBuffer(copy);
+        }
     }
 
     /** Changes the state; all changes go through this method. */
@@ -112,7 +139,11 @@ public final class Player
         schemaVersion = 0;
         isEnterSent = false;
         isLeaveSent = false;
+        isEntered = false;
+        appliedRequestSeq = 0;
         closeCode = RefusalCode.NONE;
+        closeText = RefusalPublisher.NO_TEXT;
+        deletedCode = RefusalCode.NONE;
         state = PlayerState.CONNECTED;
         ack.reset(0);
         seat.clear();

@@ -156,7 +156,7 @@ public final class PlayerPublisher
         }
     }
 
-    /** Forwards a mailbox message without decoding it. */
+    /** Forwards a mailbox message. Only its cause is changed, if the player is of an earlier version. */
     public void forward(final Player player, final UserMessageDecoder event)
     {
         final int length = event.messageLength();
@@ -165,6 +165,7 @@ public final class PlayerPublisher
         {
             outbound.buffer().putBytes(
                 index, event.buffer(), event.limit() + UserMessageDecoder.messageHeaderLength(), length);
+            EarlierCauses.rewrite(player, outbound.buffer(), index);
             outbound.commit();
         }
     }
@@ -183,19 +184,25 @@ public final class PlayerPublisher
     /** Refuses a frame that is neither a request nor a query. */
     public void refused(final Player player, final RefusalCode code)
     {
-        refused(player, code, 0, 0);
+        refused(player, code, 0, 0, RefusalPublisher.NO_TEXT);
+    }
+
+    /** Refuses a login. @param text from an operator; replaces the standard sentence unless it is empty. */
+    public void loginRefused(final Player player, final RefusalCode code, final DirectBuffer text)
+    {
+        refused(player, code, 0, 0, text);
     }
 
     /** Refuses a request. */
     public void requestRefused(final Player player, final RefusalCode code, final long requestSeq)
     {
-        refused(player, code, requestSeq, 0);
+        refused(player, code, requestSeq, 0, RefusalPublisher.NO_TEXT);
     }
 
     /** Refuses a query. */
     public void queryRefused(final Player player, final RefusalCode code, final long queryId)
     {
-        refused(player, code, 0, queryId);
+        refused(player, code, 0, queryId, RefusalPublisher.NO_TEXT);
     }
 
     /** Forwards the result of a query unread, with the player's own number of the query. */
@@ -303,8 +310,8 @@ public final class PlayerPublisher
             attached.wrapAndApplyHeader(outbound.buffer(), index, header)
                 .instanceId(packet.instanceId())
                 .ackedInputSeq(packet.ackedInputSeq())
-                .ackedOutputSeq(Math.max(0, packet.ackedOutputSeq())) // Null before version 5.
-                .ackedStateSeq(Math.max(0, packet.ackedStateSeq()))
+                .ackedOutputSeq(packet.ackedOutputSeq()) // The null value if the game node is before version 5.
+                .ackedStateSeq(packet.ackedStateSeq())
                 .code(packet.code() == SeatAttachedDecoder.codeNullValue() ? 0 : packet.code());
             outbound.commit();
         }
@@ -337,15 +344,18 @@ public final class PlayerPublisher
      */
     public boolean close(final Player player)
     {
-        return outbound.close(player.connectionId, player.closeCode);
+        return outbound.close(player.connectionId, EarlierCauses.codeFor(player, player.closeCode),
+            RefusalPublisher.sentenceOf(player.closeCode, player.closeText));
     }
 
-    private void refused(final Player player, final RefusalCode code, final long requestSeq, final long queryId)
+    private void refused(
+        final Player player, final RefusalCode code, final long requestSeq, final long queryId, final DirectBuffer text)
     {
-        final int index = claim(player, RefusalPublisher.refusedLength(code));
+        final int index = claim(player, RefusalPublisher.refusedLength(code, text));
         if (index > 0)
         {
-            refusals.refused(outbound.buffer(), index, code)
+            refusals.refused(outbound.buffer(), index, code, text)
+                .code(EarlierCauses.codeFor(player, code))
                 .requestSeq(requestSeq)
                 .queryId(queryId);
             outbound.commit();

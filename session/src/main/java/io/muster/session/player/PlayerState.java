@@ -12,7 +12,9 @@ public enum PlayerState
     /** Logged in before the link was lost, and being attached again. The player does not notice it. */
     REATTACHING,
     /** Logging out; the master has not replied yet. */
-    LOGGING_OUT;
+    LOGGING_OUT,
+    /** The master has deleted the user. The connection is closed after the last outputs of its game. */
+    DELETED;
 
     /** True if this transition is allowed; any other is a bug. */
     public boolean mayBecome(final PlayerState next)
@@ -21,9 +23,10 @@ public enum PlayerState
         {
             case CONNECTED -> next == LOGGING_IN;
             case LOGGING_IN -> next == LOGGED_IN || next == CONNECTED;
-            case LOGGED_IN -> next == REATTACHING || next == LOGGING_OUT;
-            case REATTACHING -> next == LOGGED_IN || next == LOGGING_OUT;
-            case LOGGING_OUT -> false;
+            case LOGGED_IN -> next == REATTACHING || next == LOGGING_OUT || next == DELETED;
+            case REATTACHING -> next == LOGGED_IN || next == LOGGING_OUT || next == DELETED;
+            case LOGGING_OUT -> next == DELETED;
+            case DELETED -> false;
         };
     }
 

@@ -1,6 +1,7 @@
 package io.muster.session.player;
 
 import io.muster.codecs.RefusalCode;
+import io.muster.codecs.SeatReason;
 
 /** The seat of a user, and the state of the connection to its game node. */
 public final class Seat
@@ -19,6 +20,16 @@ public final class Seat
     public long attachRetryNs;
     /** The last output that the player has acknowledged. */
     public long ackedOutputSeq;
+    /** The highest input that was forwarded, or that the player has named in Leave or Logout. */
+    public long inputSeq;
+    /** True if the game node is of a release that does not know FlushSeat. */
+    public boolean isFlushUnknown;
+    /** The state of the barrier before the seat closes. */
+    public Flush flush = Flush.NONE;
+    /** The reason with which the game sees the player leave. */
+    public SeatReason flushReason = SeatReason.LEFT;
+    public long flushRetryNs;
+    public long flushDeadlineNs;
     /** The previous instance, and the code for inputs that the player still sends to it. */
     public long closedInstanceId;
     public RefusalCode closedCode = RefusalCode.NOT_SEATED;
@@ -36,7 +47,21 @@ public final class Seat
         eventSeq = 0;
         isAttached = false;
         ackedOutputSeq = 0;
+        inputSeq = 0;
+        isFlushUnknown = false;
+        flush = Flush.NONE;
         closedInstanceId = 0;
         closedCode = RefusalCode.NOT_SEATED;
+    }
+
+    /** The states of the barrier between the last inputs and outputs of a seat and its closing. */
+    public enum Flush
+    {
+        /** The seat is not closing. */
+        NONE,
+        /** FlushSeat was sent, and there is no reply yet. */
+        PENDING,
+        /** The seat may close. */
+        DONE
     }
 }

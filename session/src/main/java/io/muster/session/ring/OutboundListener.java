@@ -13,6 +13,10 @@ public interface OutboundListener
      */
     void onFrame(long connectionId, DirectBuffer buffer, int offset, int length);
 
-    /** Closes a connection. The agent has already removed it. */
-    void onClose(long connectionId, RefusalCode code);
+    /**
+     * Closes a connection. The agent has already removed it.
+     *
+     * @param text replaces the standard sentence unless it is empty. Valid during the call only.
+     */
+    void onClose(long connectionId, RefusalCode code, DirectBuffer text);
 }

@@ -16,12 +16,13 @@ public final class OutboundRing
 {
     /** A message to be sent: connection id, then the message. */
     static final int FRAME = 1;
-    /** A connection to be closed: connection id, then the code. */
+    /** A connection to be closed: connection id, then the code, then the text. */
     static final int CLOSE = 2;
 
     /** Offset of the message or the code, after the connection id. */
     private static final int BODY_OFFSET = Long.BYTES;
 
+    private final UnsafeBuffer text = new UnsafeBuffer(0, 0);
     private final RingBuffer ring;
     private final MessageHandler dispatch = this::dispatch;
     private OutboundListener listener;
@@ -78,7 +79,8 @@ public final class OutboundRing
         }
         else
         {
-            listener.onClose(connectionId, RefusalCode.get(buffer.getInt(body)));
+            text.wrap(buffer, body + Integer.BYTES, length - BODY_OFFSET - Integer.BYTES);
+            listener.onClose(connectionId, RefusalCode.get(buffer.getInt(body)), text);
         }
     }
 }

@@ -1,6 +1,7 @@
 package io.muster.session.ring;
 
 import io.muster.codecs.RefusalCode;
+import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 
 /**
@@ -62,16 +63,18 @@ public final class OutboundRings
      * Sends {@code Closing} to a connection after all earlier messages, and closes it. {@link InboundListener#onClosed}
      * is not called for it.
      *
+     * @param text replaces the standard sentence unless it is empty.
      * @return false if the ring of the event loop is full; retry it.
      */
-    public boolean close(final long connectionId, final RefusalCode code)
+    public boolean close(final long connectionId, final RefusalCode code, final DirectBuffer text)
     {
-        final int index = claim(OutboundRing.CLOSE, connectionId, Integer.BYTES);
+        final int index = claim(OutboundRing.CLOSE, connectionId, Integer.BYTES + text.capacity());
         if (index == 0)
         {
             return false;
         }
         buffer().putInt(index, code.value());
+        buffer().putBytes(index + Integer.BYTES, text, 0, text.capacity());
         commit();
         return true;
     }

@@ -17,6 +17,7 @@ import java.util.Arrays;
 import java.util.SplittableRandom;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertSame;
@@ -49,6 +50,15 @@ class FrameCheckTest
         assertSame(FrameKind.REQUEST, check.kind());
         check(PlayerFrameEncoder.eventAck(1));
         assertSame(FrameKind.PLAY, check.kind());
+    }
+
+    @Test
+    void shouldCountCreateRoomTowardsTheRateOfCreates()
+    {
+        check(PlayerFrameEncoder.createRoom(1, "arena"));
+        assertTrue(check.isCreate());
+        check(PlayerFrameEncoder.joinByCode(1, "kq7zx2"));
+        assertFalse(check.isCreate());
     }
 
     @Test

@@ -29,8 +29,8 @@ class RefusalCountersTest
         final Counters counters = new Counters();
         final RefusalCounters refusals = new RefusalCounters(counters);
         final RefusalPublisher publisher = new RefusalPublisher(refusals);
-        publisher.refused(new ExpandableArrayBuffer(), 0, RefusalCode.RATE_LIMITED);
-        publisher.closing(new ExpandableArrayBuffer(), 0, RefusalCode.RATE_LIMITED);
+        publisher.refused(new ExpandableArrayBuffer(), 0, RefusalCode.RATE_LIMITED, RefusalPublisher.NO_TEXT);
+        publisher.closing(new ExpandableArrayBuffer(), 0, RefusalCode.RATE_LIMITED, RefusalPublisher.NO_TEXT);
 
         assertEquals(2, refusals.total(RefusalCode.RATE_LIMITED));
         assertEquals(1, counters.sample("muster_session_closings_total", "", "code", "RATE_LIMITED").get());

@@ -73,7 +73,7 @@ class WebSocketTest
             assertEquals(length, expectMessage(OutputDecoder.TEMPLATE_ID).output().payloadLength());
         }
         send(socket, PlayerFrameEncoder.logout());
-        fixture.await(() -> fixture.count("frames_received_total") == 3);
+        fixture.flushSeat();
         fixture.master.left(1L << 24, 500);
         expectClosing(RefusalCode.LOGGED_OUT);
     }
@@ -185,7 +185,7 @@ class WebSocketTest
     void shouldLogOutAPlayerThatClosedNormallyWhileTheLinkWasDown()
     {
         final WebSocket socket = connect();
-        send(socket, PlayerFrameEncoder.login(1, "ada"));
+        send(socket, PlayerFrameEncoder.ofVersion4(PlayerFrameEncoder.login(1, "ada")));
         fixture.master.entered(fixture.awaitUserEnter().connectionId(), 500, 0, 0);
         expectMessage(WelcomeDecoder.TEMPLATE_ID);
         fixture.backend.isRegistered = false;
@@ -199,13 +199,14 @@ class WebSocketTest
         assertEquals("UserLeave", FRAMES.nameOf(fixture.command().templateId()));
     }
 
-    /** Status 1000 frees the seat at once; any other end of a connection keeps it for the grace time. */
+    /** Status 1000 logs out a client before version 5; any other end of a connection keeps the user. */
     @ParameterizedTest
-    @CsvSource({ "1000, UserLeave", "1001, UserDetach", "4001, UserDetach" })
-    void shouldDistinguishALogoutFromALostConnection(final int status, final String command)
+    @CsvSource({ "4, 1000, UserLeave", "4, 1001, UserDetach", "4, 4001, UserDetach", "5, 1000, UserDetach" })
+    void shouldDistinguishALogoutFromALostConnection(final int version, final int status, final String command)
     {
         final WebSocket socket = connect();
-        send(socket, PlayerFrameEncoder.login(1, "ada"));
+        final byte[] login = PlayerFrameEncoder.login(1, "ada");
+        send(socket, version == 4 ? PlayerFrameEncoder.ofVersion4(login) : login);
         fixture.master.entered(fixture.awaitUserEnter().connectionId(), 500, 0, 0);
         expectMessage(WelcomeDecoder.TEMPLATE_ID);
         socket.sendClose(status, "").join();

@@ -135,7 +135,7 @@ final class SimulatedConnections implements OutboundListener
     }
 
     @Override
-    public void onClose(final long connectionId, final RefusalCode code)
+    public void onClose(final long connectionId, final RefusalCode code, final DirectBuffer text)
     {
         final SimulatedConnection connection = byId(connectionId);
         if (connection != null)

@@ -1,0 +1,83 @@
+package io.muster.session;
+
+import io.muster.codecs.LogoutDecoder;
+import io.muster.codecs.RefusalCode;
+import io.muster.session.backend.CommandPublisher;
+import io.muster.session.player.Player;
+import io.muster.session.player.PlayerPublisher;
+import io.muster.session.player.PlayerState;
+
+/**
+ * Ends the connections of users that log out or that the master deletes, each after the {@link SeatBarrier}. Owned by
+ * the session agent's thread.
+ */
+final class LogoutHandler
+{
+    /** The first version of the schema in which only Logout logs out. */
+    private static final int EXPLICIT_LOGOUT_VERSION = 5;
+
+    private final PlayerPublisher publisher;
+    private final CommandPublisher commands;
+    private final ConnectionCloser closer;
+    private final SeatBarrier barrier;
+
+    LogoutHandler(
+        final PlayerPublisher publisher,
+        final CommandPublisher commands,
+        final ConnectionCloser closer,
+        final SeatBarrier barrier)
+    {
+        this.publisher = publisher;
+        this.commands = commands;
+        this.closer = closer;
+        this.barrier = barrier;
+    }
+
+    void on(final Player player, final LogoutDecoder message)
+    {
+        if (!player.state().isLoggedIn())
+        {
+            publisher.refused(player, RefusalCode.NOT_LOGGED_IN);
+            return;
+        }
+
+        player.become(PlayerState.LOGGING_OUT);
+        proceed(player, message.inputSeq());
+    }
+
+    /**
+     * A WebSocket is closed with status 1000. Clients before version 5 log out in this way. Later clients keep their
+     * user, because most WebSocket libraries send this status by default.
+     */
+    void onClosedNormally(final Player player)
+    {
+        if (player.state().isLoggedIn() && player.schemaVersion < EXPLICIT_LOGOUT_VERSION)
+        {
+            player.become(PlayerState.LOGGING_OUT);
+            leave(player);
+        }
+        closer.onConnectionLost(player);
+    }
+
+    /** Takes the next step for a player that is logging out or deleted, unless it must wait at the barrier. */
+    void proceed(final Player player, final long inputSeq)
+    {
+        if (player.state() == PlayerState.LOGGING_OUT && !player.isLeaveSent && barrier.tryPass(player, inputSeq))
+        {
+            leave(player);
+        }
+        else if (player.state() == PlayerState.DELETED && barrier.tryPass(player, inputSeq))
+        {
+            closer.closeDetached(player, player.deletedCode);
+        }
+    }
+
+    /** While the link to the master is down, the command is delayed. */
+    private void leave(final Player player)
+    {
+        if (player.isEntered)
+        {
+            commands.userLeave(player);
+        }
+    }
+}
