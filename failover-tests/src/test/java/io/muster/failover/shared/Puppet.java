@@ -12,6 +12,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
+import java.util.ServiceLoader;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -27,6 +28,7 @@ import java.util.stream.IntStream;
  *                                               "disconnect NAME", "reconnect NAME", "spectate NAME", "unspectate NAME"
  *   whoami                                      send "NAME match=ID queue=QUEUE code=CODE ticket={...} data=JOIN_DATA"
  *   whisper SPECTATOR TEXT, dismiss SPECTATOR TEXT    send to a spectator, or release it
+ *   services                                     send the names of the game types that ServiceLoader finds
  *   release SEAT TEXT, end, throw TEXT
  *   decline TEXT, accept                         decline all who want to enter, or accept them again
  *   lock, unlock, unlist, list, label TEXT, map WORD
@@ -171,6 +173,8 @@ public final class Puppet implements Game
             case "farewell" -> farewell = rest;
             case "announce" -> isAnnouncing = true;
             case "whoami" -> send(seat, describe(stage.player(seat)));
+            case "services" -> send(seat,
+                ServiceLoader.load(GameType.class).stream().map((it) -> it.get().name()).toList().toString());
             case "whisper" -> stage.sendToSpectator(number(rest), tail, 0, tail.capacity());
             case "dismiss" -> stage.releaseSpectator(number(rest), tail(rest));
             case "release" -> stage.releaseSeat(number(rest), tail(rest));

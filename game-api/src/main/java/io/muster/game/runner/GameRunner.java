@@ -37,21 +37,11 @@ public final class GameRunner
     private Throwable failure;
     private Throwable snapshotFailure;
 
-    /** @param game of the setup's type. */
+    /** @param game of the setup's type, or a {@link WrappingGame}. A game that is null must not be started. */
     public GameRunner(final GameSetup setup, final Game game, final GameListener listener)
     {
-        this(setup, game, game.getClass().getClassLoader(), listener);
-    }
-
-    /** @param wrapper passes each call on to the prepared game; a host records the calls there. */
-    public GameRunner(final PreparedGame prepared, final Game wrapper, final GameListener listener)
-    {
-        this(prepared.setup(), wrapper, prepared.loader(), listener);
-    }
-
-    private GameRunner(final GameSetup setup, final Game game, final ClassLoader loader, final GameListener listener)
-    {
-        this.loader = loader;
+        final Game authored = game instanceof final WrappingGame wrapper ? wrapper.wrapped() : game;
+        loader = authored == null ? null : authored.getClass().getClassLoader();
         this.setup = setup;
         this.game = game;
         this.listener = listener;

@@ -45,7 +45,7 @@ public final class PreparedGame
     {
         if (game instanceof final LoadingGame loading)
         {
-            final ClassLoader outer = ContextLoaders.swap(loader());
+            final ClassLoader outer = ContextLoaders.swap(game.getClass().getClassLoader());
             try
             {
                 checksum = loading.load(setup.parameters());
@@ -59,12 +59,6 @@ public final class PreparedGame
                 ContextLoaders.swap(outer);
             }
         }
-    }
-
-    /** Returns the loader of the game's class. After a reload of a jar it differs from that of the type. */
-    ClassLoader loader()
-    {
-        return (game == null ? setup.type() : game).getClass().getClassLoader();
     }
 
     public GameSetup setup()

@@ -8,6 +8,7 @@ import io.muster.game.WriteOutcome;
 import io.muster.game.runner.GameRunner;
 import io.muster.game.runner.GameWrite;
 import io.muster.game.runner.PreparedGame;
+import io.muster.game.runner.WrappingGame;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 
@@ -15,7 +16,7 @@ import org.agrona.MutableDirectBuffer;
  * A game that records each call in the journal before it makes the call. The host adds the game's actions, and has the
  * state recorded between two calls.
  */
-public final class JournaledGame implements Game
+public final class JournaledGame implements WrappingGame
 {
     private final Journal journal;
     private final JournalCursor cursor;
@@ -115,6 +116,12 @@ public final class JournaledGame implements Game
         }
         hasStates = length >= 0 && journal.state(cursor.forUser(0), runner, length);
         return hasStates || length == NO_SNAPSHOT && runner.snapshotFailure() == null;
+    }
+
+    @Override
+    public Game wrapped()
+    {
+        return game;
     }
 
     @Override

@@ -162,7 +162,7 @@ class GameJarTest
         rehearsal.input(0, NONE.bytes());
         rehearsal.tick();
         assertEquals(1, rehearsal.restored().currentTick());
-        assertTrue(new GameRunner(old, Journal.off().of(1, old), null).init());
+        assertTrue(new GameRunner(old.setup(), Journal.off().of(1, old), null).init());
         assertTrue(reports.get(0).startsWith("new instances of toy use the new "), reports::toString);
         assertSame(outer, Thread.currentThread().getContextClassLoader());
     }

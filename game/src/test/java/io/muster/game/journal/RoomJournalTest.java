@@ -133,7 +133,7 @@ class RoomJournalTest
         final PreparedGame prepared = new PreparedGame(new GameSetup(
             type, new AttributeSchema(type), 2, 1, GameParameters.NONE, new Origin(77, "duel", "k7mq2x", true)));
         final JournaledGame game = journal.of(7, prepared);
-        final GameRunner runner = new GameRunner(prepared, game, new Recorder(game));
+        final GameRunner runner = new GameRunner(prepared.setup(), game, new Recorder(game));
         runner.init();
         assertFalse(runner.joinAttempt(1, new Player(9, "stranger")));
         admit(runner, 0, new Player(10, "ann").withTicket(TICKET));
