@@ -46,6 +46,7 @@ public final class Client implements AutoCloseable
     private final Consumer<SelectionKey> onReady = (key) -> ((Connection)key.attachment()).onReady();
     private final ArrayList<Player> players = new ArrayList<>();
     private final ArrayList<Player> unflushed = new ArrayList<>();
+    private final CallbackFailures failures = new CallbackFailures();
     private long nowNs;
     private long timersNs;
     private int nextTimer;
@@ -110,6 +111,9 @@ public final class Client implements AutoCloseable
     /**
      * Receives messages, calls the listeners of the players, and sends messages. Never blocks, except to resolve a host
      * name when it opens a connection.
+     * <p>
+     * If a listener throws, this method first finishes its work and then throws that exception. Later exceptions of the
+     * same call are attached as suppressed. No message is lost, and the application may continue to poll.
      *
      * @param nowNs the time of {@link System#nanoTime}; must not go back.
      * @return the number of sockets with work.
@@ -117,7 +121,18 @@ public final class Client implements AutoCloseable
     public int poll(final long nowNs)
     {
         this.nowNs = nowNs;
-        return receive() + checkTimers() + flush();
+        final int work;
+        failures.isPolling(true);
+        try
+        {
+            work = receive() + checkTimers() + flush();
+        }
+        finally
+        {
+            failures.isPolling(false);
+        }
+        failures.rethrow();
+        return work;
     }
 
     /**
@@ -147,8 +162,14 @@ public final class Client implements AutoCloseable
     @Override
     public void close()
     {
-        players.forEach(Player::close);
+        players.forEach((player) -> player.session.close());
         CloseHelper.quietClose(selector);
+        failures.rethrow();
+    }
+
+    CallbackFailures failures()
+    {
+        return failures;
     }
 
     long nowNs()

@@ -1,9 +1,9 @@
 package io.muster.client;
 
 import io.muster.client.state.Seat;
+import io.muster.codecs.AttachedDecoder;
 import io.muster.codecs.OutputDecoder;
 import io.muster.codecs.StateDecoder;
-import io.muster.codecs.WelcomeDecoder;
 import org.agrona.DirectBuffer;
 
 /** Sends the inputs of a player to the instance where it has a seat, and receives outputs and states of the game. */
@@ -12,18 +12,14 @@ final class InstanceTraffic
     private final Output output = new Output();
     private final Player player;
     private final Client client;
-    private final PlayerListener listener;
+    private final GuardedListener listener;
     private final SessionPublisher publisher;
     private final Seat seat;
-    private long masterEventSeq;
-    private long masterInstanceId;
-    private int masterSeat;
-    private int masterSeatsMax;
 
     InstanceTraffic(
         final Player player,
         final Client client,
-        final PlayerListener listener,
+        final GuardedListener listener,
         final SessionPublisher publisher,
         final Seat seat)
     {
@@ -34,36 +30,11 @@ final class InstanceTraffic
         this.seat = seat;
     }
 
-    /** Stores the seat in the Welcome. It is needed only if the events about the seat are lost. */
-    void onWelcome(final WelcomeDecoder message)
-    {
-        masterEventSeq = message.eventSeq();
-        masterInstanceId = message.instanceId();
-        masterSeat = message.seat();
-        masterSeatsMax = message.seatsMax();
-    }
-
-    /** Events up to this one may be lost. Uses the seat of the last Welcome if that is later. */
-    void onResync(final long eventSeq)
-    {
-        if (eventSeq > masterEventSeq || masterInstanceId == seat.instanceId())
-        {
-            return;
-        }
-        if (masterInstanceId == 0)
-        {
-            seat.release();
-        }
-        else
-        {
-            seat.take(masterInstanceId, masterSeat, masterSeatsMax, client.nowNs());
-        }
-    }
-
     /** Buffers an input until the game has received it. Returns its number, or 0 without a seat or space. */
     long input(final DirectBuffer buffer, final int offset, final int length)
     {
-        return seat.instanceId() == 0 ? 0 : seat.addInput(buffer, offset, length, client.nowNs());
+        return seat.instanceId() == 0 || player.isSpectator() ?
+            0 : seat.addInput(buffer, offset, length, client.nowNs());
     }
 
     void checkProgress(final long nowNs)
@@ -91,18 +62,19 @@ final class InstanceTraffic
         }
     }
 
-    void onAttached(final long instanceId, final long ackedInputSeq)
+    void onAttached(final AttachedDecoder message)
     {
-        if (isHere(instanceId))
+        if (isHere(message.instanceId()))
         {
-            seat.onAttached(ackedInputSeq, client.nowNs());
+            seat.onNumbers(message.ackedInputSeq(), message.ackedOutputSeq(), message.ackedStateSeq());
+            seat.onAttached(message.ackedInputSeq(), client.nowNs());
             listener.onAttached(player);
         }
     }
 
     void onOutput(final OutputDecoder message)
     {
-        if (!isHere(message.instanceId()))
+        if (!isHere(message.instanceId()) || !seat.isNumbered())
         {
             return;
         }
@@ -120,7 +92,7 @@ final class InstanceTraffic
 
     void onState(final StateDecoder message)
     {
-        if (!isHere(message.instanceId()))
+        if (!isHere(message.instanceId()) || !seat.isNumbered())
         {
             return;
         }

@@ -5,9 +5,12 @@ import io.muster.client.facet.FacetChannel;
 import io.muster.client.request.Request;
 import io.muster.client.request.RequestWindow;
 import io.muster.client.state.PendingQuery;
+import io.muster.codecs.LeaveDecoder;
+import io.muster.codecs.LeaveEncoder;
 import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.frame.FrameSchema;
+import io.muster.codecs.frame.MusterFrames;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 
@@ -19,18 +22,23 @@ import java.util.concurrent.TimeUnit;
 final class PendingOperations implements FacetChannel, CallChannel
 {
     private static final long RETRY_NS = TimeUnit.MILLISECONDS.toNanos(250);
+    private static final int REPEATS_MAX = 3;
+    private static final String NODE_TOO_OLD = "The session node is too old for this message";
 
     private final Player player;
     private final Client client;
-    private final PlayerListener listener;
+    private final GuardedListener listener;
     private final long queryTimeoutNs;
     private final RequestWindow requests = new RequestWindow();
     private final PendingQuery query = new PendingQuery();
     private final ExpandableArrayBuffer queryMessage = new ExpandableArrayBuffer(0);
+    private final LeaveDecoder leaveDecoder = new LeaveDecoder();
+    private final LeaveEncoder leaveEncoder = new LeaveEncoder();
     private int queryLength;
+    private int nodeVersion;
 
     PendingOperations(
-        final Player player, final Client client, final PlayerListener listener, final long queryTimeoutNs)
+        final Player player, final Client client, final GuardedListener listener, final long queryTimeoutNs)
     {
         this.player = player;
         this.client = client;
@@ -41,12 +49,24 @@ final class PendingOperations implements FacetChannel, CallChannel
     @Override
     public long request(final DirectBuffer message, final int length)
     {
+        return request(message, length, 0);
+    }
+
+    @Override
+    public long requestAnyInstance(final DirectBuffer message, final int length)
+    {
+        return request(message, length, REPEATS_MAX);
+    }
+
+    private long request(final DirectBuffer message, final int length, final int repeats)
+    {
         final Request request = player.hasUser() ? requests.add() : null;
         if (request == null)
         {
             return 0;
         }
         request.write(message, length);
+        request.mayRepeat(repeats);
         sendPending(client.nowNs());
         return request.seq();
     }
@@ -96,16 +116,58 @@ final class PendingOperations implements FacetChannel, CallChannel
             return;
         }
         Request request = requests.nextToSend(nowNs);
-        while (request != null && player.publisher().encoded(request.buffer(), request.length(), request.seq()))
+        while (request != null && prepare(request) &&
+            player.publisher().encoded(request.buffer(), request.length(), request.seq()))
         {
             requests.onSent(request);
             request = requests.nextToSend(nowNs);
         }
-        if (query.isDue(nowNs) && player.publisher().encoded(queryMessage, queryLength, query.seq()))
+        if (query.isDue(nowNs) && isKnown(query.templateId()) &&
+            player.publisher().encoded(queryMessage, queryLength, query.seq()))
         {
             query.onSent();
             query.resendAt(nowNs + queryTimeoutNs);
         }
+    }
+
+    /** Writes the last input into a Leave. Returns false if the request must not be sent yet. */
+    private boolean prepare(final Request request)
+    {
+        final int templateId = FrameSchema.templateId(request.buffer(), 0);
+        if (templateId != LeaveDecoder.TEMPLATE_ID)
+        {
+            return isKnown(templateId);
+        }
+        final int block = MessageHeaderEncoder.ENCODED_LENGTH;
+        final long instanceId = leaveDecoder
+            .wrap(request.buffer(), block, LeaveDecoder.BLOCK_LENGTH, LeaveDecoder.SCHEMA_VERSION).instanceId();
+        leaveEncoder.wrap(request.buffer(), block).inputSeq(player.lastInputSeq(instanceId));
+        return !player.hasInputsToSend(instanceId);
+    }
+
+    /** An older session node refuses an unknown message without its number, so the SDK refuses the message itself. */
+    void refuseUnknown(final long nowNs)
+    {
+        final Request request = requests.nextToSend(nowNs);
+        if (request != null && !isKnown(FrameSchema.templateId(request.buffer(), 0)))
+        {
+            onRequestRefused(request.seq(), 0, RefusalCode.TEMPLATE_UNKNOWN, NODE_TOO_OLD);
+        }
+        if (query.isPending() && !isKnown(query.templateId()))
+        {
+            onQueryRefused(query.seq(), RefusalCode.TEMPLATE_UNKNOWN, NODE_TOO_OLD);
+        }
+    }
+
+    @Override
+    public boolean isKnown(final int templateId)
+    {
+        return MusterFrames.FRAMES.sinceVersion(templateId) <= nodeVersion;
+    }
+
+    long firstSeqOf(final long requestSeq)
+    {
+        return requests.firstSeqOf(requestSeq);
     }
 
     /** Drops everything, since the user has changed and there will be no replies. */
@@ -121,9 +183,11 @@ final class PendingOperations implements FacetChannel, CallChannel
      *
      * @param requestSeq the last request that the master has applied.
      * @param isSameUser true if the pending requests belong to this user.
+     * @param version    of the session node's schema.
      */
-    void onWelcome(final long requestSeq, final boolean isSameUser)
+    void onWelcome(final long requestSeq, final boolean isSameUser, final int version)
     {
+        nodeVersion = version;
         if (!isSameUser)
         {
             requests.startAfter(requestSeq);
@@ -156,10 +220,18 @@ final class PendingOperations implements FacetChannel, CallChannel
         {
             return;
         }
-        if (requests.onReply(requestSeq))
+        final long firstSeq = requests.firstSeqOf(requestSeq);
+        if (!(isLostRace(code) && requests.repeat(requestSeq)) && requests.onReply(requestSeq))
         {
-            listener.onRequestRefused(player, requestSeq, code, sentence);
+            listener.onRequestRefused(player, firstSeq, code, sentence);
         }
+    }
+
+    private static boolean isLostRace(final RefusalCode code)
+    {
+        return code == RefusalCode.INSTANCE_LOCKED ||
+            code == RefusalCode.INSTANCE_ENDED ||
+            code == RefusalCode.INSTANCE_FULL;
     }
 
     private static boolean isRetryable(final RefusalCode code)
@@ -171,7 +243,7 @@ final class PendingOperations implements FacetChannel, CallChannel
 
     void onQueryRefused(final long queryId, final RefusalCode code, final String sentence)
     {
-        if (acceptResult(queryId))
+        if (!player.facets().rooms.onRefused(queryId, code, sentence) && acceptResult(queryId))
         {
             listener.onQueryRefused(player, queryId, code, sentence);
         }
@@ -203,6 +275,18 @@ final class PendingOperations implements FacetChannel, CallChannel
     public long nowNs()
     {
         return client.nowNs();
+    }
+
+    @Override
+    public void callback(final Runnable call)
+    {
+        client.failures().run(call);
+    }
+
+    @Override
+    public void onCallbackFailed(final Throwable failure)
+    {
+        client.failures().add(failure);
     }
 
     @Override

@@ -3,19 +3,20 @@ package io.muster.client;
 import io.muster.client.account.PlayerAccount;
 import io.muster.client.request.InstanceOptions;
 import io.muster.client.request.RequestWriter;
+import io.muster.client.room.PlayerRooms;
 import io.muster.client.state.Seat;
 import io.muster.client.store.PlayerStore;
 import io.muster.client.ticket.PlayerTickets;
 import io.muster.client.wire.FrameListener;
 import io.muster.client.wire.FrameTap;
+import io.muster.codecs.AttachedDecoder;
 import io.muster.codecs.GameTypes;
 import io.muster.codecs.InputBytesEncoder;
 import io.muster.codecs.OutputDecoder;
 import io.muster.codecs.RefusalCode;
-import io.muster.codecs.SeatGrantedDecoder;
-import io.muster.codecs.SeatReason;
 import io.muster.codecs.StateDecoder;
 import io.muster.codecs.WelcomeDecoder;
+import io.muster.codecs.seat.RoomLimits;
 import org.agrona.DirectBuffer;
 
 import java.nio.charset.StandardCharsets;
@@ -42,12 +43,13 @@ public final class Player
     private static final byte[] NO_BYTES = {};
 
     private final Client client;
-    private final PlayerListener listener;
+    private final GuardedListener listener;
     final PlayerSession session;
     private final SessionPublisher publisher;
     private final Seat seat;
     private final PendingOperations pending;
     private final PlayerFacets facets;
+    private final SeatEvents seatEvents;
     private final InstanceTraffic play;
     private final RequestWriter requests = new RequestWriter();
     private final QueryWriter queries = new QueryWriter();
@@ -58,17 +60,18 @@ public final class Player
     private long ackedEventSeq;
     boolean isFlushPending;
 
-    Player(final Client client, final ClientSettings settings, final long clientId, final PlayerListener listener)
+    Player(final Client client, final ClientSettings settings, final long clientId, final PlayerListener target)
     {
         this.client = client;
         this.clientId = clientId;
-        this.listener = listener;
+        listener = new GuardedListener(target, client.failures());
         session = new PlayerSession(this, client, settings, listener);
         publisher = session.publisher();
         pending = new PendingOperations(this, client, listener, settings.queryTimeoutNs);
         facets = new PlayerFacets(pending, session, client.newWriter());
         inputBytesMax = Math.min(INPUT_BYTES_MAX, settings.inputBytesMax);
         seat = new Seat(settings.inputsMax, settings.inputBytesMax);
+        seatEvents = new SeatEvents(this, client, listener, seat);
         play = new InstanceTraffic(this, client, listener, publisher, seat);
     }
 
@@ -87,17 +90,19 @@ public final class Player
         session.login(bytes);
     }
 
-    /** Deletes the user and frees its seat; {@link PlayerListener#onClosed} follows. */
+    /** Deletes the user and frees its seat after the game has got all inputs; the listener's onClosed follows. */
     public void logout()
     {
         session.logout();
         session.poll(client.nowNs());
+        client.failures().rethrow();
     }
 
     /** Closes the connection without a logout. The master keeps the user and its seat for the grace time. */
     public void close()
     {
         session.close();
+        client.failures().rethrow();
     }
 
     /** Creates an instance with default options; see {@link #create(String, InstanceOptions)}. */
@@ -139,12 +144,13 @@ public final class Player
 
     /**
      * Gives up the seat; {@link PlayerListener#onSeatClosed} or {@link PlayerListener#onRequestRefused} follows.
+     * The game first gets all earlier inputs, and the player gets the outputs that they cause.
      *
      * @return the number of the request, or 0 if eight have no reply yet or the player is not logged in.
      */
     public long leave(final long instanceId)
     {
-        return sendNow(pending.request(requests.message(), requests.leave(instanceId, lastInputSeq(instanceId))));
+        return sendNow(pending.request(requests.message(), requests.leave(instanceId)));
     }
 
     /** Searches for instances of a game with a free seat. */
@@ -178,6 +184,12 @@ public final class Player
         return sendNow(pending.query(queries.message(), queries.describeUser()));
     }
 
+    /** Returns the rooms as this player finds and enters them. */
+    public PlayerRooms rooms()
+    {
+        return facets.rooms;
+    }
+
     /** Returns the matchmaking of this player. */
     public PlayerTickets tickets()
     {
@@ -201,6 +213,8 @@ public final class Player
      *
      * @return the number of the input, from 1 in each instance; 0 if there is no seat, or the limits of {@link
      *     ClientSettings} for unacknowledged inputs are reached: drop the input, or retry it after the next output.
+     *     A spectator always gets 0. After a restart of the application, the number is provisional until {@link
+     *     PlayerListener#onAttached}: the inputs then continue after those of the earlier start.
      * @throws IllegalArgumentException if it is longer than {@link #INPUT_BYTES_MAX} or {@link
      *     ClientSettings#inputBytesMax}.
      */
@@ -213,7 +227,8 @@ public final class Player
     /** Sets a listener for all frames, or null for none. */
     public void frameListener(final FrameListener frameListener)
     {
-        session.frameListener(frameListener);
+        session.frameListener(
+            frameListener == null ? null : new GuardedFrameListener(frameListener, client.failures()));
     }
 
     /** Returns the state of the connection. */
@@ -256,6 +271,24 @@ public final class Player
     public int seatsMax()
     {
         return seat.seatsMax();
+    }
+
+    /** True if the player watches its instance without a seat. {@link #seat} is then 254. */
+    public boolean isSpectator()
+    {
+        return seat.instanceId() != 0 && seat.index() == RoomLimits.SPECTATOR_SEAT;
+    }
+
+    /** Returns the game of the instance; empty without a seat. */
+    public String gameType()
+    {
+        return seatEvents.gameType();
+    }
+
+    /** Returns the code of the room, or an empty text. After a restart it is known from onAttached. */
+    public String roomCode()
+    {
+        return seatEvents.code();
     }
 
     /** Returns the round-trip time of the last heartbeat; 0 before the first. */
@@ -301,7 +334,18 @@ public final class Player
     /** Returns the last input for an instance, or 0. */
     long lastInputSeq(final long instanceId)
     {
-        return instanceId != 0 && instanceId == seat.instanceId() ? seat.inputs().lastSeq() : 0;
+        return instanceId != 0 && instanceId == seat.instanceId() && seat.isNumbered() ? seat.inputs().lastSeq() : 0;
+    }
+
+    /** True while a leave or a logout must wait, because it would overtake inputs for this instance. */
+    boolean hasInputsToSend(final long instanceId)
+    {
+        return instanceId != 0 && instanceId == seat.instanceId() && seat.hasInputsToSend(client.nowNs());
+    }
+
+    SeatEvents seatEvents()
+    {
+        return seatEvents;
     }
 
     void poll(final long nowNs)
@@ -310,6 +354,7 @@ public final class Player
         if (session.state() == PlayerState.ATTACHED)
         {
             play.checkProgress(nowNs);
+            pending.refuseUnknown(nowNs);
             send(nowNs);
         }
     }
@@ -327,40 +372,23 @@ public final class Player
             resetUser();
             listener.onUserReplaced(this, session.resumeRefusalCode(), session.resumeRefusalSentence());
         }
-        pending.onWelcome(message.requestSeq(), userId == message.userId());
+        final boolean isSameUser = userId == message.userId();
+        pending.onWelcome(message.requestSeq(), isSameUser, message.actingVersion());
+        final boolean isRestored = seatEvents.onWelcome(message, isSameUser);
         facets.onWelcome(message.eventSeq());
         userId = message.userId();
-        seat.resume(client.nowNs());
         listener.onWelcome(this, message.resumedRaw() != 0);
+        if (isRestored && seat.instanceId() != 0)
+        {
+            listener.onSeatGranted(this, 0);
+        }
         send(client.nowNs());
-        play.onWelcome(message);
     }
 
-    void onSeatGranted(final SeatGrantedDecoder message)
+    void onAttached(final AttachedDecoder message)
     {
-        if (pending.acceptReply(message.eventSeq(), message.requestSeq()))
-        {
-            seat.take(message.instanceId(), message.seat(), message.seatsMax(), client.nowNs());
-            facets.onSeatGranted(message.eventSeq());
-            listener.onSeatGranted(this, message.requestSeq());
-        }
-    }
-
-    void onSeatClosed(final long requestSeq, final long eventSeq, final long instanceId, final SeatReason reason)
-    {
-        if (pending.acceptReply(eventSeq, requestSeq))
-        {
-            if (seat.instanceId() == instanceId)
-            {
-                seat.release();
-            }
-            listener.onSeatClosed(this, requestSeq, instanceId, reason);
-        }
-    }
-
-    void onAttached(final long instanceId, final long ackedInputSeq)
-    {
-        play.onAttached(instanceId, ackedInputSeq);
+        seatEvents.on(message);
+        play.onAttached(message);
         send(client.nowNs());
     }
 
@@ -383,7 +411,7 @@ public final class Player
         {
             pending.onResync(requestSeq);
             facets.onResync();
-            play.onResync(eventSeq);
+            seatEvents.onResync(eventSeq);
             listener.onResync(this);
         }
     }

@@ -3,6 +3,7 @@ package io.muster.client;
 import io.muster.client.account.AccountCalls;
 import io.muster.client.call.PendingCalls;
 import io.muster.client.facet.Facet;
+import io.muster.client.room.RoomSession;
 import io.muster.client.store.StoreCalls;
 import io.muster.client.ticket.TicketSession;
 import io.muster.codecs.RefusalCode;
@@ -14,6 +15,7 @@ final class PlayerFacets
     final PendingCalls calls;
     final AccountCalls account;
     final StoreCalls store;
+    final RoomSession rooms;
 
     private final Facet[] inOrder;
 
@@ -23,7 +25,8 @@ final class PlayerFacets
         calls = new PendingCalls(channel);
         account = new AccountCalls(session.account(), session, calls);
         store = new StoreCalls(calls, writer);
-        inOrder = new Facet[]{ tickets, calls };
+        rooms = new RoomSession(channel);
+        inOrder = new Facet[]{ tickets, calls, rooms };
     }
 
     void onWelcome(final long latestEventSeq)

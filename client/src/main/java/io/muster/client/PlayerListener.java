@@ -3,13 +3,17 @@ package io.muster.client;
 import io.muster.client.account.PlayerAccount;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.SeatReason;
+import io.muster.codecs.seat.Causes;
 
 import java.util.List;
 
 /**
  * Receives the events of a player. Called in {@link Client#poll} only, one call at a time. Each method may call the
  * player. A code of a newer server that this SDK does not know is {@link RefusalCode#NULL_VAL}; show the sentence
- * instead.
+ * instead. {@link Client#poll} throws the exception of a method after it has handled all received messages.
+ * <p>
+ * Four events have two methods. Override the one with a {@link Refusal} or a text, which has the exact cause. Its
+ * default calls the other one with the broader code of earlier releases.
  */
 public interface PlayerListener
 {
@@ -39,35 +43,57 @@ public interface PlayerListener
     }
 
     /**
-     * The player is logged out ({@code LOGGED_OUT}), refused, or connected elsewhere ({@code USER_MOVED}). For an
-     * account, {@link PlayerAccount#refusal} has the reason and the end of a ban.
+     * The player is logged out ({@code LOGGED_OUT}), kicked ({@code KICKED}), refused, or connected elsewhere ({@code
+     * USER_MOVED}), and does not log in again by itself. For an account, {@link PlayerAccount#refusal} has the reason
+     * and the end of a ban.
      */
+    default void onClosed(final Player player, final Refusal cause)
+    {
+        onClosed(player, Causes.earlier(cause.code()), cause.sentence());
+    }
+
+    /** As {@link #onClosed(Player, Refusal)}, but a kick is {@code LOGGED_OUT}. */
     default void onClosed(final Player player, final RefusalCode code, final String sentence)
     {
     }
 
     /**
      * The player has a seat in a running instance: {@link Player#instanceId}, {@link Player#seat}, {@link
-     * Player#seatsMax}.
+     * Player#seatsMax}. A spectator gets this call too.
      *
-     * @param requestSeq the create or join to which this is the reply; 0 for the seat of a match.
+     * @param requestSeq the create or join to which this is the reply; 0 for the seat of a match, and for a seat from
+     *                   before a restart of the application.
      */
     default void onSeatGranted(final Player player, final long requestSeq)
     {
     }
 
     /**
-     * The player has lost or given up its seat.
+     * The player has lost or given up its seat. What the game has sent before has arrived.
      *
      * @param requestSeq the leave to which this is the reply, or 0.
      * @param instanceId the instance of the seat.
+     * @param text       from the game or the operator, or empty.
      */
+    default void onSeatClosed(
+        final Player player, final long requestSeq, final long instanceId, final SeatReason reason, final String text)
+    {
+        onSeatClosed(player, requestSeq, instanceId, Causes.earlier(reason));
+    }
+
+    /** As the method with a text, but a game that failed or was closed is {@code INSTANCE_ENDED}. */
     default void onSeatClosed(
         final Player player, final long requestSeq, final long instanceId, final SeatReason reason)
     {
     }
 
     /** A create, join or leave was refused; nothing was changed. */
+    default void onRequestRefused(final Player player, final long requestSeq, final Refusal cause)
+    {
+        onRequestRefused(player, requestSeq, Causes.earlier(cause.code()), cause.sentence());
+    }
+
+    /** As {@link #onRequestRefused(Player, long, Refusal)}, with the codes of earlier releases. */
     default void onRequestRefused(
         final Player player, final long requestSeq, final RefusalCode code, final String sentence)
     {
@@ -80,6 +106,12 @@ public interface PlayerListener
     }
 
     /** An input or an unknown frame was refused. Inputs are sent again while the player has its seat. */
+    default void onFrameRefused(final Player player, final Refusal cause)
+    {
+        onFrameRefused(player, Causes.earlier(cause.code()), cause.sentence());
+    }
+
+    /** As {@link #onFrameRefused(Player, Refusal)}, with the codes of earlier releases. */
     default void onFrameRefused(final Player player, final RefusalCode code, final String sentence)
     {
     }

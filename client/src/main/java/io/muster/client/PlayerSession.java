@@ -10,6 +10,7 @@ import io.muster.client.wire.ConnectionListener;
 import io.muster.client.wire.FrameListener;
 import io.muster.codecs.AccountAcceptedDecoder;
 import io.muster.codecs.RefusalCode;
+import io.muster.codecs.seat.Causes;
 import org.agrona.DirectBuffer;
 
 import java.net.InetSocketAddress;
@@ -34,7 +35,7 @@ final class PlayerSession implements ConnectionListener, AccountChannel
     private final Client client;
     private final ClientSettings settings;
     private final Connection connection;
-    private final PlayerListener listener;
+    private final GuardedListener listener;
     private final SessionPublisher publisher;
     private final SessionAdapter adapter;
     /** The node that the present one has named before it closes the connection, or null. */
@@ -61,7 +62,7 @@ final class PlayerSession implements ConnectionListener, AccountChannel
     private long roundTripNs;
 
     PlayerSession(
-        final Player player, final Client client, final ClientSettings settings, final PlayerListener listener)
+        final Player player, final Client client, final ClientSettings settings, final GuardedListener listener)
     {
         this.player = player;
         this.client = client;
@@ -443,7 +444,7 @@ final class PlayerSession implements ConnectionListener, AccountChannel
                 TimeUnit.NANOSECONDS.toMillis(nowNs - receivedNs) + " ms");
             return;
         }
-        if (isLeaving && !isLogoutSent)
+        if (isLeaving && !isLogoutSent && !player.hasInputsToSend(player.instanceId()))
         {
             isLogoutSent = publisher.logout(player.lastInputSeq(player.instanceId()));
         }
@@ -500,7 +501,7 @@ final class PlayerSession implements ConnectionListener, AccountChannel
         key = null;
         account.onClosed(refusal);
         close(code);
-        player.facets().onUserGone(code);
+        player.facets().onUserGone(Causes.earlier(code));
         listener.onClosed(player, code, sentence);
     }
 
@@ -549,7 +550,7 @@ final class PlayerSession implements ConnectionListener, AccountChannel
     {
         return switch (code)
         {
-            case LOGGED_OUT, USER_MOVED, USERS_FULL, NAME_EMPTY, NAME_TOO_SHORT, NAME_TOO_LONG, NAME_MALFORMED,
+            case LOGGED_OUT, KICKED, USER_MOVED, USERS_FULL, NAME_EMPTY, NAME_TOO_SHORT, NAME_TOO_LONG, NAME_MALFORMED,
                 NAME_SYMBOL, NAME_MARKS, NAME_SCRIPTS, NAME_RESERVED, NAME_TAKEN, ACCOUNT_BANNED, ACCOUNT_LOGGED_OUT,
                 OWNER_DELETED -> true;
             default -> false;

@@ -20,6 +20,8 @@ import io.muster.codecs.OutputDecoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.RefusedDecoder;
 import io.muster.codecs.ResyncDecoder;
+import io.muster.codecs.RoomsChangedDecoder;
+import io.muster.codecs.RoomsFoundDecoder;
 import io.muster.codecs.SeatClosedDecoder;
 import io.muster.codecs.SeatGrantedDecoder;
 import io.muster.codecs.SessionHeartbeatDecoder;
@@ -62,6 +64,8 @@ final class SessionAdapter
     private final TicketRestoredDecoder ticketRestored = new TicketRestoredDecoder();
     private final MatchFoundDecoder matchFound = new MatchFoundDecoder();
     private final TicketEndedDecoder ticketEnded = new TicketEndedDecoder();
+    private final RoomsFoundDecoder roomsFound = new RoomsFoundDecoder();
+    private final RoomsChangedDecoder roomsChanged = new RoomsChangedDecoder();
     private final AccountAcceptedDecoder accountAccepted = new AccountAcceptedDecoder();
     private final CallRefusedDecoder callRefused = new CallRefusedDecoder();
 
@@ -113,13 +117,14 @@ final class SessionAdapter
             case FoundDecoder.TEMPLATE_ID -> on(found.wrapAndApplyHeader(frame, 0, header));
             case UserDescribedDecoder.TEMPLATE_ID -> on(userDescribed.wrapAndApplyHeader(frame, 0, header));
             case SeatGrantedDecoder.TEMPLATE_ID ->
-                player.onSeatGranted(seatGranted.wrapAndApplyHeader(frame, 0, header));
-            case SeatClosedDecoder.TEMPLATE_ID -> on(seatClosed.wrapAndApplyHeader(frame, 0, header));
+                player.seatEvents().on(seatGranted.wrapAndApplyHeader(frame, 0, header));
+            case SeatClosedDecoder.TEMPLATE_ID ->
+                player.seatEvents().on(seatClosed.wrapAndApplyHeader(frame, 0, header));
             case OutputDecoder.TEMPLATE_ID -> player.onOutput(output.wrapAndApplyHeader(frame, 0, header));
             case StateDecoder.TEMPLATE_ID -> player.onState(state.wrapAndApplyHeader(frame, 0, header));
             case ResyncDecoder.TEMPLATE_ID -> on(resync.wrapAndApplyHeader(frame, 0, header));
             case MoveToNodeDecoder.TEMPLATE_ID -> on(moveToNode.wrapAndApplyHeader(frame, 0, header));
-            case AttachedDecoder.TEMPLATE_ID -> on(attached.wrapAndApplyHeader(frame, 0, header));
+            case AttachedDecoder.TEMPLATE_ID -> player.onAttached(attached.wrapAndApplyHeader(frame, 0, header));
             case TicketStatusDecoder.TEMPLATE_ID ->
                 player.facets().tickets.on(ticketStatus.wrapAndApplyHeader(frame, 0, header));
             case TicketRestoredDecoder.TEMPLATE_ID ->
@@ -127,6 +132,10 @@ final class SessionAdapter
             case MatchFoundDecoder.TEMPLATE_ID -> on(matchFound.wrapAndApplyHeader(frame, 0, header));
             case TicketEndedDecoder.TEMPLATE_ID ->
                 player.facets().tickets.on(ticketEnded.wrapAndApplyHeader(frame, 0, header));
+            case RoomsFoundDecoder.TEMPLATE_ID ->
+                player.facets().rooms.on(roomsFound.wrapAndApplyHeader(frame, 0, header));
+            case RoomsChangedDecoder.TEMPLATE_ID ->
+                player.facets().rooms.on(roomsChanged.wrapAndApplyHeader(frame, 0, header));
             case AccountAcceptedDecoder.TEMPLATE_ID -> session.on(accountAccepted.wrapAndApplyHeader(frame, 0, header));
             case CallRefusedDecoder.TEMPLATE_ID -> on(callRefused.wrapAndApplyHeader(frame, 0, header));
             case AccountDescribedDecoder.TEMPLATE_ID, DocumentReadDecoder.TEMPLATE_ID,
@@ -171,11 +180,6 @@ final class SessionAdapter
     private void on(final ResyncDecoder message)
     {
         player.onResync(message.eventSeq(), message.requestSeq());
-    }
-
-    private void on(final AttachedDecoder message)
-    {
-        player.onAttached(message.instanceId(), message.ackedInputSeq());
     }
 
     private void on(final SessionNodesDecoder message)
@@ -239,11 +243,5 @@ final class SessionAdapter
             message.eventSeq(),
             message.instanceId(),
             message.seat()));
-    }
-
-    private void on(final SeatClosedDecoder message)
-    {
-        player.onSeatClosed(
-            message.requestSeq(), message.eventSeq(), message.instanceId(), message.reason());
     }
 }

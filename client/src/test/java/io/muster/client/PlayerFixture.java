@@ -2,10 +2,15 @@ package io.muster.client;
 
 import io.muster.client.account.Credential;
 import io.muster.client.call.CallRefusedException;
+import io.muster.client.call.PendingCalls;
 import io.muster.client.fake.FakeServers;
 import io.muster.client.fake.FakeSessionNode;
 import io.muster.client.fake.FakeWorld;
 import io.muster.client.fake.SimulatedClock;
+import io.muster.codecs.MessageHeaderDecoder;
+import io.muster.codecs.MessageHeaderEncoder;
+import org.agrona.DirectBuffer;
+import org.agrona.ExpandableArrayBuffer;
 
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -25,6 +30,11 @@ final class PlayerFixture implements AutoCloseable
     final Client client = clientOf(first);
     final Player player = client.player(listener);
     private final SimulatedClock clock = new SimulatedClock();
+
+    interface Decoding<T>
+    {
+        T wrap(DirectBuffer frame, int offset, MessageHeaderDecoder header);
+    }
 
     static Client clientOf(final FakeSessionNode... nodes)
     {
@@ -79,6 +89,21 @@ final class PlayerFixture implements AutoCloseable
         login();
         player.create("arena", 0);
         await(() -> listener.calls.contains("attached"));
+    }
+
+    /** Sends a message to the connected players, as their session node. */
+    void send(final PendingCalls.Encoding message)
+    {
+        final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();
+        final int length = message.encode(buffer, new MessageHeaderEncoder());
+        servers.nodes.forEach((node) -> node.connections.forEach((it) -> it.send(buffer, length)));
+    }
+
+    /** Waits for a frame that no earlier call has returned, and wraps a decoder around it. */
+    <T> T received(final int templateId, final Decoding<T> decoder)
+    {
+        await(() -> servers.lastFrames.containsKey(templateId));
+        return decoder.wrap(servers.lastFrames.remove(templateId), 0, new MessageHeaderDecoder());
     }
 
     /** Advances the clock at once, and runs ten more cycles in which everybody can react. */

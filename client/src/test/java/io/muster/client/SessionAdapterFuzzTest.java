@@ -1,6 +1,7 @@
 package io.muster.client;
 
 import io.muster.client.fake.SimulatedClock;
+import io.muster.client.room.RoomQuery;
 import io.muster.client.ticket.TicketListener;
 import io.muster.client.ticket.TicketRequest;
 import io.muster.codecs.AccountAcceptedEncoder;
@@ -118,7 +119,13 @@ class SessionAdapterFuzzTest implements PlayerListener
 
     private void play(final Player player)
     {
+        final RecordingRooms rooms = new RecordingRooms();
+        player.rooms().watch(RoomQuery.of("arena"), rooms);
         receive(player, WelcomeEncoder.TEMPLATE_ID, 1, false);
+        if (mutator.random().nextBoolean())
+        {
+            player.rooms().find(RoomQuery.of("arena"), rooms);
+        }
         for (int i = 1; i <= FRAMES_MAX && player.state() == PlayerState.ATTACHED; i++)
         {
             player.tickets().submit(new TicketRequest(TICKET, "duel", new PlayerAttributes()), new TicketListener()
@@ -256,7 +263,7 @@ class SessionAdapterFuzzTest implements PlayerListener
             return message.limit();
         }
         final RoomsChangedEncoder message = new RoomsChangedEncoder().wrapAndApplyHeader(buffer, 0, header);
-        message.queryId(-queryId).removedCount(1).next().instanceId(INSTANCE);
+        message.queryId((1L << 40) + 1).removedCount(1).next().instanceId(INSTANCE);
         message.roomsCount(1).next().putRoom(room, 0, length);
         return message.limit();
     }

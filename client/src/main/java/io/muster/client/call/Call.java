@@ -15,7 +15,7 @@ final class Call
     private static final int CALL_ID_OFFSET = MessageHeaderEncoder.ENCODED_LENGTH;
     private static final int ATTEMPT_OFFSET = CALL_ID_OFFSET + Long.BYTES;
 
-    final CompletableFuture<DirectBuffer> reply = new CompletableFuture<>();
+    final CompletableFuture<DirectBuffer> reply;
     final Attempts attempts = new Attempts();
     final long id;
     final int replyTemplateId;
@@ -24,8 +24,14 @@ final class Call
     private final List<UnsafeBuffer> messages;
     private int nextMessage;
 
-    Call(final long id, final int replyTemplateId, final boolean isWrite, final List<UnsafeBuffer> messages)
+    Call(
+        final long id,
+        final int replyTemplateId,
+        final boolean isWrite,
+        final List<UnsafeBuffer> messages,
+        final CompletableFuture<DirectBuffer> reply)
     {
+        this.reply = reply;
         this.id = id;
         this.replyTemplateId = replyTemplateId;
         this.isWrite = isWrite;

@@ -13,4 +13,7 @@ public interface CallChannel
 
     /** Sends all bytes of a buffer as one message. Returns false if the player is not connected or there is no room. */
     boolean offer(DirectBuffer message);
+
+    /** Passes the exception of an application's callback to the caller of {@code Client.poll}. */
+    void onCallbackFailed(Throwable failure);
 }

@@ -69,8 +69,9 @@ public final class PendingCalls implements Facet
             return CompletableFuture.failedFuture(
                 new CallRefusedException(channel.isOpen() ? RefusalCode.CALLS_TOO_MANY : RefusalCode.NOT_LOGGED_IN));
         }
-        final Call call =
-            new Call(newCallId(), replyTemplateId, isWrite, messages.stream().map(PendingCalls::encode).toList());
+        final Call call = new Call(newCallId(), replyTemplateId, isWrite,
+            messages.stream().map(PendingCalls::encode).toList(),
+            new ReportingFuture<>(Thread.currentThread(), channel));
         calls.add(call);
         send(channel.nowNs());
         return call.reply;

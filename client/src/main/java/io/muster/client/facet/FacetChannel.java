@@ -17,6 +17,15 @@ public interface FacetChannel extends MessageChannel
     long request(DirectBuffer message, int length);
 
     /**
+     * Sends a request that lets the master choose an instance. If that instance locks, fills or ends before its game
+     * has answered, the request is made again a few times. The listener sees only the first number and the last reply.
+     */
+    long requestAnyInstance(DirectBuffer message, int length);
+
+    /** False if the session node of this connection is too old to know a message. */
+    boolean isKnown(int templateId);
+
+    /**
      * Sends a query, which changes nothing.
      *
      * @return its number, or 0 if another one is pending or the player is not logged in.

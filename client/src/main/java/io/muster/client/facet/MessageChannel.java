@@ -16,4 +16,10 @@ public interface MessageChannel
 
     /** Records a message of the user's mailbox. Returns false for a duplicate, which the caller must drop. */
     boolean acceptEvent(long eventSeq);
+
+    /** Calls the application. The channel of a player holds an exception back until the end of {@code Client.poll}. */
+    default void callback(final Runnable call)
+    {
+        call.run();
+    }
 }

@@ -3,6 +3,7 @@ package io.muster.client.request;
 import io.muster.codecs.AttributeGroupEncoder;
 import io.muster.codecs.AttributeKind;
 import io.muster.codecs.CreateEncoder;
+import io.muster.codecs.CreateRoomEncoder;
 import io.muster.codecs.Keyword;
 
 import java.util.ArrayList;
@@ -80,6 +81,14 @@ public final class InstanceOptions
             final Attribute attribute = attributes.get(i);
             group.next().name(attribute.name).value(attribute.value).kind(attribute.kind);
         }
+        message.putParameters(parameters, 0, parameters.length).putJoinData(joinData, 0, joinData.length);
+    }
+
+    void encode(final CreateRoomEncoder message)
+    {
+        final CreateRoomEncoder.AttributesEncoder group =
+            message.seatsMax((short)seatsMax).attributesCount(attributes.size());
+        attributes.forEach((it) -> group.next().name(it.name).value(it.value).kind(it.kind));
         message.putParameters(parameters, 0, parameters.length).putJoinData(joinData, 0, joinData.length);
     }
 

@@ -15,6 +15,9 @@ public final class Request
 
     private final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer(BYTES);
     long seq;
+    /** The number that the application knows. A request that is made again after a refusal gets a new seq. */
+    long firstSeq;
+    int repeatsLeft;
     boolean isSent;
     long resendNs;
     private int length;
@@ -38,6 +41,12 @@ public final class Request
     public int length()
     {
         return length;
+    }
+
+    /** Allows {@link RequestWindow#repeat} for this request, a number of times. */
+    public void mayRepeat(final int times)
+    {
+        repeatsLeft = times;
     }
 
     /** Copies a message, and writes the number of this request into its first field. */

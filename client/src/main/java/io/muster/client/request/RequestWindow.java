@@ -26,6 +26,8 @@ public final class RequestWindow
         }
         final Request request = requests[count++];
         request.seq = ++lastSeq;
+        request.firstSeq = lastSeq;
+        request.repeatsLeft = 0;
         request.isSent = false;
         request.resendNs = Request.NEVER;
         return request;
@@ -85,6 +87,32 @@ public final class RequestWindow
         System.arraycopy(requests, index + 1, requests, index, count - index - 1);
         requests[--count] = completed;
         return true;
+    }
+
+    /** Makes a refused request again under the next number. Returns false if it has no repetition left. */
+    public boolean repeat(final long seq)
+    {
+        final int index = indexOf(seq);
+        if (index == count || requests[index].repeatsLeft == 0)
+        {
+            return false;
+        }
+        final Request request = requests[index];
+        System.arraycopy(requests, index + 1, requests, index, count - index - 1);
+        requests[count - 1] = request;
+        request.repeatsLeft--;
+        request.seq = ++lastSeq;
+        request.isSent = false;
+        request.resendNs = Request.NEVER;
+        request.write(request.buffer(), request.length());
+        return true;
+    }
+
+    /** Returns the number that a request had before it was {@link #repeat repeated}. */
+    public long firstSeqOf(final long seq)
+    {
+        final int index = indexOf(seq);
+        return index < count ? requests[index].firstSeq : seq;
     }
 
     /** Drops applied requests whose replies are lost. */

@@ -1,8 +1,11 @@
 package io.muster.client.request;
 
+import io.muster.codecs.BooleanType;
 import io.muster.codecs.CreateEncoder;
+import io.muster.codecs.CreateRoomEncoder;
 import io.muster.codecs.JoinBytesEncoder;
 import io.muster.codecs.JoinEncoder;
+import io.muster.codecs.JoinRoomEncoder;
 import io.muster.codecs.LeaveEncoder;
 import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.codecs.ParameterBytesEncoder;
@@ -44,13 +47,36 @@ public final class RequestWriter
 
     public int leave(final long instanceId)
     {
-        return leave(instanceId, 0);
+        return leave.wrapAndApplyHeader(buffer, 0, header).instanceId(instanceId).inputSeq(0).limit();
     }
 
-    /** @param inputSeq the last input, which the game gets before the seat closes; or 0. */
-    public int leave(final long instanceId, final long inputSeq)
+    public int createRoom(
+        final byte[] gameType,
+        final InstanceOptions options,
+        final boolean joinsExisting,
+        final boolean isUnlisted,
+        final boolean hasCode)
     {
-        return leave.wrapAndApplyHeader(buffer, 0, header).instanceId(instanceId).inputSeq(inputSeq).limit();
+        final CreateRoomEncoder message = new CreateRoomEncoder().wrapAndApplyHeader(buffer, 0, header)
+            .putGameType(gameType, 0).joinsExisting(of(joinsExisting)).isUnlisted(of(isUnlisted)).hasCode(of(hasCode));
+        options.encode(message);
+        return message.limit();
+    }
+
+    /** @throws IllegalArgumentException if the join data is too long. */
+    public int joinRoom(final long instanceId, final long code, final boolean isSpectator, final byte[] joinData)
+    {
+        if (joinData.length > JOIN_BYTES_MAX)
+        {
+            throw new IllegalArgumentException("data of a player who joins has at most 256 bytes");
+        }
+        return new JoinRoomEncoder().wrapAndApplyHeader(buffer, 0, header).instanceId(instanceId).code(code)
+            .isSpectator(of(isSpectator)).putJoinData(joinData, 0, joinData.length).limit();
+    }
+
+    private static BooleanType of(final boolean value)
+    {
+        return value ? BooleanType.TRUE : BooleanType.FALSE;
     }
 
     /** @deprecated Use {@link #create(byte[], InstanceOptions)} and {@link Request#write}. */

@@ -5,6 +5,7 @@ import io.muster.client.simulation.load.LoadCount;
 import io.muster.client.wire.FrameListener;
 import io.muster.codecs.ClosingDecoder;
 import io.muster.codecs.CreateEncoder;
+import io.muster.codecs.CreateRoomEncoder;
 import io.muster.codecs.DescribeUserEncoder;
 import io.muster.codecs.InputEncoder;
 import io.muster.codecs.JoinEncoder;
@@ -93,7 +94,8 @@ final class Ledger implements FrameListener
         {
             case LoginEncoder.TEMPLATE_ID -> onEntering(true);
             case ResumeEncoder.TEMPLATE_ID -> onEntering(false);
-            case CreateEncoder.TEMPLATE_ID, JoinEncoder.TEMPLATE_ID, LeaveEncoder.TEMPLATE_ID -> onRequestSent(seq);
+            case CreateEncoder.TEMPLATE_ID, CreateRoomEncoder.TEMPLATE_ID, JoinEncoder.TEMPLATE_ID,
+                LeaveEncoder.TEMPLATE_ID -> onRequestSent(seq);
             case DescribeUserEncoder.TEMPLATE_ID -> onQuerySent(seq);
             case InputEncoder.TEMPLATE_ID -> onInputSent(seq, nowNs);
             default ->
@@ -242,7 +244,7 @@ final class Ledger implements FrameListener
 
     private void on(final ClosingDecoder message)
     {
-        if (message.codeRaw() == RefusalCode.LOGGED_OUT.value())
+        if (message.codeRaw() == RefusalCode.LOGGED_OUT.value() || message.codeRaw() == RefusalCode.KICKED.value())
         {
             counts.commandsAcknowledged++;
             resetUser(0);

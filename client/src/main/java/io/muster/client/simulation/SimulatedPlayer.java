@@ -6,6 +6,7 @@ import io.muster.client.Output;
 import io.muster.client.Player;
 import io.muster.client.PlayerListener;
 import io.muster.client.PlayerState;
+import io.muster.client.Refusal;
 import io.muster.client.UserDescription;
 import io.muster.client.simulation.account.CoinCounts;
 import io.muster.client.simulation.account.SimulatedAccount;
@@ -14,13 +15,14 @@ import io.muster.client.simulation.games.InstanceChoice;
 import io.muster.client.simulation.match.SimulatedTicket;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.SeatReason;
+import io.muster.codecs.seat.Causes;
 
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A player that finds or creates an instance of its game, plays it to the end, and repeats this until it is stopped.
+ * A player that joins or creates an instance of its game, plays it to the end, and repeats this until it is stopped.
  * Then it finishes its game, checks its state a last time and logs out. It checks its state after every acknowledgement
  * and every login, so that its {@link Ledger} can compare it.
  */
@@ -60,6 +62,10 @@ final class SimulatedPlayer implements PlayerListener
     private boolean isStopping;
     private boolean isResultReported;
     private boolean isPatient;
+    /** True if the cluster does not know join-or-create. */
+    private boolean mustSearch;
+    /** True after a game has declined the player. The master would choose the same instance again. */
+    private boolean searchesOnce;
 
     SimulatedPlayer(
         final String name,
@@ -193,11 +199,11 @@ final class SimulatedPlayer implements PlayerListener
     }
 
     @Override
-    public void onClosed(final Player player, final RefusalCode code, final String sentence)
+    public void onClosed(final Player player, final Refusal cause)
     {
-        if (step != PlayerStep.LOGGING_OUT || code != RefusalCode.LOGGED_OUT)
+        if (step != PlayerStep.LOGGING_OUT || cause.code() != RefusalCode.LOGGED_OUT)
         {
-            ledger.addProblem("was closed with " + code + ", " + sentence);
+            ledger.addProblem("was closed with " + cause.code() + ", " + cause.sentence());
         }
         timers.close(simulation.nowNs());
         become(PlayerStep.DONE);
@@ -221,7 +227,7 @@ final class SimulatedPlayer implements PlayerListener
 
     @Override
     public void onSeatClosed(
-        final Player player, final long requestSeq, final long instanceId, final SeatReason reason)
+        final Player player, final long requestSeq, final long instanceId, final SeatReason reason, final String text)
     {
         onEvent(requestSeq);
         timers.onOutputsEnded(simulation.nowNs(), reason != SeatReason.GAME_NODE_LOST);
@@ -231,13 +237,16 @@ final class SimulatedPlayer implements PlayerListener
             account.onSeatClosed(strategy);
         }
         ledger.onInputCheck(instanceId, strategy.inputsLost(), strategy.inputsDuplicated());
-        if (reason == SeatReason.INSTANCE_ENDED && strategy.isKnown() && !strategy.isOver())
+        final SeatReason kind = Causes.earlier(reason);
+        if (kind == SeatReason.REMOVED_BY_GAME && strategy.isKnown() || reason == SeatReason.USER_GONE ||
+            reason == SeatReason.GAME_FAILED)
+        {
+            ledger.addProblem("lost its seat in instance " + instanceId + " because of " + reason +
+                (text.isEmpty() ? "" : ", " + text));
+        }
+        else if (kind == SeatReason.INSTANCE_ENDED && strategy.isKnown() && !strategy.isOver())
         {
             ledger.addProblem("did not receive the final output of instance " + instanceId);
-        }
-        if (reason == SeatReason.REMOVED_BY_GAME && strategy.isKnown() || reason == SeatReason.USER_GONE)
-        {
-            ledger.addProblem("lost its seat in instance " + instanceId + " because of " + reason);
         }
         // A pending leave has a reply of its own.
         if (step != PlayerStep.LEAVING || requestSeq != 0)
@@ -247,13 +256,20 @@ final class SimulatedPlayer implements PlayerListener
     }
 
     @Override
-    public void onRequestRefused(
-        final Player player, final long requestSeq, final RefusalCode code, final String sentence)
+    public void onRequestRefused(final Player player, final long requestSeq, final Refusal cause)
     {
+        final RefusalCode code = cause.code();
         final boolean isLeaving = step == PlayerStep.LEAVING;
         onEvent(requestSeq);
+        if (code == RefusalCode.TEMPLATE_UNKNOWN && !mustSearch)
+        {
+            mustSearch = true;
+            pause(0);
+            return;
+        }
+        searchesOnce = code == RefusalCode.SEAT_DECLINED;
         checkRefusal(isLeaving ? ExpectedRefusals.atLeave(code) : ExpectedRefusals.atSeat(code),
-            "a request was refused", code, sentence);
+            "a request was refused", code, cause.sentence());
         pause(isLeaving || ExpectedRefusals.isAboutOneInstance(code) ? REST_NS : REST_LONG_NS);
     }
 
@@ -284,12 +300,9 @@ final class SimulatedPlayer implements PlayerListener
     public void onFound(final Player player, final long queryId, final List<FoundInstance> instances)
     {
         timers.onQueryResult(simulation.nowNs());
-        if (step == PlayerStep.FINDING && !isStopping && InstanceChoice.request(player, strategy, instances, random))
-        {
-            timers.onRequestSent(simulation.nowNs());
-            become(PlayerStep.JOINING);
-        }
-        else if (step == PlayerStep.FINDING)
+        awaitSeat(
+            step == PlayerStep.FINDING && !isStopping && InstanceChoice.request(player, strategy, instances, random));
+        if (step == PlayerStep.FINDING)
         {
             pause(REST_NS + (long)(random.nextDouble() * REST_NS));
         }
@@ -362,10 +375,24 @@ final class SimulatedPlayer implements PlayerListener
         {
             become(ticket.submit(strategy.gameType(), random, nowNs) ? PlayerStep.QUEUED : step);
         }
+        else if (nowNs - stepNs >= restNs && !mustSearch && !searchesOnce)
+        {
+            awaitSeat(InstanceChoice.joinOrCreate(player, strategy));
+        }
         else if (nowNs - stepNs >= restNs && player.find(strategy.gameType(), InstanceChoice.FIND_MAX) != 0)
         {
             timers.onQuerySent(nowNs);
             become(PlayerStep.FINDING);
+        }
+    }
+
+    private void awaitSeat(final boolean isRequested)
+    {
+        if (isRequested)
+        {
+            searchesOnce = false;
+            timers.onRequestSent(simulation.nowNs());
+            become(PlayerStep.JOINING);
         }
     }
 

@@ -16,6 +16,7 @@ public final class InputWindow
     private final int inputsMax;
     private long ackedSeq;
     private long lastSeq;
+    private int slotShift;
 
     /**
      * @param inputsMax maximum number of unacknowledged inputs.
@@ -34,6 +35,15 @@ public final class InputWindow
     {
         ackedSeq = 0;
         lastSeq = 0;
+    }
+
+    /** Gives the unacknowledged inputs, and all later ones, the numbers that follow an input of an earlier client. */
+    public void continueAfter(final long inputSeq)
+    {
+        final long distance = inputSeq - ackedSeq;
+        ackedSeq += distance;
+        lastSeq += distance;
+        slotShift += (int)distance;
     }
 
     /**
@@ -125,6 +135,6 @@ public final class InputWindow
 
     private int slotOf(final long inputSeq)
     {
-        return (int)inputSeq & (offsets.length - 1);
+        return ((int)inputSeq - slotShift) & (offsets.length - 1);
     }
 }

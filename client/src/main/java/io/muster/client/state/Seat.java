@@ -25,11 +25,20 @@ public final class Seat
      */
     static final long ATTACHED_REPEAT_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
+    /** Maximum time for which a leave waits for the numbers of a restored seat. */
+    static final long NUMBERS_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(3);
+
     private final InputWindow inputs;
     private long instanceId;
     private int index;
     private int seatsMax;
     private boolean isAttached;
+    /** False from {@link #awaitNumbers} until the game node has sent the numbers of the earlier client. */
+    private boolean isNumbered;
+    /** True if another client of the same user may have used the seat while this one was not connected. */
+    private boolean mayBeBehind;
+    private boolean startsAtNextOutput;
+    private boolean startsAtNextState;
     private long nextInputSeq;
     private long progressNs;
     private long rewoundNs;
@@ -60,6 +69,51 @@ public final class Seat
         stateSeq = 0;
         ackedStateSeq = 0;
         resume(nowNs);
+        isNumbered = true;
+        mayBeBehind = false;
+        startsAtNextOutput = false;
+        startsAtNextState = false;
+    }
+
+    /** Marks the seat as restored from an earlier client. Inputs wait until {@link #onNumbers} has numbered them. */
+    public void awaitNumbers()
+    {
+        isNumbered = false;
+    }
+
+    /**
+     * Continues after the numbers that the game node has, if an earlier client has reached them.
+     *
+     * @param lastOutputSeq negative, as lastStateSeq, if the game node is too old to send it. Such a node starts with
+     *                      the first unacknowledged output, so the seat continues there.
+     */
+    public void onNumbers(final long lastInputSeq, final long lastOutputSeq, final long lastStateSeq)
+    {
+        if (!isNumbered || mayBeBehind)
+        {
+            if (lastInputSeq > (isNumbered ? inputs.lastSeq() : 0))
+            {
+                inputs.continueAfter(lastInputSeq);
+            }
+            outputSeq = Math.max(outputSeq, lastOutputSeq);
+            stateSeq = Math.max(stateSeq, lastStateSeq);
+            startsAtNextOutput |= !isNumbered && lastOutputSeq < 0;
+            startsAtNextState |= !isNumbered && lastStateSeq < 0;
+        }
+        isNumbered = true;
+        mayBeBehind = false;
+    }
+
+    /** False while a restored seat waits for its numbers. It cannot place outputs and states until then. */
+    public boolean isNumbered()
+    {
+        return isNumbered;
+    }
+
+    /** True if inputs are still to be sent on this connection, so that a leave would overtake them. */
+    public boolean hasInputsToSend(final long nowNs)
+    {
+        return nextInputSeq <= inputs.lastSeq() && (isNumbered || nowNs - progressNs < NUMBERS_TIMEOUT_NS);
     }
 
     /** Removes the seat. */
@@ -75,6 +129,7 @@ public final class Seat
     public void resume(final long nowNs)
     {
         isAttached = false;
+        mayBeBehind = true;
         nextInputSeq = inputs.ackedSeq() + 1;
         progressNs = nowNs;
         ackedOutputSeq = 0;
@@ -150,7 +205,7 @@ public final class Seat
     /** Sends all unacknowledged inputs again after a time without progress, even if the seat is not attached. */
     public void checkProgress(final long nowNs)
     {
-        if (inputs.ackedSeq() < inputs.lastSeq() && nowNs - progressNs >= RESEND_NS)
+        if (isNumbered && inputs.ackedSeq() < inputs.lastSeq() && nowNs - progressNs >= RESEND_NS)
         {
             isAttached = true;
             progressNs = nowNs;
@@ -179,6 +234,11 @@ public final class Seat
      */
     public boolean onOutput(final long seq, final long nowNs)
     {
+        if (startsAtNextOutput)
+        {
+            startsAtNextOutput = false;
+            outputSeq = seq - 1;
+        }
         final boolean isNext = seq == outputSeq + 1;
         startAckDelay(nowNs);
         if (isNext)
@@ -198,6 +258,11 @@ public final class Seat
      */
     public void onState(final long previousSeq, final long seq, final long nowNs)
     {
+        if (startsAtNextState)
+        {
+            startsAtNextState = false;
+            stateSeq = previousSeq;
+        }
         startAckDelay(nowNs);
         if (seq <= stateSeq)
         {

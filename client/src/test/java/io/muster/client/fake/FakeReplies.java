@@ -15,6 +15,7 @@ import io.muster.codecs.SessionHeartbeatEncoder;
 import io.muster.codecs.SessionNodesEncoder;
 import io.muster.codecs.UserDescribedEncoder;
 import io.muster.codecs.WelcomeEncoder;
+import io.muster.codecs.frame.MusterFrames;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -63,10 +64,11 @@ final class FakeReplies
             .seatsMax((short)0)
             .resumed(resumed ? BooleanType.TRUE : BooleanType.FALSE)
             .putKey(key, 0, Long.BYTES);
+        header.version(servers.version);
         sendMessage(connection, message.encodedLength());
         for (int i = 0; i < user.events.size(); i++)
         {
-            if (user.eventSeqs.get(i) > eventSeq)
+            if (user.eventSeqs.get(i) > Math.max(eventSeq, user.ackedEventSeq))
             {
                 resend(user, user.events.get(i));
             }
@@ -150,9 +152,12 @@ final class FakeReplies
 
     void attached(final FakeUser user)
     {
-        sendMessage(user.connection, new AttachedEncoder().wrapAndApplyHeader(buffer, 0, header)
+        new AttachedEncoder().wrapAndApplyHeader(buffer, 0, header)
             .instanceId(user.instance.instanceId).ackedInputSeq(user.inputSeq).ackedOutputSeq(user.ackedOutputSeq)
-            .ackedStateSeq(0).code(0).encodedLength());
+            .ackedStateSeq(0).code(0);
+        final int blockLength = MusterFrames.FRAMES.blockLength(AttachedEncoder.TEMPLATE_ID, servers.version);
+        header.version(servers.version).blockLength(blockLength);
+        sendMessage(user.connection, blockLength);
     }
 
     void output(final FakeUser user, final DirectBuffer payload, final int length)

@@ -2,32 +2,42 @@ package io.muster.client.fake;
 
 import io.muster.codecs.CheckInDecoder;
 import io.muster.codecs.CreateDecoder;
+import io.muster.codecs.CreateRoomDecoder;
 import io.muster.codecs.DescribeUserDecoder;
 import io.muster.codecs.EventAckDecoder;
 import io.muster.codecs.FindDecoder;
+import io.muster.codecs.FindRoomsDecoder;
 import io.muster.codecs.InputDecoder;
 import io.muster.codecs.JoinDecoder;
+import io.muster.codecs.JoinRoomDecoder;
 import io.muster.codecs.Keyword;
 import io.muster.codecs.LeaveDecoder;
 import io.muster.codecs.LoginAccountDecoder;
 import io.muster.codecs.LoginDecoder;
 import io.muster.codecs.LogoutDecoder;
 import io.muster.codecs.MessageHeaderDecoder;
+import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.codecs.OutputAckDecoder;
 import io.muster.codecs.PlayerHeartbeatDecoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.ResumeDecoder;
 import io.muster.codecs.SeatReason;
+import io.muster.codecs.UnwatchRoomsDecoder;
+import io.muster.codecs.WatchRoomsDecoder;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /** The fake master and game node behind the fake session nodes, with errors that a test can enable. */
 public final class FakeServers implements AutoCloseable
@@ -46,6 +56,18 @@ public final class FakeServers implements AutoCloseable
 
     /** Refuses the next key as expired. */
     public boolean expireKey;
+
+    /** The version of the schema in Welcome and Attached, as an earlier release would send it. */
+    public int version = MessageHeaderEncoder.SCHEMA_VERSION;
+
+    /** Codes with which the master refuses the next requests for a room. */
+    public final Deque<RefusalCode> roomRefusals = new ArrayDeque<>();
+
+    /** Refuses the next resume with this code, unless it is null. */
+    public RefusalCode resumeRefusal;
+
+    /** A copy of the last frame of each template. */
+    public final Map<Integer, UnsafeBuffer> lastFrames = new HashMap<>();
 
     /** Duration of each tick of an arena. */
     public long arenaTickNs = TimeUnit.MILLISECONDS.toNanos(50);
@@ -145,8 +167,18 @@ public final class FakeServers implements AutoCloseable
 
     void onFrame(final FakeConnection connection, final int templateId, final DirectBuffer frame)
     {
+        final byte[] copy = new byte[frame.capacity()];
+        frame.getBytes(0, copy);
+        lastFrames.put(templateId, new UnsafeBuffer(copy));
         switch (templateId)
         {
+            case JoinRoomDecoder.TEMPLATE_ID, FindRoomsDecoder.TEMPLATE_ID, WatchRoomsDecoder.TEMPLATE_ID,
+                UnwatchRoomsDecoder.TEMPLATE_ID ->
+            {
+                // The test replies.
+            }
+            case CreateRoomDecoder.TEMPLATE_ID ->
+                joinOrCreate(connection.user, new CreateRoomDecoder().wrapAndApplyHeader(frame, 0, header));
             case CheckInDecoder.TEMPLATE_ID -> replies.sessionNodes(connection);
             case LoginDecoder.TEMPLATE_ID ->
                 login(connection, new LoginDecoder().wrapAndApplyHeader(frame, 0, header));
@@ -223,6 +255,11 @@ public final class FakeServers implements AutoCloseable
             expireKey = false;
             replies.refused(connection, 0, 0, RefusalCode.KEY_EXPIRED);
         }
+        else if (resumeRefusal != null)
+        {
+            replies.refused(connection, 0, 0, resumeRefusal);
+            resumeRefusal = null;
+        }
         else if (user == null)
         {
             replies.refused(connection, 0, 0, RefusalCode.USER_UNKNOWN);
@@ -249,12 +286,38 @@ public final class FakeServers implements AutoCloseable
     {
         if (isNew(user, message.requestSeq()))
         {
-            final long id = ++lastId;
-            final boolean isArena = "arena".equals(message.gameType());
-            final FakeInstance instance = isArena ? new FakeArena(id) : new FakeConnectFour(id);
-            instances.put(id, instance);
-            takeSeatIn(user, message.requestSeq(), instance);
+            takeSeatIn(user, message.requestSeq(), start(message.gameType()));
         }
+    }
+
+    private void joinOrCreate(final FakeUser user, final CreateRoomDecoder message)
+    {
+        if (!isNew(user, message.requestSeq()))
+        {
+            return;
+        }
+        if (roomRefusals.isEmpty())
+        {
+            takeSeatIn(user, message.requestSeq(),
+                open(message.gameType()).findFirst().orElseGet(() -> start(message.gameType())));
+        }
+        else
+        {
+            replies.requestRefused(user, message.requestSeq(), roomRefusals.remove());
+        }
+    }
+
+    private FakeInstance start(final String gameType)
+    {
+        final long id = ++lastId;
+        instances.put(id, "arena".equals(gameType) ? new FakeArena(id) : new FakeConnectFour(id));
+        return instances.get(id);
+    }
+
+    private Stream<FakeInstance> open(final String gameType)
+    {
+        return instances.values().stream()
+            .filter((it) -> it.gameType.equals(gameType) && it.freeSeat() >= 0 && it.mayJoin());
     }
 
     private void join(final FakeUser user, final JoinDecoder message)
@@ -294,10 +357,7 @@ public final class FakeServers implements AutoCloseable
         final String gameType = message.gameType();
         message.conditions().forEach((it) -> conditions.add(
             Keyword.text(it.field()) + " " + it.test() + " " + it.low() + " " + it.high()));
-        final List<FakeInstance> found = instances.values().stream()
-            .filter((it) -> it.gameType.equals(gameType) && it.freeSeat() >= 0 && it.mayJoin())
-            .limit(message.instancesMax())
-            .toList();
+        final List<FakeInstance> found = open(gameType).limit(message.instancesMax()).toList();
         replies.found(connection, message.queryId(), found);
     }
 

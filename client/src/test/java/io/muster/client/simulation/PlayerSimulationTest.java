@@ -6,11 +6,18 @@ import io.muster.client.fake.FakeUser;
 import io.muster.client.fake.FrameFault;
 import io.muster.client.fake.SimulatedClock;
 import io.muster.codecs.CreateDecoder;
+import io.muster.codecs.CreateRoomDecoder;
+import io.muster.codecs.FindDecoder;
 import io.muster.codecs.InputDecoder;
+import io.muster.codecs.JoinDecoder;
+import io.muster.codecs.RefusalCode;
 import io.muster.codecs.SeatReason;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -58,7 +65,7 @@ class PlayerSimulationTest
             awaitGames(games);
             final FakeSessionNode node = servers.nodes.get(games / 2 % 2);
             node.next(InputDecoder.TEMPLATE_ID, FrameFault.CUT_AFTER);
-            node.next(CreateDecoder.TEMPLATE_ID, FrameFault.CUT_BEFORE);
+            node.next(CreateRoomDecoder.TEMPLATE_ID, FrameFault.CUT_BEFORE);
             servers.expireKey = games % 4 == 0;
             node.cutAll();
         }
@@ -66,6 +73,31 @@ class PlayerSimulationTest
         awaitGames(16);
 
         assertEquals(PlayerSimulationResult.OK, finish().verdict());
+    }
+
+    @Test
+    void shouldJoinOrCreateWithoutASearch()
+    {
+        simulation = simulationOf(4, "connect-four");
+        awaitGames(2);
+
+        assertEquals(PlayerSimulationResult.OK, finish().verdict());
+        assertFalse(servers.lastFrames.containsKey(FindDecoder.TEMPLATE_ID));
+        assertFalse(servers.lastFrames.containsKey(JoinDecoder.TEMPLATE_ID));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = { 4, 5 })
+    void shouldFindAndCreateOnAClusterWithoutRooms(final int sessionNodeVersion)
+    {
+        servers.version = sessionNodeVersion;
+        servers.roomRefusals.addAll(Collections.nCopies(4, RefusalCode.TEMPLATE_UNKNOWN));
+        simulation = simulationOf(4, "connect-four");
+        awaitGames(2);
+
+        assertEquals(PlayerSimulationResult.OK, finish().verdict());
+        assertTrue(servers.lastFrames.containsKey(CreateDecoder.TEMPLATE_ID));
+        assertEquals(sessionNodeVersion == 5, servers.lastFrames.containsKey(CreateRoomDecoder.TEMPLATE_ID));
     }
 
     @Test

@@ -17,9 +17,17 @@ public final class InstanceChoice
     /** The games ignore these, but they pass through the log and the journal. */
     private static final InstanceOptions OPTIONS = InstanceOptions.DEFAULT.word("made-by", "simulation")
         .parameters(new byte[200]).joinData(JOIN_DATA);
+    /** Has neither attributes nor parameters, so that the players also join rooms that people have created. */
+    private static final InstanceOptions ANY_ROOM = InstanceOptions.DEFAULT.joinData(JOIN_DATA);
 
     private InstanceChoice()
     {
+    }
+
+    /** Lets the master choose the instance. Returns true if the request was sent. */
+    public static boolean joinOrCreate(final Player player, final GameStrategy strategy)
+    {
+        return player.rooms().joinOrCreate(strategy.gameType(), ANY_ROOM) != 0;
     }
 
     /**
