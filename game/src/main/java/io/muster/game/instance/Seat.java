@@ -1,8 +1,8 @@
 package io.muster.game.instance;
 
 import io.muster.codecs.AttachSeatDecoder;
-import io.muster.codecs.SeatAttachedDecoder;
 import io.muster.codecs.SeatInputDecoder;
+import io.muster.codecs.seat.Causes;
 import io.muster.game.output.BufferBudget;
 import io.muster.game.output.BufferPool;
 import io.muster.game.output.CurrentStates;
@@ -19,7 +19,7 @@ final class Seat
     static final int FLUSH_BYTES_MAX = 16 * 1024;
 
     private static final int STATES_SINCE_VERSION = AttachSeatDecoder.playerVersionSinceVersion();
-    private static final int RESTARTS_SINCE_VERSION = SeatAttachedDecoder.ackedStateSeqSinceVersion();
+    private static final int RESTARTS_SINCE_VERSION = Causes.SINCE_VERSION;
 
     final int number;
     final boolean isSpectator;

@@ -2,7 +2,7 @@ package io.muster.game.instance;
 
 import io.muster.codecs.SeatReason;
 
-/** How far the end of one seat has come. {@link SeatClosing} decides the steps. */
+/** The progress of the end of one seat. {@link SeatClosing} decides the steps. */
 final class SeatEnd
 {
     /** The reason for the game while the player waits to leave; otherwise null. */

@@ -187,6 +187,24 @@ class SeatClosingTest
     }
 
     @Test
+    void shouldNotPassQueuedInputsOfAReleasedPlayerAsThoseOfTheNext()
+    {
+        fixture.start(8, "parrot", 4);
+        fixture.offer(8, 13, 3, "cat");
+        fixture.input(8, 13, 1, "e-cat");
+        fixture.work();
+        fixture.draining(true);
+        fixture.ack(8, 13, 0);
+        fixture.work();
+        fixture.vacate(8, 13);
+        fixture.offer(8, 14, 3, "dan");
+        fixture.advance(200);
+
+        assertEquals(
+            List.of("join 3 cat", "node stopping", "join 3 dan"), fixture.scriptedGames.created.get(1).received);
+    }
+
+    @Test
     void shouldEndAllSeatsTogetherBelowLevelFive()
     {
         fixture.lowerLevel();
