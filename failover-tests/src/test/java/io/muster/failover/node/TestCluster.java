@@ -70,6 +70,14 @@ public final class TestCluster implements AutoCloseable
         return client.identity(player.player());
     }
 
+    /** Returns a player that has only a stored identity, as after a restart. The next wait logs the player in. */
+    public TestPlayer restart(final Identity identity)
+    {
+        final TestPlayer player = new TestPlayer(client, identity);
+        players.add(player);
+        return player;
+    }
+
     /** Returns a player of another client that is logged in. */
     TestPlayer login(final Client owner, final String name)
     {

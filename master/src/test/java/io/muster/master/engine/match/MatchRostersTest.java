@@ -25,6 +25,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.stream.IntStream;
 
@@ -59,7 +60,7 @@ class MatchRostersTest
     private long enter()
     {
         users++;
-        session.send((it) -> it.enter(users, users, "%032d".formatted(users), users));
+        session.send((it) -> it.enter(users, users, String.format(Locale.ROOT, "%032d", users), users));
         return users;
     }
 
