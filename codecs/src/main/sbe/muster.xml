@@ -1645,6 +1645,7 @@
         <field name="eventSeq" id="1" type="int64"/>
         <field name="ticketId" id="2" type="int64"/>
         <field name="code" id="3" type="RefusalCode"/>
+        <data name="text" id="4" type="causeString" sinceVersion="5" description="From the game that has declined the player, or empty"/>
     </sbe:message>
     <sbe:message name="EndTicket" id="217" semanticType="session>master" sinceVersion="4" description="Ends the ticket of a user, unless it has ended or is being placed">
         <field name="userId" id="1" type="int64"/>

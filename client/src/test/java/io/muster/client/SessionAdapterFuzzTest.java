@@ -28,6 +28,7 @@ import io.muster.codecs.SeatClosedEncoder;
 import io.muster.codecs.SeatGrantedEncoder;
 import io.muster.codecs.SessionNodesEncoder;
 import io.muster.codecs.StateEncoder;
+import io.muster.codecs.TicketEndedEncoder;
 import io.muster.codecs.TicketRestoredEncoder;
 import io.muster.codecs.TicketState;
 import io.muster.codecs.TicketStatusEncoder;
@@ -199,6 +200,8 @@ class SessionAdapterFuzzTest implements PlayerListener
             case TicketStatusEncoder.TEMPLATE_ID -> new TicketStatusEncoder().wrapAndApplyHeader(buffer, 0, header)
                 .ticketId(TICKET).matchId(small).code(code).state(TicketState.get((short)small)).detail("n").limit();
             case TicketRestoredEncoder.TEMPLATE_ID -> encodeRestoredTicket(seq);
+            case TicketEndedEncoder.TEMPLATE_ID -> new TicketEndedEncoder().wrapAndApplyHeader(buffer, 0, header)
+                .eventSeq(seq).ticketId(TICKET).code(code).text("no").limit();
             case MatchFoundEncoder.TEMPLATE_ID -> new MatchFoundEncoder().wrapAndApplyHeader(buffer, 0, header)
                 .eventSeq(seq).queue(Keyword.of("duel")).region("eu").limit();
             case AccountAcceptedEncoder.TEMPLATE_ID ->

@@ -42,7 +42,8 @@ public interface TicketListener
     /**
      * The ticket has ended without a seat, and is never matched afterwards.
      *
-     * @param detail the attribute or limit for {@code TICKET_INVALID}; otherwise empty.
+     * @param detail the attribute or limit for {@code TICKET_INVALID}, the text of the game for {@code SEAT_DECLINED};
+     *     otherwise empty.
      */
     default void onEnded(final RefusalCode code, final String detail)
     {

@@ -276,6 +276,7 @@ public final class TicketSession implements PlayerTickets, Facet
     {
         if (channel.acceptEvent(message.eventSeq()) && message.eventSeq() > eventSeq)
         {
+            detail = message.textLength() == 0 ? detail : message.text();
             onSubmittedEnded(message.code(), message.eventSeq());
         }
     }

@@ -80,7 +80,7 @@ final class RosterGame implements Game
     @Override
     public boolean joinAttempt(final int seat, final Player player)
     {
-        return player.userId() != type.bannedUserId;
+        return player.userId() != type.bannedUserId || stage.decline("banned");
     }
 
     @Override

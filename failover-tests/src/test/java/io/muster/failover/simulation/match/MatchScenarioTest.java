@@ -304,6 +304,7 @@ class MatchScenarioTest
         match.game.bannedUserId = banned.userId();
         waiting(0, "duel");
         assertEquals(RefusalCode.SEAT_DECLINED, banned.outcome);
+        assertEquals("banned", banned.detail);
     }
 
     @Test

@@ -88,7 +88,8 @@ public final class UserEvents
             .ratingKey(UserFields.ratingKey(users, user))
             .accountId(users.accountId(user))
             .keyEpoch(users.keyEpoch(user))
-            .matchId(users.isPending(user) ? instances.matchId(instances.byId(users.instanceId(user))) : 0);
+            .matchId(users.isPending(user) && !users.isSpectator(user) ?
+                instances.matchId(instances.byId(users.instanceId(user))) : 0);
         putType(UserEnteredEncoder.gameTypeEncodingOffset(), isSeated ? instances.type(instance) : 0);
         sendToSession(user, HEADER_BYTES + userEntered.encodedLength());
     }

@@ -3,6 +3,7 @@ package io.muster.master.engine.feature;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.SeatReason;
 import io.muster.master.engine.directory.Node;
+import org.agrona.DirectBuffer;
 
 /**
  * A part of the engine that is notified of changes to nodes, users and instances, which it does not own.
@@ -64,7 +65,8 @@ public interface Feature
     }
 
     /** A player, but no spectator, does not get the seat that it waits for: it is declined, or the instance ends. */
-    default void onSeatRefused(final int user, final int instance, final SeatReason reason, final RefusalCode code)
+    default void onSeatRefused(
+        final int user, final int instance, final SeatReason reason, final RefusalCode code, final DirectBuffer text)
     {
     }
 

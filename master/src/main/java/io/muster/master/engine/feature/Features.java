@@ -3,6 +3,7 @@ package io.muster.master.engine.feature;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.SeatReason;
 import io.muster.master.engine.directory.Node;
+import org.agrona.DirectBuffer;
 
 /** Passes each notification to all features of an engine, in their fixed order. */
 public final class Features implements Feature
@@ -114,11 +115,12 @@ public final class Features implements Feature
     }
 
     @Override
-    public void onSeatRefused(final int user, final int instance, final SeatReason reason, final RefusalCode code)
+    public void onSeatRefused(
+        final int user, final int instance, final SeatReason reason, final RefusalCode code, final DirectBuffer text)
     {
         for (final Feature feature : features)
         {
-            feature.onSeatRefused(user, instance, reason, code);
+            feature.onSeatRefused(user, instance, reason, code, text);
         }
     }
 

@@ -92,8 +92,19 @@ final class MatchDirectory
     boolean mayFill(final long instanceId, final long generation)
     {
         final int match = table.find(instanceId);
-        return match != Slab.NONE && matches.get(match, IS_BACKFILLED) != 0 &&
-            matches.get(match, GENERATION) == generation;
+        return match != Slab.NONE && wantsPlayers(match) && matches.get(match, GENERATION) == generation;
+    }
+
+    private boolean wantsPlayers(final int match)
+    {
+        return matches.get(match, IS_BACKFILLED) != 0 &&
+            directories.rooms().takesPlayers(directories.instances().byId(matches.get(match, ID)));
+    }
+
+    /** Pauses or continues the backfill of an instance that was locked or unlocked, or whose game is over. */
+    void onAdmissionChanged(final long instanceId)
+    {
+        onChanged(table.find(instanceId));
     }
 
     void open(final long instanceId, final PlaceMatchDecoder command, final DirectBuffer region)
@@ -311,8 +322,7 @@ final class MatchDirectory
         {
             table.put(match, IS_CHANGED, 0);
             final int instance = directories.instances().byId(matches.get(match, ID));
-            if (matches.get(match, IS_BACKFILLED) == 0 || directories.instances().isFull(instance) ||
-                !fitsOutboxes(instance))
+            if (!wantsPlayers(match) || directories.instances().isFull(instance) || !fitsOutboxes(instance))
             {
                 publishClosed(match);
             }

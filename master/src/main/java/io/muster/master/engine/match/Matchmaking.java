@@ -142,13 +142,14 @@ public final class Matchmaking implements Feature
     }
 
     @Override
-    public void onSeatRefused(final int user, final int instance, final SeatReason reason, final RefusalCode code)
+    public void onSeatRefused(
+        final int user, final int instance, final SeatReason reason, final RefusalCode code, final DirectBuffer text)
     {
         if (isMatched(instance))
         {
             if (reason == SeatReason.REMOVED_BY_GAME)
             {
-                onDeclined(user, instances.id(instance), code);
+                onDeclined(user, instances.id(instance), code, text);
             }
             tickets.onReturned(user);
         }
@@ -157,17 +158,32 @@ public final class Matchmaking implements Feature
     /**
      * A player that a running game declines waits for another match. A player that a new game declines would spoil
      * every further match. So would a player that the game node declines with a reason of its own, such as a store that
-     * is away.
+     * is away. A game that has just locked or ended has nothing against the player, and the master learns that soon.
      */
-    private void onDeclined(final int user, final long instanceId, final RefusalCode code)
+    private void onDeclined(final int user, final long instanceId, final RefusalCode code, final DirectBuffer text)
     {
         if (code == RefusalCode.SEAT_DECLINED && matches.wasOpen(instanceId))
         {
             matches.onDeclined(user);
         }
-        else
+        else if (!takesNobody(code) || !matches.wasOpen(instanceId))
         {
-            tickets.end(user, 0, code);
+            tickets.end(user, 0, code, text);
+        }
+    }
+
+    private static boolean takesNobody(final RefusalCode code)
+    {
+        return code == RefusalCode.INSTANCE_LOCKED || code == RefusalCode.INSTANCE_ENDED ||
+            code == RefusalCode.INSTANCE_CLOSED || code == RefusalCode.GAME_FAILED;
+    }
+
+    @Override
+    public void onAdmissionChanged(final int instance)
+    {
+        if (isMatched(instance))
+        {
+            matches.onAdmissionChanged(instances.id(instance));
         }
     }
 

@@ -13,6 +13,7 @@ import io.muster.master.engine.directory.Node;
 import io.muster.master.engine.directory.NodeDirectory;
 import io.muster.master.engine.directory.UserDirectory;
 import io.muster.master.engine.directory.UserFields;
+import io.muster.master.engine.event.CauseText;
 import io.muster.master.engine.event.Events;
 import io.muster.master.engine.event.OutboxWriter;
 import io.muster.master.engine.event.PlayerMessages;
@@ -78,7 +79,8 @@ final class TicketEpochs
     /** True if a user waits for a seat that a match has given it, not a request. */
     boolean isBeingPlaced(final int user)
     {
-        return users.isPending(user) && instances.matchId(instances.byId(users.instanceId(user))) != 0;
+        return users.isPending(user) && !users.isSpectator(user) &&
+            instances.matchId(instances.byId(users.instanceId(user))) != 0;
     }
 
     /** The session node repeats this command until the ticket has ended in one way or the other. */
@@ -90,7 +92,7 @@ final class TicketEpochs
         {
             return;
         }
-        end(user, command.ticketId(), level.codeOf(command.codeRaw(), RefusalCode.TICKET_CANCELLED));
+        end(user, command.ticketId(), level.codeOf(command.codeRaw(), RefusalCode.TICKET_CANCELLED), CauseText.NONE);
     }
 
     /** Stores the ticket of a closed connection, unless it has ended meanwhile. */
@@ -107,13 +109,15 @@ final class TicketEpochs
      * Ends the ticket of a user without a seat.
      *
      * @param ticketId 0 if it is not known.
+     * @param text     from a game, or empty.
      */
-    void end(final int user, final long ticketId, final RefusalCode code)
+    void end(final int user, final long ticketId, final RefusalCode code, final DirectBuffer text)
     {
         stored.remove(user);
         endWithNextEvent(user);
         notifySession(user, 0);
-        ended.wrapAndApplyHeader(players.buffer(), 0, players.header()).ticketId(ticketId).code(code);
+        ended.wrapAndApplyHeader(players.buffer(), 0, players.header()).ticketId(ticketId).code(code)
+            .putText(text, 0, text.capacity());
         players.notify(user, MailboxMessage.ORDERED, TicketEndedEncoder.eventSeqEncodingOffset(), ended.limit());
     }
 

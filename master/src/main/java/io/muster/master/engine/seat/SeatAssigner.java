@@ -290,7 +290,7 @@ public final class SeatAssigner implements Feature
         }
         if (!users.isSpectator(user))
         {
-            features.onSeatRefused(user, instance, reason, code);
+            features.onSeatRefused(user, instance, reason, code, text);
         }
     }
 }

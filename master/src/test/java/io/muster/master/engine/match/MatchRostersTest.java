@@ -4,16 +4,23 @@ import io.muster.codecs.BackfillSeatDecoder;
 import io.muster.codecs.BooleanType;
 import io.muster.codecs.ClusterSetting;
 import io.muster.codecs.CommandPartEncoder;
+import io.muster.codecs.DescribeInstanceEncoder;
 import io.muster.codecs.GameTypes;
+import io.muster.codecs.JoinRoomEncoder;
 import io.muster.codecs.Keyword;
+import io.muster.codecs.MatchCommandAppliedDecoder;
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.codecs.OfferSeatDecoder;
 import io.muster.codecs.PlaceMatchEncoder;
 import io.muster.codecs.PutQueueEncoder;
+import io.muster.codecs.RefusalCode;
 import io.muster.codecs.ReportResultEncoder;
 import io.muster.codecs.ResultsDecoder;
+import io.muster.codecs.SeatReason;
+import io.muster.codecs.TicketChangedDecoder;
 import io.muster.codecs.UserMessageDecoder;
+import io.muster.codecs.UserSeatedDecoder;
 import io.muster.codecs.match.PlayerAttributes;
 import io.muster.master.engine.TestLog;
 import io.muster.master.engine.TestNode;
@@ -161,6 +168,58 @@ class MatchRostersTest
         assertEquals(List.of(-declined, 1L, 2L), published());
         final long pending = fill();
         assertEquals(List.of("1: 1 of 2", "2: 2 of 2"), report(Map.of(declined, 1, pending, 1)));
+    }
+
+    private void describe(final BooleanType isLocked)
+    {
+        game.send((it) -> it.add((buffer, at) ->
+        {
+            final DescribeInstanceEncoder description = new DescribeInstanceEncoder()
+                .wrapAndApplyHeader(buffer, at, new MessageHeaderEncoder()).instanceId(INSTANCE).isLocked(isLocked)
+                .isUnlisted(BooleanType.FALSE).spectatorsMax(1);
+            description.attributesCount(0);
+            description.tagsCount(0);
+            return description.putLabel(new byte[0], 0, 0).encodedLength();
+        }));
+    }
+
+    @Test
+    void shouldPauseTheBackfillOfALockedRoomAndEndThatOfAGameThatIsOver()
+    {
+        startAtLevel(5);
+        final long late = fill();
+        game.send((it) -> it.declined(INSTANCE, late, RefusalCode.INSTANCE_LOCKED));
+        describe(BooleanType.TRUE);
+        assertEquals(List.of(0L), published());
+        assertEquals(List.of(0L), session.receive(TicketChangedDecoder.TEMPLATE_ID, (buffer, offset) ->
+            new TicketChangedDecoder().wrapAndApplyHeader(buffer, offset, header).ticketEpoch()).stream().distinct()
+            .toList());
+        place(INSTANCE, enter());
+        assertEquals(List.of(RefusalCode.BACKFILL_STALE), match.receive(MatchCommandAppliedDecoder.TEMPLATE_ID,
+            (buffer, offset) -> new MatchCommandAppliedDecoder().wrapAndApplyHeader(buffer, offset, header).code()));
+
+        describe(BooleanType.FALSE);
+        assertEquals(List.of(1L, 2L), published());
+        game.send((it) -> it.over(INSTANCE, SeatReason.INSTANCE_ENDED));
+        assertEquals(List.of(0L), published());
+    }
+
+    @Test
+    void shouldLeaveASpectatorOutOfTheRoster()
+    {
+        startAtLevel(5);
+        describe(BooleanType.FALSE);
+        final long spectator = enter();
+        final ExpandableArrayBuffer request = new ExpandableArrayBuffer();
+        final int length = new JoinRoomEncoder().wrapAndApplyHeader(request, 0, new MessageHeaderEncoder())
+            .requestSeq(1).instanceId(INSTANCE).isSpectator(BooleanType.TRUE).putJoinData(new byte[0], 0, 0).limit();
+        session.send((it) -> it.request(spectator, 1, request, length));
+        game.send((it) -> it.accepted(INSTANCE, spectator));
+
+        assertEquals(List.of(1L, 2L, spectator), session.receive(UserSeatedDecoder.TEMPLATE_ID,
+            (buffer, offset) -> new UserSeatedDecoder().wrapAndApplyHeader(buffer, offset, header).userId()));
+        assertEquals(List.of(1L, 2L), published());
+        assertEquals(List.of("1: 1 of 2", "2: 2 of 2"), report(Map.of(spectator, 1)));
     }
 
     @Test
