@@ -138,7 +138,7 @@ public final class TicketSession implements PlayerTickets, Facet
     {
         listener = restoredListener;
         resend();
-        listener.onRestored(ticket.id(), ticket.queueNames());
+        channel.callback(() -> listener.onRestored(ticket.id(), ticket.queueNames()));
     }
 
     @Override
@@ -256,10 +256,10 @@ public final class TicketSession implements PlayerTickets, Facet
         proof = message.proof();
         proposedMatchId = matchId;
         answer = isNew ? null : answer;
-        listener.onStatus(message.state(), message.waitedMs(), message.expectedWaitMs());
+        channel.callback(() -> listener.onStatus(message.state(), message.waitedMs(), message.expectedWaitMs()));
         if (isNew && matchId != 0)
         {
-            listener.onProposed(message.answerWithinMs());
+            channel.callback(() -> listener.onProposed(message.answerWithinMs()));
         }
     }
 
@@ -267,7 +267,8 @@ public final class TicketSession implements PlayerTickets, Facet
     {
         if (channel.acceptEvent(message.eventSeq()) && isOpen() && message.eventSeq() > eventSeq)
         {
-            listener.onMatchFound(message.matchId(), Keyword.text(message.queue()), message.team(), message.region());
+            channel.callback(() -> listener.onMatchFound(
+                message.matchId(), Keyword.text(message.queue()), message.team(), message.region()));
         }
     }
 
@@ -318,7 +319,7 @@ public final class TicketSession implements PlayerTickets, Facet
         {
             ticket = null;
             replaced = null;
-            listener.onEnded(code, detail);
+            channel.callback(() -> listener.onEnded(code, detail));
         }
     }
 }
