@@ -5,7 +5,6 @@ import io.muster.client.facet.FacetChannel;
 import io.muster.client.request.Request;
 import io.muster.client.request.RequestWindow;
 import io.muster.client.state.PendingQuery;
-import io.muster.codecs.LeaveDecoder;
 import io.muster.codecs.LeaveEncoder;
 import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.codecs.RefusalCode;
@@ -32,7 +31,6 @@ final class PendingOperations implements FacetChannel, CallChannel
     private final RequestWindow requests = new RequestWindow();
     private final PendingQuery query = new PendingQuery();
     private final ExpandableArrayBuffer queryMessage = new ExpandableArrayBuffer(0);
-    private final LeaveDecoder leaveDecoder = new LeaveDecoder();
     private final LeaveEncoder leaveEncoder = new LeaveEncoder();
     private int queryLength;
     private int nodeVersion;
@@ -134,13 +132,13 @@ final class PendingOperations implements FacetChannel, CallChannel
     private boolean prepare(final Request request)
     {
         final int templateId = FrameSchema.templateId(request.buffer(), 0);
-        if (templateId != LeaveDecoder.TEMPLATE_ID)
+        if (templateId != LeaveEncoder.TEMPLATE_ID)
         {
             return isKnown(templateId);
         }
         final int block = MessageHeaderEncoder.ENCODED_LENGTH;
-        final long instanceId = leaveDecoder
-            .wrap(request.buffer(), block, LeaveDecoder.BLOCK_LENGTH, LeaveDecoder.SCHEMA_VERSION).instanceId();
+        final long instanceId =
+            request.buffer().getLong(block + LeaveEncoder.instanceIdEncodingOffset(), ByteOrder.LITTLE_ENDIAN);
         leaveEncoder.wrap(request.buffer(), block).inputSeq(player.lastInputSeq(instanceId));
         return !player.hasInputsToSend(instanceId);
     }
