@@ -11,6 +11,8 @@ import io.muster.console.command.MusterCommand;
 import io.muster.console.command.OpenFileLimit;
 import io.muster.console.command.OptionRange;
 import io.muster.console.command.ProgressLine;
+import io.muster.console.crash.CrashReader;
+import io.muster.console.crash.CrashesCommand;
 import io.muster.console.load.LoadOptions;
 import io.muster.console.load.ReportOption;
 import io.muster.console.load.TlsOptions;
@@ -21,6 +23,7 @@ import io.muster.console.local.HostsFile;
 import io.muster.console.local.LocalCluster;
 import io.muster.console.report.StatusLine;
 import io.muster.console.report.Verdict;
+import io.muster.node.error.CodedException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -28,6 +31,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
+import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -143,7 +147,13 @@ public final class BotsCommand implements MusterCommand
         settings.sessionNodes = sessionNodes(cluster);
         settings.finishMaxNs = TimeUnit.SECONDS.toNanos(FINISH_S);
         settings.seed = System.nanoTime();
-        final Verdict verdict = play(settings, hosts == null ? cluster : HostsFile.read(hosts).cluster());
+        final LocalCluster observed = hosts == null ? cluster : HostsFile.read(hosts).cluster();
+        final long startMs = System.currentTimeMillis();
+        final Verdict verdict = play(settings, observed);
+        if (!verdict.isOk() && observed != null)
+        {
+            printCrash(observed, startMs);
+        }
         if (!settings.scripts.isEmpty())
         {
             spec.commandLine().getOut().println(
@@ -151,6 +161,21 @@ public final class BotsCommand implements MusterCommand
         }
         spec.commandLine().getOut().println(verdict.summary(null, ""));
         return verdict.isOk() ? 0 : 1;
+    }
+
+    /** Prints the latest crash of a game during the run, since players receive no exception. */
+    private void printCrash(final LocalCluster cluster, final long startMs)
+    {
+        final PrintWriter out = spec.commandLine().getOut();
+        try
+        {
+            new CrashReader(cluster).newest("time-ms>" + startMs, 1).forEach((crash) -> out.println(
+                "A game has crashed (./muster crashes lists all): " + CrashesCommand.textOf(crash)));
+        }
+        catch (final CodedException ex)
+        {
+            out.println("The list of crashes cannot be read: " + ex.getMessage());
+        }
     }
 
     /** @param cluster on this machine, or null: then its games are unknown. */
