@@ -35,6 +35,7 @@ import java.util.List;
         "  users      id name node instance detached-ms, state: seatless offered accepted seated",
         "  instances  id type node seats-max seats-free created-ms, state: starting running;",
         "             with type=GAME also the attributes that the game declares, and tag=WORD",
+        "  rooms      id code spectators, locked unlisted: yes no, phase: playing ending over",
         "  nodes      id load, kind: ${bundle:kinds.registered}, up: yes no",
         "",
         "If a table or field is unknown, the command lists the existing ones.",

@@ -12,9 +12,9 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "close-instance",
     header = "End a game instance.",
-    description = {"Its players lose their seats and stay logged in."},
+    description = {"Its players get the last outputs of the game, lose their seats, and stay logged in."},
     exitCodeList = {
-        "0:the instance has ended",
+        "0:the game is ending; the instance is removed after its last outputs",
         "2:there is no such instance, or no terminal to ask for a confirmation",
         "4:refused, nothing was changed",
         "5:the result is not known yet"

@@ -29,7 +29,7 @@ public final class RemovalOptions
     private boolean isConfirmed;
 
     @Option(names = "--reason", paramLabel = "TEXT", defaultValue = "",
-        description = "recorded with the operation, at most 160 bytes")
+        description = "sent to the players and recorded with the operation, at most 160 bytes")
     private String reason;
 
     @Option(names = "--json", description = "print the operation as JSON")

@@ -1,13 +1,20 @@
 package io.muster.master.engine;
 
 import com.sun.management.ThreadMXBean;
+import io.muster.codecs.BooleanType;
 import io.muster.codecs.ClusterSetting;
+import io.muster.codecs.RefusalCode;
+import io.muster.codecs.SeatReason;
+import io.muster.master.engine.settings.EngineSettings;
+import io.muster.master.engine.settings.FeatureLevel;
 import io.muster.master.engine.workload.SyntheticLog;
 import io.muster.master.engine.workload.SyntheticLogWriter;
-import io.muster.master.engine.settings.EngineSettings;
+import org.agrona.DirectBuffer;
 import org.junit.jupiter.api.Test;
 
 import java.lang.management.ManagementFactory;
+import java.util.ArrayList;
+import java.util.List;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -43,6 +50,47 @@ class AllocationTest
 
         assertEquals(first.digest(), engine.digest());
         assertTrue(leastBytes < 1_000, leastBytes + " bytes");
+    }
+
+    @Test
+    void shouldAllocateNothingForRooms()
+    {
+        final TestLog log = new TestLog(SETTINGS);
+        log.raiseFeatureLevel(FeatureLevel.ROOMS);
+        final TestNode session = TestNode.session(log, 1).up();
+        final TestNode game = TestNode.game(log, 2, 3, "arena").up();
+        session.exchange((it) -> it.enter(11, 901, "ann").enter(12, 902, "bob").enter(13, 903, "cid"));
+        final Engine engine = TestLog.restore(SETTINGS, TestLog.snapshotOf(log.engine()));
+        final List<DirectBuffer> entries = new ArrayList<>();
+        for (int round = 1; round <= 200; round++)
+        {
+            final long id = round;
+            session.exchange((it) -> entries.add(it
+                .createRoom(1, id, "arena", "dust", (room) -> room.hasCode(BooleanType.TRUE))
+                .createRoom(2, id, "arena", "dust", (room) -> room.joinsExisting(BooleanType.TRUE))
+                .joinRoom(3, 2 * id - 1, 0, 1, false).joinRoom(3, 2 * id, id, 0, true).copy()));
+            game.exchange((it) -> entries.add(it.started(id).accepted(id, 1).accepted(id, 3)
+                .describeRoom(id, true, false, "final").declined(id, 2, RefusalCode.NONE, "no")
+                .over(id, SeatReason.GAME_FAILED).released(id, 1, SeatReason.GAME_FAILED, "bye").ended(id).copy()));
+        }
+
+        long leastBytes = Long.MAX_VALUE;
+        for (int from = 0; from < entries.size(); from += 100)
+        {
+            final DirectBuffer[] part = entries.subList(from, from + 100).toArray(DirectBuffer[]::new);
+            leastBytes = Math.min(leastBytes, bytesAllocatedBy(() -> apply(engine, log.timestampMs(), part)));
+        }
+
+        assertEquals(200, engine.refusals(RefusalCode.SEAT_DECLINED));
+        assertTrue(leastBytes < 500, leastBytes + " bytes");
+    }
+
+    private static void apply(final Engine engine, final long timestampMs, final DirectBuffer[] entries)
+    {
+        for (final DirectBuffer entry : entries)
+        {
+            engine.apply(timestampMs, 0, entry, 0, entry.capacity());
+        }
     }
 
     private static long bytesAllocatedBy(final Runnable work)

@@ -16,6 +16,7 @@ import io.muster.codecs.InstanceStartedEncoder;
 import io.muster.codecs.JoinEncoder;
 import io.muster.codecs.JoinRoomEncoder;
 import io.muster.codecs.Keyword;
+import io.muster.codecs.LeaveDecoder;
 import io.muster.codecs.LeaveEncoder;
 import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.codecs.NodeKind;
@@ -306,7 +307,10 @@ public final class BatchBuilder
     {
         final int message = request(userId, requestSeq, ackedEventSeq);
         leave.wrapAndApplyHeader(buffer, message, header).requestSeq(requestSeq).instanceId(instanceId).inputSeq(0);
-        return addRequest(message, leave.encodedLength());
+        final int blockLength = playerVersion < LeaveDecoder.inputSeqSinceVersion() ?
+            LeaveEncoder.inputSeqEncodingOffset() : leave.encodedLength();
+        header.blockLength(blockLength);
+        return addRequest(message, blockLength);
     }
 
     /** Adds a request that consists of any bytes. */

@@ -245,7 +245,7 @@ public final class SimulatedPlayer implements ConnectionListener
         onDisconnected();
         switch (code)
         {
-            case LOGGED_OUT, USER_UNKNOWN -> forget();
+            case LOGGED_OUT, KICKED, USER_UNKNOWN -> forget();
             case NAME_TAKEN, USERS_FULL -> isRejected = true;
             default ->
             {

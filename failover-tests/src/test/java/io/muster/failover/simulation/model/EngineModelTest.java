@@ -74,9 +74,9 @@ class EngineModelTest
         {
             final RandomEngineRun randomRun =
                 new RandomEngineRun(seed, receivedKinds, RandomEngineRun.SETTINGS.with(ClusterSetting.NODES_MAX, 7));
-            randomRun.useRooms();
             run(randomRun, seed, STEPS / 8, STEPS);
             randomRun.addWorld();
+            randomRun.useRooms();
             run(randomRun, seed, 2 * STEPS, STEPS);
         }
 

@@ -64,9 +64,9 @@ final class ModelComparison
         }
 
         assertEquals(expected.isUp(), engine.nodes().isUp(slot));
-        assertEquals(expected.bytes(), engine.nodes().outbox(slot).bytes());
         assertEquals(expected.sentEvents().subList(readSeq, expected.sentEvents().size()).stream()
             .map(ModelNode.OutboxEvent::event).toList(), received);
+        assertEquals(expected.bytes(), engine.nodes().outbox(slot).bytes());
         received.forEach((event) -> receivedKinds.add(kindOf(event)));
     }
 

@@ -222,8 +222,12 @@ final class RandomCommands
                     .requestSeq(requestSeq).instanceId(instanceId);
                 yield (version > 1 ? join.putJoinData(NO_BYTES, 0, 0) : join).limit();
             }
-            default -> new LeaveEncoder().wrapAndApplyHeader(buffer, 0, header)
-                .requestSeq(requestSeq).instanceId(instanceId).limit();
+            default ->
+            {
+                new LeaveEncoder().wrapAndApplyHeader(buffer, 0, header).requestSeq(requestSeq).instanceId(instanceId);
+                header.blockLength(LeaveEncoder.inputSeqEncodingOffset()); // These versions have no inputSeq.
+                yield MessageHeaderEncoder.ENCODED_LENGTH + LeaveEncoder.inputSeqEncodingOffset();
+            }
         };
         header.version(version);
 

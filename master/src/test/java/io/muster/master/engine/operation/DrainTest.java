@@ -8,12 +8,14 @@ import io.muster.codecs.DeadlineAction;
 import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.codecs.OperationKind;
 import io.muster.codecs.RefusalCode;
+import io.muster.codecs.SeatReason;
 import io.muster.codecs.TargetKind;
 import io.muster.master.engine.TestLog;
 import io.muster.master.engine.TestNode;
 import io.muster.master.engine.command.ApplyResult;
 import io.muster.master.engine.findrecords.FindRecordsBuilder;
 import io.muster.master.engine.findrecords.QueryResult;
+import io.muster.master.engine.settings.FeatureLevel;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -232,6 +234,27 @@ class DrainTest
         first.receive();
         log.advance(TIMEOUT_MS);
         assertEquals(List.of("NodeDraining 1 TRUE spread 0 2:1000"), first.receive());
+    }
+
+    @Test
+    void shouldAskTheGamesOfADrainedNodeToEndAtTheDeadline()
+    {
+        log.raiseFeatureLevel(FeatureLevel.ROOMS);
+        first.send((it) -> it.create(1, 1, "arena", 0));
+        game.send((it) -> it.started(1).accepted(1, 1));
+        isForced = true;
+        atDeadline = DeadlineAction.STOP;
+        drain(3);
+        game.receive();
+        first.receive();
+
+        log.advance(TIMEOUT_MS);
+        assertEquals(List.of("EndInstance 1 NODE_DRAINED"), game.receive());
+        assertEquals(List.of(), first.receive());
+
+        game.send((it) -> it.ended(1, SeatReason.NODE_DRAINED));
+        assertEquals(List.of("UserUnseated 1 in 1", "SeatClosed 1 request 0 event 2 in 1 NODE_DRAINED"),
+            first.receive());
     }
 
     @Test
