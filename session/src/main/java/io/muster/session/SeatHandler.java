@@ -94,10 +94,12 @@ final class SeatHandler implements Feature
         }
     }
 
+    /** Drops the reply to an earlier connection: a restarted client would continue with numbers that are stale. */
     void on(final SeatAttachedDecoder packet)
     {
         final Player player = playerWithSeat(packet.userId(), packet.instanceId(), packet.eventSeq());
-        if (player != null)
+        if (player != null && (packet.attachment() >= player.seat.attachment ||
+            packet.attachment() == SeatAttachedDecoder.attachmentNullValue()))
         {
             player.seat.isAttached = true;
             publisher.attached(player, packet);

@@ -224,7 +224,7 @@ class AgentAllocationTest implements OutboundListener
                     .wrapAndApplyHeader(buffer, 0, header).userId(USER_ID).requestSeq(0).eventSeq(1)
                     .instanceId(INSTANCE_ID).gameNodeId(9).encodedLength());
             final int length = new SeatAttachedEncoder().wrapAndApplyHeader(buffer, 0, header)
-                .instanceId(INSTANCE_ID).userId(USER_ID).eventSeq(1).ackedInputSeq(0).encodedLength();
+                .instanceId(INSTANCE_ID).userId(USER_ID).eventSeq(1).ackedInputSeq(0).attachment(1).encodedLength();
             listener.onPacket(buffer, 0, MessageHeaderEncoder.ENCODED_LENGTH + length);
         }
 

@@ -49,6 +49,8 @@ public final class ScriptedMaster
 
     /** Of the next packets of the game node. By default they have none, like those of an earlier version. */
     long packetEventSeq = SeatOutputEncoder.eventSeqNullValue();
+    /** The attachment in later SeatAttached packets; none by default, as from a game node of an earlier version. */
+    public int packetAttachment = SeatAttachedEncoder.attachmentNullValue();
 
     public ScriptedMaster(final FakeBackend backend)
     {
@@ -235,7 +237,7 @@ public final class ScriptedMaster
         final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();
         backend.enqueuePacket(buffer, new SeatAttachedEncoder().wrapAndApplyHeader(buffer, 0, header)
             .instanceId(instanceId).userId(userId).eventSeq(packetEventSeq).ackedInputSeq(ackedInputSeq)
-            .encodedLength());
+            .attachment(packetAttachment).encodedLength());
     }
 
     public void seatFlushed(final long instanceId, final long userId, final long eventSeq)

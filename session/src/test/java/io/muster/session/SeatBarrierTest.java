@@ -88,6 +88,18 @@ class SeatBarrierTest
     }
 
     @Test
+    void shouldNotPassOnTheNumbersForAnEarlierConnection()
+    {
+        final RawPlayer player = fixture.seated(500, 70);
+        fixture.master.packetAttachment = 0;
+        fixture.master.seatAttached(70, 500, 3);
+        fixture.master.packetAttachment = 1;
+        fixture.master.seatAttached(70, 500, 4);
+
+        assertEquals(4, fixture.expectMessage(player, AttachedDecoder.TEMPLATE_ID).attached().ackedInputSeq());
+    }
+
+    @Test
     void shouldNotFlushALaterSeatForARepeatedLeave()
     {
         final RawPlayer player = fixture.seated(500, 70);

@@ -79,6 +79,10 @@ final class LedgerGame implements Game
     @Override
     public void leave(final int seat, final Player player, final LeaveReason reason)
     {
+        if (reason == LeaveReason.LEFT && inputs[seat] > 0)
+        {
+            type.arrivals().onLeaveCalled(players[seat], stays[seat], inputs[seat]);
+        }
         players[seat] = NOBODY;
     }
 
@@ -110,6 +114,7 @@ final class LedgerGame implements Game
     {
         LedgerPayload.putOutput(output, players[seat], ++outputs[seat], inputs[seat]);
         stage.send(seat, output, 0, LedgerPayload.BYTES);
+        type.arrivals().onOutputSent(players[seat], stays[seat], outputs[seat]);
     }
 
     private void grant(final int seat, final GameAction action)
@@ -117,7 +122,11 @@ final class LedgerGame implements Game
         switch (action)
         {
             case END -> stage.end();
-            case RELEASE -> stage.releaseSeat(seat);
+            case RELEASE ->
+            {
+                stage.releaseSeat(seat);
+                players[seat] = NOBODY;
+            }
             case DESCRIBE -> describe(stage.random().nextInt(96));
             case FLOOD ->
             {

@@ -20,12 +20,15 @@ public final class LedgerGameType implements GameType
     private final int seatsMax;
     private final boolean declares;
     private final SimulationCounters counters;
+    private final SentBeforeClosedArrives arrivals;
     private boolean isFaultless;
 
     /** @param declares true if it declares attributes and tags. */
     public LedgerGameType(
-        final String name, final int seatsMax, final boolean declares, final SimulationCounters counters)
+        final String name, final int seatsMax, final boolean declares, final SimulationCounters counters,
+        final SentBeforeClosedArrives arrivals)
     {
+        this.arrivals = arrivals;
         this.counters = counters;
         this.name = name;
         this.seatsMax = seatsMax;
@@ -46,6 +49,11 @@ public final class LedgerGameType implements GameType
     SimulationCounters counters()
     {
         return counters;
+    }
+
+    SentBeforeClosedArrives arrivals()
+    {
+        return arrivals;
     }
 
     boolean declares()

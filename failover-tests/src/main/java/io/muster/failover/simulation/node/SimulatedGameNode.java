@@ -1,5 +1,6 @@
 package io.muster.failover.simulation.node;
 
+import io.muster.failover.simulation.game.SentBeforeClosedArrives;
 import io.muster.failover.simulation.runtime.InvariantViolation;
 import io.muster.failover.simulation.runtime.SeededRandom;
 import io.muster.game.GameType;
@@ -57,7 +58,7 @@ public final class SimulatedGameNode extends SimulatedNode
             "game.instancesMax", String.valueOf(capacity),
             "game.inputsMax", "16",
             "game.outputsMax", "16k",
-            "game.linger", "3s",
+            "game.linger", SentBeforeClosedArrives.OUTPUTS_WAIT_MS + "ms",
             "game.controlRing", "256k",
             "game.packetRing", "256k")));
     }

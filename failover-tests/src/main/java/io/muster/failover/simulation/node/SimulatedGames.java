@@ -2,6 +2,7 @@ package io.muster.failover.simulation.node;
 
 import io.muster.codecs.GameTypes;
 import io.muster.failover.simulation.game.LedgerGameType;
+import io.muster.failover.simulation.game.SentBeforeClosedArrives;
 import io.muster.failover.simulation.runtime.SimulationCounters;
 
 import java.util.ArrayList;
@@ -39,12 +40,13 @@ public final class SimulatedGames
     }
 
     /** Returns the types that game nodes run. @param declares true if they declare attributes and tags. */
-    public static List<LedgerGameType> types(final boolean declares, final SimulationCounters counters)
+    public static List<LedgerGameType> types(
+        final boolean declares, final SimulationCounters counters, final SentBeforeClosedArrives arrivals)
     {
         final List<LedgerGameType> types = new ArrayList<>();
         for (int game = 0; game < count() - 1; game++)
         {
-            types.add(new LedgerGameType(NAMES[game], SEATS_MAX[game], declares, counters));
+            types.add(new LedgerGameType(NAMES[game], SEATS_MAX[game], declares, counters, arrivals));
         }
         return types;
     }

@@ -1,11 +1,15 @@
 package io.muster.failover.simulation.player;
 
 import io.muster.client.state.Seat;
+import io.muster.codecs.AttachedDecoder;
 import io.muster.codecs.OutputDecoder;
-import io.muster.failover.simulation.game.LedgerPayload;
+import io.muster.codecs.SeatClosedDecoder;
 import io.muster.failover.simulation.game.GameAction;
+import io.muster.failover.simulation.game.LedgerPayload;
+import io.muster.failover.simulation.game.SentBeforeClosedArrives;
 import io.muster.failover.simulation.node.SimulatedConnection;
 import io.muster.failover.simulation.runtime.InvariantViolation;
+import org.agrona.collections.IntArrayList;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
@@ -20,14 +24,23 @@ final class PlayLedger
     private final PlayerFrameWriter writer;
     private final Seat seat = new Seat(INPUTS_MAX, (INPUTS_MAX + 1) * LedgerPayload.BYTES);
     private final UnsafeBuffer input = new UnsafeBuffer(new byte[LedgerPayload.BYTES]);
+    private final SentBeforeClosedArrives arrivals;
+    /** For each output that any client of the player has received, the inputs that the game had answered with it. */
+    private final IntArrayList answeredByOutput = new IntArrayList();
     private int seating;
     private int inputs;
     private int outputs;
     private int answeredInputs;
     private boolean isLastInputSent;
+    /** The first Leave of this seat, or 0. */
+    private long leaveSeq;
+    private long leaveNs;
+    /** The inputs before that Leave; 0 if the connection has changed since, which ends the wait for them. */
+    private int inputsBeforeLeave;
 
-    PlayLedger(final int player, final PlayerFrameWriter writer)
+    PlayLedger(final int player, final PlayerFrameWriter writer, final SentBeforeClosedArrives arrivals)
     {
+        this.arrivals = arrivals;
         this.player = player;
         this.writer = writer;
     }
@@ -41,6 +54,41 @@ final class PlayLedger
         outputs = 0;
         answeredInputs = 0;
         isLastInputSent = false;
+        leaveSeq = 0;
+        answeredByOutput.clear();
+    }
+
+    /** Forgets what the client knows of the seat. The numbers come with the next Attached. */
+    void restart(final long nowNs)
+    {
+        seat.take(seat.instanceId(), seat.index(), seat.seatsMax(), nowNs);
+        seat.awaitNumbers();
+    }
+
+    void onLeaveSent(final long requestSeq, final long nowNs)
+    {
+        if (leaveSeq == 0)
+        {
+            leaveSeq = requestSeq;
+            leaveNs = nowNs;
+            inputsBeforeLeave = (int)lastInputSeq();
+        }
+    }
+
+    /** Returns the number of the last input of the client, or 0. */
+    long lastInputSeq()
+    {
+        return seat.instanceId() == 0 ? 0 : seat.inputs().lastSeq();
+    }
+
+    void onClosed(final SeatClosedDecoder message)
+    {
+        if (leaveSeq != 0 && message.requestSeq() == leaveSeq)
+        {
+            arrivals.onLeft(player, seating, inputsBeforeLeave, leaveNs);
+        }
+        arrivals.onSeatClosed(player, seating, message.reason(), answeredByOutput.size());
+        release();
     }
 
     void release()
@@ -52,13 +100,14 @@ final class PlayLedger
     void resume(final long nowNs)
     {
         seat.resume(nowNs);
+        inputsBeforeLeave = 0;
     }
 
     /** Adds an input, if there is room for one. */
     void play(final GameAction action, final long nowNs)
     {
         LedgerPayload.putInput(input, player, seating, inputs + 1, action);
-        if (seat.instanceId() != 0 && seat.addInput(input, 0, LedgerPayload.BYTES, nowNs) != 0)
+        if (seat.instanceId() != 0 && seat.isNumbered() && seat.addInput(input, 0, LedgerPayload.BYTES, nowNs) != 0)
         {
             inputs++;
         }
@@ -67,24 +116,47 @@ final class PlayLedger
     /** Sends one last input, which shows whether the game still answers. */
     void playLast(final long nowNs)
     {
-        if (!isLastInputSent)
+        if (!isLastInputSent && seat.isNumbered())
         {
             isLastInputSent = true;
             play(GameAction.NOTHING, nowNs);
         }
     }
 
-    void onAttached(final long instanceId, final long ackedInputSeq, final long nowNs)
+    void onAttached(final AttachedDecoder message, final long nowNs)
     {
-        if (instanceId != 0 && instanceId == seat.instanceId())
+        if (message.instanceId() != 0 && message.instanceId() == seat.instanceId())
         {
-            seat.onAttached(ackedInputSeq, nowNs);
+            if (!seat.isNumbered())
+            {
+                continueAfter(message.ackedInputSeq(), message.ackedOutputSeq());
+            }
+            seat.onNumbers(message.ackedInputSeq(), message.ackedOutputSeq(), message.ackedStateSeq());
+            seat.onAttached(message.ackedInputSeq(), nowNs);
         }
+    }
+
+    /** A restarted client may lose its unanswered inputs, and may get unacknowledged outputs again; nothing else. */
+    private void continueAfter(final long inputSeq, final long outputSeq)
+    {
+        final int received = answeredByOutput.size();
+        InvariantViolation.check(
+            inputSeq >= answeredWith(received) && inputSeq <= inputs && outputSeq >= 0 && outputSeq <= received,
+            "RestartKeepsSeat", "player " + player + " in " + this + " continues after input " + inputSeq +
+            " and output " + outputSeq);
+        inputs = (int)inputSeq;
+        outputs = (int)outputSeq;
+        answeredInputs = answeredWith(outputs);
+    }
+
+    private int answeredWith(final int output)
+    {
+        return output == 0 ? 0 : answeredByOutput.getInt(output - 1);
     }
 
     void onOutput(final OutputDecoder message, final long nowNs)
     {
-        if (message.instanceId() == 0 || message.instanceId() != seat.instanceId())
+        if (message.instanceId() == 0 || message.instanceId() != seat.instanceId() || !seat.isNumbered())
         {
             return;
         }
@@ -108,6 +180,10 @@ final class PlayLedger
         }
         outputs++;
         answeredInputs = inputCount;
+        if (outputs > answeredByOutput.size())
+        {
+            answeredByOutput.addInt(inputCount);
+        }
     }
 
     /**
@@ -138,10 +214,15 @@ final class PlayLedger
         return seat.instanceId();
     }
 
+    int answeredInputs()
+    {
+        return answeredInputs;
+    }
+
     /** True if the game has answered every input, including the last one. */
     boolean isAnswered()
     {
-        return seat.instanceId() == 0 || isLastInputSent && answeredInputs == inputs;
+        return seat.instanceId() == 0 || isLastInputSent && seat.isNumbered() && answeredInputs == inputs;
     }
 
     @Override

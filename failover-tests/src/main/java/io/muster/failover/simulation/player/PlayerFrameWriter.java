@@ -41,9 +41,9 @@ final class PlayerFrameWriter
         return send(to, resume.encodedLength());
     }
 
-    boolean logout(final SimulatedConnection to)
+    boolean logout(final SimulatedConnection to, final long inputSeq)
     {
-        return send(to, logout.wrapAndApplyHeader(buffer, AT, header).clientNs(0).encodedLength());
+        return send(to, logout.wrapAndApplyHeader(buffer, AT, header).clientNs(0).inputSeq(inputSeq).encodedLength());
     }
 
     boolean eventAck(final SimulatedConnection to, final long eventSeq)

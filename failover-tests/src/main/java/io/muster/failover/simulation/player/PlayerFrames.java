@@ -10,6 +10,7 @@ import io.muster.codecs.SeatGrantedDecoder;
 import io.muster.codecs.UserDescribedDecoder;
 import io.muster.codecs.WelcomeDecoder;
 import io.muster.codecs.match.TextHash;
+import io.muster.failover.simulation.game.SentBeforeClosedArrives;
 import io.muster.failover.simulation.runtime.SimulationScheduler;
 import org.agrona.DirectBuffer;
 
@@ -26,11 +27,13 @@ final class PlayerFrames
     private final OutputDecoder output = new OutputDecoder();
     private final UserDescribedDecoder userDescribed = new UserDescribedDecoder();
     private final SimulationScheduler schedule;
+    private final SentBeforeClosedArrives arrivals;
 
     private long hash;
 
-    PlayerFrames(final SimulationScheduler schedule)
+    PlayerFrames(final SimulationScheduler schedule, final SentBeforeClosedArrives arrivals)
     {
+        this.arrivals = arrivals;
         this.schedule = schedule;
     }
 
@@ -42,6 +45,11 @@ final class PlayerFrames
     long hash()
     {
         return hash;
+    }
+
+    SentBeforeClosedArrives arrivals()
+    {
+        return arrivals;
     }
 
     PlayerFrameWriter writer()
@@ -76,6 +84,7 @@ final class PlayerFrames
     {
         final byte[] key = new byte[message.keyLength()];
         message.getKey(key, 0, key.length);
+        player.checkRestoredSeat(message);
         player.onWelcome(message.userId(), message.requestSeq(), message.eventSeq(), key);
     }
 

@@ -37,11 +37,11 @@ record PlayerRequest(long requestSeq, DirectBuffer frame)
             .requestSeq(requestSeq).instanceId(instanceId).putJoinData(buffer, 0, 0).limit());
     }
 
-    static DirectBuffer leave(final long requestSeq, final long instanceId)
+    static DirectBuffer leave(final long requestSeq, final long instanceId, final long inputSeq)
     {
         final UnsafeBuffer buffer = new UnsafeBuffer(new byte[BYTES_MAX]);
         return new UnsafeBuffer(buffer, 0, new LeaveEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder())
-            .requestSeq(requestSeq).instanceId(instanceId).limit());
+            .requestSeq(requestSeq).instanceId(instanceId).inputSeq(inputSeq).limit());
     }
 
     @Override

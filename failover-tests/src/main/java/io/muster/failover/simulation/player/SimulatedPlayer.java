@@ -5,10 +5,12 @@ import io.muster.codecs.OutputDecoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.SeatClosedDecoder;
 import io.muster.codecs.SeatGrantedDecoder;
+import io.muster.codecs.WelcomeDecoder;
 import io.muster.failover.simulation.game.GameAction;
 import io.muster.failover.simulation.node.ConnectionListener;
 import io.muster.failover.simulation.node.SimulatedConnection;
 import io.muster.failover.simulation.node.SimulatedSessionNode;
+import io.muster.failover.simulation.runtime.InvariantViolation;
 import org.agrona.DirectBuffer;
 
 import java.nio.charset.StandardCharsets;
@@ -43,13 +45,15 @@ public final class SimulatedPlayer implements ConnectionListener
     private boolean isRejected;
     private boolean hasQuit;
     private boolean isOutOfSync;
+    /** True from a restart of its client until the next Welcome. */
+    private boolean isRestarted;
 
     SimulatedPlayer(final int index, final String name, final PlayerFrames frames)
     {
         this.index = index;
         this.name = name.getBytes(StandardCharsets.UTF_8);
         this.frames = frames;
-        play = new PlayLedger(index, frames.writer());
+        play = new PlayLedger(index, frames.writer(), frames.arrivals());
         requests = new SentRequests(frames.writer(), ledger);
         acks = new EventAcks(frames.writer(), index);
     }
@@ -70,7 +74,8 @@ public final class SimulatedPlayer implements ConnectionListener
     private void enter()
     {
         state = PlayerState.ENTERING;
-        final boolean isSent = key == null ? logIn() : frames.writer().resume(connection, ledger.eventSeq(), key);
+        final boolean isSent = key == null ?
+            logIn() : frames.writer().resume(connection, isRestarted ? 0 : ledger.eventSeq(), key);
         if (!isSent)
         {
             disconnect();
@@ -98,6 +103,27 @@ public final class SimulatedPlayer implements ConnectionListener
         onDisconnected();
     }
 
+    /**
+     * Ends its client, and starts another that has only the key. The unacknowledged inputs and all numbers of the seat
+     * are lost. The ledgers remain, since they check what the new client is told.
+     */
+    public void restart()
+    {
+        loseConnection();
+        isRestarted = true;
+        play.restart(frames.nowNs());
+    }
+
+    /** Checks that a restarted client is told of the seat that it had, unless a later message has closed the seat. */
+    void checkRestoredSeat(final WelcomeDecoder message)
+    {
+        if (isRestarted && instanceId() != 0 && message.userId() == userId && message.eventSeq() == ledger.eventSeq())
+        {
+            InvariantViolation.check(message.instanceId() == instanceId(), "RestartKeepsSeat",
+                this + " is welcomed to instance " + message.instanceId());
+        }
+    }
+
     /** Makes this the last connection of the player. */
     public void quit()
     {
@@ -114,7 +140,7 @@ public final class SimulatedPlayer implements ConnectionListener
     /** Logs out, which removes its user. */
     void logOut()
     {
-        frames.writer().logout(connection);
+        frames.writer().logout(connection, play.lastInputSeq());
     }
 
     /** The master has dropped messages for this player. It logs out, and continues as a new user. */
@@ -162,7 +188,17 @@ public final class SimulatedPlayer implements ConnectionListener
     /** Requests to leave its seat. */
     public void leave()
     {
-        request((requestSeq) -> PlayerRequest.leave(requestSeq, instanceId()));
+        leave(instanceId());
+    }
+
+    /** Requests to leave an instance, in which it may have no seat. */
+    void leave(final long instanceId)
+    {
+        request((requestSeq) ->
+        {
+            play.onLeaveSent(requestSeq, frames.nowNs());
+            return PlayerRequest.leave(requestSeq, instanceId, play.lastInputSeq());
+        });
     }
 
     /** Sends a message of a facet, if the player is logged in and there is room. */
@@ -187,7 +223,7 @@ public final class SimulatedPlayer implements ConnectionListener
     }
 
     /** Sends an input, if it has a seat. */
-    void play(final GameAction action)
+    public void play(final GameAction action)
     {
         play.play(action, frames.nowNs());
         sendDue();
@@ -261,6 +297,11 @@ public final class SimulatedPlayer implements ConnectionListener
             forget();
         }
         ledger.onWelcome(newUserId, appliedSeq, newEventSeq);
+        if (isRestarted)
+        {
+            isRestarted = false;
+            acks.onEvent(frames.nowNs());
+        }
         state = PlayerState.IN;
         userId = newUserId;
         key = newKey;
@@ -287,7 +328,7 @@ public final class SimulatedPlayer implements ConnectionListener
         {
             if (play.instanceId() == message.instanceId())
             {
-                play.release();
+                play.onClosed(message);
             }
             onAnswered(message.requestSeq());
         }
@@ -295,7 +336,7 @@ public final class SimulatedPlayer implements ConnectionListener
 
     void on(final AttachedDecoder message)
     {
-        play.onAttached(message.instanceId(), message.ackedInputSeq(), frames.nowNs());
+        play.onAttached(message, frames.nowNs());
         sendDue();
     }
 
@@ -458,6 +499,12 @@ public final class SimulatedPlayer implements ConnectionListener
     public long instanceId()
     {
         return play.instanceId();
+    }
+
+    /** Returns the number of inputs that the game has answered in the present or the last seat. */
+    public int answeredInputs()
+    {
+        return play.answeredInputs();
     }
 
     /** Returns the id of its user, or 0. */

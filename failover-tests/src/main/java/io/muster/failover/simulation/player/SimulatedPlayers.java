@@ -1,6 +1,7 @@
 package io.muster.failover.simulation.player;
 
 import io.muster.failover.simulation.game.GameAction;
+import io.muster.failover.simulation.game.SentBeforeClosedArrives;
 import io.muster.failover.simulation.node.SimulatedGames;
 import io.muster.failover.simulation.node.SimulatedSessionNode;
 import io.muster.failover.simulation.runtime.SeededRandom;
@@ -38,14 +39,13 @@ public final class SimulatedPlayers
      */
     public SimulatedPlayers(
         final SimulationScheduler schedule, final SeededRandom random, final List<SimulatedSessionNode> nodes,
-            final int count,
-        final int featurePercent)
+        final int count, final int featurePercent, final SentBeforeClosedArrives arrivals)
     {
         this.featurePercent = featurePercent;
         this.schedule = schedule;
         this.random = random;
         this.nodes = nodes;
-        frames = new PlayerFrames(schedule);
+        frames = new PlayerFrames(schedule, arrivals);
         for (int i = 0; i < count; i++)
         {
             final int name = i % 10 == 9 ? i - 1 : i; // Some players log in with the name of another.
@@ -128,6 +128,11 @@ public final class SimulatedPlayers
         {
             player.resendLatest();
         }
+        else if (choice < 17 && player.instanceId() != 0 && !player.isWaiting())
+        {
+            player.restart();
+            connect(player, rest);
+        }
         else if (choice < 50 && player.instanceId() != 0)
         {
             player.play(GameAction.of(rest));
@@ -148,8 +153,7 @@ public final class SimulatedPlayers
         final SimulatedPlayer other = players.get(roll / CHOICES % players.size());
         if (player.instanceId() != 0 && choice < 70 || choice < 3)
         {
-            player.request((requestSeq) -> PlayerRequest.leave(
-                requestSeq, player.instanceId() != 0 ? player.instanceId() : other.instanceId()));
+            player.leave(player.instanceId() != 0 ? player.instanceId() : other.instanceId());
         }
         else if (other.instanceId() != 0 && choice < 60)
         {

@@ -58,7 +58,8 @@ public final class StoreFeature implements SimulatedFeature
         world = newWorld;
         random = world.splitRandom();
         store = new SimulatedStore(world);
-        innerType = new LedgerGameType(VaultGame.NAME, VaultGame.Type.SEATS, false, world.counters());
+        innerType = new LedgerGameType(VaultGame.NAME, VaultGame.Type.SEATS, false, world.counters(),
+            world.arrivals());
         world.nodes().stream().filter(SimulatedGameNode.class::isInstance).map(SimulatedGameNode.class::cast)
             .forEach(gameNodes::add);
         for (int i = 0; i < NODES; i++)

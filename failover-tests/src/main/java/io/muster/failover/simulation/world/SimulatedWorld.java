@@ -2,6 +2,7 @@ package io.muster.failover.simulation.world;
 
 import io.muster.failover.simulation.fault.SimulationShape;
 import io.muster.failover.simulation.game.LedgerGameType;
+import io.muster.failover.simulation.game.SentBeforeClosedArrives;
 import io.muster.failover.simulation.invariant.InvariantChecker;
 import io.muster.failover.simulation.log.SimulatedCluster;
 import io.muster.failover.simulation.node.LoadNode;
@@ -45,6 +46,7 @@ public final class SimulatedWorld
     private final List<SimulatedNode> nodes = new ArrayList<>();
     private final SimulationScheduler schedule = new SimulationScheduler();
     private final SimulationCounters counters = new SimulationCounters();
+    private final SentBeforeClosedArrives arrivals = new SentBeforeClosedArrives(schedule);
     private final SimulationShape shape;
     private final SeededRandom random;
     private final List<SimulatedFeature> features;
@@ -67,10 +69,11 @@ public final class SimulatedWorld
         checker = new InvariantChecker(shape.log().engine(), counters);
         cluster = new SimulatedCluster(shape.log(), schedule, network, counters, random.split(), checker);
         context = new SimulationContext(schedule, cluster, checker, counters);
-        gameTypes = SimulatedGames.types(!shape.log().isOlderBuild(), counters);
+        gameTypes = SimulatedGames.types(!shape.log().isOlderBuild(), counters, arrivals);
         loadNode = new LoadNode(LOAD_NODE_ID, context, random.split());
         addNodes();
-        players = new SimulatedPlayers(schedule, random.split(), sessionNodes, shape.players(), shape.featurePercent());
+        players = new SimulatedPlayers(
+            schedule, random.split(), sessionNodes, shape.players(), shape.featurePercent(), arrivals);
         cycles = random.split();
         checker.observe(cluster, nodes);
         features.forEach((feature) -> feature.join(this));
@@ -205,6 +208,11 @@ public final class SimulatedWorld
     public SimulationCounters counters()
     {
         return counters;
+    }
+
+    public SentBeforeClosedArrives arrivals()
+    {
+        return arrivals;
     }
 
     public SimulationContext context()

@@ -1,0 +1,68 @@
+package io.muster.failover.simulation;
+
+import io.muster.failover.simulation.game.GameAction;
+import io.muster.failover.simulation.node.SimulatedGames;
+import io.muster.failover.simulation.player.SimulatedPlayer;
+import io.muster.failover.simulation.world.SimulatedWorld;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+import java.util.function.BooleanSupplier;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+/** Scripts the end of a seat and the restart of a client, with the real master, session nodes and game nodes. */
+class SeatScenarioTest
+{
+    private static final int INPUTS = 3;
+
+    private final SimulatedWorld world = SimulatedWorld.scripted(1);
+    private final SimulatedPlayer player = world.players().add();
+
+    /** The world sends the first input of each seat. */
+    @BeforeEach
+    void takeASeat()
+    {
+        await(player::isFree);
+        player.create(SimulatedGames.typeOf(0));
+        await(() -> player.answeredInputs() == 1);
+    }
+
+    @Test
+    void shouldAnswerTheLastInputsBeforeALeave()
+    {
+        playAll();
+        player.leave();
+        await(player::isFree);
+
+        assertEquals(1 + INPUTS, player.answeredInputs());
+    }
+
+    @Test
+    void shouldContinueTheSeatOfARestartedClient()
+    {
+        final long instanceId = player.instanceId();
+        playAll();
+        world.run(20);
+        player.restart();
+        await(() -> player.answeredInputs() == 1 + INPUTS);
+        playAll();
+        world.awaitConvergence();
+
+        assertEquals(instanceId, player.instanceId());
+        assertEquals(1 + 2 * INPUTS, player.answeredInputs());
+    }
+
+    private void playAll()
+    {
+        for (int i = 0; i < INPUTS; i++)
+        {
+            player.play(GameAction.NOTHING);
+        }
+    }
+
+    private void await(final BooleanSupplier condition)
+    {
+        world.await("Scenario", 5_000, condition, "the step does not end");
+    }
+}
