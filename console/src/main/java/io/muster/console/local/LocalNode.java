@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.function.Supplier;
 
 /** One node of a local cluster and its process, which can be stopped and started again. */
@@ -91,6 +92,13 @@ public final class LocalNode
     public Optional<ProcessHandle> process()
     {
         return Optional.ofNullable(process);
+    }
+
+    /** Returns the exit status, if this process has started the node and the node has ended. */
+    public OptionalInt exitStatus()
+    {
+        return parentPipe == null || parentPipe.isAlive() ?
+            OptionalInt.empty() : OptionalInt.of(parentPipe.exitValue());
     }
 
     /**

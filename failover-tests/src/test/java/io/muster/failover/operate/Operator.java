@@ -48,7 +48,7 @@ public record Operator(Path folder)
     static final String QUICKLY = " --settle 0s --grace 3s --yes";
 
     /** With these settings, a pause of a busy machine starts no election and declares no node or player lost. */
-    private static final List<String> PATIENT = List.of(
+    static final List<String> PATIENT = List.of(
         "master.leaderTimeout=3s", "master.canvassTimeout=6s", "master.diskStall=30s", "master.lease=30s",
         "master.sessionTimeout=30s", "master.startTimeout=30s", "link.newLeaderTimeout=10s", "queries.timeout=10s",
         "session.heartbeat=10s");

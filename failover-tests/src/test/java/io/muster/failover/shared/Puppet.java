@@ -11,10 +11,12 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.LinkedList;
 import java.util.List;
 import java.util.ServiceLoader;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * A game that does what its players order, and sends nothing else. An input is a text with orders, separated by
@@ -30,6 +32,7 @@ import java.util.stream.IntStream;
  *   whisper SPECTATOR TEXT, dismiss SPECTATOR TEXT    send to a spectator, or release it
  *   services                                     send the names of the game types that ServiceLoader finds
  *   release SEAT TEXT, end, throw TEXT
+ *   exit, hoard                                  end the node: call System.exit(0), or fill the heap for good
  *   decline TEXT, accept                         decline all who want to enter, or accept them again
  *   lock, unlock, unlist, list, label TEXT, map WORD
  *   result RANK..., rank USER_ID=RANK...         report a result by seat, or by player
@@ -76,6 +79,7 @@ public final class Puppet implements Game
     }
 
     private static final String DECLINE = "decline ";
+    private static final List<byte[]> HOARD = new LinkedList<>();
 
     private Stage stage;
     private String farewell;
@@ -180,6 +184,8 @@ public final class Puppet implements Game
             case "release" -> stage.releaseSeat(number(rest), tail(rest));
             case "end" -> stage.end();
             case "throw" -> throw new IllegalStateException(rest);
+            case "exit" -> System.exit(0);
+            case "hoard" -> Stream.generate(() -> new byte[4096]).forEach(HOARD::add);
             case "decline" -> declineText = rest;
             case "accept" -> declineText = null;
             case "lock", "unlock" -> stage.room().lock(verb.equals("lock"));

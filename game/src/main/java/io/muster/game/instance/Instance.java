@@ -82,7 +82,9 @@ public final class Instance implements InstanceAccounts.JoinListener
         {
             state = State.GONE;
             seats.clearBroadcasts();
-            reportFailure(prepared.failure() == null ? runner.failure() : prepared.failure());
+            final boolean isLoaded = prepared.failure() == null;
+            reportFailure(isLoaded ? CrashKind.NOT_STARTED : CrashKind.NOT_LOADED,
+                isLoaded ? runner.failure() : prepared.failure());
         }
         return isStarted;
     }
@@ -263,7 +265,7 @@ public final class Instance implements InstanceAccounts.JoinListener
             recordSnapshot();
             if (runner.failure() != null)
             {
-                reportFailure(runner.failure());
+                reportFailure(CrashKind.THREW, runner.failure());
             }
         }
         close(nowNs);
@@ -346,7 +348,7 @@ public final class Instance implements InstanceAccounts.JoinListener
         }
         else
         {
-            reportFailure(runner.failure());
+            reportFailure(CrashKind.THREW, runner.failure());
             endReason = SeatReason.GAME_FAILED;
             endText = "";
         }
@@ -414,11 +416,9 @@ public final class Instance implements InstanceAccounts.JoinListener
         inputs.clear();
     }
 
-    private void reportFailure(final Throwable failure)
+    private void reportFailure(final CrashKind kind, final Throwable failure)
     {
         host.counters().gamesFailed.increment();
-        final CrashKind kind =
-            prepared.failure() != null ? CrashKind.NOT_LOADED : wheel == null ? CrashKind.NOT_STARTED : CrashKind.THREW;
         host.failures().onError(new GameFailure(type.name(), id, runner.stage().tick(), kind, failure));
     }
 }

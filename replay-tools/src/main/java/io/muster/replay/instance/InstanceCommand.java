@@ -24,6 +24,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicReference;
 
 /** The command {@code replay instance}. */
 @Command(
@@ -41,6 +42,9 @@ import java.util.concurrent.Callable;
     })
 public final class InstanceCommand implements Callable<Integer>
 {
+    /** The heap that the report gets after an OutOfMemoryError. */
+    private static final int RESERVE_BYTES = 4 << 20;
+
     private final ObjectMapper mapper = new ObjectMapper();
     private final List<String> storeSteps = new ArrayList<>();
 
@@ -105,6 +109,7 @@ public final class InstanceCommand implements Callable<Integer>
             spec.commandLine().getErr().println(fatal(replay, call).report());
             Runtime.getRuntime().halt(ErrorCode.GAME_FATAL.exitStatus());
         }));
+        final AtomicReference<byte[]> reserve = new AtomicReference<>(new byte[RESERVE_BYTES]);
         Runtime.getRuntime().addShutdownHook(hook);
         try
         {
@@ -112,6 +117,7 @@ public final class InstanceCommand implements Callable<Integer>
         }
         catch (final VirtualMachineError error)
         {
+            reserve.set(null);
             throw fatal(replay, error);
         }
         finally

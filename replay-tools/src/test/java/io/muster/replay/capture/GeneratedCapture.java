@@ -134,7 +134,7 @@ final class GeneratedCapture implements AutoCloseable
         final CommandBatchEncoder.CommandsEncoder commands = batch.commandsCount(2);
         commands.next().putMessage(part, 0, HEADER + enter.encodedLength());
         final SeatAcceptedEncoder accepted = new SeatAcceptedEncoder().wrapAndApplyHeader(part, 0, header)
-            .instanceId(44).userId(userId);
+            .instanceId(44).userId(userId).eventSeq(0);
         commands.next().putMessage(part, 0, HEADER + accepted.encodedLength());
         return HEADER + batch.encodedLength();
     }
@@ -158,7 +158,7 @@ final class GeneratedCapture implements AutoCloseable
         final EventBatchEncoder.EventsEncoder events = batch.eventsCount(2);
         events.next().putMessage(part, 0, HEADER + entered.encodedLength());
         final UserRefusedEncoder refused = new UserRefusedEncoder().wrapAndApplyHeader(part, 0, header)
-            .connectionId(connectionId + 1).code(RefusalCode.NAME_TAKEN);
+            .connectionId(connectionId + 1).code(RefusalCode.NAME_TAKEN).text("");
         events.next().putMessage(part, 0, HEADER + refused.encodedLength());
         return message(CaptureWay.FROM_MASTER, 0, 0, HEADER + batch.encodedLength());
     }

@@ -1,6 +1,7 @@
 package io.muster.replay.instance;
 
 import io.muster.codecs.AttachSeatEncoder;
+import io.muster.codecs.BooleanType;
 import io.muster.codecs.DetachSeatEncoder;
 import io.muster.codecs.GameTypes;
 import io.muster.codecs.MessageHeaderEncoder;
@@ -13,8 +14,8 @@ import io.muster.game.GameType;
 import io.muster.game.instance.InstanceCounters;
 import io.muster.game.instance.InstanceHost;
 import io.muster.game.instance.InstanceLimits;
-import io.muster.game.output.OutputLimits;
 import io.muster.game.journal.Journal;
+import io.muster.game.output.OutputLimits;
 import io.muster.game.worker.WorkerAgent;
 import io.muster.game.worker.WorkerChannel;
 import io.muster.node.capture.Capture;
@@ -68,7 +69,7 @@ final class CapturingGameHost implements AutoCloseable
         final StartInstanceEncoder encoder = new StartInstanceEncoder();
         encoder.wrapAndApplyHeader(buffer, 0, header)
             .instanceId(instanceId).seed(instanceId * 31).seatsMax((short)4).putGameType(gameType, 0)
-            .attributesCount(0);
+            .matchId(0).queue(0).code(0).isUnlisted(BooleanType.FALSE).attributesCount(0);
         encoder.putParameters(NOTHING, 0, 0);
         event(encoder.encodedLength());
     }
@@ -79,7 +80,7 @@ final class CapturingGameHost implements AutoCloseable
         encoder.wrapAndApplyHeader(buffer, 0, header)
             .instanceId(instanceId).userId(100 * instanceId + seat).seat((short)seat).team((short)0).partyId(0)
             .eventSeq(0).accountId(0).fence(0)
-            .name(name).putJoinData(NOTHING, 0, 0);
+            .name(name).putJoinData(NOTHING, 0, 0).putTicket(NOTHING, 0, 0);
         event(encoder.encodedLength());
     }
 
@@ -95,7 +96,7 @@ final class CapturingGameHost implements AutoCloseable
         final SeatInputEncoder encoder = new SeatInputEncoder();
         encoder.wrapAndApplyHeader(buffer, 0, header)
             .instanceId(instanceId).userId(100 * instanceId + seat).inputSeq(inputSeq).ackedOutputSeq(0)
-            .ackedStateSeq(0).eventSeq(0)
+            .ackedStateSeq(0).eventSeq(0).attachment(SeatInputEncoder.attachmentNullValue())
             .putPayload(new byte[]{(byte)value}, 0, 1);
         packet(encoder.encodedLength());
     }
