@@ -407,7 +407,7 @@ public final class SimulatedPlayer implements ConnectionListener
         }
         switch (code)
         {
-            case USER_UNKNOWN ->
+            case USER_UNKNOWN, KICKED ->
             {
                 forget();
                 enter();
