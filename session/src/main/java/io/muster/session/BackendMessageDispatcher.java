@@ -12,6 +12,7 @@ import io.muster.codecs.QueryRefusedDecoder;
 import io.muster.codecs.QueueChangedDecoder;
 import io.muster.codecs.RecordsFoundDecoder;
 import io.muster.codecs.RefusalCode;
+import io.muster.codecs.RoomsFoundDecoder;
 import io.muster.codecs.SeatAttachedDecoder;
 import io.muster.codecs.SeatFlushedDecoder;
 import io.muster.codecs.SeatOutputDecoder;
@@ -58,6 +59,7 @@ final class BackendMessageDispatcher implements BackendListener
     private final RecordsFoundDecoder recordsFound = new RecordsFoundDecoder();
     private final UserFoundDecoder userFound = new UserFoundDecoder();
     private final QueryRefusedDecoder queryRefused = new QueryRefusedDecoder();
+    private final RoomsFoundDecoder roomsFound = new RoomsFoundDecoder();
     private final SeatAttachedDecoder seatAttached = new SeatAttachedDecoder();
     private final SeatOutputDecoder seatOutput = new SeatOutputDecoder();
     private final SeatStateDecoder seatState = new SeatStateDecoder();
@@ -169,10 +171,22 @@ final class BackendMessageDispatcher implements BackendListener
                 features.queries.on(recordsFound.wrapAndApplyHeader(buffer, offset, header));
             case UserFoundDecoder.TEMPLATE_ID ->
                 features.queries.on(userFound.wrapAndApplyHeader(buffer, offset, header));
-            case QueryRefusedDecoder.TEMPLATE_ID ->
-                features.queries.on(queryRefused.wrapAndApplyHeader(buffer, offset, header));
+            case QueryRefusedDecoder.TEMPLATE_ID -> on(queryRefused.wrapAndApplyHeader(buffer, offset, header));
+            case RoomsFoundDecoder.TEMPLATE_ID ->
+            {
+                if (!features.watches.on(roomsFound.wrapAndApplyHeader(buffer, offset, header)))
+                {
+                    forwardResult(buffer, offset, length);
+                }
+            }
             default -> forwardResult(buffer, offset, length);
         }
+    }
+
+    private void on(final QueryRefusedDecoder result)
+    {
+        features.queries.on(result);
+        features.watches.onQueryFailed(result.queryId(), result.code());
     }
 
     /** Forwards a result that the schema addresses to the player, without decoding it. */
@@ -192,6 +206,7 @@ final class BackendMessageDispatcher implements BackendListener
     public void onQueryTimeout(final long queryId)
     {
         features.queries.onTimeout(queryId);
+        features.watches.onQueryFailed(queryId, RefusalCode.MASTER_UNAVAILABLE);
     }
 
     @Override

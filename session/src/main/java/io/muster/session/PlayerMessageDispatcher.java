@@ -15,6 +15,8 @@ import io.muster.codecs.OutputAckDecoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.ResumeDecoder;
 import io.muster.codecs.SubmitTicketDecoder;
+import io.muster.codecs.UnwatchRoomsDecoder;
+import io.muster.codecs.WatchRoomsDecoder;
 import io.muster.session.frame.FrameKind;
 import io.muster.session.player.Player;
 import io.muster.session.player.PlayerState;
@@ -41,6 +43,8 @@ final class PlayerMessageDispatcher implements InboundListener
     private final CancelTicketDecoder cancelTicket = new CancelTicketDecoder();
     private final AnswerMatchDecoder answerMatch = new AnswerMatchDecoder();
 
+    private final WatchRoomsDecoder watchRooms = new WatchRoomsDecoder();
+    private final UnwatchRoomsDecoder unwatchRooms = new UnwatchRoomsDecoder();
     private final SessionFeatures features;
 
     PlayerMessageDispatcher(final SessionFeatures features)
@@ -108,6 +112,10 @@ final class PlayerMessageDispatcher implements InboundListener
                 features.tickets.on(player, cancelTicket.wrapAndApplyHeader(buffer, offset, header));
             case AnswerMatchDecoder.TEMPLATE_ID ->
                 features.tickets.on(player, answerMatch.wrapAndApplyHeader(buffer, offset, header));
+            case WatchRoomsDecoder.TEMPLATE_ID ->
+                features.watches.on(player, watchRooms.wrapAndApplyHeader(buffer, offset, header));
+            case UnwatchRoomsDecoder.TEMPLATE_ID ->
+                features.watches.on(player, unwatchRooms.wrapAndApplyHeader(buffer, offset, header));
             default -> forward(player, buffer, offset, length);
         }
     }

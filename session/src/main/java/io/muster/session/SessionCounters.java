@@ -14,6 +14,7 @@ public final class SessionCounters
     final AtomicCounter logins;
     final AtomicCounter resumes;
     final AtomicCounter tickets;
+    final AtomicCounter roomWatches;
     final AtomicCounter calls;
     final AtomicCounter checkIns;
     final AtomicCounter sdkVersionMax;
@@ -35,6 +36,7 @@ public final class SessionCounters
         this.refusals = refusals;
         registered = counters.counter("registered", "1 while this node is registered with the master");
         tickets = counters.counter("tickets", "open tickets of the players");
+        roomWatches = counters.counter("room_watches", "subscriptions of the players to lists of rooms");
         users = counters.counter("users", "users that are connected to this node");
         logins = counters.counter("logins_total", "players welcomed as new users");
         resumes = counters.counter("resumes_total", "players welcomed as users that the master still had");

@@ -14,6 +14,7 @@ import io.muster.session.feature.Feature;
 import io.muster.session.frame.RefusalPublisher;
 import io.muster.session.key.UserKeys;
 import io.muster.session.limit.WrongCodes;
+import io.muster.session.list.RoomWatches;
 import io.muster.session.match.TicketHandler;
 import io.muster.session.player.Player;
 import io.muster.session.player.PlayerPublisher;
@@ -46,6 +47,7 @@ final class SessionFeatures
     final NodeDrain drain;
     final TicketHandler tickets;
 
+    final RoomWatches watches;
     private final Feature[] inOrder;
 
     SessionFeatures(
@@ -84,9 +86,10 @@ final class SessionFeatures
         drain = new NodeDrain(clock, players, new PlayerMover(publisher, sessionNodes,
             (player) -> closer.close(player, RefusalCode.NODE_STOPPING)), commands, settings.drainSettleNs);
         tickets = new TicketHandler(clock, players, publisher, keys, backend, nodeId, counters.tickets);
+        watches = new RoomWatches(settings.lists, clock, players, publisher, backend, nodeId, counters.roomWatches);
 
         // A new feature goes last, so that it sees the user, its seat and its requests up to date.
-        inOrder = new Feature[]{ nodes, users, seats, logins, requests, acks, drain, tickets, world, barrier };
+        inOrder = new Feature[]{ nodes, users, seats, logins, requests, acks, drain, tickets, world, barrier, watches };
     }
 
     void onRegistered()

@@ -2,6 +2,7 @@ package io.muster.session;
 
 import io.muster.node.settings.Settings;
 import io.muster.session.gateway.GatewaySettings;
+import io.muster.session.list.ListSettings;
 
 import java.nio.file.Path;
 import java.util.List;
@@ -14,6 +15,7 @@ public final class SessionSettings
     public final GatewaySettings gateway;
     public final Path keyFile;
     public final long keyLifetimeMs;
+    final ListSettings lists;
     final long loginMaxNs;
     final long accountLoginMaxNs;
     final long enterMaxNs;
@@ -43,6 +45,7 @@ public final class SessionSettings
             "time between the start of a drain and the first moved player, in which load balancers notice it");
         playerQueriesMax = settings.count(
             "session.playerQueriesMax", 8, 1, 100, "limit of pending queries for each player");
+        lists = new ListSettings(settings);
         reservedNames = Stream.of(settings.text("session.reservedNames",
             "admin,administrator,moderator,muster,server,staff,support,system",
             "names that no player may have, and that no name may look like; separated by commas").split(","))

@@ -2,11 +2,13 @@ package io.muster.session;
 
 import com.sun.management.ThreadMXBean;
 import io.muster.codecs.BooleanType;
+import io.muster.codecs.ListedRoomEncoder;
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.codecs.PlayerCallDecoder;
 import io.muster.codecs.PlayerReplyEncoder;
 import io.muster.codecs.RefusalCode;
+import io.muster.codecs.RoomsFoundEncoder;
 import io.muster.codecs.SeatAttachedEncoder;
 import io.muster.codecs.SeatOutputEncoder;
 import io.muster.codecs.SlotsChangedEncoder;
@@ -34,6 +36,7 @@ import org.junit.jupiter.api.Test;
 import java.lang.management.ManagementFactory;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -43,6 +46,7 @@ class AgentAllocationTest implements OutboundListener
 {
     private static final int WARM_UP_CYCLES = 200_000;
     private static final int CYCLES = 100_000;
+    private static final int LIST_UPDATES = 10_000;
     private static final long USER_ID = 500;
     private static final long INSTANCE_ID = 70;
     private static final long CONNECTION_ID = ConnectionIds.of(1, 0, 0);
@@ -115,6 +119,34 @@ class AgentAllocationTest implements OutboundListener
         assertEquals(CYCLES, playerMessages - replies);
         assertEquals(WARM_UP_CYCLES + CYCLES, backend.calls);
         assertTrue(allocated < 1_000, () -> allocated + " bytes for " + CYCLES + " calls");
+    }
+
+    @Test
+    void shouldNotAllocatePerUpdateOfAWatchedList()
+    {
+        final SessionAgent agent = agent();
+        logIn(agent);
+        sendMessage(PlayerFrameEncoder.watchRooms(1, 100, 1));
+        pollLists(agent, LIST_UPDATES);
+        final long received = playerMessages;
+
+        final ThreadMXBean threads = (ThreadMXBean)ManagementFactory.getThreadMXBean();
+        final long before = threads.getCurrentThreadAllocatedBytes();
+        pollLists(agent, LIST_UPDATES);
+        final long allocated = threads.getCurrentThreadAllocatedBytes() - before;
+
+        assertEquals(LIST_UPDATES, playerMessages - received);
+        assertTrue(allocated < LIST_UPDATES, () -> allocated + " bytes for " + LIST_UPDATES + " updates");
+    }
+
+    /** A list is requested in one cycle, and its result is sent to the player in the next. */
+    private void pollLists(final SessionAgent agent, final int updates)
+    {
+        for (int i = 0; i < 2 * updates; i++)
+        {
+            nowNs += TimeUnit.SECONDS.toNanos(1);
+            agent.doWork();
+        }
     }
 
     private void sendCalls(final SessionAgent agent, final int cycles)
@@ -205,6 +237,10 @@ class AgentAllocationTest implements OutboundListener
         private final UserMessageEncoder message = new UserMessageEncoder();
         private final PlayerReplyEncoder playerReply = new PlayerReplyEncoder();
         private final byte[] callReply = ScriptedWorld.documentWritten(1);
+        private final RoomsFoundEncoder roomsFound = new RoomsFoundEncoder();
+        private final ListedRoomEncoder room = new ListedRoomEncoder();
+        private long pendingQueryId;
+        private long roomId;
         private long callerId;
         private long calls;
         private boolean isStoring;
@@ -245,10 +281,24 @@ class AgentAllocationTest implements OutboundListener
             }
         }
 
+        /** Each result has another room than the one before. */
+        private void pollReplica(final BackendListener listener)
+        {
+            if (pendingQueryId != 0)
+            {
+                room.wrapAndApplyHeader(buffer, 256, header).instanceId(++roomId);
+                roomsFound.wrapAndApplyHeader(buffer, 0, header).queryId(pendingQueryId).hasMore(BooleanType.FALSE)
+                    .roomsCount(1).next().putRoom(buffer, 256, room.limit() - 256);
+                pendingQueryId = 0;
+                listener.onQueryResult(RoomsFoundEncoder.TEMPLATE_ID, buffer, 0, roomsFound.limit());
+            }
+        }
+
         @Override
         public int poll(final long nowNs, final BackendListener listener)
         {
             pollWorld(listener);
+            pollReplica(listener);
             if (isEntering)
             {
                 isEntering = false;
@@ -321,6 +371,7 @@ class AgentAllocationTest implements OutboundListener
         public boolean sendQuery(
             final DirectBuffer query, final int offset, final int length, final long queryId, final long nowNs)
         {
+            pendingQueryId = queryId;
             return true;
         }
 

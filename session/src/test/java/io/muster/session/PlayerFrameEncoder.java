@@ -8,6 +8,7 @@ import io.muster.codecs.CreateRoomEncoder;
 import io.muster.codecs.DescribeUserEncoder;
 import io.muster.codecs.EventAckEncoder;
 import io.muster.codecs.FindEncoder;
+import io.muster.codecs.FindRoomsEncoder;
 import io.muster.codecs.GameTypes;
 import io.muster.codecs.InputEncoder;
 import io.muster.codecs.JoinEncoder;
@@ -21,6 +22,8 @@ import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.codecs.OutputAckEncoder;
 import io.muster.codecs.PlayerHeartbeatEncoder;
 import io.muster.codecs.ResumeEncoder;
+import io.muster.codecs.UnwatchRoomsEncoder;
+import io.muster.codecs.WatchRoomsEncoder;
 import io.muster.codecs.frame.MusterFrames;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -123,6 +126,32 @@ public final class PlayerFrameEncoder
         return bytes(buffer, encoder.encodedLength());
     }
 
+    public static byte[] findRooms(final long queryId, final String gameType)
+    {
+        final UnsafeBuffer buffer = buffer();
+        final FindRoomsEncoder encoder = new FindRoomsEncoder().wrapAndApplyHeader(buffer, 0, HEADER)
+            .queryId(queryId).putGameType(GameTypes.bytesOf(gameType), 0).roomsMax((short)20);
+        encoder.conditionsCount(0);
+        return bytes(buffer, encoder.encodedLength());
+    }
+
+    /** Encodes a watch of the rooms whose attribute {@code level} has a value. */
+    public static byte[] watchRooms(final long queryId, final int roomsMax, final long level)
+    {
+        final UnsafeBuffer buffer = buffer();
+        final WatchRoomsEncoder encoder = new WatchRoomsEncoder().wrapAndApplyHeader(buffer, 0, HEADER)
+            .queryId(queryId).putGameType(GameTypes.bytesOf("arena"), 0).roomsMax((short)roomsMax);
+        encoder.conditionsCount(1).next().field(Keyword.of("level")).low(level).test(ConditionTest.EQUAL);
+        return bytes(buffer, encoder.encodedLength());
+    }
+
+    public static byte[] unwatchRooms(final long queryId)
+    {
+        final UnsafeBuffer buffer = buffer();
+        return bytes(buffer,
+            new UnwatchRoomsEncoder().wrapAndApplyHeader(buffer, 0, HEADER).queryId(queryId).encodedLength());
+    }
+
     /** Returns a message as a client of version 4 sends it. Only fixed fields may be of a later version. */
     public static byte[] ofVersion4(final byte[] message)
     {
@@ -223,7 +252,7 @@ public final class PlayerFrameEncoder
             checkIn(1), login(7, "ada"), resume(3, new byte[56]), logout(), heartbeat(5), create(1, "arena", 4),
             join(1, 2), leave(1, 2), findRated(1, "arena", 2, 3, "elo", "age"),
             describeUser(1), input(2, 1, 0, 40), outputAck(2, 9), eventAck(0), createRoom(1, "arena"),
-            joinByCode(1, "kq7zx2") };
+            joinByCode(1, "kq7zx2"), findRooms(1, "arena"), watchRooms(1, 20, 3), unwatchRooms(1) };
     }
 
     /** Returns the message with a Simple Open Framing Header. */

@@ -1,6 +1,7 @@
 package io.muster.master.engine;
 
 import io.muster.codecs.FindRecordsDecoder;
+import io.muster.codecs.FindRoomsDecoder;
 import io.muster.codecs.FindUserDecoder;
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.MessageHeaderEncoder;
@@ -12,6 +13,7 @@ import io.muster.codecs.frame.FrameSchema;
 import io.muster.master.engine.directory.Directories;
 import io.muster.master.engine.directory.UserDirectory;
 import io.muster.master.engine.findrecords.FindRecordsHandler;
+import io.muster.master.engine.list.RoomLists;
 import io.muster.master.engine.log.LogClock;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
@@ -21,19 +23,21 @@ import static io.muster.codecs.frame.MusterFrames.FRAMES;
 /** Runs queries on the current state and changes nothing. Replicas may therefore receive different queries. */
 final class QueryHandler
 {
-    private static final Flow QUERIES = Flow.of("client>replica");
+    private static final Flow QUERIES = Flow.of("client,player>replica");
     private static final byte[] NOTHING = {};
     private static final int HEADER_BYTES = MessageHeaderEncoder.ENCODED_LENGTH;
 
     private final MessageHeaderDecoder queryHeader = new MessageHeaderDecoder();
     private final FindUserDecoder findUser = new FindUserDecoder();
     private final FindRecordsDecoder findRecords = new FindRecordsDecoder();
+    private final FindRoomsDecoder findRooms = new FindRoomsDecoder();
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
     private final UserFoundEncoder userFound = new UserFoundEncoder();
     private final QueryRefusedEncoder queryRefused = new QueryRefusedEncoder();
     private final Directories directories;
     private final FindRecordsHandler records;
 
+    private final RoomLists rooms;
     private long position;
     private MutableDirectBuffer resultBuffer;
 
@@ -41,6 +45,7 @@ final class QueryHandler
     {
         this.directories = directories;
         records = new FindRecordsHandler(directories, clock);
+        rooms = new RoomLists(directories);
     }
 
     /** Runs a query, see {@link Engine#query}. */
@@ -62,6 +67,7 @@ final class QueryHandler
         {
             case FindUserDecoder.TEMPLATE_ID -> on(findUser.wrapAndApplyHeader(query, offset, queryHeader));
             case FindRecordsDecoder.TEMPLATE_ID -> on(findRecords.wrapAndApplyHeader(query, offset, queryHeader));
+            case FindRoomsDecoder.TEMPLATE_ID -> on(findRooms.wrapAndApplyHeader(query, offset, queryHeader));
             default -> 0;
         };
     }
@@ -69,7 +75,7 @@ final class QueryHandler
     /** Returns the number of records that all queries have read. */
     long recordsRead()
     {
-        return records.recordsRead();
+        return records.recordsRead() + rooms.recordsRead();
     }
 
     private int on(final FindUserDecoder query)
@@ -96,6 +102,12 @@ final class QueryHandler
     {
         final RefusalCode refusal = records.run(query, position, resultBuffer);
         return refusal == RefusalCode.NONE ? records.length() : refuse(query.queryId(), refusal, records.known());
+    }
+
+    private int on(final FindRoomsDecoder query)
+    {
+        final RefusalCode refusal = rooms.run(query, position, resultBuffer);
+        return refusal == RefusalCode.NONE ? rooms.length() : refuse(query.queryId(), refusal, NOTHING);
     }
 
     private int refuse(final long queryId, final RefusalCode code, final byte[] known)

@@ -1,6 +1,7 @@
 package io.muster.master.outbound;
 
 import io.muster.codecs.FindRecordsDecoder;
+import io.muster.codecs.FindRoomsDecoder;
 import io.muster.codecs.FindUserDecoder;
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.RefusalCode;
@@ -21,13 +22,14 @@ public final class PendingQuery
     /** Longest query that is accepted, in bytes. */
     public static final int QUERY_BYTES_MAX = 512;
 
-    private static final Flow RECEIVED = Flow.of("client>replica");
+    private static final Flow RECEIVED = Flow.of("client,player>replica");
 
     private final UnsafeBuffer query = new UnsafeBuffer(new byte[QUERY_BYTES_MAX]);
     private final UnsafeBuffer result = new UnsafeBuffer(new byte[Engine.RESULT_BYTES_MAX]);
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final FindUserDecoder findUser = new FindUserDecoder();
     private final FindRecordsDecoder findRecords = new FindRecordsDecoder();
+    private final FindRoomsDecoder findRooms = new FindRoomsDecoder();
     private OperatorQueries.OperatorQuery operatorQuery;
     private int queryLength;
     private int resultLength;
@@ -69,6 +71,11 @@ public final class PendingQuery
             {
                 findRecords.wrapAndApplyHeader(query, 0, header);
                 return setHeader(findRecords.queryId(), findRecords.position(), findRecords.nodeId());
+            }
+            case FindRoomsDecoder.TEMPLATE_ID ->
+            {
+                findRooms.wrapAndApplyHeader(query, 0, header);
+                return setHeader(findRooms.queryId(), findRooms.position(), findRooms.nodeId());
             }
             default ->
             {

@@ -3,10 +3,13 @@ package io.muster.replay.capture;
 import io.muster.codecs.AttributeKind;
 import io.muster.codecs.CaptureWay;
 import io.muster.codecs.CreateDecoder;
+import io.muster.codecs.CreateRoomDecoder;
 import io.muster.codecs.DescribeUserDecoder;
 import io.muster.codecs.FindDecoder;
+import io.muster.codecs.FindRoomsDecoder;
 import io.muster.codecs.InputDecoder;
 import io.muster.codecs.JoinDecoder;
+import io.muster.codecs.JoinRoomDecoder;
 import io.muster.codecs.Keyword;
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.RefusalCode;
@@ -36,8 +39,8 @@ import java.util.function.Consumer;
 /** Reads the actions of players from the captures of session nodes, for {@code bots --from-capture}. */
 public final class CapturedPlayers implements CaptureSource
 {
-    private static final Flow SENT = Flow.of("player>session,master");
-    private static final Flow RECEIVED = Flow.of("session,master>player");
+    private static final Flow SENT = Flow.of("player>session,master,replica");
+    private static final Flow RECEIVED = Flow.of("session,master,replica>player");
 
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final UnsafeBuffer field = new UnsafeBuffer(0, 0);
@@ -123,6 +126,9 @@ public final class CapturedPlayers implements CaptureSource
             case FindDecoder.TEMPLATE_ID -> on(new FindDecoder().wrapAndApplyHeader(buffer, at, header));
             case CreateDecoder.TEMPLATE_ID -> on(new CreateDecoder().wrapAndApplyHeader(buffer, at, header));
             case JoinDecoder.TEMPLATE_ID -> on(new JoinDecoder().wrapAndApplyHeader(buffer, at, header));
+            case FindRoomsDecoder.TEMPLATE_ID -> on(new FindRoomsDecoder().wrapAndApplyHeader(buffer, at, header));
+            case CreateRoomDecoder.TEMPLATE_ID -> on(new CreateRoomDecoder().wrapAndApplyHeader(buffer, at, header));
+            case JoinRoomDecoder.TEMPLATE_ID -> on(new JoinRoomDecoder().wrapAndApplyHeader(buffer, at, header));
             case InputDecoder.TEMPLATE_ID -> on(new InputDecoder().wrapAndApplyHeader(buffer, at, header));
             case SeatGrantedDecoder.TEMPLATE_ID -> on(new SeatGrantedDecoder().wrapAndApplyHeader(buffer, at, header));
             case SeatClosedDecoder.TEMPLATE_ID -> on(new SeatClosedDecoder().wrapAndApplyHeader(buffer, at, header));
@@ -144,16 +150,47 @@ public final class CapturedPlayers implements CaptureSource
         final Map<String, Long> numbers = new LinkedHashMap<>();
         for (final CreateDecoder.AttributesDecoder attribute : message.attributes())
         {
-            if (attribute.kind() == AttributeKind.KEYWORD)
-            {
-                words.put(Keyword.text(attribute.name()), Keyword.text(attribute.value()));
-            }
-            else
-            {
-                numbers.put(Keyword.text(attribute.name()), attribute.value());
-            }
+            put(attribute.kind() == AttributeKind.KEYWORD, attribute.name(), attribute.value(), words, numbers);
         }
         script.onSeatRequested(words, numbers, copy(message::wrapParameters), copy(message::wrapJoinData));
+    }
+
+    private void on(final CreateRoomDecoder message)
+    {
+        final Map<String, String> words = new LinkedHashMap<>();
+        final Map<String, Long> numbers = new LinkedHashMap<>();
+        for (final CreateRoomDecoder.AttributesDecoder attribute : message.attributes())
+        {
+            put(attribute.kind() == AttributeKind.KEYWORD, attribute.name(), attribute.value(), words, numbers);
+        }
+        script.onSeatRequested(words, numbers, copy(message::wrapParameters), copy(message::wrapJoinData));
+    }
+
+    private static void put(
+        final boolean isWord,
+        final long name,
+        final long value,
+        final Map<String, String> words,
+        final Map<String, Long> numbers)
+    {
+        if (isWord)
+        {
+            words.put(Keyword.text(name), Keyword.text(value));
+        }
+        else
+        {
+            numbers.put(Keyword.text(name), value);
+        }
+    }
+
+    private void on(final FindRoomsDecoder message)
+    {
+        script.onFind(message.gameType(), message.roomsMax());
+    }
+
+    private void on(final JoinRoomDecoder message)
+    {
+        script.onSeatRequested(Map.of(), Map.of(), new byte[0], copy(message::wrapJoinData));
     }
 
     private void on(final JoinDecoder message)

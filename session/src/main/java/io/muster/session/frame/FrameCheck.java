@@ -10,6 +10,7 @@ import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.OutputAckDecoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.ResumeDecoder;
+import io.muster.codecs.WatchRoomsDecoder;
 import io.muster.codecs.frame.Flow;
 import io.muster.codecs.frame.FrameSchema;
 import org.agrona.DirectBuffer;
@@ -43,6 +44,7 @@ public final class FrameCheck
     private final LoginAccountDecoder loginAccount = new LoginAccountDecoder();
     private final ResumeDecoder resume = new ResumeDecoder();
     private final FindDecoder find = new FindDecoder();
+    private final WatchRoomsDecoder watchRooms = new WatchRoomsDecoder();
     private final InputDecoder input = new InputDecoder();
     private final OutputAckDecoder outputAck = new OutputAckDecoder();
 
@@ -116,6 +118,7 @@ public final class FrameCheck
             case LoginAccountDecoder.TEMPLATE_ID -> check(loginAccount.wrapAndApplyHeader(buffer, offset, header));
             case ResumeDecoder.TEMPLATE_ID -> check(resume.wrapAndApplyHeader(buffer, offset, header));
             case FindDecoder.TEMPLATE_ID -> check(find.wrapAndApplyHeader(buffer, offset, header));
+            case WatchRoomsDecoder.TEMPLATE_ID -> check(watchRooms.wrapAndApplyHeader(buffer, offset, header));
             case InputDecoder.TEMPLATE_ID -> check(input.wrapAndApplyHeader(buffer, offset, header));
             case OutputAckDecoder.TEMPLATE_ID -> check(outputAck.wrapAndApplyHeader(buffer, offset, header));
             default -> malformedUnless(!kind.isNumbered() || number > 0);
@@ -155,10 +158,31 @@ public final class FrameCheck
         boolean isWellFormed = true;
         while (conditions.hasNext())
         {
-            final int test = conditions.next().testRaw();
-            isWellFormed &= test >= ConditionTest.EQUAL.value() && test <= ConditionTest.TAGGED.value();
+            isWellFormed &= isTest(conditions.next().testRaw());
         }
         return malformedUnless(isWellFormed);
+    }
+
+    private static RefusalCode check(final WatchRoomsDecoder message)
+    {
+        if (message.roomsMax() < 1 || message.roomsMax() > FIND_INSTANCES_MAX)
+        {
+            return LIMIT_OUT_OF_RANGE;
+        }
+
+        final WatchRoomsDecoder.ConditionsDecoder conditions = message.conditions();
+        boolean isWellFormed = message.queryId() > 0;
+        while (conditions.hasNext())
+        {
+            isWellFormed &= isTest(conditions.next().testRaw());
+        }
+
+        return malformedUnless(isWellFormed);
+    }
+
+    private static boolean isTest(final int test)
+    {
+        return test >= ConditionTest.EQUAL.value() && test <= ConditionTest.TAGGED.value();
     }
 
     private static RefusalCode check(final InputDecoder message)

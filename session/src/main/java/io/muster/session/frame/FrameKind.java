@@ -14,6 +14,8 @@ import io.muster.codecs.OutputAckDecoder;
 import io.muster.codecs.PlayerHeartbeatDecoder;
 import io.muster.codecs.ResumeDecoder;
 import io.muster.codecs.SubmitTicketDecoder;
+import io.muster.codecs.UnwatchRoomsDecoder;
+import io.muster.codecs.WatchRoomsDecoder;
 import io.muster.codecs.frame.Flow;
 
 import static io.muster.codecs.frame.MusterFrames.FRAMES;
@@ -54,7 +56,8 @@ public enum FrameKind
             case LoginDecoder.TEMPLATE_ID, LoginAccountDecoder.TEMPLATE_ID, ResumeDecoder.TEMPLATE_ID,
                 LogoutDecoder.TEMPLATE_ID -> LOGIN;
             case PlayerHeartbeatDecoder.TEMPLATE_ID -> HEARTBEAT;
-            case FindDecoder.TEMPLATE_ID, DescribeUserDecoder.TEMPLATE_ID -> QUERY;
+            case FindDecoder.TEMPLATE_ID, DescribeUserDecoder.TEMPLATE_ID, WatchRoomsDecoder.TEMPLATE_ID,
+                UnwatchRoomsDecoder.TEMPLATE_ID -> QUERY;
             case SubmitTicketDecoder.TEMPLATE_ID, CancelTicketDecoder.TEMPLATE_ID,
                 AnswerMatchDecoder.TEMPLATE_ID -> TICKET;
             case InputDecoder.TEMPLATE_ID, OutputAckDecoder.TEMPLATE_ID, EventAckDecoder.TEMPLATE_ID -> PLAY;

@@ -147,13 +147,7 @@ public final class PlayerPublisher
     /** Forwards the reply of a world node unread. Drops it if the ring is nearly full, since the call is repeated. */
     public void callReply(final Player player, final DirectBuffer reply)
     {
-        final int index = player.closeCode == RefusalCode.NONE ?
-            outbound.claimDroppable(player.connectionId, reply.capacity()) : 0;
-        if (index > 0)
-        {
-            outbound.buffer().putBytes(index, reply, 0, reply.capacity());
-            outbound.commit();
-        }
+        trySend(player, reply, reply.capacity());
     }
 
     /** Forwards a mailbox message. Only its cause is changed, if the player is of an earlier version. */
@@ -179,6 +173,20 @@ public final class PlayerPublisher
             outbound.buffer().putBytes(index, message, 0, length);
             outbound.commit();
         }
+    }
+
+    /** Sends an encoded message that can be sent later instead. Returns false if the ring is nearly full. */
+    public boolean trySend(final Player player, final DirectBuffer message, final int length)
+    {
+        final int index =
+            player.closeCode == RefusalCode.NONE ? outbound.claimDroppable(player.connectionId, length) : 0;
+        if (index > 0)
+        {
+            outbound.buffer().putBytes(index, message, 0, length);
+            outbound.commit();
+        }
+
+        return index > 0;
     }
 
     /** Refuses a frame that is neither a request nor a query. */

@@ -86,20 +86,13 @@ final class RecordQuery
     RefusalCode read(final FindRecordsDecoder message, final SearchableTable newTable, final int gameType)
     {
         request = message;
-        searchable = newTable;
-        type = gameType;
-        attributesSet = 0;
-        tags = 0;
-        keywordsLength = 0;
-        wordsHash = Hash64.of(message.table(), message.orderBy());
-        fieldsHash = LAYOUT;
-        query.reset();
+        wordsHash = Hash64.of(Hash64.of(message.table(), message.orderBy()), gameType);
+        begin(newTable, gameType);
         if (message.recordsMax() < 1 || message.recordsMax() > Query.PAGE_MAX)
         {
             return LIMIT_OUT_OF_RANGE;
         }
         query.limit(message.recordsMax());
-        addType();
         final boolean areColumnsKnown = readBehindConditions();
         final RefusalCode refusal = areColumnsKnown ? addConditions() : FIELD_UNKNOWN;
         if (refusal != NONE || !addOrder())
@@ -110,9 +103,16 @@ final class RecordQuery
         return readContinuation();
     }
 
-    private void addType()
+    /** Begins a query whose only condition is the game type, unless that is 0. */
+    void begin(final SearchableTable newTable, final int gameType)
     {
-        wordsHash = Hash64.of(wordsHash, type);
+        searchable = newTable;
+        type = gameType;
+        attributesSet = 0;
+        tags = 0;
+        keywordsLength = 0;
+        fieldsHash = LAYOUT;
+        query.reset();
         if (type != 0)
         {
             query.equalTo(useField(searchable.games().typeField()), type);
@@ -152,33 +152,32 @@ final class RecordQuery
             final FindRecordsDecoder.ConditionsDecoder condition = conditions.next();
             wordsHash = Hash64.of(wordsHash, Hash64.of(condition.field(), condition.testRaw()));
             wordsHash = Hash64.of(wordsHash, Hash64.of(condition.low(), condition.high()));
-            refusal = add(condition);
+            refusal = add(condition.field(), condition.testRaw(), condition.low(), condition.high());
         }
         return refusal;
     }
 
-    private RefusalCode add(final FindRecordsDecoder.ConditionsDecoder condition)
+    /** Adds a condition. The test TEXT needs the text of a message, so only {@link #read} may pass it. */
+    RefusalCode add(final long name, final int test, final long low, final long high)
     {
-        final int test = condition.testRaw();
         if (test == ConditionTest.TAGGED.value())
         {
-            return addTag(condition.field());
+            return addTag(name);
         }
         if (test != ConditionTest.EQUAL.value() && test != ConditionTest.RANGE.value() &&
             test != ConditionTest.TEXT.value())
         {
             return QUERY_MALFORMED;
         }
-        if (test == ConditionTest.RANGE.value() && condition.low() > condition.high())
+        if (test == ConditionTest.RANGE.value() && low > high)
         {
             return RANGE_IMPOSSIBLE;
         }
-        final Column column = searchable.find(condition.field());
-        return column == null ? addToAttribute(condition, test) : addToField(column, condition, test);
+        final Column column = searchable.find(name);
+        return column == null ? addToAttribute(name, test, low, high) : addToField(column, test, low, high);
     }
 
-    private RefusalCode addToField(
-        final Column column, final FindRecordsDecoder.ConditionsDecoder condition, final int test)
+    private RefusalCode addToField(final Column column, final int test, final long low, final long high)
     {
         if (test == ConditionTest.TEXT.value())
         {
@@ -187,18 +186,18 @@ final class RecordQuery
         }
         if (column.field().isText() && test == ConditionTest.EQUAL.value())
         {
-            return addKeyword(column.field(), condition.low());
+            return addKeyword(column.field(), low);
         }
         if (column.holdsNumbers())
         {
-            addNumber(column.field(), condition, test);
+            addNumber(column.field(), test, low, high);
             return NONE;
         }
         if (!column.holdsWords() || test != ConditionTest.EQUAL.value())
         {
             return FIELD_UNKNOWN;
         }
-        final int number = column.numberOf(condition.low());
+        final int number = column.numberOf(low);
         if (number < 0)
         {
             return KEYWORD_MALFORMED;
@@ -244,16 +243,15 @@ final class RecordQuery
         return NONE;
     }
 
-    private void addNumber(
-        final Field field, final FindRecordsDecoder.ConditionsDecoder condition, final int test)
+    private void addNumber(final Field field, final int test, final long low, final long high)
     {
         final boolean isRange = test == ConditionTest.RANGE.value();
-        query.between(useField(field), condition.low(), isRange ? condition.high() : condition.low());
+        query.between(useField(field), low, isRange ? high : low);
     }
 
-    private RefusalCode addToAttribute(final FindRecordsDecoder.ConditionsDecoder condition, final int test)
+    private RefusalCode addToAttribute(final long name, final int test, final long low, final long high)
     {
-        final int attribute = attribute(condition.field());
+        final int attribute = attribute(name);
         if (attribute < 0 || test == ConditionTest.TEXT.value())
         {
             return FIELD_UNKNOWN;
@@ -264,13 +262,13 @@ final class RecordQuery
             {
                 return FIELD_UNKNOWN;
             }
-            if (!Keyword.isKeyword(condition.low()))
+            if (!Keyword.isKeyword(low))
             {
                 return KEYWORD_MALFORMED;
             }
         }
         attributesSet |= 1L << attribute;
-        addNumber(searchable.games().attributeField(attribute), condition, test);
+        addNumber(searchable.games().attributeField(attribute), test, low, high);
         return NONE;
     }
 
@@ -308,7 +306,8 @@ final class RecordQuery
         return true;
     }
 
-    private void addBits()
+    /** Adds the attributes and tags that the conditions require. Call this once, after the last condition. */
+    void addBits()
     {
         if (attributesSet != 0)
         {

@@ -115,6 +115,12 @@ public final class Query
         return this;
     }
 
+    /** True if a record matches all conditions. */
+    public boolean matches(final Slab slab, final int slot)
+    {
+        return matches(slab, slot, -1);
+    }
+
     int size()
     {
         return size;
