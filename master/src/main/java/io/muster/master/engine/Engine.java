@@ -125,7 +125,8 @@ public final class Engine
             new SessionRole(directories.users(), users::detach),
             new GameRole(directories.instances(), seats::closeLost),
             new MatchRole());
-        final NodeDrains drains = new NodeDrains(directories, operations, events.nodes(), clock, features, seats::end);
+        final NodeDrains drains = new NodeDrains(
+            directories, operations, events.nodes(), clock, features, seats::endDrained);
         nodeCommands = new NodeCommands(directories, roles, events, drains, features, clock);
         operationCommands = new OperationCommands(operations, drains, clock, directories.settings().level(),
             (kind, target, id) -> kind == OperationKind.KICK ? users.kick(target, id) : games.close(target, id));

@@ -196,7 +196,7 @@ final class ModelDrains
         }
         for (final ModelInstance instance : new ArrayList<>(node.instances.values()))
         {
-            users.end(instance, SeatReason.NODE_DRAINED, operation.reasonBytes);
+            users.end(instance, SeatReason.NODE_DRAINED, 0);
         }
         return false;
     }

@@ -1,7 +1,6 @@
 package io.muster.master.engine.event;
 
 import io.muster.codecs.BooleanType;
-import io.muster.codecs.CreateDecoder;
 import io.muster.codecs.EndInstanceEncoder;
 import io.muster.codecs.GameTypes;
 import io.muster.codecs.MessageHeaderEncoder;
@@ -17,7 +16,6 @@ import io.muster.master.engine.directory.Node;
 import io.muster.master.engine.directory.NodeDirectory;
 import io.muster.master.engine.directory.UserDirectory;
 import org.agrona.DirectBuffer;
-import org.agrona.concurrent.UnsafeBuffer;
 
 /** Sends events about instances and seats to game nodes. */
 public final class GameEvents
@@ -29,7 +27,6 @@ public final class GameEvents
     private final EndInstanceEncoder endInstance = new EndInstanceEncoder();
     private final OfferSeatEncoder offerSeat = new OfferSeatEncoder();
     private final VacateSeatEncoder vacateSeat = new VacateSeatEncoder();
-    private final UnsafeBuffer data = new UnsafeBuffer(0, 0);
     private final NodeDirectory nodes;
     private final InstanceDirectory instances;
     private final UserDirectory users;
@@ -45,24 +42,11 @@ public final class GameEvents
         this.outboxes = outboxes;
     }
 
-    /**
-     * Sends a request to start an instance.
-     *
-     * @param request of the player, read up to its attributes; afterwards read up to joinData.
-     */
-    public void startInstance(final int instance, final long seed, final CreateDecoder request)
+    /** Starts the instance that a player has requested. */
+    public void startInstance(final int instance, final long seed, final InstanceRequest request)
     {
         writeStart(instance, seed, 0);
-        final CreateDecoder.AttributesDecoder requested = request.attributes();
-        final StartInstanceEncoder.AttributesEncoder sent = startInstance.attributesCount(requested.count());
-        while (requested.hasNext())
-        {
-            requested.next();
-            sent.next().name(requested.name()).value(requested.value()).kind(requested.kind());
-        }
-        final int length = request.parametersLength();
-        request.wrapParameters(data);
-        startInstance.putParameters(data, 0, length);
+        request.putInto(startInstance);
         outboxes.send(gameNodeOf(instance), HEADER_BYTES + startInstance.encodedLength());
     }
 

@@ -5,7 +5,6 @@ import io.muster.codecs.BooleanType;
 import io.muster.codecs.DeadlineAction;
 import io.muster.codecs.OperationState;
 import io.muster.codecs.RefusalCode;
-import io.muster.codecs.SeatReason;
 import io.muster.master.engine.directory.Directories;
 import io.muster.master.engine.directory.Node;
 import io.muster.master.engine.event.DrainTargets;
@@ -43,21 +42,21 @@ public final class NodeDrains
     private final DrainRules rules;
     private final Features features;
 
+    /** @param closeInstance ends the game of an instance, which frees its seats. */
     public NodeDrains(
         final Directories directories,
         final OperationDirectory operations,
         final NodeEvents events,
         final LogClock clock,
         final Features features,
-        final InstanceEnder ender)
+        final IntConsumer closeInstance)
     {
         this.features = features;
         this.directories = directories;
         this.operations = operations;
         this.events = events;
         this.clock = clock;
-        closeInstance = (instance) -> ender.end(instance, SeatReason.NODE_DRAINED,
-            directories.nodes().byId(directories.instances().nodeId(instance)).drainId());
+        this.closeInstance = closeInstance;
         slab = operations.slab();
         rules = new DrainRules(directories.nodes());
     }

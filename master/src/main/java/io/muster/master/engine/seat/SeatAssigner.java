@@ -231,6 +231,12 @@ public final class SeatAssigner implements Feature
         }
     }
 
+    /** Ends a game at the deadline of a drain. The reason of a drain is a note for operators, so players get none. */
+    public void endDrained(final int instance)
+    {
+        end(instance, SeatReason.NODE_DRAINED, 0);
+    }
+
     /** Marks a game that has ended. Its seats stay until the game node releases them. */
     public void setOver(final int instance, final SeatReason reason)
     {

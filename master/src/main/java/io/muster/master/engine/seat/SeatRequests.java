@@ -1,10 +1,8 @@
 package io.muster.master.engine.seat;
 
-import io.muster.codecs.AttributeKind;
 import io.muster.codecs.BooleanType;
 import io.muster.codecs.CreateDecoder;
 import io.muster.codecs.CreateRoomDecoder;
-import io.muster.codecs.GameTypes;
 import io.muster.codecs.JoinDecoder;
 import io.muster.codecs.JoinRoomDecoder;
 import io.muster.codecs.Keyword;
@@ -22,10 +20,12 @@ import io.muster.master.engine.directory.RoomDirectory;
 import io.muster.master.engine.directory.UserDirectory;
 import io.muster.master.engine.event.Events;
 import io.muster.master.engine.event.GameEvents;
+import io.muster.master.engine.event.InstanceRequest;
 import io.muster.master.engine.event.PlayerMessages;
 import io.muster.master.engine.event.UserEvents;
 import io.muster.master.engine.log.LogClock;
 import io.muster.master.engine.settings.FeatureLevel;
+import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
@@ -38,8 +38,7 @@ public final class SeatRequests
     private static final int ROOMS_TRIED_MAX = 16;
 
     private final UnsafeBuffer joinData = new UnsafeBuffer(0, 0);
-    private final CreateKeys keys = new CreateKeys();
-    private final CreateConverter asCreate = new CreateConverter();
+    private final InstanceRequest wanted = new InstanceRequest();
     private final UserDirectory users;
     private final InstanceDirectory instances;
     private final RoomDirectory rooms;
@@ -81,10 +80,11 @@ public final class SeatRequests
 
     public void on(final int user, final CreateDecoder request)
     {
-        final RefusalCode refusal = refusalOf(user, request);
+        wanted.read(request);
+        final RefusalCode refusal = refusalOfCreate(user);
         if (refusal == RefusalCode.NONE)
         {
-            create(user, request, false, false);
+            create(user, false, false);
         }
         else
         {
@@ -94,38 +94,35 @@ public final class SeatRequests
 
     public void on(final int user, final CreateRoomDecoder request)
     {
-        final CreateDecoder create = asCreate.of(request);
-        final RefusalCode refusal = level.hasRooms() ? refusalOf(user, create) : RefusalCode.TEMPLATE_UNKNOWN;
+        wanted.read(request);
+        final RefusalCode refusal = level.hasRooms() ? refusalOfCreate(user) : RefusalCode.TEMPLATE_UNKNOWN;
         if (refusal != RefusalCode.NONE)
         {
             players.refuse(user, refusal);
             return;
         }
-        final int existing = request.joinsExisting() == BooleanType.TRUE ? openRoomFor(create) : InstanceDirectory.NONE;
+        final int existing = request.joinsExisting() == BooleanType.TRUE ? openRoom() : InstanceDirectory.NONE;
         if (existing == InstanceDirectory.NONE)
         {
-            create(user, create, request.isUnlisted() == BooleanType.TRUE, request.hasCode() == BooleanType.TRUE);
+            create(user, request.isUnlisted() == BooleanType.TRUE, request.hasCode() == BooleanType.TRUE);
         }
         else
         {
-            create.wrapJoinData(joinData);
-            offer(user, existing);
+            offer(user, existing, wanted.joinData());
         }
     }
 
-    private RefusalCode refusalOf(final int user, final CreateDecoder request)
+    private RefusalCode refusalOfCreate(final int user)
     {
         final RefusalCode refusal = refusalOfSeat(user);
-        return refusal != RefusalCode.NONE ? refusal : refusalOf(request.attributes());
+        return refusal != RefusalCode.NONE ? refusal : wanted.refusal();
     }
 
-    /** Returns the oldest open room that was created by an equal request, or NONE. Reads the request up to joinData. */
-    private int openRoomFor(final CreateDecoder request)
+    /** Returns the oldest open room that was created by an equal request, or NONE. */
+    private int openRoom()
     {
-        final long head = GameTypes.head(request.buffer(), typeIndexOf(request));
-        final long tail = GameTypes.tail(request.buffer(), typeIndexOf(request));
-        final int type = gameTypes.numberOf(head, tail);
-        final long key = keys.keyOf(request, type, placement.seatsOf(head, tail, request.seatsMax()));
+        final int type = gameTypes.numberOf(wanted.typeHead(), wanted.typeTail());
+        final long key = wanted.key(placement.seatsOf(wanted.typeHead(), wanted.typeTail(), wanted.seats()));
         int instance = rooms.openAfter(key, 0);
         for (int tried = 0; instance != InstanceDirectory.NONE && tried < ROOMS_TRIED_MAX; tried++)
         {
@@ -138,12 +135,10 @@ public final class SeatRequests
         return InstanceDirectory.NONE;
     }
 
-    private void create(final int user, final CreateDecoder request, final boolean isUnlisted, final boolean hasCode)
+    private void create(final int user, final boolean isUnlisted, final boolean hasCode)
     {
-        final RefusalCode refusal = !rate.mayCreate(user, clock.nowMs()) ? RefusalCode.RATE_LIMITED : placement.find(
-            GameTypes.head(request.buffer(), typeIndexOf(request)),
-            GameTypes.tail(request.buffer(), typeIndexOf(request)),
-            request.seatsMax());
+        final RefusalCode refusal = rate.mayCreate(user, clock.nowMs()) ?
+            placement.find(wanted.typeHead(), wanted.typeTail(), wanted.seats()) : RefusalCode.RATE_LIMITED;
         if (refusal != RefusalCode.NONE)
         {
             players.refuse(user, refusal);
@@ -154,36 +149,11 @@ public final class SeatRequests
         final int instance = open();
         if (level.hasRooms())
         {
-            rooms.setOptions(instance, keys.keyOf(request, placement.type(), placement.seats()),
-                hasCode ? codes.draw(user, instances.id(instance)) : Keyword.NONE, isUnlisted);
+            final long code = hasCode ? codes.draw(user, instances.id(instance)) : Keyword.NONE;
+            rooms.setOptions(instance, wanted.key(placement.seats()), code, isUnlisted);
         }
-        gameEvents.startInstance(instance, seedOf(instances.id(instance), clock.timestampMs()), request.sbeRewind());
-        request.wrapJoinData(joinData);
-        offer(user, instance);
-    }
-
-    private static int typeIndexOf(final CreateDecoder request)
-    {
-        return request.offset() + CreateDecoder.gameTypeEncodingOffset();
-    }
-
-    private static RefusalCode refusalOf(final CreateDecoder.AttributesDecoder attributes)
-    {
-        RefusalCode refusal = RefusalCode.NONE;
-        while (attributes.hasNext())
-        {
-            attributes.next();
-            final boolean isWord = attributes.kindRaw() == AttributeKind.KEYWORD.value();
-            if (!isWord && attributes.kindRaw() != AttributeKind.INTEGER.value())
-            {
-                refusal = RefusalCode.FRAME_MALFORMED;
-            }
-            else if (!Keyword.isKeyword(attributes.name()) || isWord && !Keyword.isKeyword(attributes.value()))
-            {
-                refusal = RefusalCode.KEYWORD_MALFORMED;
-            }
-        }
-        return refusal;
+        gameEvents.startInstance(instance, seedOf(instances.id(instance), clock.timestampMs()), wanted);
+        offer(user, instance, wanted.joinData());
     }
 
     private int open()
@@ -279,7 +249,7 @@ public final class SeatRequests
         }
         else
         {
-            offer(user, instance);
+            offer(user, instance, joinData);
         }
     }
 
@@ -320,10 +290,10 @@ public final class SeatRequests
         return users.isPending(user) ? RefusalCode.REQUEST_PENDING : RefusalCode.ALREADY_SEATED;
     }
 
-    private void offer(final int user, final int instance)
+    private void offer(final int user, final int instance, final DirectBuffer playerBytes)
     {
         users.replies().setSeatRequest(user, users.requestSeq(user));
-        seats.offer(user, instance, joinData, SeatAssigner.NO_TICKET, (short)0, 0);
+        seats.offer(user, instance, playerBytes, SeatAssigner.NO_TICKET, (short)0, 0);
     }
 
     public void on(final int user, final LeaveDecoder request)
