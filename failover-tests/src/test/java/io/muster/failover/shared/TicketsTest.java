@@ -15,8 +15,11 @@ import java.nio.file.Path;
 import java.util.List;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertSame;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
-/** A ticket from the SDK to the game. */
+/** A ticket from the SDK to the game. Its listener throws when the match is found. */
 @OnSharedCluster
 class TicketsTest implements TicketListener
 {
@@ -24,6 +27,7 @@ class TicketsTest implements TicketListener
 
     private final Operator operator;
     private final TestCluster players;
+    private final IllegalStateException failure = new IllegalStateException("a fault of the application");
     private TicketState state;
     private String restored;
     private long matchId;
@@ -51,7 +55,9 @@ class TicketsTest implements TicketListener
         players.await(() -> restored != null, again);
         players.login("Ulrich").player().tickets()
             .submit(new TicketRequest(1, QUEUE, new PlayerAttributes()), new TicketListener() {});
+        assertSame(failure, assertThrows(IllegalStateException.class, () -> players.await(() -> false, again)));
         players.await(again::isSeated, again);
+        assertFalse(again.player().tickets().isOpen());
         again.player().input(Puppet.bytesOf("whoami"), 0, "whoami".length());
         players.await(() -> again.outputs() > 0, again);
         operator.run("queue delete " + QUEUE);
@@ -76,5 +82,6 @@ class TicketsTest implements TicketListener
     public void onMatchFound(final long foundMatchId, final String queue, final int team, final String region)
     {
         matchId = foundMatchId;
+        throw failure;
     }
 }
