@@ -11,7 +11,7 @@ import {
 } from '../lib/parts.mjs';
 import { here, href, opening } from '../lib/route.mjs';
 import { search, sortable, withRecord } from '../lib/search.mjs';
-import { userState } from './users.mjs';
+import { isSpectator, userState } from './users.mjs';
 
 export const title = 'Instances';
 export const key = 'i';
@@ -55,12 +55,24 @@ function describe(id, isWatched)
         <h3>Story ${quiet('newest first')}</h3>${journal(story)}`;
 }
 
+/** Below feature level 5 an instance has none of these facts. */
+function roomOf(instance)
+{
+    const { label, code, spectators, listed, locked, over } = instance;
+    const isUnlisted = listed === false && instance.state === 'running';
+    const access = over ? ['over'] : [locked && 'locked', isUnlisted && 'unlisted'].filter(Boolean);
+    return [label && ['Label', label], code && ['Code', code], access.length > 0 && ['Room', access.join(', ')],
+        spectators > 0 && ['Spectators', spectators]];
+}
+
 const running = (instance, watched) => html`<p class="row-actions left">
     ${link(here({ watch: watched ? '' : 'yes' }), watched ? 'Stop watching' : 'Watch live', 'btn small')}
     ${button('Close…', 'closeInstance', instance.id, 'small danger')}</p>
     ${facts([['Game', instance.type], ['State', state(instance.state)], ['Node', nodeLink(instance.node)],
-        ['Age', span(instance.ageMs)], ...descriptionOf(instance).map(term => term.split('='))])}
+        ['Age', span(instance.ageMs)], ...roomOf(instance), ...descriptionOf(instance).map(term => term.split('='))])}
     ${watched}<h3>Seats ${quiet(`${instance.seatsFree} free`)}</h3>
     ${loaded(read('/v1/users?limit=255&where=instance=' + instance.id), ({ items }) => html`<ol class="seat-list">
-        ${items.sort((a, b) => a.seat - b.seat).map(user => html`<li>${quiet(user.seat)}
-        ${link(href('users/' + user.id), user.name ?? 'user ' + user.id)}${userState(user)}</li>`)}</ol>`)}`;
+        ${items.sort((a, b) => a.seat - b.seat).map(user => html`<li>
+        ${quiet(isSpectator(user) ? '–' : user.seat)}
+        ${link(href('users/' + user.id), user.name ?? 'user ' + user.id)}
+        ${isSpectator(user) && user.node ? quiet('spectator') : userState(user)}</li>`)}</ol>`)}`;

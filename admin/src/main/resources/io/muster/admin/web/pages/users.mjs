@@ -14,10 +14,16 @@ import { search, sortable, withRecord } from '../lib/search.mjs';
 export const title = 'Users';
 export const key = 'u';
 
+/** The seat of every spectator. */
+const SPECTATOR_SEAT = 254;
+
+export const isSpectator = user => user.seat === SPECTATOR_SEAT;
+
 export const userState = user => state(user.node ? user.state : 'away');
 
 const seatOf = user => user.instance ?
-    link(href('instances/' + user.instance), `instance ${user.instance}, seat ${user.seat}`) : '–';
+    link(href('instances/' + user.instance),
+        `instance ${user.instance}, ${isSpectator(user) ? 'spectator' : 'seat ' + user.seat}`) : '–';
 
 export function view({ open })
 {
