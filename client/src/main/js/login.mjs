@@ -1,6 +1,6 @@
 // The proofs of a player's identity, and the message with which each new connection presents them.
 
-const KEY_CODES = ['KEY_EXPIRED', 'KEY_FORGED', 'USER_UNKNOWN'];
+const KEY_CODES = ['KEY_EXPIRED', 'KEY_FORGED', 'USER_UNKNOWN', 'KICKED'];
 
 /**
  * All that a page must store to continue after a reload. JSON can hold it. Protect it like a password.
