@@ -1,0 +1,172 @@
+// Tests of the client for browsers with orders of messages that real nodes send only by chance.
+//
+//     node client-rules.mjs
+
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { afterEach, test } from 'node:test';
+import { keywordOf, wordOf } from '../../../../client/src/main/js/keyword.mjs';
+import { Schema } from '../../../../client/src/main/js/sbe.mjs';
+import { ObservedPlayer } from './observed-player.mjs';
+
+const schema = new Schema(readFileSync(new URL('../../../../codecs/src/main/sbe/muster.xml', import.meta.url), 'utf8'));
+const STORED = { name: 'Ada', clientId: '7', key: btoa('key') };
+const SEATED = { instanceId: 5n, gameType: 'puppet', seat: 1, seatsMax: 2 };
+
+let onSocket;
+let ada;
+
+/** A socket at whose other end is the test. */
+globalThis.WebSocket = class
+{
+    sent = [];
+
+    constructor(url)
+    {
+        this.url = url;
+        onSocket(this);
+    }
+
+    send(bytes)
+    {
+        this.sent.push(schema.decode(bytes));
+    }
+
+    close()
+    {
+        this.onmessage = null;
+    }
+
+    reply(name, values)
+    {
+        this.onmessage({ data: schema.encode(name, values).buffer });
+    }
+
+    welcome(values)
+    {
+        this.onopen();
+        this.reply('Welcome', { userId: 1n, heartbeatMs: 60_000, key: 'key', ...values });
+        return this;
+    }
+
+    /** Returns the inputs and requests that were sent, each as its name and the number of its input. */
+    get play()
+    {
+        return this.sent.filter(sent => 'inputSeq' in sent).map(sent => `${sent.message} ${sent.inputSeq}`);
+    }
+};
+
+const nextSocket = () => new Promise(resolve => onSocket = resolve);
+
+function connect(who, url = 'ws://127.0.0.1/')
+{
+    const socket = nextSocket();
+    ada = new ObservedPlayer(schema, url, who);
+    return socket;
+}
+
+afterEach(() => ada?.player.close());
+
+test('converts the longest word, which is negative in a signed field', () =>
+{
+    assert.equal(keywordOf('a-'), 14n * 40n + 1n);
+    assert.equal(wordOf(BigInt.asIntN(64, keywordOf('zzzzzzzzzzzz'))), 'zzzzzzzzzzzz');
+    assert.throws(() => keywordOf('Dunes'), RangeError);
+});
+
+test('reads a message of an earlier version, which ends before the new data', () =>
+{
+    const bytes = schema.encode('SeatClosed', { reason: 'LEFT' }).slice(0, -2);
+    bytes[6] = 4;
+    const { reason, text } = schema.decode(bytes);
+    assert.deepEqual([reason, text], ['LEFT', '']);
+});
+
+test('keeps a restored seat when events of an earlier seat in the same instance arrive again', async () =>
+{
+    const node = (await connect(STORED)).welcome({ ...SEATED, eventSeq: 3n });
+    const { seat } = ada.player;
+    node.reply('SeatClosed', { ...SEATED, eventSeq: 2n, reason: 'LEFT' });
+    node.reply('SeatGranted', { ...SEATED, eventSeq: 3n });
+
+    assert.equal(ada.player.seat, seat);
+    assert.deepEqual(ada.all('SeatGranted', 'SeatClosed').map(message => message.isRestored), [true]);
+    assert.equal(node.sent.at(-1).eventSeq, 3n);
+});
+
+test('numbers early inputs after a reload when Attached arrives, and only then leaves', async () =>
+{
+    const node = (await connect(STORED)).welcome(SEATED);
+    ada.player.input('last');
+    ada.player.request('Leave', { instanceId: 5 });
+    assert.deepEqual(node.play, []);
+
+    node.reply('Attached', { ...SEATED, ackedInputSeq: 40n });
+    assert.deepEqual(node.play, ['Input 41', 'Leave 41']);
+});
+
+test('continues at the first output if an earlier game node gives no number', async () =>
+{
+    const node = (await connect(STORED)).welcome(SEATED);
+    node.reply('Attached', { ...SEATED, ackedOutputSeq: -(2n ** 63n) });
+    [8n, 10n, 9n].forEach(outputSeq => node.reply('Output', { ...SEATED, outputSeq }));
+
+    assert.deepEqual(ada.all('Output').map(output => output.outputSeq), [8n, 9n]);
+});
+
+test('repeats an undecided request with its number', async () =>
+{
+    const node = (await connect('Ada')).welcome({ requestSeq: 6n });
+    const seat = ada.player.rooms.create('puppet');
+    node.reply('Refused', { requestSeq: 7n, code: 'MASTER_UNAVAILABLE' });
+    ada.player.interrupt(0);
+    const next = (await nextSocket()).welcome({ requestSeq: 6n });
+    assert.equal(next.sent.at(-1).requestSeq, 7n);
+
+    next.reply('SeatGranted', { ...SEATED, requestSeq: 7n, eventSeq: 1n });
+    assert.equal((await seat).instanceId, 5n);
+});
+
+test('takes its seat from the next Welcome when the mailbox has dropped the reply', async () =>
+{
+    const node = (await connect('Ada')).welcome();
+    const reply = ada.player.rooms.create('puppet');
+    const next = nextSocket();
+    node.reply('Resync', { eventSeq: 9n, requestSeq: 1n });
+    await assert.rejects(reply, { code: 'REPLY_LOST' });
+
+    (await next).welcome({ ...SEATED, eventSeq: 9n, requestSeq: 1n });
+    assert.equal((await ada.next('SeatGranted')).instanceId, 5n);
+});
+
+test('reports the loss of its seat when it returns as a new user', async () =>
+{
+    (await connect(STORED)).welcome(SEATED);
+    ada.player.interrupt(0);
+    (await nextSocket()).welcome({ userId: 2n });
+
+    assert.equal((await ada.next('SeatClosed')).reason, 'USER_GONE');
+    assert.equal(ada.player.seat, null);
+});
+
+test('does not follow a move to a node without TLS', async () =>
+{
+    const node = (await connect('Ada', 'wss://127.0.0.1/')).welcome();
+    node.reply('SessionNodes', { nodes: [{ nodeId: 2 }], webSocketUrls: [{ nodeId: 2, url: 'ws://127.0.0.2/' }] });
+    node.reply('MoveToNode', { nodeId: 2 });
+    node.reply('Closing', { code: 'NODE_STOPPING' });
+
+    assert.equal((await nextSocket()).url, 'wss://127.0.0.1/');
+});
+
+test('refuses arguments above their limits without sending them', async () =>
+{
+    const node = (await connect('Ada')).welcome();
+    const { rooms, tickets } = ada.player;
+
+    await assert.rejects(rooms.join(5n, new Uint8Array(257)), /joinData may have 256 bytes, not 257/);
+    await assert.rejects(rooms.joinByCode('abc'), { code: 'CODE_UNKNOWN' });
+    await assert.rejects(rooms.find('puppet', { tags: [...'abcdefg'] }), /conditions may have 6 entries/);
+    assert.throws(() => tickets.submit([...'abcde']), /queues may have 4 entries/);
+    assert.deepEqual(node.sent.map(sent => sent.message), ['CheckIn', 'Login']);
+});
