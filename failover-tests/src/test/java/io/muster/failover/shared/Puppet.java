@@ -30,7 +30,7 @@ import java.util.stream.Stream;
  *                                               "disconnect NAME", "reconnect NAME", "spectate NAME", "unspectate NAME"
  *   whoami                                      send "NAME match=ID queue=QUEUE code=CODE ticket={...} data=JOIN_DATA"
  *   whisper SPECTATOR TEXT, dismiss SPECTATOR TEXT    send to a spectator, or release it
- *   services                                     send the names of the game types that ServiceLoader finds
+ *   services                                     send "[puppet]" if ServiceLoader finds this game type, else "[]"
  *   release SEAT TEXT, end, throw TEXT
  *   exit, hoard                                  end the node: call System.exit(0), or fill the heap for good
  *   decline TEXT, accept                         decline all who want to enter, or accept them again
@@ -178,7 +178,8 @@ public final class Puppet implements Game
             case "announce" -> isAnnouncing = true;
             case "whoami" -> send(seat, describe(stage.player(seat)));
             case "services" -> send(seat,
-                ServiceLoader.load(GameType.class).stream().map((it) -> it.get().name()).toList().toString());
+                ServiceLoader.load(GameType.class).stream().map((it) -> it.get().name())
+                    .filter(NAME::equals).toList().toString());
             case "whisper" -> stage.sendToSpectator(number(rest), tail, 0, tail.capacity());
             case "dismiss" -> stage.releaseSpectator(number(rest), tail(rest));
             case "release" -> stage.releaseSeat(number(rest), tail(rest));
