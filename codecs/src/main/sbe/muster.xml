@@ -1983,7 +1983,7 @@
         <field name="instanceId" id="1" type="int64"/>
         <data name="line" id="2" type="crashString"/>
     </sbe:message>
-    <sbe:message name="CrashRecord" id="482" blockLength="808" semanticType="master>master" sinceVersion="5" description="A recent ReportCrash">
+    <sbe:message name="CrashRecord" id="482" semanticType="master>master" sinceVersion="5" description="A recent ReportCrash">
         <field name="instanceId" id="1" type="int64"/>
         <field name="newest" id="2" type="int64" description="The negated number of the crash, so that ascending order has the newest first"/>
         <field name="timestampMs" id="3" type="int64"/>
@@ -1996,6 +1996,7 @@
         <field name="nodeId" id="10" type="int32"/>
         <field name="lineCount" id="11" type="int16"/>
         <field name="kind" id="12" type="CrashKind"/>
+        <field name="reserved" id="13" type="uint8"/>
     </sbe:message>
     <sbe:message name="TraceLineRecord" id="483" semanticType="master>master" sinceVersion="5" description="A line of the stack trace of a CrashRecord">
         <field name="recordId" id="1" type="int64"/>
