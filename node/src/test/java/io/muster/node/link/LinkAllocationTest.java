@@ -61,7 +61,7 @@ class LinkAllocationTest
             assertTrue(link.send(commands.command(), 0, commands.encode(i)));
             link.poll(nowNs, ingress);
             seq++;
-            receive(userLeft.wrapAndApplyHeader(event, 0, header).connectionId(1).userId(i).encodedLength());
+            receive(userLeft.wrapAndApplyHeader(event, 0, header).connectionId(1).userId(i).text("").encodedLength());
         }
     }
 

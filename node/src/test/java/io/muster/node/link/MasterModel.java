@@ -216,7 +216,7 @@ final class MasterModel
                 if (userId % 4 != 3)
                 {
                     appendEvent(message, new UserLeftEncoder().wrapAndApplyHeader(message, 0, headerEncoder)
-                        .connectionId(0).userId(userId).encodedLength());
+                        .connectionId(0).userId(userId).code(RefusalCode.LOGGED_OUT).text("").encodedLength());
                 }
             }
             case DeregisterNodeDecoder.TEMPLATE_ID -> declareDown(RefusalCode.NODE_STOPPED);
