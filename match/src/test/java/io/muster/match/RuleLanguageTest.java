@@ -1,5 +1,6 @@
 package io.muster.match;
 
+import io.muster.codecs.TicketAttributesEncoder;
 import io.muster.codecs.match.PlayerAttributes;
 import io.muster.match.language.QueueDefinition;
 import io.muster.match.offline.OfflineRun;
@@ -110,7 +111,8 @@ class RuleLanguageTest
     @Test
     void shouldAcceptAttributesUpToTheLastByte()
     {
-        final int free = PlayerAttributes.BYTES_MAX - new PlayerAttributes().string("s", "").encode().capacity();
+        final int free = PlayerAttributes.BYTES_MAX - new PlayerAttributes().string("s", "").encode().capacity() +
+            TicketAttributesEncoder.joinDataHeaderLength(); // Attributes may take the place of absent join data.
         assertEquals(PlayerAttributes.BYTES_MAX,
             new PlayerAttributes().string("s", "x".repeat(free)).encode().capacity());
         assertThrows(IllegalArgumentException.class,
