@@ -37,6 +37,7 @@ public final class MatchFeature implements SimulatedFeature
     private static final int TICKETS_MAX = 200_000;
     private static final int FIRST_NODE_ID = 31;
     private static final int NODES = 3;
+    private static final int SHORTEST_GAME_TICKS = 15;
     private static final long PUT_AGAIN_NS = 200 * SimulatedWorld.MS;
 
     final List<SimulatedMatchNode> nodes = new ArrayList<>();
@@ -108,7 +109,7 @@ public final class MatchFeature implements SimulatedFeature
         }
         game.failingPercent = 10;
         // Only a long game has the time to lose a player and to get another one by backfill.
-        game.ticks = 15 + random.below(60);
+        game.ticks = SHORTEST_GAME_TICKS + random.below(60);
         nodes.forEach((node) -> node.packetFaults(random.below(200)));
         createQueues();
     }
@@ -155,6 +156,8 @@ public final class MatchFeature implements SimulatedFeature
     public void heal()
     {
         game.failingPercent = 0;
+        // With room for few instances, waiting tickets take turns. Long games would fill the time to converge.
+        game.ticks = Math.min(game.ticks, SHORTEST_GAME_TICKS);
         nodes.forEach((node) -> node.packetFaults(0));
     }
 
