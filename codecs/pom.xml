@@ -25,13 +25,6 @@
             <artifactId>sbe-tool</artifactId>
             <scope>provided</scope>
         </dependency>
-        <dependency>
-            <!-- So that the checks run before anything else is compiled, also with -pl and -am. -->
-            <groupId>io.muster</groupId>
-            <artifactId>muster-checks</artifactId>
-            <version>${project.version}</version>
-            <scope>test</scope>
-        </dependency>
     </dependencies>
 
     <build>
@@ -108,4 +101,24 @@
             </plugin>
         </plugins>
     </build>
+
+    <profiles>
+        <profile>
+            <!-- The long tests of every module use an extension of checks, also with -pl and -am. -->
+            <id>long</id>
+            <activation>
+                <property>
+                    <name>long</name>
+                </property>
+            </activation>
+            <dependencies>
+                <dependency>
+                    <groupId>io.muster</groupId>
+                    <artifactId>muster-checks</artifactId>
+                    <version>${project.version}</version>
+                    <scope>test</scope>
+                </dependency>
+            </dependencies>
+        </profile>
+    </profiles>
 </project>
