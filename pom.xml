@@ -60,6 +60,8 @@
         <typesafe-config.version>1.4.9</typesafe-config.version>
         <!-- Command line: help pages, completion, no dependencies. -->
         <picocli.version>4.7.7</picocli.version>
+        <!-- Templates of reports and plots: escapes by default, no dependencies. -->
+        <jmustache.version>1.16</jmustache.version>
         <!-- The prompt of muster replay: history, completion, editing. The bundle of all its modules needs JDK 22. -->
         <jline.version>4.5.0</jline.version>
         <!-- Latency percentiles without allocation. -->
@@ -250,6 +252,11 @@
                 <groupId>com.typesafe</groupId>
                 <artifactId>config</artifactId>
                 <version>${typesafe-config.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>com.samskivert</groupId>
+                <artifactId>jmustache</artifactId>
+                <version>${jmustache.version}</version>
             </dependency>
             <dependency>
                 <groupId>info.picocli</groupId>

@@ -74,7 +74,7 @@ final class DirectoryBenchmark
         }
         if (settings.plot() != null)
         {
-            new GrowthPlot(growth).write(settings.plot());
+            GrowthPlot.write(settings.plot(), growth);
         }
     }
 

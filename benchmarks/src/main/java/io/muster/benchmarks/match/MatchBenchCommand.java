@@ -6,7 +6,7 @@ import io.muster.console.command.JsonFileOption;
 import io.muster.console.command.MusterCommand;
 import io.muster.console.command.OptionRange;
 import io.muster.console.command.ProgressLine;
-import io.muster.console.report.LinePlot;
+import io.muster.console.report.Templates;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -101,7 +101,7 @@ public final class MatchBenchCommand implements MusterCommand
         }
         if (plot != null)
         {
-            LinePlot.write(plot, run.plot());
+            Templates.write(plot, run.plot());
         }
         return run.result();
     }

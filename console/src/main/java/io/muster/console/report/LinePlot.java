@@ -1,110 +1,127 @@
 package io.muster.console.report;
 
-import io.muster.match.expression.Values;
-import io.muster.node.error.ErrorCode;
-
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.IntToDoubleFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** A plot of lines over whole numbers from 0, as SVG. Lines differ in dashes as well as in colour. */
+/** A plot of lines, as SVG. Lines differ in dashes as well as in colour. The sizes match {@code plot.svg}. */
 public final class LinePlot
 {
-    private static final int WIDTH = 880;
-    private static final int HEIGHT = 230;
-    private static final int LEFT = 64;
-    private static final int TOP = 40;
-    private static final int PLOT_WIDTH = 796;
-    private static final int PLOT_HEIGHT = 140;
-    private static final int TICKS = 4;
-    private static final int LEGEND_WIDTH = 220;
-    private static final List<String> STROKES = List.of("stroke='#0072b2'", "stroke='#d55e00' stroke-dasharray='6 4'");
+    private static final int HEIGHT = 300;
+    private static final int PLOT_WIDTH = 760;
+    private static final int PLOT_HEIGHT = 190;
+    private static final int KEY_WIDTH = 48;
+    private static final int LETTER_WIDTH = 7;
+    private static final List<String> COLOURS = List.of("#0072b2", "#d55e00", "#009e73", "#cc79a7", "#5b4fb3");
+    private static final List<String> DASHES = List.of("none", "6 4", "2 3", "10 3 2 3", "12 4");
 
-    private final Map<String, double[]> lines = new LinkedHashMap<>();
-    private final String title;
-    private final String axis;
-    private int last = 1;
-
-    public LinePlot(final String title, final String axis)
+    /** An event at {@code from}, or a span up to {@code to}. */
+    public record PlotMark(double from, double to, String label)
     {
-        this.title = title;
-        this.axis = axis;
     }
 
-    /** Adds one of up to two lines, whose values are not negative. */
+    private record Series(String name, double[] xs, double[] ys, List<PlotMark> marks)
+    {
+    }
+
+    private record DrawnMark(long left, long width, String label)
+    {
+    }
+
+    private record DrawnSeries(
+        String name, String colour, String dashes, int legendLeft, String points, List<DrawnMark> marks)
+    {
+    }
+
+    private final List<Series> series = new ArrayList<>();
+    private final String title;
+    private final String caption;
+    private PlotAxis across;
+    private PlotAxis upward;
+
+    /** @param caption of the horizontal axis. */
+    public LinePlot(final String title, final String caption)
+    {
+        this.title = title;
+        this.caption = caption;
+    }
+
+    /** Sets the horizontal axis, which otherwise has the whole numbers from 0 to the last point. */
+    public LinePlot across(final PlotAxis axis)
+    {
+        across = axis;
+        return this;
+    }
+
+    /** Sets the vertical axis, which otherwise is linear from 0. */
+    public LinePlot upward(final PlotAxis axis)
+    {
+        upward = axis;
+        return this;
+    }
+
+    /** Adds a line over the whole numbers from 0. */
     public LinePlot add(final String name, final int lastX, final IntToDoubleFunction values)
     {
-        last = Math.max(last, lastX);
-        lines.put(name, IntStream.rangeClosed(0, lastX).mapToDouble(values).toArray());
+        return add(name, IntStream.rangeClosed(0, lastX).asDoubleStream().toArray(),
+            IntStream.rangeClosed(0, lastX).mapToDouble(values).toArray());
+    }
+
+    /** Adds a line. A value of NaN is left out. */
+    public LinePlot add(final String name, final double[] xs, final double[] ys)
+    {
+        series.add(new Series(name, xs, ys, List.of()));
+        return this;
+    }
+
+    /** Adds marks of one kind, which have the full height of the plot. */
+    public LinePlot mark(final String name, final List<PlotMark> marks)
+    {
+        series.add(new Series(name, new double[0], new double[0], marks));
         return this;
     }
 
     /** Returns one picture with plots below each other. */
     public static String svg(final LinePlot... plots)
     {
-        return "<svg xmlns='http://www.w3.org/2000/svg' viewBox='0 0 " + WIDTH + " " + HEIGHT * plots.length +
-            "' font-family='sans-serif' font-size='12' fill='#333'><rect width='100%' height='100%' fill='white'/>\n" +
-            IntStream.range(0, plots.length).mapToObj((i) -> "<g transform='translate(" + LEFT + " " +
-            (TOP + i * HEIGHT) + ")'>" + plots[i].content() + "</g>\n").collect(Collectors.joining()) + "</svg>\n";
+        return Templates.fill(LinePlot.class, "plot.svg", Map.of("height", HEIGHT * plots.length,
+            "plots", IntStream.range(0, plots.length).mapToObj((i) -> plots[i].model(i * HEIGHT)).toList()));
     }
 
-    private String content()
+    private Map<String, Object> model(final int top)
     {
-        final double highest = lines.values().stream().flatMapToDouble(Arrays::stream).filter((it) -> it > 0).max()
-            .orElse(1);
-        final double unit = Math.pow(10, Math.floor(Math.log10(highest / TICKS))) / 2;
-        final double step = Math.ceil(highest / TICKS / unit) * unit;
-        final StringBuilder svg = new StringBuilder(text(0, -16, "font-size='14' font-weight='bold'", title))
-            .append(text(PLOT_WIDTH / 2, PLOT_HEIGHT + 34, "text-anchor='middle'", axis));
-        for (int i = 0; i <= TICKS; i++)
+        final PlotAxis x = across != null ? across : PlotAxis.between(0,
+            series.stream().flatMapToDouble((line) -> Arrays.stream(line.xs)).max().orElse(0),
+            (value) -> String.valueOf((long)value));
+        final PlotAxis y = upward != null ? upward : PlotAxis.upTo(
+            series.stream().flatMapToDouble((line) -> Arrays.stream(line.ys)).filter(Double::isFinite).max().orElse(0));
+        final List<DrawnSeries> drawn = new ArrayList<>();
+        int legendLeft = 0;
+        for (final Series line : series)
         {
-            final int y = PLOT_HEIGHT - i * PLOT_HEIGHT / TICKS;
-            final int x = i * last / TICKS;
-            svg.append("<path d='M0 " + y + "h" + PLOT_WIDTH + "' stroke='#ddd'/>")
-                .append(text(-8, y + 4, "text-anchor='end'", Values.format(i * step)))
-                .append(text(x * PLOT_WIDTH / last, PLOT_HEIGHT + 18, "text-anchor='middle'", String.valueOf(x)));
+            final int style = drawn.size() % COLOURS.size();
+            drawn.add(new DrawnSeries(line.name, COLOURS.get(style), DASHES.get(style), legendLeft,
+                points(line, x, y), line.marks.stream().map((mark) -> drawn(mark, x)).toList()));
+            legendLeft += KEY_WIDTH + line.name.length() * LETTER_WIDTH;
         }
-        int index = 0;
-        for (final Map.Entry<String, double[]> line : lines.entrySet())
-        {
-            final int legend = PLOT_WIDTH - (lines.size() - index) * LEGEND_WIDTH;
-            final String points = IntStream.range(0, line.getValue().length).mapToObj((x) -> x * PLOT_WIDTH / last +
-                " " + Math.round(PLOT_HEIGHT * (1 - line.getValue()[x] / step / TICKS)))
-                .collect(Collectors.joining("L"));
-            svg.append("<path fill='none' stroke-width='2' " + STROKES.get(index++) + " d='M" + legend + " -20h26M" +
-                points + "'/>").append(text(legend + 32, -16, "", line.getKey()));
-        }
-        return svg.toString();
+        return Map.of("top", top, "title", title, "caption", caption, "series", drawn,
+            "columns", x.ticks(PLOT_WIDTH), "rows", y.ticks(PLOT_HEIGHT));
     }
 
-    private static String text(final int x, final int y, final String attributes, final String words)
+    private static String points(final Series line, final PlotAxis x, final PlotAxis y)
     {
-        return "<text x='" + x + "' y='" + y + "' " + attributes + ">" + escape(words) + "</text>";
+        return IntStream.range(0, line.xs.length).filter((i) -> Double.isFinite(line.ys[i]))
+            .mapToObj((i) -> x.position(line.xs[i], PLOT_WIDTH) + "," + -y.position(line.ys[i], PLOT_HEIGHT))
+            .collect(Collectors.joining(" "));
     }
 
-    /** Escapes the text of an element. */
-    public static String escape(final String text)
+    private static DrawnMark drawn(final PlotMark mark, final PlotAxis x)
     {
-        return text.replace("&", "&amp;").replace("<", "&lt;");
-    }
-
-    /** Writes a picture or a page. */
-    public static void write(final Path file, final String content)
-    {
-        try
-        {
-            Files.writeString(file, content);
-        }
-        catch (final IOException ex)
-        {
-            throw ErrorCode.FILE_UNWRITABLE.exception("cannot write " + file);
-        }
+        final long left = x.position(mark.from, PLOT_WIDTH);
+        return new DrawnMark(left, x.position(mark.to, PLOT_WIDTH) - left, mark.label);
     }
 }

@@ -6,6 +6,7 @@ import io.muster.console.command.JsonFileOption;
 import io.muster.console.command.MusterCommand;
 import io.muster.console.find.TextTable;
 import io.muster.console.report.LinePlot;
+import io.muster.console.report.Templates;
 import io.muster.match.offline.CapturedQueue;
 import io.muster.match.offline.OfflineRun;
 import io.muster.node.error.ErrorCode;
@@ -84,7 +85,7 @@ public final class RerunCommand implements MusterCommand
         json.write(summaries);
         if (report != null)
         {
-            LinePlot.write(report, page(heading, table, runs));
+            Templates.write(report, page(heading, table, runs));
         }
         return 0;
     }
@@ -118,9 +119,7 @@ public final class RerunCommand implements MusterCommand
                 (percent) -> run.statistics.qualitiesPerMille.getValueAtPercentile(percent) / 1_000.0);
             sizes.add(label, 100, (percent) -> players.length == 0 ? 0 : players[(players.length - 1) * percent / 100]);
         });
-        return "<!doctype html><html lang='en'><meta charset='utf-8'><title>Muster: rerun</title>" +
-            "<body style='font:14px sans-serif;color:#222;max-width:900px;margin:2em auto'><h1" +
-            " style='font-size:20px'>" + heading + "</h1><pre style='overflow:auto;font-size:12px'>" +
-            LinePlot.escape(table) + "</pre>" + LinePlot.svg(waits, qualities, sizes);
+        return Templates.fill(RerunCommand.class, "rerun.html",
+            Map.of("heading", heading, "table", table, "plots", LinePlot.svg(waits, qualities, sizes)));
     }
 }

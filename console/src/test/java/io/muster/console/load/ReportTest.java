@@ -67,7 +67,7 @@ class ReportTest
     {
         assertEquals(1, sum(page(run("ok", 0, 3, 9)), page(run("</script><img src=x>", 0, 3, 9))), out::toString);
 
-        expectIn(folder.resolve("sum.html"), "Failed: &lt;/script>&lt;img");
+        expectIn(folder.resolve("sum.html"), "Failed: &lt;/script&gt;&lt;img");
         assertFalse(Files.readString(folder.resolve("sum.html")).contains("<img"));
     }
 
@@ -77,7 +77,7 @@ class ReportTest
         final Path page = page(run("ok", 0, 1, 9), LoadRun.unmeasured("weather", "impossible: needs root"),
             LoadRun.unmeasured("power-cut", "void: no start"));
 
-        expectIn(page, "1 of 3 runs failed, 1 skipped.</h1><details open><summary class='panel bad'>");
+        expectIn(page, "1 of 3 runs failed, 1 skipped.</h1>\n<details open>\n<summary class=\"panel bad\">");
     }
 
     @Test

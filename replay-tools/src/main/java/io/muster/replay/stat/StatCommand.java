@@ -70,7 +70,7 @@ public final class StatCommand implements Callable<Integer>
         print(spec.commandLine().getOut(), files, statistics);
         if (plot != null)
         {
-            write(plot, new RatePlot(statistics).draw("The log of " + dir, files.snapshots()));
+            write(plot, RatePlot.draw("The log of " + dir, statistics, files.snapshots()));
         }
         if (json != null)
         {

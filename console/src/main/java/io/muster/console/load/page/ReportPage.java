@@ -3,20 +3,19 @@ package io.muster.console.load.page;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.muster.console.load.run.LoadRun;
-import io.muster.console.report.LinePlot;
+import io.muster.console.report.Templates;
 import io.muster.node.error.ErrorCode;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** A report as one file that needs no other. It contains its measurements as JSON, so that reports can be added. */
@@ -41,35 +40,24 @@ public final class ReportPage
      */
     public static void write(final Path file, final List<LoadRun> runs)
     {
-        final List<RunSection> sections = runs.stream().map(RunSection::new).toList();
+        // Failed runs come first.
+        final List<RunSection> sections = runs.stream().map(RunSection::new)
+            .sorted(Comparator.comparing((section) -> !section.isFailed())).toList();
         final RunSection first = sections.get(0);
-        LinePlot.write(file, Html.of(resource("report.html"),
-            runs.size() == 1 ? first.title() : runs.size() + " runs",
-            font() + resource("report.css"),
-            runs.size() == 1 ? verdict(first.state(), first.sentence()) + first.body() : list(sections),
-            RUNS_START + MAPPER.valueToTree(runs).toString().replace("<", "\\u003c") + RUNS_END,
-            resource("report.js")));
-    }
-
-    /** Failed runs come first, and are open. */
-    private static String list(final List<RunSection> sections)
-    {
-        final Predicate<RunSection> isFailed = (section) -> section.state().equals("bad");
-        final long failed = sections.stream().filter(isFailed).count();
+        final long failed = sections.stream().filter(RunSection::isFailed).count();
         final long passed = sections.stream().filter((section) -> section.state().equals("ok")).count();
         final long skipped = sections.size() - failed - passed;
-        return verdict(failed > 0 ? "bad" : passed > 0 ? "ok" : "off",
-            Html.of("%d of %d runs %s%s.", failed > 0 ? failed : passed, sections.size(),
-                failed > 0 ? "failed" : "passed", skipped == 0 ? "" : ", " + skipped + " skipped")) +
-            Html.each(sections.stream().sorted(Comparator.comparing(isFailed.negate()::test)).toList(), (run) ->
-                Html.of("<details%s><summary class='panel %s'><i class='shape'></i> <b>%s</b> %s</summary>" +
-                    "<div class='run'>%s</div></details>",
-                    isFailed.test(run) ? " open" : "", run.state(), run.title(), run.sentence(), run.body()));
-    }
-
-    private static String verdict(final String state, final String sentence)
-    {
-        return Html.of("<h1 class='%s'><i class='shape'></i>%s</h1>", state, sentence);
+        final boolean isList = sections.size() > 1;
+        Templates.write(file, Templates.fill(ReportPage.class, "report.html", Map.of(
+            "isList", isList,
+            "runs", sections,
+            "title", isList ? sections.size() + " runs" : first.title(),
+            "state", failed > 0 ? "bad" : passed > 0 ? "ok" : "off",
+            "sentence", !isList ? first.sentence() : (failed > 0 ? failed : passed) + " of " + sections.size() +
+                " runs " + (failed > 0 ? "failed" : "passed") + (skipped == 0 ? "." : ", " + skipped + " skipped."),
+            "style", font() + Templates.text(ReportPage.class, "report.css"),
+            "script", Templates.text(ReportPage.class, "report.js"),
+            "measurements", RUNS_START + MAPPER.valueToTree(runs).toString().replace("<", "\\u003c") + RUNS_END)));
     }
 
     /**
@@ -118,23 +106,7 @@ public final class ReportPage
     {
         return ReportPage.class.getResource(FONT) == null ? "" :
             "@font-face { font-family: 'Atkinson Hyperlegible Next'; font-weight: 200 800;" +
-            " src: url(data:font/woff2;base64," + Base64.getEncoder().encodeToString(bytes(FONT)) + "); }\n";
-    }
-
-    private static String resource(final String name)
-    {
-        return new String(bytes(name), StandardCharsets.UTF_8);
-    }
-
-    private static byte[] bytes(final String name)
-    {
-        try (InputStream in = ReportPage.class.getResourceAsStream(name))
-        {
-            return in.readAllBytes();
-        }
-        catch (final IOException ex)
-        {
-            throw new UncheckedIOException(ex);
-        }
+            " src: url(data:font/woff2;base64," +
+            Base64.getEncoder().encodeToString(Templates.bytes(ReportPage.class, FONT)) + "); }\n";
     }
 }

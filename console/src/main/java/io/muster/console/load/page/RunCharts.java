@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 import java.util.stream.DoubleStream;
+import java.util.stream.Stream;
 
 /** The charts of a run: those of the players in one column, and those of the servers beside them. */
 final class RunCharts
@@ -33,23 +34,22 @@ final class RunCharts
         this.total = total;
     }
 
-    String html()
+    String times()
     {
-        return Html.of("<div class='charts' data-times='%s' data-positions='%s'>" +
-            "<section><h2>Players</h2>%s</section><section><h2>Servers</h2>%s</section></div>",
-            axis.steps.stream().map((step) -> Html.clock(step.offsetS())).collect(Collectors.joining("|")),
-            axis.steps.stream().map((step) -> Html.of("%.1f", axis.position(step))).collect(Collectors.joining("|")),
-            Html.each(players(), (chart) -> chart.html("None in this run.")),
-            Html.each(servers(), (chart) -> chart.html(total.peaks().size() > 1 ? "No node reported this." :
-                "No status page was read. With <code>--nodes</code>, add <code>--hosts FILE</code>.")));
+        return axis.steps.stream().map((step) -> TimeAxis.clock(step.offsetS())).collect(Collectors.joining("|"));
     }
 
-    private List<TimeChart> players()
+    String positions()
+    {
+        return axis.steps.stream().map(axis::position).map(TimeAxis::percent).collect(Collectors.joining("|"));
+    }
+
+    List<TimeChart.DrawnChart> players()
     {
         final TimeChart errors = counts("Errors", "a second, the most frequent codes");
         codes(total).stream().limit(CODES_MAX).forEach((code) ->
             errors.line(code, (step) -> step.values().refusals().getOrDefault(code, 0L) / (double)step.seconds()));
-        return List.of(
+        return Stream.of(
             responses(ResponseKind.INPUT, "until the output that acknowledges them"),
             responses(ResponseKind.REQUEST, "create, join, leave and logout, until the master's reply"),
             counts("Players", "").line("connected", rate(LoadCount.PLAYER_SECONDS))
@@ -60,12 +60,15 @@ final class RunCharts
                 .line("sent", rate(LoadCount.PACKETS_SENT)),
             errors,
             responses(ResponseKind.QUERY, "until their result"),
-            responses(ResponseKind.LOGIN, "and resumes, from the first attempt to connect"));
+            responses(ResponseKind.LOGIN, "and resumes, from the first attempt to connect"))
+            .map((chart) -> chart.draw("None in this run.")).toList();
     }
 
-    private List<TimeChart> servers()
+    List<TimeChart.DrawnChart> servers()
     {
-        return List.of(
+        final String otherwise = total.peaks().size() > 1 ? "No node reported this." :
+            "No status page was read. With --nodes, add --hosts FILE.";
+        return Stream.of(
             nodes(ServerMetric.PROCESSOR_MS, "Processor", "100% is one core", ChartUnit.PERCENT),
             nodes(ServerMetric.POSITION, "Log position", "applied, above the lowest of the run", ChartUnit.BYTES),
             nodes(ServerMetric.TICK_LATE_US, "Tick lateness", "p99 of the slowest worker", ChartUnit.MICROSECONDS),
@@ -73,7 +76,8 @@ final class RunCharts
             nodes(ServerMetric.PLAYER_QUEUE_BYTES, "Packet buffers", "for inputs and outputs", ChartUnit.BYTES),
             nodes(ServerMetric.GC_MS, "Garbage collection", "share of the time", ChartUnit.PERCENT),
             nodes(ServerMetric.HEAP_BYTES, "Heap", "used", ChartUnit.BYTES),
-            nodes(ServerMetric.RESIDENT_BYTES, "Memory", "resident", ChartUnit.BYTES));
+            nodes(ServerMetric.RESIDENT_BYTES, "Memory", "resident", ChartUnit.BYTES))
+            .map((chart) -> chart.draw(otherwise)).toList();
     }
 
     /** Returns the codes of all refusals, the most frequent first. */

@@ -16,18 +16,33 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 
-/** The part of a report about one run: the verdict, the figures that prove it, charts and tables. */
+/** The values of {@code run.html}: the verdict of one run, the figures that prove it, charts and tables. */
 final class RunSection
 {
     private static final DateTimeFormatter TIME =
         DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss 'UTC'", Locale.ROOT).withZone(ZoneOffset.UTC);
 
+    record Figure(String name, String value, String detail)
+    {
+    }
+
+    /** A row with a code begins with the code and its meaning. */
+    record ReportRow(String code, String meaning, List<String> cells)
+    {
+    }
+
+    record ReportTable(String title, List<String> columns, List<ReportRow> rows)
+    {
+    }
+
     private final LoadRun run;
+    private final TimeAxis axis;
     private final Measurements total;
 
     RunSection(final LoadRun run)
     {
         this.run = run;
+        axis = new TimeAxis(run);
         total = run.timeline().total();
     }
 
@@ -37,81 +52,84 @@ final class RunSection
         return run.failures().isEmpty() ? "ok" : run.failures().startsWith("impossible") ? "off" : "bad";
     }
 
+    boolean isFailed()
+    {
+        return state().equals("bad");
+    }
+
     String title()
     {
-        return Html.escape(run.title());
+        return run.title();
     }
 
     String sentence()
     {
         return switch (state())
         {
-            case "ok" -> Html.of("Passed: %,d players found nothing lost and nothing duplicated.",
+            case "ok" -> String.format(Locale.ROOT, "Passed: %,d players found nothing lost and nothing duplicated.",
                 run.total(LoadSource::players));
-            case "off" -> "Skipped as " + Html.escape(run.failures()) + ".";
-            default -> "Failed: " + Html.escape(run.failures()) + ".";
+            case "off" -> "Skipped as " + run.failures() + ".";
+            default -> "Failed: " + run.failures() + ".";
         };
     }
 
-    /** Returns everything below the verdict. */
-    String body()
+    boolean isMeasured()
     {
-        if (run.timeline().seconds() == 0)
-        {
-            return "<p class='lead'>Nothing was measured.</p>";
-        }
-        final TimeAxis axis = new TimeAxis(run);
-        return lead() + figures() + axis.events() + new RunCharts(axis, total).html() +
-            "<div class='tables'>" + responses() + errors() + "</div>" + sources();
+        return run.timeline().seconds() > 0;
     }
 
-    private String lead()
+    TimeAxis axis()
+    {
+        return axis;
+    }
+
+    RunCharts charts()
+    {
+        return new RunCharts(axis, total);
+    }
+
+    String lead()
     {
         final long skipped = total.count(LoadCount.ACTIONS_SKIPPED);
-        return Html.of("<p class='lead'>%s%s The run began at %s and took %,d s. A point of a chart covers %d s.</p>",
-            run.sources().size() == 1 ? Html.escape(run.sources().get(0).load()) :
+        return String.format(Locale.ROOT, "%s%s The run began at %s and took %,d s. A point of a chart covers %d s.",
+            run.sources().size() == 1 ? run.sources().get(0).load() :
                 run.sources().size() + " processes of players are added up.",
-            skipped == 0 ? "" : Html.of(" %,d captured inputs and queries were skipped.", skipped),
+            skipped == 0 ? "" : String.format(Locale.ROOT, " %,d captured inputs and queries were skipped.", skipped),
             TIME.format(Instant.ofEpochSecond(run.timeline().fromS())), run.timeline().seconds(),
             run.timeline().stepS());
     }
 
-    private String figures()
+    List<Figure> figures()
     {
         final long packets = total.count(LoadCount.PACKETS_SENT) + total.count(LoadCount.PACKETS_RECEIVED);
-        return "<dl class='figures'>" +
-            figure("Inputs, p99", time(ResponseKind.INPUT, 99), "median " + time(ResponseKind.INPUT, 50)) +
-            figure("Requests, p99", time(ResponseKind.REQUEST, 99), "longest " + time(ResponseKind.REQUEST, 100)) +
-            figure("Joins", number(total.count(LoadCount.JOINS)),
-                number(total.count(LoadCount.LOGINS)) + " logins and resumes") +
-            figure("Packets", ChartUnit.COUNT.text(packets / (double)run.timeline().seconds()) + "/s",
-                number(packets) + " in all") +
-            figure("Errors", number(total.refusals().values().stream().mapToLong(Long::longValue).sum()),
-                RunCharts.codes(total).stream().findFirst().map((code) -> "most: " + Html.escape(code))
-                    .orElse("nothing was refused")) +
-            figure("Lost", number(run.total(LoadSource::lost)),
-                number(run.total(LoadSource::duplicated)) + " duplicated") + "</dl>";
+        return List.of(
+            new Figure("Inputs, p99", time(ResponseKind.INPUT, 99), "median " + time(ResponseKind.INPUT, 50)),
+            new Figure("Requests, p99", time(ResponseKind.REQUEST, 99), "longest " + time(ResponseKind.REQUEST, 100)),
+            new Figure("Joins", number(total.count(LoadCount.JOINS)),
+                number(total.count(LoadCount.LOGINS)) + " logins and resumes"),
+            new Figure("Packets", ChartUnit.COUNT.text(packets / (double)run.timeline().seconds()) + "/s",
+                number(packets) + " in all"),
+            new Figure("Errors", number(total.refusals().values().stream().mapToLong(Long::longValue).sum()),
+                RunCharts.codes(total).stream().findFirst().map((code) -> "most: " + code)
+                    .orElse("nothing was refused")),
+            new Figure("Lost", number(run.total(LoadSource::lost)),
+                number(run.total(LoadSource::duplicated)) + " duplicated"));
     }
 
-    private static String figure(final String name, final String value, final String detail)
+    ReportTable responses()
     {
-        return Html.of("<div><dt>%s</dt><dd class='value'>%s</dd><dd>%s</dd></div>", name, value, detail);
-    }
-
-    private String responses()
-    {
-        return table("Response times", List.of("kind", "count", "p50", "p90", "p99", "p99.9", "max"),
-            Html.each(List.of(ResponseKind.values()), (kind) -> row(
+        return new ReportTable("Response times", List.of("kind", "count", "p50", "p90", "p99", "p99.9", "max"),
+            Stream.of(ResponseKind.values()).map((kind) -> row(
                 RunCharts.title(kind), number(total.histogramUs(kind).getTotalCount()),
-                time(kind, 50), time(kind, 90), time(kind, 99), time(kind, 99.9), time(kind, 100))));
+                time(kind, 50), time(kind, 90), time(kind, 99), time(kind, 99.9), time(kind, 100))).toList());
     }
 
-    private String errors()
+    ReportTable errors()
     {
-        return table("Errors by code", List.of("code", "count"), total.refusals().isEmpty() ? row("none", "0") :
-            Html.each(RunCharts.codes(total), (code) -> row(
-                Html.of("<code>%s</code> <span>%s</span>", Html.escape(code), Html.escape(meaning(code))),
-                number(total.refusals().get(code)))));
+        return new ReportTable("Errors by code", List.of("code", "count"),
+            total.refusals().isEmpty() ? List.of(row("none", "0")) : RunCharts.codes(total).stream()
+                .map((code) -> new ReportRow(code, meaning(code), List.of(number(total.refusals().get(code)))))
+                .toList());
     }
 
     /** A report of a later build may have codes that this one does not know. */
@@ -121,25 +139,19 @@ final class RunSection
             .map(RefusalSentences::of).orElse("");
     }
 
-    private String sources()
+    ReportTable sources()
     {
-        return table("Processes of players",
+        return new ReportTable("Processes of players",
             List.of("load", "players", "commands acknowledged", "inputs", "lost", "duplicated", "verdict"),
-            Html.each(run.sources(), (source) -> row(
-                Html.escape(source.load()), number(source.players()), number(source.acknowledged()),
+            run.sources().stream().map((source) -> row(
+                source.load(), number(source.players()), number(source.acknowledged()),
                 number(source.inputs()), number(source.lost()), number(source.duplicated()),
-                PlayerSimulationResult.OK.equals(source.verdict()) ? "ok" : "failed")));
+                PlayerSimulationResult.OK.equals(source.verdict()) ? "ok" : "failed")).toList());
     }
 
-    private static String table(final String title, final List<String> columns, final String rows)
+    private static ReportRow row(final String... cells)
     {
-        return Html.of("<div class='panel scroll' tabindex='0'><table><caption>%s</caption><tr>%s</tr>%s</table></div>",
-            title, Html.each(columns, (column) -> "<th>" + column + "</th>"), rows);
-    }
-
-    private static String row(final String... cells)
-    {
-        return "<tr><td>" + String.join("</td><td>", cells) + "</td></tr>";
+        return new ReportRow("", "", List.of(cells));
     }
 
     private String time(final ResponseKind kind, final double percent)
@@ -149,6 +161,6 @@ final class RunSection
 
     private static String number(final long value)
     {
-        return Html.of("%,d", value);
+        return String.format(Locale.ROOT, "%,d", value);
     }
 }

@@ -6,6 +6,8 @@ import io.muster.console.load.run.RunMark;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
 /** The time axis that all charts of a run share, with its marks. Positions are percent of the width. */
@@ -13,8 +15,23 @@ final class TimeAxis
 {
     private static final int LABELS_MAX = 7;
     private static final double MS_PER_SECOND = 1_000;
+    private static final int MINUTE_S = 60;
+    private static final int HOUR_S = 3_600;
     /** Events that are closer share one numbered mark, since their numbers would overlap. */
     private static final double MARK_DISTANCE = 4.5;
+
+    /** A label of either axis of a chart. */
+    record AxisLabel(String percent, String text)
+    {
+    }
+
+    record MarkedEvent(String time, String text)
+    {
+    }
+
+    record NumberedMark(String percent, List<MarkedEvent> events)
+    {
+    }
 
     final List<LoadTimeline.TimelineStep> steps;
     private final LoadTimeline timeline;
@@ -40,33 +57,38 @@ final class TimeAxis
         return position(step.offsetS() + step.seconds() / 2.0);
     }
 
-    /** Returns the labels and marks of one chart. */
-    String html()
+    List<AxisLabel> labels()
     {
         final long everyS = LongStream.of(1, 2, 5, 10, 15, 30, 60, 120, 300, 600, 1_800, 3_600, 7_200, 21_600)
             .filter((it) -> timeline.seconds() <= it * LABELS_MAX).findFirst().orElse(timeline.seconds() / 2);
-        final StringBuilder html = new StringBuilder();
-        for (long atS = 0; atS < timeline.seconds(); atS += everyS)
-        {
-            html.append(Html.of("<span class='x' style='left:%.2f%%'>%s</span>", position(atS), Html.clock(atS)));
-        }
-        for (int i = 0; i < groups.size(); i++)
-        {
-            html.append(Html.of("<span class='mark' style='left:%.2f%%'><b>%d</b></span>", groupPosition(i), i + 1));
-        }
-        return html.toString();
+        return LongStream.iterate(0, (atS) -> atS < timeline.seconds(), (atS) -> atS + everyS)
+            .mapToObj((atS) -> new AxisLabel(percent(position(atS)), clock(atS))).toList();
     }
 
-    /** Returns the list that explains the marks. */
-    String events()
+    boolean hasMarks()
     {
-        final StringBuilder items = new StringBuilder();
-        for (int i = 0; i < groups.size(); i++)
-        {
-            items.append(Html.of("<li><b>%d</b><div>%s</div></li>", i + 1, Html.each(groups.get(i), (mark) ->
-                Html.of("<p><span>%s</span> %s</p>", Html.clock((long)offsetS(mark)), Html.escape(mark.text())))));
-        }
-        return groups.isEmpty() ? "" : "<ol class='panel events' aria-label='Events' tabindex='0'>" + items + "</ol>";
+        return !groups.isEmpty();
+    }
+
+    List<NumberedMark> marks()
+    {
+        return IntStream.range(0, groups.size()).mapToObj((i) -> new NumberedMark(percent(groupPosition(i)),
+            groups.get(i).stream().map((mark) -> new MarkedEvent(clock((long)offsetS(mark)), mark.text())).toList()))
+            .toList();
+    }
+
+    /** Returns a position as the page has it. */
+    static String percent(final double position)
+    {
+        return String.format(Locale.ROOT, "%.1f", position);
+    }
+
+    /** Returns a time since the start of a run, such as {@code 1:05}. */
+    static String clock(final long seconds)
+    {
+        return seconds < HOUR_S ? String.format(Locale.ROOT, "%d:%02d", seconds / MINUTE_S, seconds % MINUTE_S) :
+            String.format(
+                Locale.ROOT, "%d:%02d:%02d", seconds / HOUR_S, seconds % HOUR_S / MINUTE_S, seconds % MINUTE_S);
     }
 
     private double groupPosition(final int index)

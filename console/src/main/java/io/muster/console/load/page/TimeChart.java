@@ -19,6 +19,19 @@ final class TimeChart
     {
     }
 
+    record DrawnLine(String name, String classes, String path, String values, String peak)
+    {
+    }
+
+    record DrawnPlot(List<TimeAxis.AxisLabel> grid, List<DrawnLine> lines)
+    {
+    }
+
+    /** The values of {@code chart.html}. A chart without values has no plot. */
+    record DrawnChart(String title, String note, String otherwise, List<DrawnPlot> plot)
+    {
+    }
+
     private final List<ChartLine> lines = new ArrayList<>();
     private final TimeAxis axis;
     private final String title;
@@ -48,12 +61,11 @@ final class TimeChart
     }
 
     /** @param otherwise the sentence that replaces a chart without values. */
-    String html(final String otherwise)
+    DrawnChart draw(final String otherwise)
     {
         final DoubleSummaryStatistics range = lines.stream().flatMapToDouble((line) -> Arrays.stream(line.values))
             .filter(Double::isFinite).summaryStatistics();
-        return Html.of("<figure class='panel'><figcaption><b>%s</b> <span>%s</span></figcaption>%s</figure>\n",
-            title, note, range.getCount() == 0 ? "<p class='empty'>" + otherwise + "</p>" : plot(grid(range)));
+        return new DrawnChart(title, note, otherwise, range.getCount() == 0 ? List.of() : List.of(plot(grid(range))));
     }
 
     /** Returns the values of at least two grid lines, which enclose the range. */
@@ -72,17 +84,14 @@ final class TimeChart
         return grid;
     }
 
-    private String plot(final List<Double> grid)
+    private DrawnPlot plot(final List<Double> grid)
     {
-        return Html.of("<div class='plot' role='img' aria-label='%s'>%s%s" +
-            "<svg viewBox='0 0 100 100' preserveAspectRatio='none'>%s</svg></div>" +
-            "<ul class='legend'><li class='when'>peak</li>%s</ul>",
-            title,
-            Html.each(grid, (value) ->
-                Html.of("<span class='y' style='top:%.1f%%'><i>%s</i></span>", top(value, grid), unit.text(value))),
-            axis.html(),
-            Html.each(lines, (line) -> Html.of("<path class='%s' d='%s'/>", line.classes, path(line.values, grid))),
-            Html.each(lines, this::legend));
+        return new DrawnPlot(
+            grid.stream().map((value) -> new TimeAxis.AxisLabel(TimeAxis.percent(top(value, grid)), unit.text(value)))
+                .toList(),
+            lines.stream().map((line) -> new DrawnLine(line.name, line.classes, path(line.values, grid),
+                Arrays.stream(line.values).mapToObj(unit::text).collect(Collectors.joining("|")),
+                unit.text(Arrays.stream(line.values).filter(Double::isFinite).max().orElse(Double.NaN)))).toList());
     }
 
     /** A value between two gaps is a short dash. */
@@ -95,19 +104,12 @@ final class TimeChart
             {
                 final boolean isFirst = i == 0 || !Double.isFinite(values[i - 1]);
                 final boolean isLast = i == values.length - 1 || !Double.isFinite(values[i + 1]);
-                path.append(Html.of("%s%.1f %.1f%s", isFirst ? "M" : "L", axis.position(axis.steps.get(i)),
-                    top(values[i], grid), isFirst && isLast ? "m-.4 0h.8" : ""));
+                path.append(isFirst ? "M" : "L").append(TimeAxis.percent(axis.position(axis.steps.get(i))))
+                    .append(' ').append(TimeAxis.percent(top(values[i], grid)))
+                    .append(isFirst && isLast ? "m-.4 0h.8" : "");
             }
         }
         return path.toString();
-    }
-
-    private String legend(final ChartLine line)
-    {
-        return Html.of("<li><svg viewBox='0 0 20 8' aria-hidden='true'><path class='%s' d='M1 4h18'/></svg>%s " +
-            "<b data-values='%s'>%s</b></li>", line.classes, Html.escape(line.name),
-            Arrays.stream(line.values).mapToObj(unit::text).collect(Collectors.joining("|")),
-            unit.text(Arrays.stream(line.values).filter(Double::isFinite).max().orElse(Double.NaN)));
     }
 
     private double top(final double value, final List<Double> grid)
