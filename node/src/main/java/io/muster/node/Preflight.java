@@ -1,5 +1,6 @@
 package io.muster.node;
 
+import io.muster.node.disk.DurableFiles;
 import io.muster.node.error.CodedException;
 import io.muster.node.machine.Endpoint;
 import io.muster.node.machine.MemoryLimit;
@@ -119,7 +120,7 @@ public final class Preflight
     {
         try
         {
-            Files.createDirectories(directory);
+            DurableFiles.createDirectories(directory);
             final Path probe = Files.createTempFile(directory, "muster-", ".probe");
             Files.write(probe, new byte[]{ 1 });
             Files.delete(probe);

@@ -2,6 +2,7 @@ package io.muster.admin.access;
 
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.muster.node.disk.DurableFiles;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.machine.SecretFile;
 import io.muster.node.status.AccessToken;
@@ -10,8 +11,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
@@ -119,12 +118,7 @@ public final class TokenFile
     {
         try
         {
-            final Path complete = Path.of(file + ".new");
-            Files.deleteIfExists(complete);
-            Files.createFile(
-                complete, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-            mapper.writerWithDefaultPrettyPrinter().writeValue(complete.toFile(), tokens);
-            Files.move(complete, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+            DurableFiles.writeSecret(file, mapper.writerWithDefaultPrettyPrinter().writeValueAsString(tokens));
         }
         catch (final IOException ex)
         {

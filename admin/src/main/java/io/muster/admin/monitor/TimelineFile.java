@@ -3,11 +3,11 @@ package io.muster.admin.monitor;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import io.muster.node.disk.DurableFiles;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 
 /** The file of the timeline. Its errors are only logged, since operators need the console most when a disk is full. */
 final class TimelineFile
@@ -46,8 +46,7 @@ final class TimelineFile
         written = content;
         try
         {
-            Files.move(Files.writeString(Path.of(name + ".new"), content.toString()), Path.of(name),
-                StandardCopyOption.ATOMIC_MOVE);
+            DurableFiles.write(Path.of(name), content.toString());
         }
         catch (final IOException ex)
         {

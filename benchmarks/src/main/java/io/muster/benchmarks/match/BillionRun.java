@@ -8,6 +8,7 @@ import io.muster.codecs.QueueChangedDecoder;
 import io.muster.codecs.QueueChangedEncoder;
 import io.muster.console.command.ProgressLine;
 import io.muster.console.report.LinePlot;
+import io.muster.node.disk.DurableFiles;
 import io.muster.node.error.ErrorCode;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -15,7 +16,6 @@ import org.agrona.concurrent.UnsafeBuffer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -123,11 +123,9 @@ final class BillionRun
         final ExpandableArrayBuffer message = new ExpandableArrayBuffer();
         cluster.route.encode(new QueueChangedEncoder().wrapAndApplyHeader(message, 0, new MessageHeaderEncoder()));
         state.ranges = message.byteArray();
-        final Path next = checkpoint.resolveSibling(checkpoint.getFileName() + ".new");
         try
         {
-            JSON.writeValue(next.toFile(), state);
-            Files.move(next, checkpoint, StandardCopyOption.ATOMIC_MOVE);
+            DurableFiles.write(checkpoint, JSON.writeValueAsBytes(state));
         }
         catch (final IOException ex)
         {

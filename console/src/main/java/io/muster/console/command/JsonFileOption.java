@@ -3,6 +3,7 @@ package io.muster.console.command;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.muster.node.disk.DurableFiles;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 import picocli.CommandLine.Option;
@@ -77,7 +78,7 @@ public final class JsonFileOption
     {
         try
         {
-            Files.writeString(file, pretty(result) + "\n");
+            DurableFiles.write(file, pretty(result) + "\n");
         }
         catch (final IOException ex)
         {

@@ -1,6 +1,7 @@
 package io.muster.console.create;
 
 import io.muster.node.BuildVersion;
+import io.muster.node.disk.DurableFiles;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -81,7 +82,7 @@ final class GameProject
 
     private void write(final String file, final byte[] content) throws IOException
     {
-        Files.createDirectories(root.resolve(file).getParent());
-        Files.write(root.resolve(file), content);
+        DurableFiles.createDirectories(root.resolve(file).getParent());
+        DurableFiles.write(root.resolve(file), content);
     }
 }

@@ -2,6 +2,7 @@ package io.muster.console.host;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.ObjectWriter;
+import io.muster.node.disk.DurableFiles;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 
@@ -9,7 +10,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -125,11 +125,9 @@ public record ClusterFile(String logs, int firstPort, ProcessEntry supervisor, L
     /** Replaces the file as a whole, since other processes may read it at the same time. */
     public void write(final Path data)
     {
-        final Path incomplete = data.resolve(NAME + ".new");
         try
         {
-            WRITER.writeValue(incomplete.toFile(), this);
-            Files.move(incomplete, data.resolve(NAME), StandardCopyOption.ATOMIC_MOVE);
+            DurableFiles.write(data.resolve(NAME), WRITER.writeValueAsBytes(this));
         }
         catch (final IOException ex)
         {
@@ -141,7 +139,7 @@ public record ClusterFile(String logs, int firstPort, ProcessEntry supervisor, L
     {
         try
         {
-            Files.deleteIfExists(data.resolve(NAME));
+            DurableFiles.delete(data.resolve(NAME));
         }
         catch (final IOException ex)
         {

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import io.muster.console.host.ClusterFile.ProcessEntry;
 import io.muster.node.Await;
+import io.muster.node.disk.DurableFiles;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.status.AccessToken;
@@ -13,7 +14,6 @@ import io.muster.node.status.HttpPageServer.PageRequest;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
@@ -46,7 +46,7 @@ public final class HostAgent
         audit = new HostAudit(directory);
         try
         {
-            Files.createDirectories(directory);
+            DurableFiles.createDirectories(directory);
         }
         catch (final IOException ex)
         {

@@ -2,11 +2,10 @@ package io.muster.console.host;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.muster.node.disk.DurableFiles;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.time.Instant;
 
 /** The file in which a host agent records what was requested, refused and done: one JSON object a line. */
@@ -50,6 +49,6 @@ final class HostAudit
 
     private void write(final ObjectNode line) throws IOException
     {
-        Files.writeString(file, line + "\n", StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+        DurableFiles.append(file, line + "\n");
     }
 }

@@ -3,12 +3,12 @@ package io.muster.console.host;
 import com.fasterxml.jackson.core.json.JsonReadFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.muster.node.disk.DurableFiles;
 import io.muster.node.error.ErrorCode;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -82,9 +82,7 @@ public record HostSettings(
     /** Writes a file. Only its owner can read and change it, because it contains commands. */
     public void write(final Path file) throws IOException
     {
-        Files.deleteIfExists(file);
-        Files.createFile(file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-        MAPPER.writerWithDefaultPrettyPrinter().writeValue(file.toFile(), this);
+        DurableFiles.writeSecret(file, MAPPER.writerWithDefaultPrettyPrinter().writeValueAsString(this));
     }
 
     /** Returns the reason why a build cannot be started, or empty. */

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.json.JsonReadFeature;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.muster.node.disk.DurableFiles;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.machine.Endpoint;
 import io.muster.node.status.AccessToken;
@@ -74,8 +75,8 @@ public record HostsFile(String statusTokenFile, String hostTokenFile, List<Liste
     {
         final List<ListedNode> nodes = plan.nodes().stream().map((spec) ->
             new ListedNode(spec.name(), spec.nodeId(), spec.host(), spec.statusPort(), plan.hostPort())).toList();
-        MAPPER.writerWithDefaultPrettyPrinter().writeValue(in(plan.data()).toFile(),
-            new HostsFile(plan.statusTokenFile().toString(), plan.hostTokenFile().toString(), nodes));
+        DurableFiles.write(in(plan.data()), MAPPER.writerWithDefaultPrettyPrinter().writeValueAsBytes(
+            new HostsFile(plan.statusTokenFile().toString(), plan.hostTokenFile().toString(), nodes)));
     }
 
     /** Reads a file. @throws io.muster.node.error.CodedException CONFIG_MISSING or CONFIG_MALFORMED. */

@@ -3,6 +3,7 @@ package io.muster.console.local;
 import com.fasterxml.jackson.databind.node.TextNode;
 import io.muster.client.simulation.PlayerSimulation;
 import io.muster.node.NodeSettings;
+import io.muster.node.disk.DurableFiles;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.machine.Endpoint;
@@ -12,8 +13,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
@@ -54,7 +53,7 @@ final class NodeConfigWriter
         try
         {
             Files.createDirectories(plan.logs());
-            Files.createDirectories(plan.keyFile().getParent());
+            DurableFiles.createDirectories(plan.keyFile().getParent());
             writeSecret(plan.keyFile());
             writeSecret(plan.clusterKeyFile());
             writeSecret(plan.statusTokenFile());
@@ -62,7 +61,7 @@ final class NodeConfigWriter
             writeSampleQueues();
             for (final NodeSpec spec : plan.nodes())
             {
-                Files.writeString(spec.config(), text(spec));
+                DurableFiles.write(spec.config(), text(spec));
             }
         }
         catch (final IOException ex)
@@ -77,8 +76,7 @@ final class NodeConfigWriter
         {
             final byte[] secret = new byte[SECRET_BYTES];
             new SecureRandom().nextBytes(secret);
-            Files.createFile(file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-            Files.writeString(file, HexFormat.of().formatHex(secret) + "\n", StandardOpenOption.TRUNCATE_EXISTING);
+            DurableFiles.writeSecret(file, HexFormat.of().formatHex(secret) + "\n");
         }
     }
 
@@ -88,12 +86,12 @@ final class NodeConfigWriter
         {
             return;
         }
-        Files.createDirectories(plan.queueFolder());
+        DurableFiles.createDirectories(plan.queueFolder());
         for (final String game : PlayerSimulation.KNOWN_GAMES)
         {
             try (InputStream sample = NodeConfigWriter.class.getResourceAsStream(game + ".json"))
             {
-                Files.copy(sample, plan.queueFolder().resolve(game + ".json"));
+                DurableFiles.write(plan.queueFolder().resolve(game + ".json"), sample::transferTo);
             }
         }
     }

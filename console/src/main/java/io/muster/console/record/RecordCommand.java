@@ -2,6 +2,7 @@ package io.muster.console.record;
 
 import io.muster.console.command.JsonFileOption;
 import io.muster.console.command.MusterCommand;
+import io.muster.node.disk.DurableFiles;
 import io.muster.node.error.ErrorCode;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -14,7 +15,6 @@ import java.io.PrintWriter;
 import java.io.Reader;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -58,7 +58,7 @@ public final class RecordCommand implements MusterCommand
         try
         {
             final int status = record(line, recording);
-            Files.writeString(file, recording.svg());
+            DurableFiles.write(file, recording.svg());
             return status;
         }
         catch (final IOException ex)

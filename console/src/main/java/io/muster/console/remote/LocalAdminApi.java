@@ -7,6 +7,7 @@ import io.muster.console.local.HostsFile;
 import io.muster.console.local.LocalNode;
 import io.muster.console.local.PortBlock;
 import io.muster.console.local.ProcessKind;
+import io.muster.node.disk.DurableFiles;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.machine.Endpoint;
 import io.muster.node.status.AccessToken;
@@ -16,7 +17,6 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -104,13 +104,12 @@ public final class LocalAdminApi
         final Path token = tokenFile(data);
         if (!Files.exists(token))
         {
-            Files.createFile(token, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-            Files.writeString(token, AccessToken.random().value() + "\n");
+            DurableFiles.writeSecret(token, AccessToken.random().value() + "\n");
         }
         final String members = BackgroundCluster.find(data).nodes(ProcessKind.MASTER).stream().map(LocalNode::spec)
             .map((master) -> master.number() + "=" + Endpoint.of(master.host(), master.firstPort()))
             .collect(Collectors.joining(","));
-        Files.writeString(conf(data).resolve("admin.conf"),
+        DurableFiles.write(conf(data).resolve("admin.conf"),
             "# admin API. To describe the settings: ./muster admin --config admin.conf --print-settings\n" +
             "admin.port = " + port(data) + "\n" +
             "admin.tokenFile = \"" + token + "\"\n" +

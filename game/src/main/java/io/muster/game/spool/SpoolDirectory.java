@@ -1,5 +1,6 @@
 package io.muster.game.spool;
 
+import io.muster.node.disk.DurableFiles;
 import io.muster.node.error.ErrorCode;
 import org.agrona.CloseHelper;
 
@@ -77,12 +78,11 @@ public final class SpoolDirectory implements SpoolDisk
     {
         if (!Files.isDirectory(directory))
         {
-            Files.createDirectories(directory);
+            DurableFiles.createDirectories(directory);
             if (isPosix())
             {
                 Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwx------"));
             }
-            syncNames(directory.getParent());
         }
     }
 
@@ -113,7 +113,7 @@ public final class SpoolDirectory implements SpoolDisk
     public void create(final long base) throws IOException
     {
         FileChannel.open(fileOf(base), CREATE, WRITE).close();
-        syncNames(directory);
+        DurableFiles.syncDirectory(directory);
     }
 
     @Override
@@ -162,7 +162,7 @@ public final class SpoolDirectory implements SpoolDisk
     {
         CloseHelper.quietClose(channels.remove(base));
         Files.deleteIfExists(fileOf(base));
-        syncNames(directory);
+        DurableFiles.syncDirectory(directory);
     }
 
     @Override
@@ -196,18 +196,6 @@ public final class SpoolDirectory implements SpoolDisk
     private Path fileOf(final long base)
     {
         return directory.resolve(String.format(Locale.ROOT, "%0" + DIGITS + "d", base) + SUFFIX);
-    }
-
-    /** Windows cannot open a directory. */
-    private void syncNames(final Path parent) throws IOException
-    {
-        if (isPosix())
-        {
-            try (FileChannel channel = FileChannel.open(parent, READ))
-            {
-                channel.force(true);
-            }
-        }
     }
 
     private boolean isPosix()

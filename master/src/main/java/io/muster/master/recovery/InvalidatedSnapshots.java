@@ -1,13 +1,12 @@
 package io.muster.master.recovery;
 
+import io.muster.node.disk.DurableFiles;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 
 /**
  * A note on disk that invalidates later snapshots. A replica writes it when two others contradict its results, before
@@ -29,12 +28,10 @@ public final class InvalidatedSnapshots
     /** Writes the note and syncs it. @throws UncheckedIOException if that fails. */
     public void invalidateAfter(final long agreedPosition)
     {
-        final ByteBuffer text = StandardCharsets.US_ASCII.encode(Long.toString(agreedPosition));
-        try (FileChannel channel = FileChannel.open(file,
-            StandardOpenOption.CREATE, StandardOpenOption.WRITE, StandardOpenOption.TRUNCATE_EXISTING))
+        try
         {
-            channel.write(text);
-            channel.force(true);
+            // In place, because an empty note is safer than none.
+            DurableFiles.overwrite(file, Long.toString(agreedPosition));
         }
         catch (final IOException ex)
         {
@@ -65,7 +62,7 @@ public final class InvalidatedSnapshots
     {
         try
         {
-            Files.deleteIfExists(file);
+            DurableFiles.delete(file);
         }
         catch (final IOException ex)
         {

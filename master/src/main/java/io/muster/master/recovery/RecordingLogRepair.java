@@ -6,16 +6,15 @@ import io.aeron.cluster.RecordingLog.Entry;
 import io.aeron.cluster.RecordingLog.Snapshot;
 import io.muster.master.recording.CorruptionException;
 import io.muster.master.recording.RecordingLayout;
+import io.muster.node.disk.DurableFiles;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 import org.agrona.IoUtil;
 
 import java.io.File;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -172,13 +171,8 @@ final class RecordingLogRepair
                 write(rebuilt, recordingId, terms, old.entries());
                 rebuilt.force(SYNC_LEVEL);
             }
-            Files.move(dir.toPath().resolve(RecordingLog.RECORDING_LOG_FILE_NAME), file,
-                StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+            DurableFiles.rename(dir.toPath().resolve(RecordingLog.RECORDING_LOG_FILE_NAME), file);
             Files.delete(dir.toPath());
-            try (FileChannel parent = FileChannel.open(clusterDir.toPath()))
-            {
-                parent.force(true);
-            }
         }
         catch (final IOException ex)
         {

@@ -6,6 +6,7 @@ import io.aeron.cluster.NodeStateFile;
 import io.aeron.cluster.RecordingLog;
 import io.muster.master.recording.RecordingLayout;
 import io.muster.node.MasterMembers.Member;
+import io.muster.node.disk.DurableFiles;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 import org.agrona.IoUtil;
@@ -165,13 +166,13 @@ public final class ReplicaSeeder
         try
         {
             IoUtil.delete(aside.toFile(), true);
-            Files.createDirectories(aside);
+            DurableFiles.createDirectories(aside);
             beginUnfinished();
             for (final File part : List.of(settings.clusterDir(), settings.archiveDir()))
             {
                 if (part.exists())
                 {
-                    Files.move(part.toPath(), aside.resolve(part.getName()));
+                    DurableFiles.rename(part.toPath(), aside.resolve(part.getName()));
                 }
             }
         }
@@ -277,7 +278,8 @@ public final class ReplicaSeeder
                     backupOf.apply(leader.member()), (copied) -> copied >= leader.commitPosition());
             }
             refuseVotesUpTo(leader.term() + 1);
-            Files.delete(unfinished());
+            DurableFiles.sync(settings.clusterDir().toPath());
+            DurableFiles.delete(unfinished());
         }
         catch (final IOException ex)
         {
@@ -288,7 +290,7 @@ public final class ReplicaSeeder
 
     private void refuseVotesUpTo(final long term) throws IOException
     {
-        Files.createDirectories(settings.clusterDir().toPath());
+        DurableFiles.createDirectories(settings.clusterDir().toPath());
         try (NodeStateFile votes = openVotes())
         {
             votes.proposeMaxCandidateTermId(term, Aeron.NULL_VALUE, System.currentTimeMillis());
@@ -304,7 +306,7 @@ public final class ReplicaSeeder
     {
         if (!Files.exists(unfinished()))
         {
-            Files.createFile(unfinished());
+            DurableFiles.overwrite(unfinished(), "");
         }
     }
 

@@ -1,5 +1,6 @@
 package io.muster.node.machine;
 
+import io.muster.node.disk.DurableFiles;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 
@@ -8,7 +9,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -102,7 +102,8 @@ public record ClassCache(Path directory)
                 Files.deleteIfExists(draft);
                 throw new IOException(Files.readAllLines(log).stream().reduce("", (earlier, last) -> last));
             }
-            Files.move(draft, file(program), StandardCopyOption.ATOMIC_MOVE);
+            DurableFiles.sync(draft);
+            DurableFiles.rename(draft, file(program));
         }
         catch (final IOException | UncheckedIOException ex)
         {

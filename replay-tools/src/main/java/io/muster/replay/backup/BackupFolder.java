@@ -1,6 +1,7 @@
 package io.muster.replay.backup;
 
 import io.muster.console.local.FileTrees;
+import io.muster.node.disk.DurableFiles;
 import io.muster.node.error.ErrorCode;
 
 import java.io.IOException;
@@ -9,7 +10,6 @@ import java.nio.channels.FileLock;
 import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
@@ -91,7 +91,7 @@ final class BackupFolder
             if (!Files.isDirectory(dir))
             {
                 // Backups contain the names of players.
-                Files.createDirectories(dir, PosixFilePermissions.asFileAttribute(
+                DurableFiles.createDirectories(dir, PosixFilePermissions.asFileAttribute(
                     PosixFilePermissions.fromString("rwx------")));
             }
             try (FileChannel channel = FileChannel.open(
@@ -143,14 +143,14 @@ final class BackupFolder
         }
     }
 
-    /** Gives a complete backup its final name. */
+    /** Syncs a complete backup, and then gives it its final name. */
     Path complete(final Path partial)
     {
         final String name = partial.getFileName().toString();
         try
         {
-            return Files.move(partial, dir.resolve(name.substring(0, name.length() - PARTIAL.length())),
-                StandardCopyOption.ATOMIC_MOVE);
+            DurableFiles.sync(partial);
+            return DurableFiles.rename(partial, dir.resolve(name.substring(0, name.length() - PARTIAL.length())));
         }
         catch (final IOException ex)
         {
@@ -163,8 +163,7 @@ final class BackupFolder
     {
         try
         {
-            FileTrees.delete(Files.move(
-                backup, dir.resolve(backup.getFileName() + PARTIAL), StandardCopyOption.ATOMIC_MOVE));
+            FileTrees.delete(DurableFiles.rename(backup, dir.resolve(backup.getFileName() + PARTIAL)));
         }
         catch (final IOException ex)
         {

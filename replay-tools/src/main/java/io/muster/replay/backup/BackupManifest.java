@@ -3,6 +3,7 @@ package io.muster.replay.backup;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.muster.console.command.JsonFileOption;
+import io.muster.node.disk.DurableFiles;
 import io.muster.node.error.ErrorCode;
 
 import java.io.IOException;
@@ -58,8 +59,8 @@ record BackupManifest(
     void write(final Path backup) throws IOException
     {
         final byte[] text = JsonFileOption.pretty(MAPPER.valueToTree(this)).getBytes(StandardCharsets.UTF_8);
-        Files.write(backup.resolve(NAME), text);
-        Files.writeString(backup.resolve(HASH_NAME), hashLine(text));
+        DurableFiles.write(backup.resolve(NAME), text);
+        DurableFiles.write(backup.resolve(HASH_NAME), hashLine(text));
     }
 
     /** Returns a line in the format of sha256sum, so that its -c option can check it. */

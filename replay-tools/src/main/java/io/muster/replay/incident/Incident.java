@@ -4,6 +4,7 @@ import io.muster.codecs.ClusterSetting;
 import io.muster.console.find.Records;
 import io.muster.master.engine.Engine;
 import io.muster.master.engine.settings.EngineSettings;
+import io.muster.node.disk.DurableFiles;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 import io.muster.replay.log.LogEntryKind;
@@ -139,8 +140,19 @@ public record Incident(
      */
     public void write(final Path file)
     {
-        try (OutputStream stream = Files.newOutputStream(file);
-            DataOutputStream out = new DataOutputStream(new GZIPOutputStream(stream)))
+        try
+        {
+            DurableFiles.write(file, this::writeCompressed);
+        }
+        catch (final IOException ex)
+        {
+            throw ErrorCode.FILE_UNWRITABLE.exception("cannot write " + file + ": " + ex);
+        }
+    }
+
+    private void writeCompressed(final OutputStream stream) throws IOException
+    {
+        try (DataOutputStream out = new DataOutputStream(new GZIPOutputStream(stream)))
         {
             out.writeLong(MAGIC);
             final int version = !isDigestComparable ? VERSION_OF_SCHEMA_1 :
@@ -165,10 +177,6 @@ public record Incident(
                 write(out, entry.bytes);
             }
             out.writeLong(digest);
-        }
-        catch (final IOException ex)
-        {
-            throw ErrorCode.FILE_UNWRITABLE.exception("cannot write " + file + ": " + ex);
         }
     }
 

@@ -1,16 +1,14 @@
 package io.muster.replay.restore;
 
 import io.muster.console.local.FileTrees;
+import io.muster.node.disk.DurableFiles;
 import io.muster.node.error.ErrorCode;
 import io.muster.replay.backup.StoreFiles;
 
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -84,24 +82,21 @@ final class StoreTarget
         try
         {
             FileTrees.delete(partial);
-            Files.createDirectories(partial);
+            DurableFiles.createDirectories(partial);
             for (final Path database : databases)
             {
-                final Path copy = Files.copy(database, partial.resolve(database.getFileName()));
-                try (FileChannel channel = FileChannel.open(copy, StandardOpenOption.WRITE))
-                {
-                    channel.force(true);
-                }
+                DurableFiles.copy(database, partial.resolve(database.getFileName()));
             }
             final String suffix = ".before-" + Instant.now().toEpochMilli();
             for (final Path dir : List.of(target.dir().resolveSibling(SPOOLS), target.dir()))
             {
                 if (Files.exists(dir))
                 {
-                    out.println("Renamed   " + Files.move(dir, dir.resolveSibling(dir.getFileName() + suffix)));
+                    final Path aside = dir.resolveSibling(dir.getFileName() + suffix);
+                    out.println("Renamed   " + DurableFiles.rename(dir, aside));
                 }
             }
-            out.println("Restored  " + Files.move(partial, target.dir(), StandardCopyOption.ATOMIC_MOVE));
+            out.println("Restored  " + DurableFiles.rename(partial, target.dir()));
         }
         catch (final IOException ex)
         {

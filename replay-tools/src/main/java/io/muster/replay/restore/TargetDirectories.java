@@ -4,6 +4,7 @@ import io.muster.console.local.FileTrees;
 import io.muster.console.master.MasterPage;
 import io.muster.console.master.MasterPages;
 import io.muster.node.MasterMembers;
+import io.muster.node.disk.DurableFiles;
 import io.muster.node.error.ErrorCode;
 
 import java.io.IOException;
@@ -11,7 +12,6 @@ import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -110,12 +110,13 @@ final class TargetDirectories
         try
         {
             partials.forEach(FileTrees::delete);
-            Files.createDirectories(partials.get(0));
+            DurableFiles.createDirectories(partials.get(0));
             writer.accept(partials.get(0));
             Files.deleteIfExists(partials.get(0).resolve("archive").resolve("archive-mark.dat"));
+            DurableFiles.sync(partials.get(0));
             for (final Path partial : partials.subList(1, partials.size()))
             {
-                copy(partials.get(0), partial);
+                DurableFiles.copy(partials.get(0), partial);
             }
             return rename(partials, targets);
         }
@@ -129,17 +130,6 @@ final class TargetDirectories
         }
     }
 
-    private static void copy(final Path from, final Path to) throws IOException
-    {
-        try (Stream<Path> paths = Files.walk(from))
-        {
-            for (final Path path : paths.toList())
-            {
-                Files.copy(path, to.resolve(from.relativize(path)));
-            }
-        }
-    }
-
     private static List<Path> rename(final List<Path> partials, final List<Path> targets) throws IOException
     {
         final List<Path> renamed = new ArrayList<>();
@@ -149,10 +139,10 @@ final class TargetDirectories
             final Path target = targets.get(i);
             if (!isEmpty(target))
             {
-                renamed.add(Files.move(target, target.resolveSibling(target.getFileName() + suffix)));
+                renamed.add(DurableFiles.rename(target, target.resolveSibling(target.getFileName() + suffix)));
             }
             Files.deleteIfExists(target);
-            Files.move(partials.get(i), target, StandardCopyOption.ATOMIC_MOVE);
+            DurableFiles.rename(partials.get(i), target);
         }
         return renamed;
     }

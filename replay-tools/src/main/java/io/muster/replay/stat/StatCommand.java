@@ -6,9 +6,10 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.master.recording.CorruptionException;
 import io.muster.master.recording.ReplicaFiles;
 import io.muster.master.recording.ValidSnapshots.SnapshotPair;
+import io.muster.node.disk.DurableFiles;
 import io.muster.node.error.ErrorCode;
-import io.muster.replay.log.LogEntryKind;
 import io.muster.replay.log.LogDirectory;
+import io.muster.replay.log.LogEntryKind;
 import io.muster.replay.log.LogReader;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -18,7 +19,6 @@ import picocli.CommandLine.Spec;
 
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -181,7 +181,7 @@ public final class StatCommand implements Callable<Integer>
     {
         try
         {
-            Files.writeString(file, text);
+            DurableFiles.write(file, text);
         }
         catch (final IOException ex)
         {

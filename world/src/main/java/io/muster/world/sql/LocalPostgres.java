@@ -1,6 +1,7 @@
 package io.muster.world.sql;
 
 import io.muster.node.Await;
+import io.muster.node.disk.DurableFiles;
 import io.muster.node.error.ErrorCode;
 import org.agrona.IoUtil;
 
@@ -11,7 +12,6 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -92,8 +92,7 @@ public final class LocalPostgres implements AutoCloseable
         }
         try
         {
-            Files.writeString(passwordFile(), password);
-            Files.setPosixFilePermissions(passwordFile(), PosixFilePermissions.fromString("rw-------"));
+            DurableFiles.writeSecret(passwordFile(), password);
             for (final Path path : IS_ROOT ? List.of(directory, passwordFile()) : List.<Path>of())
             {
                 Files.setOwner(

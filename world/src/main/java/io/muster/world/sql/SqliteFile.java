@@ -1,5 +1,6 @@
 package io.muster.world.sql;
 
+import io.muster.node.disk.DurableFiles;
 import io.muster.node.error.ErrorCode;
 import org.sqlite.BusyHandler;
 import org.sqlite.SQLiteConfig;
@@ -56,7 +57,7 @@ final class SqliteFile
             final Path directory = file.toAbsolutePath().getParent();
             if (directory != null && !Files.exists(directory))
             {
-                Files.createDirectories(directory);
+                DurableFiles.createDirectories(directory);
             }
             Files.createFile(file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-rw----")));
         }

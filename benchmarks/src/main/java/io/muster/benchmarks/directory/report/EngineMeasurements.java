@@ -3,6 +3,7 @@ package io.muster.benchmarks.directory.report;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.muster.node.disk.DurableFiles;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -59,7 +60,7 @@ public final class EngineMeasurements
     {
         try
         {
-            JSON.writeValue(file.toFile(), root);
+            DurableFiles.write(file, JSON.writeValueAsBytes(root));
         }
         catch (final IOException ex)
         {

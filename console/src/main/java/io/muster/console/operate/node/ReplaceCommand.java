@@ -5,6 +5,7 @@ import io.muster.console.command.MusterCommand;
 import io.muster.console.local.LocalNode;
 import io.muster.console.local.ProcessKind;
 import io.muster.console.operate.Confirmation;
+import io.muster.node.disk.DurableFiles;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 import picocli.CommandLine.Command;
@@ -101,7 +102,7 @@ public final class ReplaceCommand implements MusterCommand
             {
                 final Path aside =
                     directory.resolveSibling(master.name() + ".replaced-" + System.currentTimeMillis());
-                Files.move(directory, aside);
+                DurableFiles.rename(directory, aside);
                 options.text().println("The earlier data are in " + aside + ".");
             }
         }

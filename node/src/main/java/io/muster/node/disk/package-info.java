@@ -1,0 +1,6 @@
+/**
+ * Files that survive a power cut.
+ * <p>
+ * Any thread that may block can call this package, so no agent does. Each file has one writer at a time.
+ */
+package io.muster.node.disk;
