@@ -81,7 +81,7 @@
         <!-- The store on Couchbase: its own SDK, and for tests its own mock of a server. -->
         <couchbase.version>3.12.1</couchbase.version>
         <couchbase-mock.version>1.5.27</couchbase-mock.version>
-        <!-- Argon2id for passwords, without native code. -->
+        <!-- Argon2id for passwords, without native code, and the formats of keys that the JDK does not read. -->
         <bouncycastle.version>1.87</bouncycastle.version>
         <!-- Checks JWTs, and fetches, caches and rotates the keys of their issuers. -->
         <nimbus.version>10.10</nimbus.version>

@@ -44,6 +44,12 @@
             <groupId>io.vertx</groupId>
             <artifactId>vertx-web-openapi-router</artifactId>
         </dependency>
+        <!-- For the key of the certificate. -->
+        <dependency>
+            <groupId>org.bouncycastle</groupId>
+            <artifactId>bcprov-jdk18on</artifactId>
+            <scope>runtime</scope>
+        </dependency>
         <!-- Annotations of Vert.x, without which the compiler warns. -->
         <dependency>
             <groupId>io.vertx</groupId>

@@ -8,12 +8,13 @@ import io.muster.admin.web.ConsoleFiles;
 import io.muster.console.local.LocalCluster;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
+import io.muster.node.tls.CertificateWatcher;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerOptions;
-import io.vertx.core.net.PemKeyCertOptions;
+import io.vertx.core.net.KeyCertOptions;
 import io.vertx.ext.web.Router;
 import io.vertx.openapi.contract.OpenAPIContract;
 import io.vertx.openapi.mediatype.ContentAnalyserFactory;
@@ -24,6 +25,7 @@ import org.agrona.concurrent.NanoClock;
 
 import java.io.PrintStream;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -40,12 +42,18 @@ final class AdminServer implements AutoCloseable
     private final Vertx vertx;
     private final HttpServer server;
     private final ClusterMonitor monitor;
+    private final CertificateWatcher<KeyCertOptions> certificate;
 
-    private AdminServer(final Vertx vertx, final HttpServer server, final ClusterMonitor monitor)
+    private AdminServer(
+        final Vertx vertx,
+        final HttpServer server,
+        final ClusterMonitor monitor,
+        final CertificateWatcher<KeyCertOptions> certificate)
     {
         this.vertx = vertx;
         this.server = server;
         this.monitor = monitor;
+        this.certificate = certificate;
     }
 
     /**
@@ -57,6 +65,7 @@ final class AdminServer implements AutoCloseable
      */
     static AdminServer start(final AdminSettings settings, final PrintStream auditOut, final NanoClock clock)
     {
+        final CertificateWatcher<KeyCertOptions> certificate = certificate(settings);
         final Vertx vertx = Vertx.vertx(new VertxOptions().setEventLoopPoolSize(1).setWorkerPoolSize(WORKERS));
         final LocalCluster cluster = LocalCluster.ofMasters(settings.masters(), Path.of(settings.statusTokenFile()));
         final ClusterMonitor monitor = new ClusterMonitor(cluster, settings.hostsFile(), settings.timelineFile());
@@ -72,15 +81,19 @@ final class AdminServer implements AutoCloseable
                 new ApiHandlers(cluster, tokens, settings, monitor, clock), new EventStreams(vertx, cluster, monitor))
                 .router(contract);
             final ConsoleFiles files = new ConsoleFiles();
-            final MetricsPage metrics = new MetricsPage(vertx, settings.statusTokenFile(), monitor, audit);
-            final HttpServer server = vertx.createHttpServer(options(settings)).requestHandler((request) ->
+            final MetricsPage metrics = new MetricsPage(vertx, settings.statusTokenFile(), credentials, audit,
+                List.of(monitor::writeTo, certificate::writeTo));
+            final HttpServer server = vertx.createHttpServer(options(certificate.context())).requestHandler((request) ->
             {
                 if (!files.serve(request) && !metrics.serve(request))
                 {
                     router.handle(request);
                 }
             });
-            return new AdminServer(vertx, await(server.listen(settings.port(), settings.host())), monitor);
+            await(server.listen(settings.port(), settings.host()));
+            certificate.start((renewed) -> server.updateSSLOptions(options(renewed).getSslOptions(), true)
+                .onFailure((failure) -> warn(CodedException.of(failure).getMessage())));
+            return new AdminServer(vertx, server, monitor, certificate);
         }
         catch (final RuntimeException ex)
         {
@@ -88,6 +101,17 @@ final class AdminServer implements AutoCloseable
             vertx.close();
             throw ex;
         }
+    }
+
+    private static CertificateWatcher<KeyCertOptions> certificate(final AdminSettings settings)
+    {
+        return !settings.isEncrypted() ? CertificateWatcher.disabled() : new CertificateWatcher<>(
+            Path.of(settings.tlsCertFile()), Path.of(settings.tlsKeyFile()), KeyCertOptions::wrap, AdminServer::warn);
+    }
+
+    private static void warn(final String sentence)
+    {
+        System.err.println("muster: " + sentence);
     }
 
     /** Adds the types of replies in the contract that Vert.x does not know. */
@@ -100,13 +124,12 @@ final class AdminServer implements AutoCloseable
                 MediaTypePredicate.ofExactTypes("text/event-stream"), ContentAnalyserFactory.noop()));
     }
 
-    private static HttpServerOptions options(final AdminSettings settings)
+    private static HttpServerOptions options(final KeyCertOptions keysOrNull)
     {
         final HttpServerOptions options = new HttpServerOptions().setIdleTimeout(IDLE_S);
-        return !settings.isEncrypted() ? options : options.setSsl(true)
+        return keysOrNull == null ? options : options.setSsl(true)
             .setEnabledSecureTransportProtocols(Set.of("TLSv1.3", "TLSv1.2"))
-            .setKeyCertOptions(new PemKeyCertOptions()
-                .setCertPath(settings.tlsCertFile()).setKeyPath(settings.tlsKeyFile()));
+            .setKeyCertOptions(keysOrNull);
     }
 
     private static <T> T await(final Future<T> future)
@@ -129,6 +152,7 @@ final class AdminServer implements AutoCloseable
     @Override
     public void close()
     {
+        certificate.close();
         monitor.close();
         await(vertx.close());
     }

@@ -39,7 +39,7 @@ record AdminSettings(
             settings.text("admin.tokensFile", "admin.tokens",
                 "stores the SHA-256 of the tokens that ./muster token creates"),
             settings.text("admin.tlsCertFile", "", "PEM certificate with its chain; required except on loopback"),
-            settings.text("admin.tlsKeyFile", "", "PEM key of the certificate, in PKCS#8"),
+            settings.text("admin.tlsKeyFile", "", "PEM file with its key, without a password"),
             settings.count("admin.changesPerMinute", CHANGES, 1, CHANGES_MAX,
                 "changes that each token may request; more are refused with the time to wait"),
             MasterMembers.parse(settings.text("master.members", MasterMembers.DEFAULT, MasterMembers.SENTENCE)),

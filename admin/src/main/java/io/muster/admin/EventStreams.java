@@ -92,7 +92,9 @@ final class EventStreams
         latest.remove(MONITOR);
         streams.add(stream);
         context.response().closeHandler((closed) -> streams.remove(stream));
-        context.response().setChunked(true).putHeader("Content-Type", "text/event-stream").write("retry: 2000\n\n");
+        // Without the second header, nginx keeps events back until its buffer is full.
+        context.response().setChunked(true).putHeader("Content-Type", "text/event-stream")
+            .putHeader("X-Accel-Buffering", "no").write("retry: 2000\n\n");
         final String last = context.request().getHeader("Last-Event-ID");
         long after = last != null && last.matches("\\d{1,18}") ? Long.parseLong(last) : -1;
         if (lastId > 0 && after > lastId)

@@ -216,6 +216,30 @@ class AdminServerTest
     }
 
     @Test
+    void shouldServeMetricsForEachTokenOfTheApi() throws Exception
+    {
+        for (final String valid : List.of(token, newToken(Role.VIEWER)))
+        {
+            assertTrue(get("/metrics", valid).body().contains("\nmuster_certificate_expiry_timestamp_seconds 0\n"));
+        }
+        for (int i = 0; i <= FREE_ATTEMPTS; i++)
+        {
+            final HttpResponse<String> refused = get("/metrics", "mst_78_" + "a".repeat(64));
+            assertEquals(401, refused.statusCode());
+            assertTrue(refused.body().contains("node.statusTokenFile"), refused::body);
+        }
+    }
+
+    @Test
+    void shouldTellAProxyNotToBufferEvents()
+    {
+        final HttpResponse<InputStream> events = openStream(token);
+        CloseHelper.close(events.body());
+
+        assertEquals("no", events.headers().firstValue("X-Accel-Buffering").orElse(null));
+    }
+
+    @Test
     void shouldAcceptATopicTwice() throws Exception
     {
         final HttpResponse<InputStream> events = CLIENT.send(

@@ -91,7 +91,7 @@ final class Architecture
             only("com.zaxxer..", "world"),
             only("com.couchbase..", "world"),
             only("com.nimbusds..", "world"),
-            only("org.bouncycastle..", "world"),
+            only("org.bouncycastle..", "world", "node.tls"),
             only("io.aeron..",
                 "node", "master", "session", "game", "match", "world", "benchmarks", "replay", "failover"),
             only("io.aeron.archive..", "master", "benchmarks", "replay", "failover"))

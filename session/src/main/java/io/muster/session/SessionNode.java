@@ -23,11 +23,12 @@ import io.muster.node.status.NodeProbes;
 import io.muster.node.status.NodeProbes.Load;
 import io.muster.node.status.StatusPage;
 import io.muster.node.thread.NodeThreads;
+import io.muster.node.tls.CertificateWatcher;
 import io.muster.session.backend.AeronBackend;
 import io.muster.session.gateway.Gateway;
 import io.muster.session.key.UserKeys;
 import io.muster.session.player.SessionNodeList;
-import io.muster.session.tls.CertificateWatcher;
+import io.netty.handler.ssl.SslContext;
 import org.agrona.ErrorHandler;
 import org.agrona.concurrent.SystemEpochClock;
 import org.agrona.concurrent.SystemNanoClock;
@@ -71,7 +72,7 @@ public final class SessionNode implements Node
         final NodeThreads threads = resources.add(NodeThreads.launch(node, authentication, onFailure));
         final Aeron aeron = Aeron.connect(threads.clientContext());
         resources.add(threads.run(aeron.conductorAgentInvoker(), aeron));
-        final CertificateWatcher certificate = session.gateway.certificate(SessionNode::warn);
+        final CertificateWatcher<SslContext> certificate = session.gateway.certificate(SessionNode::warn);
         final Gateway gateway = startGateway(certificate, threads, onFailure);
 
         final int tcpPort = gateway.tcpPort();
@@ -95,7 +96,7 @@ public final class SessionNode implements Node
     }
 
     private Gateway startGateway(
-        final CertificateWatcher certificate, final NodeThreads threads, final ErrorHandler onFailure)
+        final CertificateWatcher<SslContext> certificate, final NodeThreads threads, final ErrorHandler onFailure)
     {
         final Gateway gateway = resources.add(new Gateway(session.gateway, certificate, SystemNanoClock.INSTANCE,
             counters, capture, onFailure, (bug) -> warn("closed one connection because of a bug: " + bug)));

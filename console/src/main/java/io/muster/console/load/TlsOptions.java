@@ -1,10 +1,9 @@
 package io.muster.console.load;
 
 import io.muster.client.Trust;
-import io.muster.node.error.ErrorCode;
+import io.muster.node.tls.PemFile;
 import picocli.CommandLine.Option;
 
-import java.io.IOException;
 import java.nio.file.Path;
 import javax.net.ssl.SSLContext;
 
@@ -23,14 +22,6 @@ public final class TlsOptions
     /** Returns the context for the players, or null for no TLS. */
     public SSLContext context()
     {
-        try
-        {
-            return trusted != null ? Trust.of(trusted) : isTls ? Trust.system() : null;
-        }
-        catch (final IOException ex)
-        {
-            throw ErrorCode.OPTION_INVALID.exception("--trust: " +
-                (trusted.toFile().canRead() ? ex.getMessage() : "cannot read " + trusted), ex);
-        }
+        return trusted != null ? PemFile.trusting("--trust", trusted) : isTls ? Trust.system() : null;
     }
 }

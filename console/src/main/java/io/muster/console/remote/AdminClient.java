@@ -6,27 +6,20 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.status.AccessToken;
+import io.muster.node.tls.PemFile;
 
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
-import java.security.KeyStore;
-import java.security.cert.Certificate;
-import java.security.cert.CertificateFactory;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import javax.net.ssl.SSLContext;
-import javax.net.ssl.TrustManagerFactory;
 
 /** Sends requests to an admin API, and converts its problems to exceptions with the same code. */
 public final class AdminClient
@@ -63,35 +56,7 @@ public final class AdminClient
         this.server = server.endsWith("/") ? server.substring(0, server.length() - 1) : server;
         token = AccessToken.read("--token-file", tokenFile);
         client = caFile == null ? CLIENT :
-            HttpClient.newBuilder().connectTimeout(TIMEOUT).sslContext(trusting(caFile)).build();
-    }
-
-    private static SSLContext trusting(final Path caFile)
-    {
-        try (InputStream pem = Files.newInputStream(caFile))
-        {
-            final KeyStore authorities = KeyStore.getInstance(KeyStore.getDefaultType());
-            authorities.load(null, null);
-            for (final Certificate authority : CertificateFactory.getInstance("X.509").generateCertificates(pem))
-            {
-                authorities.setCertificateEntry("ca-" + authorities.size(), authority);
-            }
-            final TrustManagerFactory trust =
-                TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-            trust.init(authorities);
-            final SSLContext context = SSLContext.getInstance("TLS");
-            context.init(null, trust.getTrustManagers(), null);
-            return context;
-        }
-        catch (final IOException ex)
-        {
-            throw ErrorCode.CONFIG_MISSING.exception("--ca-file: cannot read " + ex.getMessage(), ex);
-        }
-        catch (final GeneralSecurityException ex)
-        {
-            throw ErrorCode.OPTION_INVALID.exception(
-                "--ca-file: " + caFile + " has no PEM certificate (" + ex.getMessage() + ")", ex);
-        }
+            HttpClient.newBuilder().connectTimeout(TIMEOUT).sslContext(PemFile.trusting("--ca-file", caFile)).build();
     }
 
     /** Returns the reply to a GET. @param path with its parameters. */

@@ -5,6 +5,7 @@ import io.muster.node.capture.Capture;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.status.Counters;
+import io.muster.node.tls.CertificateWatcher;
 import io.muster.session.frame.BatchClock;
 import io.muster.session.frame.FrameCapture;
 import io.muster.session.frame.RefusalCounters;
@@ -15,7 +16,6 @@ import io.muster.session.ring.FrameRings;
 import io.muster.session.ring.InboundRing;
 import io.muster.session.ring.OutboundRing;
 import io.muster.session.ring.OutboundRings;
-import io.muster.session.tls.CertificateWatcher;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.buffer.PooledByteBufAllocator;
 import io.netty.channel.AdaptiveRecvByteBufAllocator;
@@ -26,6 +26,7 @@ import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.WriteBufferWaterMark;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
+import io.netty.handler.ssl.SslContext;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.netty.util.concurrent.EventExecutor;
 import org.agrona.CloseHelper;
@@ -61,7 +62,7 @@ public final class Gateway implements AutoCloseable
     private final FrameRings frameRings;
     private final MultiThreadIoEventLoopGroup eventLoops;
     private final List<GatewayEventLoop> loops = new ArrayList<>();
-    private final CertificateWatcher certificate;
+    private final CertificateWatcher<SslContext> certificate;
     private Channel tcp;
     private Channel webSocket;
 
@@ -76,7 +77,7 @@ public final class Gateway implements AutoCloseable
      */
     public Gateway(
         final GatewaySettings settings,
-        final CertificateWatcher certificate,
+        final CertificateWatcher<SslContext> certificate,
         final NanoClock nanoClock,
         final Counters counters,
         final Capture capture,

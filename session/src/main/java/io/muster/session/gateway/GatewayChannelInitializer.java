@@ -1,9 +1,9 @@
 package io.muster.session.gateway;
 
+import io.muster.node.tls.CertificateWatcher;
 import io.muster.session.address.ForwardedHeader;
 import io.muster.session.address.ProxyHeaderHandler;
 import io.muster.session.address.TrustedProxies.WebSocketForm;
-import io.muster.session.tls.CertificateWatcher;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
@@ -13,6 +13,7 @@ import io.netty.channel.socket.SocketChannel;
 import io.netty.handler.codec.haproxy.HAProxyMessageDecoder;
 import io.netty.handler.codec.http.HttpObjectAggregator;
 import io.netty.handler.codec.http.HttpServerCodec;
+import io.netty.handler.ssl.SslContext;
 
 import java.net.InetSocketAddress;
 import java.util.List;
@@ -31,14 +32,14 @@ final class GatewayChannelInitializer extends ChannelInitializer<SocketChannel>
     private final List<GatewayEventLoop> loops;
     private final GatewaySettings settings;
     private final Framing framing;
-    private final CertificateWatcher certificate;
+    private final CertificateWatcher<SslContext> certificate;
     private final ForwardedHeader forwardedHeader;
 
     GatewayChannelInitializer(
         final List<GatewayEventLoop> loops,
         final GatewaySettings settings,
         final Framing framing,
-        final CertificateWatcher certificate)
+        final CertificateWatcher<SslContext> certificate)
     {
         this.loops = loops;
         this.settings = settings;

@@ -4,11 +4,13 @@ import io.muster.node.Preflight;
 import io.muster.node.link.NodeRegistration.SessionPart;
 import io.muster.node.machine.Endpoint;
 import io.muster.node.settings.Settings;
+import io.muster.node.tls.CertificateWatcher;
 import io.muster.session.address.AdvertisedAddress;
 import io.muster.session.address.TrustedProxies;
 import io.muster.session.limit.LimitSettings;
 import io.muster.session.ring.ConnectionIds;
-import io.muster.session.tls.CertificateWatcher;
+import io.muster.session.tls.TlsContextFactory;
+import io.netty.handler.ssl.SslContext;
 
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
@@ -57,7 +59,7 @@ public final class GatewaySettings
         limits = new LimitSettings(settings, connectionsMax);
         final String cert = settings.text(
             "session.tlsCertFile", "", "PEM file, read again when it changes; enables TLS");
-        final String key = settings.text("session.tlsKeyFile", "", "PEM file with an unencrypted PKCS#8 key");
+        final String key = settings.text("session.tlsKeyFile", "", "PEM file with its key, without a password");
         final boolean plainAllowed = settings.flag(
             "session.plainAllowed", false, "allow connections without TLS from other machines");
         tlsCertFile = cert.isEmpty() ? null : Path.of(cert);
@@ -84,10 +86,10 @@ public final class GatewaySettings
      *
      * @param warnings receives an error code and a sentence for the operator.
      */
-    public CertificateWatcher certificate(final Consumer<String> warnings)
+    public CertificateWatcher<SslContext> certificate(final Consumer<String> warnings)
     {
-        return tlsCertFile == null ? CertificateWatcher.DISABLED :
-            new CertificateWatcher(tlsCertFile, tlsKeyFile, warnings).start();
+        return tlsCertFile == null ? CertificateWatcher.disabled() :
+            new CertificateWatcher<>(tlsCertFile, tlsKeyFile, TlsContextFactory::context, warnings).start((any) -> {});
     }
 
     /** Returns the address that players receive. @param boundTcpPort the port that was opened, as is the next. */

@@ -1,4 +1,4 @@
 /**
- * The certificate for players' connections. Event loops read the current one; a thread of its own notices a new one.
+ * The TLS context for players' connections. The thread that watches the certificate creates it, and event loops use it.
  */
 package io.muster.session.tls;

@@ -2,6 +2,7 @@ package io.muster.session.tls;
 
 import io.muster.node.error.CodedException;
 import io.muster.node.metrics.MetricsText;
+import io.muster.node.tls.CertificateWatcher;
 import io.netty.handler.ssl.SslContext;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -32,7 +33,7 @@ class CertificateWatcherTest
     private final List<String> warnings = new ArrayList<>();
     private Path certFile;
     private Path keyFile;
-    private CertificateWatcher watcher;
+    private CertificateWatcher<SslContext> watcher;
 
     @BeforeAll
     static void createCertificates(@TempDir final Path stores) throws Exception
@@ -46,7 +47,7 @@ class CertificateWatcherTest
     {
         certFile = Files.writeString(directory.resolve("cert.pem"), old.cert());
         keyFile = Files.writeString(directory.resolve("key.pem"), old.key());
-        watcher = new CertificateWatcher(certFile, keyFile, warnings::add);
+        watcher = watch(certFile, keyFile);
     }
 
     @Test
@@ -86,7 +87,7 @@ class CertificateWatcherTest
         Files.writeString(second.resolve("tls.crt"), renewed.cert());
         Files.writeString(second.resolve("tls.key"), renewed.key());
         final Path link = Files.createSymbolicLink(directory.resolve("data"), first);
-        watcher = new CertificateWatcher(link.resolve("tls.crt"), link.resolve("tls.key"), warnings::add);
+        watcher = watch(link.resolve("tls.crt"), link.resolve("tls.key"));
         final SslContext before = watcher.context();
 
         Files.move(Files.createSymbolicLink(directory.resolve("new"), second), link,
@@ -118,7 +119,12 @@ class CertificateWatcherTest
     {
         replace(keyFile, renewed.key());
 
-        assertThrows(CodedException.class, () -> new CertificateWatcher(certFile, keyFile, warnings::add));
+        assertThrows(CodedException.class, () -> watch(certFile, keyFile));
+    }
+
+    private CertificateWatcher<SslContext> watch(final Path cert, final Path key)
+    {
+        return new CertificateWatcher<>(cert, key, TlsContextFactory::context, warnings::add);
     }
 
     /** Writes a new file and renames it, as tools for renewals do. */

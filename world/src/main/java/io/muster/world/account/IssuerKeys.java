@@ -7,20 +7,17 @@ import com.nimbusds.jose.proc.JWSVerificationKeySelector;
 import com.nimbusds.jose.proc.SecurityContext;
 import com.nimbusds.jose.util.Resource;
 import io.muster.node.error.ErrorCode;
+import io.muster.node.tls.PemFile;
 import io.muster.world.sql.DatabasePassword;
 
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.Key;
-import java.security.KeyFactory;
+import java.security.interfaces.ECPublicKey;
 import java.security.interfaces.RSAPublicKey;
-import java.security.spec.InvalidKeySpecException;
-import java.security.spec.X509EncodedKeySpec;
-import java.util.Base64;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import javax.crypto.spec.SecretKeySpec;
@@ -61,33 +58,25 @@ final class IssuerKeys
 
     private static Key publicKey(final IssuerSettings issuer)
     {
+        final String setting = issuer.prefix + "publicKeyFile: ";
         try
         {
-            final String base64 =
-                Files.readString(Path.of(issuer.publicKeyFile)).replaceAll("-----(BEGIN|END) PUBLIC KEY-----|\\s", "");
-            final Key key = decode(new X509EncodedKeySpec(Base64.getDecoder().decode(base64)));
-            if (key instanceof RSAPublicKey rsa && rsa.getModulus().bitLength() < RSA_BITS_MIN)
+            final Key key = PemFile.read(Path.of(issuer.publicKeyFile)).publicKey();
+            if (key instanceof ECPublicKey ||
+                key instanceof RSAPublicKey rsa && rsa.getModulus().bitLength() >= RSA_BITS_MIN)
             {
-                throw new InvalidKeySpecException();
+                return key;
             }
-            return key;
+            throw ErrorCode.ISSUER_KEY_UNUSABLE.exception(setting + "the key in " + issuer.publicKeyFile +
+                " is neither EC, nor RSA of at least " + RSA_BITS_MIN + " bits");
         }
-        catch (final IOException | GeneralSecurityException | IllegalArgumentException ex)
+        catch (final IOException ex)
         {
-            throw ErrorCode.ISSUER_KEY_UNUSABLE.exception(issuer.prefix + "publicKeyFile: " + issuer.publicKeyFile +
-                " is not a readable PEM file with a PUBLIC KEY: EC, or RSA of at least " + RSA_BITS_MIN + " bits");
+            throw ErrorCode.ISSUER_KEY_UNUSABLE.exception(setting + "cannot read " + issuer.publicKeyFile, ex);
         }
-    }
-
-    private static Key decode(final X509EncodedKeySpec encoded) throws GeneralSecurityException
-    {
-        try
+        catch (final GeneralSecurityException ex)
         {
-            return KeyFactory.getInstance("RSA").generatePublic(encoded);
-        }
-        catch (final InvalidKeySpecException notRsa)
-        {
-            return KeyFactory.getInstance("EC").generatePublic(encoded);
+            throw ErrorCode.ISSUER_KEY_UNUSABLE.exception(setting + ex.getMessage(), ex);
         }
     }
 

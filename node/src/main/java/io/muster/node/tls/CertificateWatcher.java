@@ -1,0 +1,198 @@
+package io.muster.node.tls;
+
+import io.muster.node.error.CodedException;
+import io.muster.node.error.ErrorCode;
+import io.muster.node.metrics.MetricsText;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import javax.net.ssl.KeyManagerFactory;
+
+/**
+ * Reads the files of a certificate and its key every second, so that a renewed one is used without a restart. It
+ * compares their contents, since renewals replace files, directories or links.
+ * <p>
+ * The two files cannot be replaced at the same moment. So new contents are used once they are unchanged for a second,
+ * and if they belong together. Existing connections are not affected.
+ *
+ * @param <C> the form in which the server needs a certificate.
+ */
+public final class CertificateWatcher<C> implements AutoCloseable
+{
+    /** Converts a certificate for a server. */
+    public interface ContextFactory<C>
+    {
+        /** Returns the context for connections with these keys. */
+        C create(KeyManagerFactory keys) throws IOException;
+    }
+
+    /** The contents of both files. */
+    private record Contents(PemFile cert, PemFile key)
+    {
+        private boolean isSame(final Contents other)
+        {
+            return cert.hasContentsOf(other.cert) && key.hasContentsOf(other.key);
+        }
+    }
+
+    private final Path certFile;
+    private final Path keyFile;
+    private final ContextFactory<C> factory;
+    private final Consumer<String> warnings;
+    private ScheduledExecutorService thread;
+    private Contents seen;
+    private Contents checked;
+    private String lastWarning = "";
+    private volatile C context;
+    private volatile long expiryS;
+
+    private CertificateWatcher()
+    {
+        certFile = null;
+        keyFile = null;
+        factory = null;
+        warnings = null;
+    }
+
+    /**
+     * Reads the files once.
+     *
+     * @param warnings receives an error code and a sentence, once for each new content that cannot be used.
+     * @throws CodedException that names the file which is missing or malformed.
+     */
+    public CertificateWatcher(
+        final Path certFile, final Path keyFile, final ContextFactory<C> factory, final Consumer<String> warnings)
+    {
+        this.certFile = certFile;
+        this.keyFile = keyFile;
+        this.factory = factory;
+        this.warnings = warnings;
+        seen = read();
+        checked = seen;
+        use(seen);
+    }
+
+    /** Returns a watcher for connections without TLS. */
+    public static <C> CertificateWatcher<C> disabled()
+    {
+        return new CertificateWatcher<>();
+    }
+
+    /** Starts the thread, if there is a certificate. @param onRenewal is called on that thread. */
+    public CertificateWatcher<C> start(final Consumer<C> onRenewal)
+    {
+        if (isEnabled())
+        {
+            thread = Executors.newSingleThreadScheduledExecutor((work) ->
+            {
+                final Thread watcher = new Thread(work, "certificate");
+                watcher.setDaemon(true);
+                return watcher;
+            });
+            thread.scheduleWithFixedDelay(() ->
+            {
+                if (check())
+                {
+                    onRenewal.accept(context);
+                }
+            }, 1, 1, TimeUnit.SECONDS);
+        }
+        return this;
+    }
+
+    /** True if connections use TLS. */
+    public boolean isEnabled()
+    {
+        return context != null;
+    }
+
+    /** Returns the context for new connections. Any thread may call this method. */
+    public C context()
+    {
+        return context;
+    }
+
+    /** Adds the expiry of the certificate in use. Any thread may call this method. */
+    public void writeTo(final MetricsText text)
+    {
+        text.metric("muster_certificate_expiry_timestamp_seconds", "end of the certificate in use; 0 without TLS")
+            .add(expiryS);
+    }
+
+    /**
+     * Reads the files, and uses them if they are the same as last time but not as before. Only one thread may call
+     * this method: the watcher's own, once it is started.
+     *
+     * @return true if there is a new context.
+     */
+    public boolean check()
+    {
+        try
+        {
+            final Contents latest = read();
+            final boolean isRenewed = latest.isSame(seen) && !latest.isSame(checked);
+            seen = latest;
+            lastWarning = "";
+            if (isRenewed)
+            {
+                checked = latest;
+                use(latest);
+            }
+            return isRenewed;
+        }
+        catch (final CodedException ex)
+        {
+            if (!ex.getMessage().equals(lastWarning))
+            {
+                lastWarning = ex.getMessage();
+                warnings.accept(lastWarning + "; the previous certificate stays in use");
+            }
+            return false;
+        }
+    }
+
+    private Contents read()
+    {
+        return new Contents(read(certFile), read(keyFile));
+    }
+
+    private static PemFile read(final Path file)
+    {
+        try
+        {
+            return PemFile.read(file);
+        }
+        catch (final IOException ex)
+        {
+            throw new CodedException(ErrorCode.CONFIG_MISSING, "there is no readable file " + file, ex);
+        }
+    }
+
+    private void use(final Contents contents)
+    {
+        try
+        {
+            final ServerCertificate certificate = ServerCertificate.of(contents.cert, contents.key);
+            context = factory.create(certificate.keys());
+            expiryS = certificate.expiryS();
+        }
+        catch (final GeneralSecurityException | IOException ex)
+        {
+            throw new CodedException(ErrorCode.SETTING_MALFORMED, ex.getMessage(), ex);
+        }
+    }
+
+    @Override
+    public void close()
+    {
+        if (thread != null)
+        {
+            thread.shutdownNow();
+        }
+    }
+}
