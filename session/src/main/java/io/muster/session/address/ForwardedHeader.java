@@ -5,8 +5,9 @@ import io.netty.util.NetUtil;
 
 import java.net.InetAddress;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
-import java.util.Locale;
+import java.util.regex.Pattern;
 
 /**
  * Reads the address of a player from the headers {@code X-Forwarded-For} or {@code Forwarded} (RFC 7239). Each proxy
@@ -16,6 +17,7 @@ import java.util.Locale;
 public final class ForwardedHeader
 {
     private static final String FOR = "for=";
+    private static final Pattern QUOTED_PAIR = Pattern.compile("\\\\(.)");
 
     private final TrustedProxies proxies;
 
@@ -35,9 +37,12 @@ public final class ForwardedHeader
         final List<String> hops = new ArrayList<>();
         for (final String header : headers.getAll(isStandard ? "Forwarded" : "X-Forwarded-For"))
         {
-            for (final String hop : header.split(","))
+            for (final String hop : isStandard ? split(header, ',') : List.of(header.split(",")))
             {
-                hops.add(isStandard ? forOf(hop) : hop.trim());
+                if (!hop.isBlank())
+                {
+                    hops.add(isStandard ? forOf(hop) : hop.trim());
+                }
             }
         }
         InetAddress player = proxy;
@@ -53,18 +58,46 @@ public final class ForwardedHeader
         return player;
     }
 
-    /** Returns the value of the parameter {@code for}, or an empty text. */
+    /** Returns the value of the parameter {@code for}, or an empty text if there is not exactly one. */
     private static String forOf(final String hop)
     {
-        for (final String parameter : hop.split(";"))
+        final List<String> values = split(hop, ';').stream().map(String::trim)
+            .filter((parameter) -> parameter.regionMatches(true, 0, FOR, 0, FOR.length()))
+            .map((parameter) -> parameter.substring(FOR.length())).toList();
+        return values.size() == 1 ? unquoted(values.get(0)) : "";
+    }
+
+    /**
+     * Splits a text at the separators outside of quoted strings. It reads from the end, because proxies have written
+     * the end: from the beginning, a quote that the player has left open would hide what the proxies have appended.
+     */
+    private static List<String> split(final String text, final char separator)
+    {
+        final List<String> parts = new ArrayList<>();
+        boolean isQuoted = false;
+        int end = text.length();
+        for (int i = end - 1; i >= 0; i--)
         {
-            final String trimmed = parameter.trim();
-            if (trimmed.toLowerCase(Locale.ROOT).startsWith(FOR))
+            // A quote within a quoted string follows a backslash, and the opening quote follows an equals sign.
+            if (text.charAt(i) == '"' && !(isQuoted && i > 0 && text.charAt(i - 1) == '\\'))
             {
-                return trimmed.substring(FOR.length()).replace("\"", "");
+                isQuoted = !isQuoted;
+            }
+            else if (text.charAt(i) == separator && !isQuoted)
+            {
+                parts.add(text.substring(i + 1, end));
+                end = i;
             }
         }
-        return "";
+        parts.add(text.substring(0, end));
+        Collections.reverse(parts);
+        return parts;
+    }
+
+    private static String unquoted(final String value)
+    {
+        return value.length() > 1 && value.startsWith("\"") && value.endsWith("\"") ?
+            QUOTED_PAIR.matcher(value.substring(1, value.length() - 1)).replaceAll("$1") : value;
     }
 
     /** Returns null for a text that is not an address. The address may have a port, and IPv6 then has brackets. */
