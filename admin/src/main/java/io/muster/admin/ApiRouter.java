@@ -40,6 +40,7 @@ final class ApiRouter
     /** Failures for which Vert.x has no exception, or one of its own. */
     private static final List<Integer> FAILURES = List.of(400, 401, 404, 405, 406, 413, 415, 431, INTERNAL_ERROR);
     private static final String CALLER = "caller";
+    private static final String IS_HEAD = "isHead";
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private final Vertx vertx;
@@ -70,7 +71,23 @@ final class ApiRouter
         builder.getRoutes().forEach(this::add);
         final Router router = builder.createRouter();
         FAILURES.forEach((status) -> router.errorHandler(status, this::fail));
+        router.route().order(-1).handler(ApiRouter::routeHeadAsGet);
         return router;
+    }
+
+    /** The contract lists no HEAD. The response knows the real method, and leaves out the body. */
+    private static void routeHeadAsGet(final RoutingContext context)
+    {
+        final HttpServerRequest request = context.request();
+        if (request.method() == HttpMethod.HEAD)
+        {
+            context.put(IS_HEAD, true)
+                .reroute(HttpMethod.GET, request.path() + (request.query() == null ? "" : "?" + request.query()));
+        }
+        else
+        {
+            context.next();
+        }
     }
 
     private void add(final OpenAPIRoute route)
@@ -100,7 +117,12 @@ final class ApiRouter
 
     private void stream(final RoutingContext context)
     {
-        secured(context);
+        final HttpServerResponse response = secured(context);
+        if (context.get(IS_HEAD, false))
+        {
+            response.putHeader("Content-Type", "text/event-stream").end();
+            return;
+        }
         events.open(context, context.get(CALLER), credentials.of(context.request()));
     }
 

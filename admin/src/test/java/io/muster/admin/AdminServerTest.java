@@ -108,6 +108,31 @@ class AdminServerTest
     }
 
     @Test
+    void shouldReplyToHeadAsToGetWithoutTheBody() throws Exception
+    {
+        for (final String path : List.of("/", "/metrics", "/v1/cluster", "/v1/nodes?limit=many", "/v1/unicorns"))
+        {
+            final HttpResponse<String> whole = get(path);
+            final String head = head(path);
+
+            assertTrue(head.startsWith("HTTP/1.1 " + whole.statusCode() + " ") && head.endsWith("\r\n\r\n"), head);
+            assertTrue(head.contains(whole.headers().firstValue("Content-Type").orElseThrow()), head);
+        }
+        assertTrue(head("/v1/events").contains("text/event-stream"));
+    }
+
+    /** Uses a socket, since an HTTP client would not show a body. */
+    private static String head(final String path) throws IOException
+    {
+        try (Socket socket = new Socket("127.0.0.1", server.port()))
+        {
+            socket.getOutputStream().write(("HEAD " + path + " HTTP/1.1\r\nHost: muster.example\r\n" +
+                "Authorization: Bearer " + token + "\r\nConnection: close\r\n\r\n").getBytes(StandardCharsets.UTF_8));
+            return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        }
+    }
+
+    @Test
     void shouldReplyWithoutACluster() throws Exception
     {
         final HttpResponse<String> cluster = get("/v1/cluster");

@@ -37,7 +37,8 @@ public final class ConsoleFiles
     public boolean serve(final HttpServerRequest request)
     {
         final Matcher path = PATH.matcher("/".equals(request.path()) ? "/index.html" : String.valueOf(request.path()));
-        final boolean isFile = request.method() == HttpMethod.GET && path.matches() && TYPES.containsKey(path.group(2));
+        final boolean isRead = request.method() == HttpMethod.GET || request.method() == HttpMethod.HEAD;
+        final boolean isFile = isRead && path.matches() && TYPES.containsKey(path.group(2));
         final ConsoleFile file = isFile ? files.computeIfAbsent(path.group(1), ConsoleFiles::read) : null;
         if (file == null)
         {

@@ -8,6 +8,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -22,6 +23,7 @@ final class HttpConnection
     private final long limitNs;
     private long deadlineNs;
     private boolean isHandling;
+    private List<String> methods = List.of();
 
     /** Reads a request and returns the reply. */
     interface RequestHandler
@@ -42,9 +44,10 @@ final class HttpConnection
         try (socket)
         {
             final InputStream input = new BufferedInputStream(socket.getInputStream());
-            final PageReply reply = handler.reply(new RequestReader(input), this);
+            final RequestReader reader = new RequestReader(input);
+            final PageReply reply = handler.reply(reader, this);
             endHandling();
-            write(reply);
+            write(reply, !reader.isHead());
             // An earlier close could discard the reply on its way, if a part of the request is unread.
             socket.shutdownOutput();
             input.readNBytes(DRAINED_BYTES_MAX);
@@ -53,6 +56,12 @@ final class HttpConnection
         {
             // Closed by the peer, or by the listener at the deadline.
         }
+    }
+
+    /** Sets the methods of the requested page, which the refusal of another method lists. */
+    void allow(final List<String> pageMethods)
+    {
+        methods = pageMethods;
     }
 
     /** Marks the request as complete. The time of the page does not count, and the connection stays open meanwhile. */
@@ -67,16 +76,20 @@ final class HttpConnection
         deadlineNs = System.nanoTime() + limitNs;
     }
 
-    private void write(final PageReply reply) throws IOException
+    private void write(final PageReply reply, final boolean hasBody) throws IOException
     {
         final String head = "HTTP/1.1 " + reply.status() + (reply.status() == HttpPageServer.OK ? " OK" : " Error") +
             "\r\nContent-Type: " + reply.type() +
             "\r\nContent-Length: " + reply.body().length +
             (reply.status() == HttpPageServer.UNAUTHORIZED ? "\r\nWWW-Authenticate: Bearer" : "") +
+            (reply.status() == HttpPageServer.METHOD_NOT_ALLOWED ? "\r\nAllow: " + String.join(", ", methods) : "") +
             "\r\nCache-Control: no-store\r\nX-Content-Type-Options: nosniff\r\nConnection: close\r\n\r\n";
         final OutputStream output = socket.getOutputStream();
         output.write(head.getBytes(StandardCharsets.ISO_8859_1));
-        output.write(reply.body());
+        if (hasBody)
+        {
+            output.write(reply.body());
+        }
     }
 
     /** Closes the connection if its request or its reply takes too long. Returns true if it was closed. */

@@ -6,11 +6,13 @@ import io.muster.node.status.RequestReader.RequestHead;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 
 /**
- * A small HTTP server. Each path is a page that supports one method. Bad requests are rejected before a page sees them.
+ * A small HTTP server. Each path is a page that supports either POST, or GET and HEAD. Bad requests are rejected before
+ * a page sees them.
  * <p>
  * Unfinished requests cannot silence the pages: a request and its reply have {@value #LIMIT_MS} ms each, and when there
  * are {@value #CONNECTIONS_MAX} connections, the oldest unfinished one is closed. The server of the JDK cannot do that,
@@ -18,6 +20,7 @@ import java.util.regex.Pattern;
  * <p>
  * A request without the token must call the server by an IP address, {@code localhost}, or the host to which it is
  * bound. So a web site cannot read the pages through a browser by changing its own DNS entry (DNS rebinding).
+ * Probes are exempt: load balancers and monitors use any name, and a probe reveals only whether the process works.
  */
 public final class HttpPageServer implements AutoCloseable
 {
@@ -26,10 +29,10 @@ public final class HttpPageServer implements AutoCloseable
 
     static final int OK = 200;
     static final int UNAUTHORIZED = 401;
+    static final int METHOD_NOT_ALLOWED = 405;
     private static final int BAD_REQUEST = 400;
     private static final int FORBIDDEN = 403;
     private static final int NOT_FOUND = 404;
-    private static final int METHOD_NOT_ALLOWED = 405;
     private static final int MISDIRECTED = 421;
     private static final int INTERNAL_ERROR = 500;
 
@@ -71,6 +74,8 @@ public final class HttpPageServer implements AutoCloseable
     /** The requests that a page accepts. */
     private enum Access
     {
+        /** All, by any name of the server. */
+        PROBE,
         /** All. */
         PUBLIC,
         /** Those with the token, or on a loopback address if there is none. */
@@ -81,6 +86,10 @@ public final class HttpPageServer implements AutoCloseable
 
     private record Page(String method, int bodyMax, Access access, PageHandler handler)
     {
+        List<String> methods()
+        {
+            return "GET".equals(method) ? List.of(method, "HEAD") : List.of(method);
+        }
     }
 
     /**
@@ -101,6 +110,13 @@ public final class HttpPageServer implements AutoCloseable
         this.host = host;
         this.token = token;
         listener = new HttpListener(host, port, CONNECTIONS_MAX, limitMs);
+    }
+
+    /** Adds a page for GET requests that needs no token, and accepts any name of the server. */
+    HttpPageServer probe(final String path, final PageHandler handler)
+    {
+        pages.put(path, new Page("GET", 0, Access.PROBE, handler));
+        return this;
     }
 
     /** Adds a page for GET requests that needs no token. */
@@ -163,6 +179,10 @@ public final class HttpPageServer implements AutoCloseable
         {
             final RequestHead head = reader.readHead();
             final Page page = pages.get(head.path());
+            if (page != null)
+            {
+                connection.allow(page.methods());
+            }
             final PageReply refusal = refusalOf(head, page);
             if (refusal != null)
             {
@@ -187,7 +207,8 @@ public final class HttpPageServer implements AutoCloseable
     private PageReply refusalOf(final RequestHead head, final Page page)
     {
         final boolean hasToken = token != null && token.isIn(head.headers().get("authorization"));
-        if (!hasToken && !isHostKnown(head.headers().get("host")))
+        final boolean isProbe = page != null && page.access() == Access.PROBE;
+        if (!isProbe && !hasToken && !isHostKnown(head.headers().get("host")))
         {
             return PageReply.of(MISDIRECTED, "without a token, call this page by an IP address\n");
         }
@@ -195,11 +216,11 @@ public final class HttpPageServer implements AutoCloseable
         {
             return PageReply.of(NOT_FOUND, "available pages: " + String.join(", ", pages.keySet()) + "\n");
         }
-        if (!page.method().equals(head.method()))
+        if (!page.methods().contains(head.method()))
         {
             return PageReply.of(METHOD_NOT_ALLOWED, "only " + page.method() + "\n");
         }
-        if (page.access() == Access.PUBLIC || hasToken)
+        if (page.access() == Access.PUBLIC || isProbe || hasToken)
         {
             return null;
         }

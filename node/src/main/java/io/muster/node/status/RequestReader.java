@@ -24,6 +24,7 @@ final class RequestReader
     private static final Pattern HEADER_LINE = Pattern.compile("([!#$%&'*+.^_`|~0-9A-Za-z-]+):[ \t]*(.*?)[ \t]*");
 
     private final InputStream input;
+    private boolean isHead;
 
     RequestReader(final InputStream input)
     {
@@ -55,6 +56,7 @@ final class RequestReader
         {
             throw new BadRequestException("not an HTTP/1 request");
         }
+        isHead = "HEAD".equals(first.group(1));
         final Map<String, String> headers = new HashMap<>();
         for (int i = 1; i < lines.length; i++)
         {
@@ -66,6 +68,12 @@ final class RequestReader
             }
         }
         return head(first.group(1), first.group(2), headers);
+    }
+
+    /** True if the method is HEAD. The reply then has no body, even if it is a refusal. */
+    boolean isHead()
+    {
+        return isHead;
     }
 
     /** Reads byte by byte from a buffered stream, so that the body remains in it. */

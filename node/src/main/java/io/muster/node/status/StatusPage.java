@@ -170,13 +170,13 @@ public final class StatusPage implements AutoCloseable
                 PageReply.of(200, JSON_TYPE, JSON.writeValueAsString(descriptions.get()) + "\n"))
             .get("/metrics", (request) ->
                 PageReply.of(200, METRICS, metrics(FORMER_NAMES.equals(request.parameters().get("names")))))
-            .getPublic("/health", (request) -> health());
+            .probe("/health", (request) -> health());
         if (probes != null)
         {
-            pages.getPublic("/startedz", (request) -> probe("started", probes.startProblem()))
-                .getPublic("/livez", (request) -> probe("live", probes.threadProblem()))
-                .getPublic("/readyz", (request) -> probe("ready", probes.readinessProblem()))
-                .getPublic("/stopsafe", (request) -> probe("safe", probes.stopProblem()));
+            pages.probe("/startedz", (request) -> probe("started", probes.startProblem()))
+                .probe("/livez", (request) -> probe("live", probes.threadProblem()))
+                .probe("/readyz", (request) -> probe("ready", probes.readinessProblem()))
+                .probe("/stopsafe", (request) -> probe("safe", probes.stopProblem()));
         }
         if (queries != null)
         {

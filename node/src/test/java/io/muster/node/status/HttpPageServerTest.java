@@ -42,6 +42,7 @@ class HttpPageServerTest
     {
         return new HttpPageServer(host, 0, required, limitMs)
             .getPublic("/open", (request) -> PageReply.of(200, "open\n"))
+            .probe("/readyz", (request) -> PageReply.of(200, "ready\n"))
             .get("/closed", (request) -> PageReply.of(200, "closed\n"))
             .get("/large", (request) -> new PageReply(200, "text/plain", new byte[64 << 20]))
             .get("/bug", (request) -> PageReply.of(Integer.parseInt("none"), ""))
@@ -193,6 +194,25 @@ class HttpPageServerTest
         assertStatus(421, "GET /open HTTP/1.1\r\nHost: evil.example\r\n\r\n");
         assertStatus(421, "GET /closed HTTP/1.1\r\nHost: 127.0.0.1.evil.example:80\r\n\r\n");
         assertStatus(421, "GET /open HTTP/1.1\r\nHost: \r\n\r\n");
+    }
+
+    @Test
+    void shouldServeProbesByAnyName() throws IOException
+    {
+        assertStatus(200, "GET /readyz HTTP/1.1\r\nHost: balancer.example:80\r\n\r\n");
+        assertStatus(200, "HEAD /readyz HTTP/1.1\r\nHost: balancer.example\r\n\r\n");
+    }
+
+    @Test
+    void shouldReplyToHeadAsToGetWithoutTheBody() throws IOException
+    {
+        for (final String path : List.of("/open", "/closed", "/missing", "/command", "/%zz"))
+        {
+            final String whole = reply(server, "GET " + path + " HTTP/1.1\r\n\r\n");
+            assertEquals(whole.substring(0, whole.indexOf("\r\n\r\n") + 4),
+                reply(server, "HEAD " + path + " HTTP/1.1\r\n\r\n"));
+        }
+        assertTrue(reply(server, "PUT /open HTTP/1.1\r\n\r\n").contains("\r\nAllow: GET, HEAD\r\n"));
     }
 
     @Test
