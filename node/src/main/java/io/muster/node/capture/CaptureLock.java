@@ -42,7 +42,7 @@ final class CaptureLock implements AutoCloseable
     }
 
     /** Allows only the owner to read the directory, since captures contain what players have written. */
-    private static void restrict(final Path dir) throws IOException
+    static void restrict(final Path dir) throws IOException
     {
         if (dir.getFileSystem().supportedFileAttributeViews().contains("posix"))
         {

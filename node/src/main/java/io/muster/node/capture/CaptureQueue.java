@@ -11,15 +11,16 @@ import net.openhft.chronicle.wire.DocumentContext;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.EpochClock;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
-import java.util.List;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 
@@ -54,13 +55,15 @@ final class CaptureQueue implements AutoCloseable
 
     private final CaptureSettings settings;
     private final EpochClock clock;
-    private final CaptureCounters counters;
+    private final CaptureRetention retention;
     private final FileStore disk;
     private final SingleChronicleQueue queue;
     private final ExcerptAppender appender;
     private final BatchFileWriter batchWriter = new BatchFileWriter();
     private final int blockBytes;
     private Path file;
+    /** The same file, in the form whose test for existence allocates nothing. */
+    private File written;
     private long cycleMs;
     private long startMs;
     private long fileBytes;
@@ -73,8 +76,13 @@ final class CaptureQueue implements AutoCloseable
     {
         this.settings = settings;
         this.clock = clock;
-        this.counters = counters;
+        retention = new CaptureRetention(settings, counters);
         Files.createDirectories(settings.dir);
+        CaptureLock.restrict(settings.dir);
+        // Chronicle keeps its write lock in this file, as a process id, and frees the lock only if no such process
+        // exists. In a container the id of a killed writer exists again. CaptureLock excludes other writers, and
+        // Chronicle rebuilds the other contents from the names of the files.
+        Files.deleteIfExists(settings.dir.resolve(SingleChronicleQueue.QUEUE_METADATA_FILE));
         disk = Files.getFileStore(settings.dir);
         blockBytes = (int)Math.max(BLOCK_BYTES_MIN, Math.min(BLOCK_BYTES_MAX, settings.rollBytes / 4));
         queue = SingleChronicleQueueBuilder.binary(settings.dir)
@@ -88,6 +96,7 @@ final class CaptureQueue implements AutoCloseable
             // An incomplete write of a killed process is never overwritten.
             cycleMs = (queue.lastCycle() + 1L) * CYCLE_MS;
             roll();
+            retention.await();
         }
         catch (final RuntimeException ex)
         {
@@ -96,29 +105,25 @@ final class CaptureQueue implements AutoCloseable
         }
     }
 
-    /** True if the disk has enough free space. The free space is read once in a while only. */
-    boolean hasRoom()
+    /**
+     * True if the disk has enough free space. The disk is examined once in a while only.
+     *
+     * @throws IOException if the directory or the present file was deleted; writes to that file would succeed.
+     */
+    boolean hasRoom() throws IOException
     {
         final long nowMs = clock.time();
         if (uncheckedBytes >= CHECK_BYTES || nowMs - checkedMs >= CHECK_MS)
         {
             uncheckedBytes = 0;
             checkedMs = nowMs;
-            hasRoom = roomBytes() >= settings.diskBytesMin + CHECK_MARGIN_BYTES;
+            if (fileBytes > 0 && !written.exists())
+            {
+                throw new NoSuchFileException(file.toString());
+            }
+            hasRoom = disk.getUsableSpace() >= settings.diskBytesMin + CHECK_MARGIN_BYTES;
         }
         return hasRoom;
-    }
-
-    private long roomBytes()
-    {
-        try
-        {
-            return disk.getUsableSpace();
-        }
-        catch (final IOException ex)
-        {
-            return 0;
-        }
     }
 
     /**
@@ -163,10 +168,11 @@ final class CaptureQueue implements AutoCloseable
     @Override
     public void close()
     {
+        retention.await();
         CloseHelper.closeAll(batchWriter, appender, queue);
         if (fileBytes == 0)
         {
-            file.toFile().delete();
+            written.delete();
         }
     }
 
@@ -177,30 +183,7 @@ final class CaptureQueue implements AutoCloseable
         cycleMs = Math.max(startMs, cycleMs);
         fileBytes = 0;
         file = settings.dir.resolve(NAME.format(Instant.ofEpochMilli(cycleMs)) + CaptureFileReader.SUFFIX);
-        trim();
-    }
-
-    private void trim()
-    {
-        final List<Path> files = CaptureFileReader.list(settings.dir);
-        long total = files.stream().mapToLong(CaptureQueue::sizeOf).sum() + settings.rollBytes + 3L * blockBytes;
-        for (final Path oldest : files)
-        {
-            if (total <= settings.bytesMax)
-            {
-                return;
-            }
-            final long bytesOfIt = sizeOf(oldest);
-            if (oldest.toFile().delete())
-            {
-                total -= bytesOfIt;
-                counters.filesDropped.increment();
-            }
-        }
-    }
-
-    private static long sizeOf(final Path file)
-    {
-        return file.toFile().length();
+        written = file.toFile();
+        retention.makeRoom(settings.rollBytes + 3L * blockBytes);
     }
 }

@@ -22,6 +22,7 @@ public final class CaptureWriter implements Agent
     private static final long RETRY_MAX_MS = TimeUnit.MINUTES.toMillis(5);
 
     private final FileOperation open = this::open;
+    private final FileOperation checkRoom = this::checkRoom;
     private final FileOperation append = this::append;
 
     private final CaptureCounters counters;
@@ -32,7 +33,7 @@ public final class CaptureWriter implements Agent
     private final CaptureLock lock;
     private CaptureQueue queue;
     private long batchSeq;
-    private boolean isSuspended;
+    private boolean isShortOfSpace;
     private long retryMs;
     /** 0 if the last attempt was successful. */
     private long retryAfterMs;
@@ -104,7 +105,7 @@ public final class CaptureWriter implements Agent
         {
             attempt(open);
         }
-        if (!hasRoom() || !attempt(append))
+        if (queue == null || !attempt(checkRoom) || isShortOfSpace || !attempt(append))
         {
             counters.dropped.getAndAdd(batch.messages());
         }
@@ -115,21 +116,21 @@ public final class CaptureWriter implements Agent
         queue = new CaptureQueue(settings, clock, counters);
     }
 
-    private boolean hasRoom()
+    private void checkRoom() throws IOException
     {
-        if (queue == null)
-        {
-            return false;
-        }
         final boolean hasRoom = queue.hasRoom();
-        if (hasRoom == isSuspended)
+        if (hasRoom == isShortOfSpace)
         {
-            isSuspended = !hasRoom;
-            counters.suspended.set(isSuspended ? 1 : 0);
+            isShortOfSpace = !hasRoom;
+            updateGauge();
             print(hasRoom ? "capturing again into " + settings.dir + "; messages dropped: " + counters.dropped.get() :
                 DISK_FULL.code() + " capture suspended: less than capture.diskMin is free for " + settings.dir);
         }
-        return hasRoom;
+    }
+
+    private void updateGauge()
+    {
+        counters.suspended.set(isShortOfSpace || retryAfterMs != 0 ? 1 : 0);
     }
 
     private void append() throws IOException
@@ -139,6 +140,7 @@ public final class CaptureWriter implements Agent
         if (retryAfterMs != 0)
         {
             retryAfterMs = 0;
+            updateGauge();
             print("capturing again into " + settings.dir + "; messages dropped: " + counters.dropped.get());
         }
         counters.messages.getAndAdd(batch.messages());
@@ -169,6 +171,7 @@ public final class CaptureWriter implements Agent
             }
             retryAfterMs = Math.min(RETRY_MAX_MS, Math.max(RETRY_MS, 2 * retryAfterMs));
             retryMs = clock.time() + retryAfterMs;
+            updateGauge();
             closeQueue();
             return false;
         }

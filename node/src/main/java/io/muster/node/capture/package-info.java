@@ -5,7 +5,7 @@
  *   tools <── CaptureReader <── CaptureFileReader <── the same files, written by the same build or another one
  * </pre>
  * Each thread copies its messages into a ring of its own, which never blocks: if the ring is full, messages are dropped
- * and counted. The thread of the writer empties all rings and owns the files. The reader does not need Chronicle's
- * classes, changes nothing, and copes with corrupt files.
+ * and counted. The thread of the writer empties all rings and owns the files; a short-lived thread deletes the oldest
+ * files. The reader does not need Chronicle's classes, changes nothing, and copes with corrupt files.
  */
 package io.muster.node.capture;

@@ -9,8 +9,10 @@ import net.openhft.chronicle.queue.impl.single.SingleChronicleQueue;
 import net.openhft.chronicle.queue.impl.single.SingleChronicleQueueBuilder;
 import net.openhft.chronicle.queue.rollcycles.LegacyRollCycles;
 import net.openhft.chronicle.wire.DocumentContext;
+import org.agrona.IoUtil;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -233,18 +235,20 @@ class CaptureTest extends CaptureFixture
         set.put("capture.dir", inner.toString());
         open();
         fill(1);
-        org.agrona.IoUtil.delete(inner.toFile(), false);
+        IoUtil.delete(inner.toFile(), false);
         Files.writeString(inner, "a file where the directory was");
         nowMs += 600_000;
         fill(1);
         fill(1);
         assertTrue(counters.value("capture_failures_total") > 0);
+        assertEquals(1, counters.value("capture_suspended"));
         assertTrue(err.toString().contains("M0114 capture suspended: cannot write in " + inner), err::toString);
 
         Files.delete(inner);
         nowMs += 10_000;
         fill(1);
         assertTrue(err.toString().contains("capturing again"), err::toString);
+        assertEquals(0, counters.value("capture_suspended"));
         finish();
         assertEquals(2, err.toString().lines().count(), err::toString);
         try (CaptureReader reader = new CaptureReader(inner, false))
@@ -325,5 +329,84 @@ class CaptureTest extends CaptureFixture
 
         assertEquals(2, CaptureFileReader.list(dir).size());
         assertEquals(6, readAll().size());
+    }
+
+    /** The copy has the files as a kill leaves them: locked by a process id that exists, as 1 does in a container. */
+    @Test
+    void shouldRecordAgainAfterAKillDuringAWrite(@TempDir final Path killed) throws IOException
+    {
+        open();
+        fill(3);
+        finish();
+        nowMs += 120_000;
+        try (SingleChronicleQueue queue = SingleChronicleQueueBuilder.binary(dir).blockSize(2 << 20)
+                .rollCycle(LegacyRollCycles.MINUTELY).timeProvider(() -> nowMs).build();
+            DocumentContext document = queue.createAppender().writingDocument())
+        {
+            for (final String name : dir.toFile().list())
+            {
+                Files.copy(dir.resolve(name), killed.resolve(name));
+            }
+            document.rollbackOnClose();
+        }
+        dir = killed;
+        set.put("capture.dir", killed.toString());
+
+        open();
+        fill(3);
+        finish();
+
+        assertEquals("", err.toString());
+        assertEquals(6, readAll().size());
+    }
+
+    @Test
+    void shouldBeSuspendedWhileItsFilesCannotBeOpened() throws IOException
+    {
+        final Path obstacle = Files.createDirectories(dir.resolve("metadata.cq4t/obstacle"));
+        open();
+        assertEquals(1, counters.value("capture_suspended"));
+
+        Files.delete(obstacle);
+        nowMs += 5_000;
+        fill(1);
+
+        assertEquals(0, counters.value("capture_suspended"));
+        assertEquals(1, counters.value("capture_messages_total"));
+    }
+
+    @Test
+    void shouldNoticeThatItsDirectoryWasDeletedAndCreateItAgain() throws IOException
+    {
+        open();
+        fill(1);
+        IoUtil.delete(dir.toFile(), false);
+        nowMs += 1_000;
+        fill(1);
+        assertEquals(1, counters.value("capture_suspended"));
+
+        nowMs += 5_000;
+        fill(2);
+        finish();
+
+        assertEquals(0, counters.value("capture_suspended"));
+        assertEquals(2, readAll().size());
+        assertEquals("rwx------", PosixFilePermissions.toString(Files.getPosixFilePermissions(dir)));
+    }
+
+    /** A deletion can take longer than a ring lasts. */
+    @Test
+    void shouldNotDeleteOldFilesOnTheThreadOfTheWriter() throws IOException
+    {
+        final Path oldest = Files.write(dir.resolve("20231114-2213" + CaptureFileReader.SUFFIX), new byte[100]);
+        final Path newest = Files.write(dir.resolve("20231114-2214" + CaptureFileReader.SUFFIX), new byte[100]);
+        final List<Runnable> deletions = new ArrayList<>();
+
+        new CaptureRetention(settings(), new CaptureCounters(counters), deletions::add)
+            .makeRoom(settings().bytesMax - 100);
+
+        assertEquals(List.of(oldest, newest), CaptureFileReader.list(dir));
+        deletions.forEach(Runnable::run);
+        assertEquals(List.of(newest), CaptureFileReader.list(dir));
     }
 }
