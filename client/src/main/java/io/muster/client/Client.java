@@ -39,6 +39,7 @@ public final class Client implements AutoCloseable
 
     private final ClientSettings settings;
     private final KnownNodes nodes;
+    private final NodeAddresses addresses = new NodeAddresses();
     private final Selector selector;
     private final ByteBuffer receiveBytes = ByteBuffer.allocateDirect(RECEIVE_BYTES);
     private final SecureRandom clientIds = new SecureRandom();
@@ -109,8 +110,8 @@ public final class Client implements AutoCloseable
     }
 
     /**
-     * Receives messages, calls the listeners of the players, and sends messages. Never blocks, except to resolve a host
-     * name when it opens a connection.
+     * Receives messages, calls the listeners of the players, and sends messages. Never blocks: a short-lived thread
+     * looks up the name of a host.
      * <p>
      * If a listener throws, this method first finishes its work and then throws that exception. Later exceptions of the
      * same call are attached as suppressed. No message is lost, and the application may continue to poll.
@@ -175,6 +176,11 @@ public final class Client implements AutoCloseable
     long nowNs()
     {
         return nowNs;
+    }
+
+    NodeAddresses addresses()
+    {
+        return addresses;
     }
 
     KnownNodes nodes()

@@ -392,10 +392,11 @@ final class PlayerSession implements ConnectionListener, AccountChannel
 
     private void awaitPause(final long nowNs)
     {
-        if (nowNs - stateNs >= pauseNs)
+        final InetSocketAddress address = nowNs - stateNs < pauseNs ? null : client.addresses().poll(node, nowNs);
+        if (address != null)
         {
             become(PlayerState.CONNECTING);
-            connection.open(new InetSocketAddress(node.host(), node.tcpPort()), client.selector());
+            connection.open(address, client.selector());
         }
     }
 

@@ -6,7 +6,7 @@ public enum PlayerState
     /** {@link Player#login} has not been called yet. */
     IDLE,
 
-    /** Pausing before the next attempt. */
+    /** Pausing before the next attempt, or waiting for the address of a host name. */
     WAITING,
 
     /** Opening a TCP connection. */

@@ -5,7 +5,7 @@
  *        ▲            ▲                                 │
  *        └ PlayerListener ◄── Player ◄── SessionAdapter ◄┘
  * </pre>
- * A {@link io.muster.client.Client} owns the connections of any number of players and starts no thread. The application
+ * A {@link io.muster.client.Client} owns the connections of any number of players and has no loop. The application
  * calls {@link io.muster.client.Client#poll} in its own loop, which calls the listeners. One thread owns a client, its
  * players and all objects below them. The following player is complete; it moves east until the round ends:
  * <pre>{@code
@@ -73,6 +73,6 @@
  * sentence.
  * <p>
  * Receives the messages of the schema from session and master to player, and sends those in the other direction. Never
- * blocks, except to resolve a host name, and allocates nothing for an input, an output or a heartbeat.
+ * blocks, and allocates nothing for an input, an output or a heartbeat.
  */
 package io.muster.client;
