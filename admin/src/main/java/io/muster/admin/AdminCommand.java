@@ -6,6 +6,7 @@ import io.muster.master.MasterMemory;
 import io.muster.node.error.CodedException;
 import io.muster.node.log.LogFormat;
 import io.muster.node.log.NodeLog;
+import io.muster.node.machine.OpenFileLimit;
 import io.muster.node.settings.Settings;
 import org.agrona.concurrent.SystemNanoClock;
 import picocli.CommandLine.Command;
@@ -100,6 +101,7 @@ public final class AdminCommand implements MusterCommand
 
     private void serve(final AdminSettings admin, final PrintStream auditOut)
     {
+        OpenFileLimit.ofThisProcess().warn(OpenFileLimit.OF_NODES, System.err::println);
         final CountDownLatch stop = new CountDownLatch(1);
         try (AdminServer server = AdminServer.start(admin, auditOut, SystemNanoClock.INSTANCE))
         {

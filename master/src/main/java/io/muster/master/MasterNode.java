@@ -19,6 +19,7 @@ import io.muster.node.NodeProcess;
 import io.muster.node.NodeResources;
 import io.muster.node.Preflight;
 import io.muster.node.machine.Endpoint;
+import io.muster.node.machine.OpenFileLimit;
 import io.muster.node.metrics.NodeMetrics;
 import io.muster.node.peer.PeerAuthentication;
 import io.muster.node.settings.Settings;
@@ -57,6 +58,13 @@ public final class MasterNode implements Node
     public static void main(final String[] args)
     {
         NodeProcess.run(args, MasterNode::new);
+    }
+
+    /** A master sends to two ports of each node: that of the cluster session, and that of events and results. */
+    @Override
+    public OpenFileLimit.SocketDemand socketDemand()
+    {
+        return new OpenFileLimit.SocketDemand(2 * settings.sessionsMax, "nodes (twice master.sessionsMax)");
     }
 
     @Override

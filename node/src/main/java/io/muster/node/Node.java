@@ -1,6 +1,7 @@
 package io.muster.node;
 
 import io.muster.node.error.CodedException;
+import io.muster.node.machine.OpenFileLimit;
 import org.agrona.ErrorHandler;
 
 /**
@@ -17,6 +18,12 @@ public interface Node extends AutoCloseable
      * @throws CodedException if the environment does not meet the requirements.
      */
     String start(ErrorHandler onFailure);
+
+    /** Returns the sockets that the node needs at the limits of its settings. */
+    default OpenFileLimit.SocketDemand socketDemand()
+    {
+        return OpenFileLimit.OF_NODES;
+    }
 
     /**
      * Returns the failure with which the process ends. A node may add what it knows about the cause. Any thread may

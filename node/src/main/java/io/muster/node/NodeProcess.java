@@ -4,6 +4,7 @@ import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.log.LogFormat;
 import io.muster.node.log.NodeLog;
+import io.muster.node.machine.OpenFileLimit;
 import io.muster.node.settings.Settings;
 
 import java.io.IOException;
@@ -27,8 +28,8 @@ import java.util.function.Function;
 public final class NodeProcess
 {
     private static final int CLOSE_LIMIT_S = 10;
-    /** The JVM would keep an address for half a minute. */
-    private static final String ADDRESS_CACHE_S = "2";
+    /** The JVM would keep an address for half a minute, and hide a change from the refresh of names. */
+    private static final String ADDRESS_CACHE_S = "1";
 
     private final CountDownLatch stop = new CountDownLatch(1);
     private final CountDownLatch closed = new CountDownLatch(1);
@@ -36,6 +37,7 @@ public final class NodeProcess
     private final NodeLog log = new NodeLog();
     private final SuspensionWatch suspensionWatch = new SuspensionWatch(System.nanoTime());
 
+    private OpenFileLimit openFiles;
     private volatile Node running;
 
     private NodeProcess()
@@ -70,6 +72,8 @@ public final class NodeProcess
             else
             {
                 settings.validate();
+                openFiles = OpenFileLimit.ofThisProcess();
+                openFiles.warn(node.socketDemand(), System.err::println);
                 running = node;
                 Thread.setDefaultUncaughtExceptionHandler(this::onUncaught);
                 Runtime.getRuntime().addShutdownHook(new Thread(this::onShutdown, "shutdown"));
@@ -140,7 +144,7 @@ public final class NodeProcess
     {
         try
         {
-            fail(running == null ? thrown : running.explain(thread, thrown));
+            fail(running == null ? thrown : openFiles.explain(running.explain(thread, thrown)));
         }
         catch (final OutOfMemoryError ex)
         {

@@ -15,6 +15,7 @@ import io.muster.node.link.LinkSettings;
 import io.muster.node.link.NodeRegistration;
 import io.muster.node.link.NodeRegistration.SessionPart;
 import io.muster.node.machine.Endpoint;
+import io.muster.node.machine.OpenFileLimit;
 import io.muster.node.metrics.NodeMetrics;
 import io.muster.node.peer.PeerAuthentication;
 import io.muster.node.settings.Settings;
@@ -55,6 +56,12 @@ public final class SessionNode implements Node
     public static void main(final String[] args)
     {
         NodeProcess.run(args, SessionNode::new);
+    }
+
+    @Override
+    public OpenFileLimit.SocketDemand socketDemand()
+    {
+        return new OpenFileLimit.SocketDemand(session.gateway.connectionsMax, "players (session.connectionsMax)");
     }
 
     @Override

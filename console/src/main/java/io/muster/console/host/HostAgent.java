@@ -7,6 +7,7 @@ import io.muster.node.Await;
 import io.muster.node.disk.DurableFiles;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
+import io.muster.node.machine.OpenFileLimit;
 import io.muster.node.status.AccessToken;
 import io.muster.node.status.HttpPageServer;
 import io.muster.node.status.HttpPageServer.PageReply;
@@ -90,6 +91,8 @@ public final class HostAgent
     /** Runs until the process receives a signal, or {@code cluster.json} is deleted. */
     void run()
     {
+        // The nodes of this host inherit the limit.
+        OpenFileLimit.ofThisProcess().warn(OpenFileLimit.OF_NODES, System.err::println);
         Runtime.getRuntime().addShutdownHook(new Thread(this::stop, "stop-agent"));
         try (HttpPageServer server = new HttpPageServer(settings.host(), settings.port(),
             AccessToken.read("tokenFile", Path.of(settings.tokenFile()))))

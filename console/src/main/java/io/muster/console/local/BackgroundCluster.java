@@ -1,7 +1,7 @@
 package io.muster.console.local;
 
-import io.muster.console.host.ClusterFile.ProcessEntry;
 import io.muster.console.host.ClusterFile;
+import io.muster.console.host.ClusterFile.ProcessEntry;
 import io.muster.console.host.HostAgent;
 import io.muster.console.host.HostSettings;
 import io.muster.console.host.ProcessFiles;
@@ -9,6 +9,7 @@ import io.muster.node.Await;
 import io.muster.node.Preflight;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
+import io.muster.node.machine.OpenFileLimit;
 
 import java.io.File;
 import java.io.IOException;
@@ -57,6 +58,8 @@ public final class BackgroundCluster
             });
         new GivenSettings(plan, settings).addToPlan();
         requireMemory(plan);
+        // The nodes inherit the limit, but report it only in their logs.
+        OpenFileLimit.ofThisProcess().warn(OpenFileLimit.OF_NODES, System.err::println);
         final LocalCluster cluster = new LocalCluster(plan, false);
         cluster.start(() -> fileOf(cluster, logs, firstPort).write(data));
         return cluster;
