@@ -2,14 +2,12 @@ package io.muster.master;
 
 import io.muster.master.recovery.RestoredState;
 import io.muster.node.MasterMembers.Member;
-import io.muster.node.MasterMembers.ReplicaPort;
 import io.muster.node.status.Counters;
 import io.muster.node.status.Probes;
 import org.agrona.concurrent.status.AtomicCounter;
 
 import java.io.IOException;
 import java.net.HttpURLConnection;
-import java.net.URI;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
@@ -114,8 +112,7 @@ final class MasterProbes implements Probes
     {
         try
         {
-            final HttpURLConnection connection = (HttpURLConnection)
-                URI.create("http://" + member.endpoint(ReplicaPort.STATUS) + "/readyz").toURL().openConnection();
+            final HttpURLConnection connection = (HttpURLConnection)member.statusPage("/readyz").openConnection();
             connection.setConnectTimeout(PEER_TIMEOUT_MS);
             connection.setReadTimeout(PEER_TIMEOUT_MS);
             final boolean isReady = connection.getResponseCode() == OK;

@@ -125,6 +125,7 @@ public final class Replica implements AutoCloseable
     /** Launches the media driver and the archive, which is enough to read recordings. */
     void launchArchive()
     {
+        settings.members.keepAddressesFresh();
         threads = NodeThreads.launch(settings.node, authentication, driverContext(), onFailure);
         archive = Archive.launch(archiveContext());
     }

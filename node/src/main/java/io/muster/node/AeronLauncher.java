@@ -8,8 +8,10 @@ import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.machine.DriverDirectory;
 import io.muster.node.machine.DriverMemory;
-import io.muster.node.thread.ThreadMode;
+import io.muster.node.name.DriverNameResolver;
+import io.muster.node.name.HostAddresses;
 import io.muster.node.peer.PeerAuthentication;
+import io.muster.node.thread.ThreadMode;
 import org.agrona.ErrorHandler;
 import org.agrona.concurrent.BackoffIdleStrategy;
 import org.agrona.concurrent.IdleStrategy;
@@ -20,6 +22,7 @@ import java.io.UncheckedIOException;
 import java.net.StandardSocketOptions;
 import java.nio.channels.DatagramChannel;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 
@@ -72,6 +75,8 @@ public final class AeronLauncher
         final boolean isSpacious = memory.check(
             directory, settings.driverMemoryBytesMin, (warning) -> System.err.println("muster: " + warning));
 
+        HostAddresses.SYSTEM.keepFresh(List.of(settings.host));
+
         final int socketBufferBytes = allowed(settings.socketBufferBytes);
         return new MediaDriver.Context()
             .aeronDirectoryName(directory.toString())
@@ -89,6 +94,7 @@ public final class AeronLauncher
             .socketSndbufLength(socketBufferBytes)
             .socketRcvbufLength(socketBufferBytes)
             .initialWindowLength(Math.min(socketBufferBytes, settings.termBytes / 2))
+            .nameResolver(new DriverNameResolver(HostAddresses.SYSTEM))
             .timerIntervalNs(settings.driverTimerNs)
             .epochClock(MonotonicEpochClock.INSTANCE)
             .errorHandler(survivingShortage(directory, onFailure))

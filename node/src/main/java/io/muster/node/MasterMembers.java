@@ -2,7 +2,11 @@ package io.muster.node;
 
 import io.muster.node.error.CodedException;
 import io.muster.node.machine.Endpoint;
+import io.muster.node.name.HostAddresses;
 
+import java.io.IOException;
+import java.net.URI;
+import java.net.URL;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -31,6 +35,12 @@ public final class MasterMembers
         public String endpoint(final ReplicaPort port)
         {
             return Endpoint.of(host, port(port));
+        }
+
+        /** Returns the URL of a status page, with the last known address of the host. */
+        public URL statusPage(final String path) throws IOException
+        {
+            return URI.create("http://" + Endpoint.resolved(host, port(ReplicaPort.STATUS)) + path).toURL();
         }
 
         public int port(final ReplicaPort port)
@@ -93,6 +103,12 @@ public final class MasterMembers
     public List<Member> all()
     {
         return members;
+    }
+
+    /** Looks up the names of all replicas, and keeps their addresses fresh. Blocks, so it belongs to a start. */
+    public void keepAddressesFresh()
+    {
+        HostAddresses.SYSTEM.keepFresh(members.stream().map(Member::host).toList());
     }
 
     /** @throws CodedException if there is no such member. */

@@ -4,6 +4,7 @@ import io.muster.node.disk.DurableFiles;
 import io.muster.node.error.CodedException;
 import io.muster.node.machine.Endpoint;
 import io.muster.node.machine.MemoryLimit;
+import io.muster.node.name.HostAddresses;
 
 import java.io.IOException;
 import java.net.InetAddress;
@@ -194,18 +195,18 @@ public final class Preflight
     /** True if only processes of this machine can reach an address. */
     public static boolean isLoopback(final String host)
     {
-        final InetSocketAddress address = new InetSocketAddress(Endpoint.withoutBrackets(host), 0);
-        return !address.isUnresolved() && address.getAddress().isLoopbackAddress();
+        final InetAddress address = HostAddresses.SYSTEM.awaitAddressOf(Endpoint.withoutBrackets(host));
+        return address != null && address.isLoopbackAddress();
     }
 
     private static InetSocketAddress address(final String host, final int port)
     {
-        final InetSocketAddress address = new InetSocketAddress(host, port);
-        if (address.isUnresolved())
+        final InetAddress address = HostAddresses.SYSTEM.awaitAddressOf(host);
+        if (address == null)
         {
             throw new CodedException(HOST_UNKNOWN, "cannot resolve the host " + host);
         }
-        return address;
+        return new InetSocketAddress(address, port);
     }
 
     private static CodedException notBound(

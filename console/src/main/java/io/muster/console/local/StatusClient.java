@@ -139,7 +139,7 @@ final class StatusClient
 
     private HttpURLConnection connection(final NodeSpec spec, final String path) throws IOException
     {
-        final URI uri = URI.create("http://" + Endpoint.of(spec.host(), spec.statusPort()) + path);
+        final URI uri = URI.create("http://" + Endpoint.resolved(spec.host(), spec.statusPort()) + path);
         final HttpURLConnection connection = (HttpURLConnection)uri.toURL().openConnection(Proxy.NO_PROXY);
         connection.setConnectTimeout(CONNECT_TIMEOUT_MS);
         connection.setInstanceFollowRedirects(false);

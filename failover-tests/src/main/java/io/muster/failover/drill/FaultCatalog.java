@@ -12,6 +12,7 @@ import io.muster.failover.fault.disk.PowerCut;
 import io.muster.failover.fault.edge.ChangedAddress;
 import io.muster.failover.fault.edge.Ipv6Network;
 import io.muster.failover.fault.edge.ProxyRestart;
+import io.muster.failover.fault.edge.SlowLookups;
 import io.muster.failover.fault.edge.SmallPackets;
 import io.muster.failover.fault.edge.SmallSharedMemory;
 import io.muster.failover.fault.edge.SuspendedMachine;
@@ -114,6 +115,7 @@ final class FaultCatalog
         new SmallPackets(),
         new Ipv6Network(),
         new ChangedAddress(),
+        new SlowLookups(),
         new SuspendedMachine(),
         new SlowReaders(),
         new Ghosts(),

@@ -58,6 +58,18 @@ class DrillIT
     }
 
     @Test
+    void shouldElectALeaderAsQuicklyAsEverWhenDnsIsSlow() throws Exception
+    {
+        assertNothingIsLost(drill("edge-slow-dns"));
+    }
+
+    @Test
+    void shouldFindAMasterThatHasChangedItsAddress() throws Exception
+    {
+        assertNothingIsLost(drill("edge-address-change"));
+    }
+
+    @Test
     void shouldLoseNothingWhenThePowerOfAllMastersIsCut() throws Exception
     {
         assertNothingIsLost(drill("power-cut-all"));

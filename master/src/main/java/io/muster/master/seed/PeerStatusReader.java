@@ -2,11 +2,9 @@ package io.muster.master.seed;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.muster.node.MasterMembers.Member;
-import io.muster.node.MasterMembers.ReplicaPort;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.URI;
 import java.net.URLConnection;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,8 +35,7 @@ final class PeerStatusReader
         {
             try
             {
-                final URLConnection connection =
-                    URI.create("http://" + member.endpoint(ReplicaPort.STATUS) + "/replica").toURL().openConnection();
+                final URLConnection connection = member.statusPage("/replica").openConnection();
                 connection.setConnectTimeout(TIMEOUT_MS);
                 connection.setReadTimeout(TIMEOUT_MS);
                 try (InputStream body = connection.getInputStream())

@@ -58,6 +58,7 @@ public final class MasterLink implements AutoCloseable
     {
         this.settings = settings;
         this.capture = capture;
+        settings.members.keepAddressesFresh();
         clock = aeron.context().nanoClock();
         final LinkCounters linkCounters = new LinkCounters(counters);
         link = new LinkProtocol(settings, registration, listener, linkCounters, aeron.context().epochClock().time());

@@ -3,6 +3,7 @@ package io.muster.node.metrics;
 import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.node.BuildVersion;
 import io.muster.node.NodeSettings;
+import io.muster.node.name.HostAddresses;
 import io.muster.node.watch.ThreadWatch;
 
 import java.nio.file.Path;
@@ -43,6 +44,8 @@ public record NodeMetrics(String kind, int nodeId, Path aeronDir, Supplier<Threa
         threads.get().longestCyclesNs(CYCLE_WINDOW_S).forEach((thread, ns) ->
             text.metric("muster_thread_cycle_max_seconds", "longest duty cycle of the last minute, without its sleep")
                 .add(ns / 1e9, "thread", thread.contains(aeronDir.toString()) ? "driver" : thread));
+        text.metric("muster_names_unresolved", "host names of the settings whose last lookup has failed")
+            .add(HostAddresses.SYSTEM.unresolvedCount());
         writeSpace(text, "driver", aeronDir);
         AeronMetrics.writeTo(text, aeronDir);
         ProcessMetrics.writeTo(text);

@@ -60,6 +60,8 @@ public final class ControlProbe implements EgressListener, AutoCloseable
             "node.host", ownHost,
             "node.term", "64k",
             "node.aeronDir", aeronDir.toString())), "console");
+        final MasterMembers masters = MasterMembers.parse(members);
+        masters.keepAddressesFresh();
         driver = AeronLauncher.launchDriver(
             settings, new PeerAuthentication(settings, new Counters(), System.err::println), (ignored) -> {});
         aeron = AeronLauncher.connect(settings, (ignored) -> {});
@@ -70,7 +72,7 @@ public final class ControlProbe implements EgressListener, AutoCloseable
                 .ownsAeronClient(false)
                 .egressListener(this)
                 .ingressChannel(NETWORK)
-                .ingressEndpoints(MasterMembers.parse(members).ingressEndpoints())
+                .ingressEndpoints(masters.ingressEndpoints())
                 .egressChannel(NETWORK + "|endpoint=" + Endpoint.of(ownHost, 0))
                 .messageTimeoutNs(CONNECT_NS)
                 .newLeaderTimeoutNs(NEW_LEADER_NS));

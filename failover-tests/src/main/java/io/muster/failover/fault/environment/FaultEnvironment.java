@@ -96,7 +96,9 @@ public final class FaultEnvironment implements ClusterPlan.NodePlacement, AutoCl
         {
             prefix.addAll(SMALL_SHARED_MEMORY);
         }
-        if (interposer != null && name.startsWith(ProcessKind.MASTER.word()))
+        // All nodes look up the names of the masters.
+        if (interposer != null &&
+            (name.startsWith(ProcessKind.MASTER.word()) || needs.contains(FaultRequirement.HOST_NAMES)))
         {
             prefix.addAll(interposer.prefix(name));
         }

@@ -18,8 +18,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A library between each master and its disk and clock, compiled from {@code interposer.c} and loaded with LD_PRELOAD.
- * It is controlled by numbers in a memory-mapped file while the process runs.
+ * A library between each master and its disk, clock and name resolver, compiled from {@code interposer.c} and loaded
+ * with LD_PRELOAD. It is controlled by numbers in a memory-mapped file while the process runs.
  */
 public final class Interposer implements AutoCloseable
 {
@@ -30,7 +30,8 @@ public final class Interposer implements AutoCloseable
     private static final int SYNC_MS = 8;
     private static final int CLOCK_MS = 24;
     private static final int HITS = 32;
-    private static final int BYTES = 40;
+    private static final int LOOKUP_MS = 40;
+    private static final int BYTES = 48;
 
     private final Path folder;
     private final Map<String, MappedByteBuffer> controls = new HashMap<>();
@@ -99,6 +100,12 @@ public final class Interposer implements AutoCloseable
     public void shiftClock(final LocalNode node, final long ms)
     {
         control(node.name()).putLong(CLOCK_MS, ms);
+    }
+
+    /** Delays each lookup of a host name by the node; 0 for no delay. */
+    public void slowLookups(final LocalNode node, final long ms)
+    {
+        control(node.name()).putLong(LOOKUP_MS, ms);
     }
 
     /** Number of calls of the node that were altered so far. */

@@ -1,11 +1,12 @@
 /*
- * Alters calls of a process to its disk and clock (LD_PRELOAD). It is controlled by five numbers of 64 bits, initially
- * 0, in a file that the drill has mapped too.
+ * Alters calls of a process to its disk, clock and name resolver (LD_PRELOAD). It is controlled by six numbers of 64
+ * bits, initially 0, in a file that the drill has mapped too.
  */
 #define _GNU_SOURCE
 #include <dlfcn.h>
 #include <errno.h>
 #include <fcntl.h>
+#include <netdb.h>
 #include <stdint.h>
 #include <stdlib.h>
 #include <sys/mman.h>
@@ -21,6 +22,7 @@ struct control
     volatile int64_t write_errno;
     volatile int64_t clock_ms;   /* how far the wall clock is ahead */
     int64_t hits;                /* number of altered calls */
+    volatile int64_t lookup_ms;  /* delay of each lookup of a host name */
 };
 
 static struct control healthy;
@@ -54,9 +56,8 @@ static int fail(int64_t code)
     return -1;
 }
 
-static void delay(void)
+static void delay(int64_t ms)
 {
-    const int64_t ms = control->sync_ms;
     if (ms > 0)
     {
         const struct timespec time = { ms / 1000, ms % 1000 * 1000000 };
@@ -70,14 +71,14 @@ static void delay(void)
 int fsync(int fd)
 {
     REAL(fsync);
-    delay();
+    delay(control->sync_ms);
     return fail(control->sync_errno) != 0 ? -1 : real(fd);
 }
 
 int fdatasync(int fd)
 {
     REAL(fdatasync);
-    delay();
+    delay(control->sync_ms);
     return fail(control->sync_errno) != 0 ? -1 : real(fd);
 }
 
@@ -100,4 +101,11 @@ int clock_gettime(clockid_t clock, struct timespec *time)
         hit();
     }
     return result;
+}
+
+int getaddrinfo(const char *name, const char *service, const struct addrinfo *hints, struct addrinfo **result)
+{
+    REAL(getaddrinfo);
+    delay(control->lookup_ms);
+    return real(name, service, hints, result);
 }
