@@ -61,6 +61,19 @@ class NodeProcessTest
     }
 
     @Test
+    void shouldReportALowLimitOfOpenFilesAndStart() throws Exception
+    {
+        final Process process =
+            probes.startBehind(List.of("sh", "-c", "ulimit -n 256 && exec \"$@\"", "sh"), "--stop-with-parent");
+        assertEquals("ready probe 7", reader(process).readLine());
+
+        process.getOutputStream().close();
+
+        final String errors = errorsOf(process);
+        assertTrue(errors.contains("M0870 the limit of open files is 256, but the process may need 756"), errors);
+    }
+
+    @Test
     void shouldPrintItsSettingsWithoutStarting() throws Exception
     {
         final Process process = probes.start("--print-settings");

@@ -20,7 +20,13 @@ final class ProbeProcesses implements AutoCloseable
 
     Process start(final String... arguments) throws IOException
     {
-        final List<String> command = new ArrayList<>();
+        return startBehind(List.of(), arguments);
+    }
+
+    /** @param prefix a command that starts the rest of its command line. */
+    Process startBehind(final List<String> prefix, final String... arguments) throws IOException
+    {
+        final List<String> command = new ArrayList<>(prefix);
         command.add(ProcessHandle.current().info().command().orElseThrow());
         ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
             .filter((argument) -> argument.startsWith("--add-opens")).forEach(command::add);

@@ -7,6 +7,7 @@ import io.muster.node.disk.DurableFiles;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.machine.Endpoint;
+import io.muster.node.machine.OpenFileLimit;
 import io.muster.node.thread.ThreadMode;
 
 import java.io.IOException;
@@ -26,8 +27,12 @@ import java.util.stream.Collectors;
  */
 final class NodeConfigWriter
 {
-    /** Limit of players of a session node. All of them may be simulated, and so connect from one address. */
-    private static final String PLAYERS_MAX = "50000";
+    /**
+     * Limit of players of a session node, as far as the limit of open files permits, but at least the node's default.
+     * All of them may be simulated, and so connect from one address.
+     */
+    private static final String PLAYERS_MAX =
+        String.valueOf(Math.max(10_000, Math.min(50_000, OpenFileLimit.ofThisProcess().connectionsMax())));
 
     /** The settings that are written here and may be changed. */
     private static final Set<String> DEFAULTS = Set.of("node.mtu", "node.threads", "session.playerHost",

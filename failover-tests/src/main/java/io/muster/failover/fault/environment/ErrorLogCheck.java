@@ -28,6 +28,8 @@ public final class ErrorLogCheck
         "WARNING: existing errors saved to: .*",
         ".*io.netty.util.internal.MacAddressUtil .*",
         "WARNING: Failed to find a usable hardware address .*",
+        // The machine has a low limit of open files, which the few players of a drill do not reach.
+        "muster: M0870 .*",
         // A replica repairs this by itself after any crash.
         "muster: M0144 .*",
         // An election interrupted a replica that was copying the log from this one.
