@@ -29,6 +29,12 @@ import java.util.regex.Pattern;
 /** A session node and a game node in this process, both with capture, and three masters in their own processes. */
 final class BenchmarkNodes
 {
+    /**
+     * At full speed each node captures about 30 MB a second, and the kernel can block a write for more than half a
+     * second. The default ring lasts less than a third of a second at that rate.
+     */
+    static final int RING_MIB = 32;
+
     private static final Pattern TCP_PORT = Pattern.compile("tcpPort=(\\d+)");
     private static final String SECRET = "5e".repeat(32);
     private static final Map<String, String> NETWORK = Map.of("node.mtu", "8k");
@@ -150,6 +156,7 @@ final class BenchmarkNodes
         settings.put("master.members", members);
         settings.put("node.term", "16m");
         settings.put("capture.dir", dir.resolve(name).toString());
+        settings.put("capture.ring", RING_MIB + "m");
         // Allocations and processor time are measured by thread, so each agent needs one of its own.
         settings.put("node.threads", "spread");
         return settings;

@@ -146,9 +146,10 @@ final class CaptureReport
             rounds each: medians from input to echo, which include the wait for the tick, up to 10 ms.
             The thread %s runs the writers of both nodes; its allocations are Chronicle Queue's. The gateway's
             allocations are Netty's, per read. Reads have varying numbers of packets, so a difference of less than one
-            byte is not significant.
+            byte is not significant. capture.ring is %d MiB, which lasts about a second at full speed.
             """, options.players(), Runtime.getRuntime().availableProcessors(), EchoPlayers.INPUT_BYTES,
-            options.window(), EchoGame.TICKS_PER_SECOND, floodOn.count(), pacedOn.count(), ThreadMeter.CAPTURE);
+            options.window(), EchoGame.TICKS_PER_SECOND, floodOn.count(), pacedOn.count(), ThreadMeter.CAPTURE,
+            BenchmarkNodes.RING_MIB);
         if (!isSteady)
         {
             out.printf(Locale.ROOT, "%nNOT STEADY: the rate still changed by more than 5 %% after the warm-up.%n");
