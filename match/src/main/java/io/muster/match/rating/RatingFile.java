@@ -1,46 +1,76 @@
 package io.muster.match.rating;
 
+import io.muster.node.disk.DurableFiles;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
-import org.agrona.CloseHelper;
 import org.agrona.ErrorHandler;
 
 import java.io.BufferedReader;
-import java.io.FileOutputStream;
 import java.io.IOException;
-import java.io.OutputStreamWriter;
-import java.io.Writer;
+import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ExecutorService;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.zip.CRC32C;
 
 /**
- * Stores the ratings of visitors in a text file: a line for each result, with a checksum. Each start rewrites it with a
- * line for each visitor.
+ * Stores the ratings of visitors in a text file: a line for each result, with a checksum. A thread appends and syncs
+ * the new results ten times a second.
+ * <p>
+ * The file is rewritten with one line for each visitor at each start, and whenever it has grown by a quarter, or by
+ * {@link #GROWTH_BYTES_MIN} if that is more. So its size depends on the number of visitors, and not on their games.
  */
 public final class RatingFile implements RatingStore, AutoCloseable
 {
+    /** A small file is not worth rewriting. */
+    static final long GROWTH_BYTES_MIN = 4 << 20;
+
+    /** Results that wait for the disk. Beyond it the node ends. */
     private static final int PENDING_MAX = 1 << 20;
+    /** Results that share one sync. Further ones follow at once. */
+    private static final int BATCH_MAX = 4_096;
+    private static final int WRITE_INTERVAL_MS = 100;
     private static final int FIELDS = 4;
     private static final int CLOSE_S = 5;
 
-    private final ExecutorService writer = new ThreadPoolExecutor(0, 1, 1, TimeUnit.MINUTES,
-        new LinkedBlockingQueue<>(PENDING_MAX), (task) -> new Thread(task, "ratings"));
-    private Path file;
+    private final ScheduledExecutorService writer =
+        Executors.newSingleThreadScheduledExecutor((task) -> new Thread(task, "ratings"));
+    private final BlockingQueue<SavedResult> pending = new LinkedBlockingQueue<>(PENDING_MAX);
+    private final Path file;
     private final ErrorHandler onFailure;
-    private Writer out;
+    /** The ratings in the appended lines. A rewrite reads all others from the file, so no second table has them all. */
+    private final Map<Long, Rating> appended = new HashMap<>();
+    private long rewriteAtBytes;
+    private boolean hasFailed;
+
+    private record SavedResult(long resultSeq, Map<Long, Rating> changed)
+    {
+    }
+
+    private interface RatingVisitor
+    {
+        void visit(long key, Rating rating) throws IOException;
+    }
 
     public RatingFile(final Path file, final ErrorHandler onFailure)
     {
         this.file = file.toAbsolutePath();
         this.onFailure = onFailure;
+    }
+
+    /** Reads a file without changing it. @throws IOException if a node would refuse it. */
+    public static void check(final Path file) throws IOException
+    {
+        read(file, (key, rating) -> {});
     }
 
     /** A torn last line is dropped. Damage before it stops the node, and leaves the file as it is. */
@@ -49,22 +79,10 @@ public final class RatingFile implements RatingStore, AutoCloseable
     {
         try
         {
-            Files.createDirectories(file.getParent());
-            final long resultSeq = Files.exists(file) ? read(ratings) : 0;
-            final Path next = file.resolveSibling(file.getFileName() + ".new");
-            final FileOutputStream stream = new FileOutputStream(next.toFile());
-            out = new OutputStreamWriter(stream, StandardCharsets.US_ASCII);
-            for (final Map.Entry<Long, Rating> entry : ratings.entrySet())
-            {
-                out.write(lineOf(resultSeq, Map.of(entry.getKey(), entry.getValue())));
-            }
-            if (ratings.isEmpty() && resultSeq > 0)
-            {
-                out.write(lineOf(resultSeq, Map.of()));
-            }
-            out.flush();
-            stream.getFD().sync();
-            Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
+            DurableFiles.createDirectories(file.getParent());
+            final long resultSeq = Files.exists(file) ? read(file, ratings::put) : 0;
+            rewrite(resultSeq, ratings, (out) -> {});
+            writer.scheduleWithFixedDelay(this::writePending, 0, WRITE_INTERVAL_MS, TimeUnit.MILLISECONDS);
             return resultSeq;
         }
         catch (final IOException ex)
@@ -73,7 +91,8 @@ public final class RatingFile implements RatingStore, AutoCloseable
         }
     }
 
-    private long read(final Map<Long, Rating> ratings) throws IOException
+    /** Visits the ratings in the order of their lines, and returns the number of the last result. */
+    private static long read(final Path file, final RatingVisitor visitor) throws IOException
     {
         long resultSeq = 0;
         try (BufferedReader in = Files.newBufferedReader(file, StandardCharsets.ISO_8859_1))
@@ -86,7 +105,7 @@ public final class RatingFile implements RatingStore, AutoCloseable
                 resultSeq = Long.parseLong(words[1]);
                 for (int i = 2; i < words.length; i += FIELDS)
                 {
-                    ratings.put(Long.valueOf(words[i]), new Rating(Double.parseDouble(words[i + 1]),
+                    visitor.visit(Long.parseLong(words[i]), new Rating(Double.parseDouble(words[i + 1]),
                         Double.parseDouble(words[i + 2]), Double.parseDouble(words[i + 3])));
                 }
             }
@@ -101,26 +120,92 @@ public final class RatingFile implements RatingStore, AutoCloseable
     @Override
     public void save(final long resultSeq, final Map<Long, Rating> changed)
     {
-        writer.execute(() ->
+        if (!pending.offer(new SavedResult(resultSeq, changed)))
         {
-            try
+            throw ErrorCode.RATINGS_UNUSABLE.exception(file + ": " + PENDING_MAX + " results wait for the disk");
+        }
+    }
+
+    /** Writes nothing after a failure, since a line behind a torn one would damage the file. */
+    private void writePending()
+    {
+        try
+        {
+            while (!hasFailed && !pending.isEmpty())
             {
-                out.write(lineOf(resultSeq, changed));
-                out.flush();
+                final List<SavedResult> batch = new ArrayList<>();
+                pending.drainTo(batch, BATCH_MAX);
+                write(batch);
             }
-            catch (final IOException ex)
+        }
+        catch (final Throwable thrown)
+        {
+            hasFailed = true;
+            onFailure.onError(thrown instanceof IOException cause ? failure(cause) : thrown);
+        }
+    }
+
+    private void write(final List<SavedResult> batch) throws IOException
+    {
+        if (!Files.exists(file))
+        {
+            // A new file would have the latest number and only the latest ratings, and the next start would trust it.
+            throw new IOException("the file was deleted");
+        }
+        DurableFiles.append(file, (out) ->
+        {
+            for (final SavedResult result : batch)
             {
-                onFailure.onError(failure(ex));
+                writeLine(out, result.resultSeq, result.changed);
+                appended.putAll(result.changed);
+            }
+        });
+        if (Files.size(file) >= rewriteAtBytes)
+        {
+            final long resultSeq = batch.get(batch.size() - 1).resultSeq;
+            rewrite(resultSeq, appended, (out) -> copyUnchanged(out, resultSeq));
+            appended.clear();
+        }
+    }
+
+    private void copyUnchanged(final OutputStream out, final long resultSeq) throws IOException
+    {
+        read(file, (key, rating) ->
+        {
+            if (!appended.containsKey(key))
+            {
+                writeLine(out, resultSeq, Map.of(key, rating));
             }
         });
     }
 
-    private static String lineOf(final long resultSeq, final Map<Long, Rating> ratings)
+    /** Replaces the file by one with a line for each visitor. @param others writes the lines of further visitors. */
+    private void rewrite(final long resultSeq, final Map<Long, Rating> ratings, final DurableFiles.FileContent others)
+        throws IOException
+    {
+        DurableFiles.write(file, (out) ->
+        {
+            others.writeTo(out);
+            for (final Map.Entry<Long, Rating> entry : ratings.entrySet())
+            {
+                writeLine(out, resultSeq, Map.of(entry.getKey(), entry.getValue()));
+            }
+            if (ratings.isEmpty() && resultSeq > 0)
+            {
+                writeLine(out, resultSeq, Map.of());
+            }
+        });
+        final long bytes = Files.size(file);
+        rewriteAtBytes = bytes + Math.max(GROWTH_BYTES_MIN, bytes / 4);
+    }
+
+    private static void writeLine(final OutputStream out, final long resultSeq, final Map<Long, Rating> ratings)
+        throws IOException
     {
         final StringBuilder text = new StringBuilder().append(resultSeq);
         ratings.forEach(
             (key, it) -> text.append(" " + key + " " + it.mean() + " " + it.deviation() + " " + it.volatility()));
-        return withChecksum(text.toString()) + "\n";
+        out.write((withChecksum(text.toString()) + "\n").getBytes(StandardCharsets.US_ASCII));
     }
 
     private static String withChecksum(final String text)
@@ -135,10 +220,15 @@ public final class RatingFile implements RatingStore, AutoCloseable
         return ErrorCode.RATINGS_UNUSABLE.exception(file + ": " + cause.getMessage(), cause);
     }
 
+    /** Writes the results that wait, for five seconds at most. */
     @Override
     public void close()
     {
-        writer.shutdown();
+        if (!writer.isShutdown())
+        {
+            writer.execute(this::writePending);
+            writer.shutdown();
+        }
         try
         {
             writer.awaitTermination(CLOSE_S, TimeUnit.SECONDS);
@@ -147,6 +237,5 @@ public final class RatingFile implements RatingStore, AutoCloseable
         {
             Thread.currentThread().interrupt();
         }
-        CloseHelper.quietClose(out);
     }
 }

@@ -126,7 +126,13 @@ public final class DurableFiles
     /** Adds a text to the end of a file, which may be missing. A failure may leave a part of the text. */
     public static void append(final Path file, final String text) throws IOException
     {
-        writeInPlace(file, APPEND, contentOf(text));
+        append(file, contentOf(text));
+    }
+
+    /** Adds content to the end of a file; see {@link #append(Path, String)}. */
+    public static void append(final Path file, final FileContent content) throws IOException
+    {
+        writeInPlace(file, APPEND, content);
     }
 
     /** Writes a file in place, for a marker that must exist even if the disk has no space for its text. */

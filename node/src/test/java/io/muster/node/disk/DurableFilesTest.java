@@ -13,7 +13,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** What readers see. {@code PowerCutIT} tests what the disk keeps. */
+/** The files as readers see them. {@code PowerCutIT} tests what the disk keeps. */
 class DurableFilesTest
 {
     @TempDir
