@@ -34,6 +34,10 @@
         </dependency>
         <dependency>
             <groupId>io.muster</groupId>
+            <artifactId>muster-match</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.muster</groupId>
             <artifactId>muster-console</artifactId>
         </dependency>
         <dependency>

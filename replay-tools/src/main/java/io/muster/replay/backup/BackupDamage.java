@@ -35,14 +35,14 @@ public record BackupDamage(String place, long wholePosition, long wholeTimeMs)
         return find(backup, true);
     }
 
-    /** Does the same. @param withStore false to pass over the databases. */
+    /** Does the same. @param withStore false to pass over the databases and the ratings. */
     public static BackupDamage find(final Path backup, final boolean withStore)
     {
         final BackupManifest manifest = BackupManifest.read(backup);
         BackupDamage first = null;
         for (final BackupFile file : manifest.files())
         {
-            final long offset = withStore || !file.isDatabase() ? differenceOf(backup, file) : -1;
+            final long offset = withStore || !file.isDatabase() && !file.isRatings() ? differenceOf(backup, file) : -1;
             if (offset >= 0)
             {
                 final BackupDamage damage = of(backup, manifest, file, offset);
@@ -121,10 +121,10 @@ public record BackupDamage(String place, long wholePosition, long wholeTimeMs)
     /** Returns an exception that names the place and the last position that can be restored. */
     public CodedException exception(final Path backup)
     {
-        if (place.startsWith(StoreFiles.NAME + "/"))
+        if (place.startsWith(StoreFiles.NAME + "/") || place.startsWith(RatingFiles.NAME + "/"))
         {
             return ErrorCode.BACKUP_DAMAGED.exception(
-                backup + ": " + place + "; restore --without-store passes over the databases");
+                backup + ": " + place + "; restore --without-store passes over the databases and the ratings");
         }
         return ErrorCode.BACKUP_DAMAGED.exception(backup + ": " + place + "; " + (wholePosition < 0 ?
             "nothing in it can be restored" :

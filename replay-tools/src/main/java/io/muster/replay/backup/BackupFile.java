@@ -64,6 +64,12 @@ record BackupFile(String name, long bytes, String sha256, String crcs)
         return name.startsWith(StoreFiles.NAME + "/");
     }
 
+    /** True for a file with the ratings of visitors. */
+    boolean isRatings()
+    {
+        return name.startsWith(RatingFiles.NAME + "/");
+    }
+
     /** Returns the offset of the first block that differs from another state of this file, or -1. */
     long firstDifference(final BackupFile other)
     {

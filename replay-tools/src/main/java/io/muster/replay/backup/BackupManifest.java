@@ -55,6 +55,12 @@ record BackupManifest(
         return files.stream().filter(BackupFile::isDatabase).map(BackupFile::name).toList();
     }
 
+    /** Returns the names of the files of ratings in the backup. */
+    List<String> ratings()
+    {
+        return files.stream().filter(BackupFile::isRatings).map(BackupFile::name).toList();
+    }
+
     /** Writes the description. Call this last. */
     void write(final Path backup) throws IOException
     {

@@ -1,6 +1,7 @@
 package io.muster.replay.backup;
 
 import io.muster.console.command.OptionRange;
+import io.muster.node.disk.DurableFiles;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -41,6 +42,8 @@ final class BackupPruneCommand implements Callable<Integer>
             {
                 throw damage.exception(newest);
             }
+            // The newest backup may be a copy from elsewhere, which has not reached the disk yet.
+            DurableFiles.sync(newest);
             final List<Path> all = folder.backups();
             for (final Path backup : all.subList(0, Math.max(0, all.size() - keep)))
             {

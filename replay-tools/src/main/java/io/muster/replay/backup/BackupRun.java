@@ -39,6 +39,7 @@ public final class BackupRun
     private final MasterPages masters;
     private final BackupFolder folder;
     private final StoreFiles store;
+    private final RatingFiles ratings;
     private final String build;
     private final Consumer<String> progress;
 
@@ -47,10 +48,12 @@ public final class BackupRun
         final Path settingsFile,
         final BackupFolder folder,
         final StoreFiles store,
+        final RatingFiles ratings,
         final String build,
         final Consumer<String> progress)
     {
         this.store = store;
+        this.ratings = ratings;
         this.settingsFile = settingsFile;
         masters = MasterPages.of(settingsFile);
         this.folder = folder;
@@ -67,7 +70,7 @@ public final class BackupRun
      */
     public static Path run(final Path settingsFile, final Path dir)
     {
-        return new BackupRun(settingsFile, new BackupFolder(dir), null, "test", (line) -> {}).run();
+        return new BackupRun(settingsFile, new BackupFolder(dir), null, RatingFiles.NONE, "test", (line) -> {}).run();
     }
 
     /**
@@ -75,7 +78,8 @@ public final class BackupRun
      *
      * @return its directory.
      * @throws CodedException BACKUP_RUNNING, NOBODY_LEADS, BACKUP_SPACE_SHORT, REPLICAS_DIFFER, COPY_STALLED,
-     *                        STORE_NOT_COPIED. Then nothing is left, and earlier backups are unchanged.
+     *                        STORE_NOT_COPIED, RATINGS_UNUSABLE. Then nothing is left, and earlier backups are
+     *                        unchanged.
      */
     Path run()
     {
@@ -121,7 +125,8 @@ public final class BackupRun
     private void requireSpace(final MasterPage source) throws IOException
     {
         final long log = source.commitPosition() - Math.max(source.snapshotPosition(), 0);
-        final long needed = source.number("snapshot_bytes") + log + (store == null ? 0 : store.bytes()) + RESERVE_BYTES;
+        final long needed = source.number("snapshot_bytes") + log + (store == null ? 0 : store.bytes()) +
+            ratings.bytes() + RESERVE_BYTES;
         final long free = Files.getFileStore(folder.dir()).getUsableSpace();
         if (free < needed)
         {
@@ -181,6 +186,7 @@ public final class BackupRun
             // To the end of the log, so that every entry is known to be readable.
         }
         copyStore(partial, StoreDirectory.databaseIds(replay.engine().tables()));
+        ratings.copyInto(partial);
         final List<BackupFile> files = hash(partial);
         new BackupManifest(
             build,

@@ -12,7 +12,9 @@ import picocli.CommandLine.Spec;
 
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
 
@@ -51,6 +53,10 @@ final class BackupRunCommand implements Callable<Integer>
         description = "directory of the SQLite databases (default without --config: store in the data directory)")
     private Path storeDir;
 
+    @Option(names = "--ratings", paramLabel = "FILE",
+        description = "match.ratingFile of a match node (default without --config: those in the data directory)")
+    private Path ratingFile;
+
     @Option(names = "--json", description = "print the description of the backup as JSON")
     private boolean isJson;
 
@@ -59,9 +65,11 @@ final class BackupRunCommand implements Callable<Integer>
     {
         final PrintWriter out = spec.commandLine().getOut();
         final StoreFiles store = storeDir != null ? namedStore() : cluster.data().map(StoreFiles::in).orElse(null);
+        final RatingFiles ratings =
+            ratingFile != null ? namedRatings() : cluster.data().map(RatingFiles::in).orElse(RatingFiles.NONE);
         cluster.run(OperationKind.BACKUP, (phase) ->
         {
-            final Path backup = new BackupRun(cluster.settingsFile(), backups.folder(), store,
+            final Path backup = new BackupRun(cluster.settingsFile(), backups.folder(), store, ratings,
                 spec.root().version()[0], phase.andThen(this::printPhase)).run();
             print(out, backup);
             return "backup " + backup.getFileName();
@@ -86,6 +94,15 @@ final class BackupRunCommand implements Callable<Integer>
         }
     }
 
+    private RatingFiles namedRatings()
+    {
+        if (!Files.isRegularFile(ratingFile) || !Files.isReadable(ratingFile))
+        {
+            throw ErrorCode.OPTION_INVALID.exception("--ratings: there is no readable file " + ratingFile);
+        }
+        return new RatingFiles(List.of(ratingFile));
+    }
+
     private void printPhase(final String line)
     {
         spec.commandLine().getErr().println(line);
@@ -107,6 +124,10 @@ final class BackupRunCommand implements Callable<Integer>
         if (!manifest.databases().isEmpty())
         {
             out.println("  databases " + String.join(", ", manifest.databases()));
+        }
+        if (!manifest.ratings().isEmpty())
+        {
+            out.println("  ratings   " + String.join(", ", manifest.ratings()));
         }
         out.printf(Locale.ROOT, "  size      %,d bytes%n", manifest.bytes());
     }

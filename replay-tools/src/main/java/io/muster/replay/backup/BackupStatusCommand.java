@@ -3,16 +3,19 @@ package io.muster.replay.backup;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import io.muster.console.command.JsonFileOption;
+import io.muster.node.disk.DurableFiles;
 import io.muster.node.error.CodedException;
+import io.muster.node.error.ErrorCode;
+import io.muster.node.metrics.MetricsText;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.Locale;
 import java.util.concurrent.Callable;
 
@@ -20,15 +23,14 @@ import java.util.concurrent.Callable;
 @Command(
     name = "status",
     header = "List the backups, with the times that can be restored.",
-    description = "Does not read the data; see `muster backup verify`.",
+    description = "The list does not read the data; see `muster backup verify`. The metrics read the newest backup." +
+        " They are 0 if it is damaged or missing, and the command still succeeds.",
     footer = {
         "  ./muster backup status",
-        "  ./muster backup status --metrics > /var/lib/node_exporter/muster_backup.prom"
+        "  ./muster backup status --metrics-file /var/lib/node_exporter/muster_backup.prom"
     })
 final class BackupStatusCommand implements Callable<Integer>
 {
-    private static final double MS_PER_S = 1_000;
-
     @Spec
     private CommandSpec spec;
 
@@ -41,14 +43,18 @@ final class BackupStatusCommand implements Callable<Integer>
     @Option(names = "--metrics", description = "print the newest backup as metrics in the text format of Prometheus")
     private boolean isMetrics;
 
+    @Option(names = "--metrics-file", paramLabel = "FILE",
+        description = "write these metrics to a file, which is replaced in one step")
+    private Path metricsFile;
+
     @Override
     public Integer call()
     {
         final PrintWriter out = spec.commandLine().getOut();
         final BackupFolder folder = backups.folder();
-        if (isMetrics)
+        if (isMetrics || metricsFile != null)
         {
-            printMetrics(out, BackupManifest.read(folder.newest()));
+            reportMetrics(BackupMetrics.read(folder.dir()));
             return 0;
         }
         if (isJson)
@@ -76,19 +82,24 @@ final class BackupStatusCommand implements Callable<Integer>
         }
     }
 
-    private static void printMetrics(final PrintWriter out, final BackupManifest newest)
+    private void reportMetrics(final BackupMetrics metrics)
     {
-        metric(out, "position_bytes", "log position up to which the newest backup reaches", newest.toPosition());
-        metric(out, "size_bytes", "size of the newest backup", newest.bytes());
-        metric(out, "last_success_timestamp_seconds", "end of the log in the newest backup",
-            Instant.parse(newest.toTime()).toEpochMilli() / MS_PER_S);
-        metric(out, "verified_timestamp_seconds", "time of the log up to which its replay had the masters' state",
-            Instant.parse(newest.digestTime()).toEpochMilli() / MS_PER_S);
-    }
-
-    private static void metric(final PrintWriter out, final String name, final String sentence, final double value)
-    {
-        out.printf(Locale.ROOT, "# HELP muster_backup_%s %s%n# TYPE muster_backup_%s gauge%nmuster_backup_%s %.3f%n",
-            name, sentence, name, name, value);
+        metrics.problem().ifPresent((problem) -> spec.commandLine().getErr().println(problem.report()));
+        final MetricsText text = new MetricsText();
+        metrics.writeTo(text);
+        if (metricsFile == null)
+        {
+            spec.commandLine().getOut().print(text);
+            spec.commandLine().getOut().flush();
+            return;
+        }
+        try
+        {
+            DurableFiles.writePublic(metricsFile, text.toString());
+        }
+        catch (final IOException ex)
+        {
+            throw ErrorCode.FILE_UNWRITABLE.exception("cannot write " + metricsFile + ": " + ex, ex);
+        }
     }
 }

@@ -20,6 +20,7 @@ public final class BackupText
         final ObjectNode root = new ObjectMapper().valueToTree(manifest);
         root.remove("files");
         manifest.databases().forEach(root.putArray("databases")::add);
+        manifest.ratings().forEach(root.putArray("ratings")::add);
         return root.put("directory", backup.toString());
     }
 

@@ -6,6 +6,7 @@ import io.muster.master.recording.ReplicaFiles;
 import io.muster.node.MasterMembers;
 import io.muster.node.error.ErrorCode;
 import io.muster.replay.backup.BackupDamage;
+import io.muster.replay.backup.RatingFiles;
 import io.muster.replay.log.LogDirectory;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
@@ -35,7 +36,8 @@ import java.util.Optional;
             " masters with data of the earlier cluster cannot join it. Settings, operations and the numbering of" +
             " users and instances continue.",
         "",
-        "The SQLite databases of the backup become the directory store. A store that exists there is newer, and stays."
+        "The SQLite databases of the backup become the directory store. A store that exists there is newer, and stays.",
+        "The same holds for the files of ratings in the directory ratings."
     },
     exitCodeList = {
         "0:the directories are ready, or the backup can be restored (--dry-run)",
@@ -132,6 +134,10 @@ public final class RestoreCommand implements MusterCommand
             renamed.forEach((dir) -> out.println("Renamed   " + dir));
             targets.directories().forEach((dir) -> out.println("Restored  " + dir));
             store.ifPresent((target) -> target.write(out));
+            if (!storeChoice.isLeftOut)
+            {
+                RatingFiles.in(backup).restoreInto(into, out);
+            }
             out.println("The new cluster has the history " + Long.toHexString(history.id()) + ".");
             out.println("Next: make each directory master.dir of its master, and start all masters.");
         }

@@ -4,14 +4,19 @@ import io.muster.console.Muster;
 import io.muster.console.local.FileTrees;
 import io.muster.master.engine.Engine;
 import io.muster.master.recording.ReplicaFiles;
+import io.muster.match.rating.Rating;
+import io.muster.match.rating.RatingFile;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 import io.muster.replay.bench.GeneratedLog;
 import io.muster.replay.log.LogReader;
 import io.muster.replay.state.ReplayedMaster;
+import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -23,7 +28,9 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -40,6 +47,7 @@ class BackupTest
 {
     private static final long COMMANDS = 4_000;
     private static final int FLIPS = 1_000;
+    private static final String RATINGS = "ratings/match-1.txt";
     /** No master has these ports. */
     private static final String MEMBERS = "0=127.0.0.1:1100,1=127.0.0.1:1110,2=127.0.0.1:1120";
 
@@ -61,6 +69,11 @@ class BackupTest
         backup = make("2026-12-24T120000Z", COMMANDS, null);
         final StoreFiles store = StoreFiles.in(folder);
         setCoins(store.dir(), 5);
+        try (RatingFile ratings = new RatingFile(folder.resolve(RATINGS), Assertions::fail))
+        {
+            ratings.load(new HashMap<>());
+            ratings.save(1, Map.of(7L, Rating.NEW_PLAYER));
+        }
         withStore = make("2026-12-24T130000Z", COMMANDS / 10, store);
     }
 
@@ -82,8 +95,8 @@ class BackupTest
         try (ReplayedMaster replay = new ReplayedMaster(ReplicaFiles.open(partial), UnaryOperator.identity()))
         {
             replay.seek(replay.lastPosition());
-            new BackupRun(settings, backups, store, "test", (line) -> {})
-                .describe("master-1", partial, replay.position(), replay.engine().digest());
+            new BackupRun(settings, backups, store, store == null ? RatingFiles.NONE : RatingFiles.in(folder),
+                "test", (line) -> {}).describe("master-1", partial, replay.position(), replay.engine().digest());
         }
         return backups.complete(partial);
     }
@@ -162,11 +175,14 @@ class BackupTest
         assertFalse(Files.exists(database));
         assertEquals(0, restore(withStore), err::toString);
         assertEquals(5, StoreSnapshotTest.coinsIn(database));
+        assertEquals(Files.readString(folder.resolve(RATINGS)), Files.readString(dir.resolve(RATINGS)));
         setCoins(database.getParent(), 6);
+        Files.writeString(dir.resolve(RATINGS), "newer");
         final Path spool = Files.createDirectories(dir.resolve("spool/game-1"));
 
         assertEquals(0, restore(withStore, "--set-aside"), err::toString);
         assertEquals(6, StoreSnapshotTest.coinsIn(database));
+        assertEquals("newer", Files.readString(dir.resolve(RATINGS)));
         assertTrue(Files.exists(spool) && out.toString().contains("Keeps "), out::toString);
 
         assertEquals(0, restore(withStore, "--set-aside", "--replace-store"), err::toString);
@@ -196,8 +212,8 @@ class BackupTest
     void shouldWarnOfAMissingDatabaseAndRefuseThoseOfAnotherCluster() throws IOException
     {
         final List<String> lines = new ArrayList<>();
-        final BackupRun run = new BackupRun(
-            folder.resolve("master.conf"), new BackupFolder(dir), StoreFiles.in(folder), "test", lines::add);
+        final BackupRun run = new BackupRun(folder.resolve("master.conf"), new BackupFolder(dir), StoreFiles.in(folder),
+            RatingFiles.NONE, "test", lines::add);
 
         run.copyStore(dir.resolve("whole"), List.of(7L));
         assertFalse(lines.toString().contains("warning"), lines::toString);
@@ -205,6 +221,52 @@ class BackupTest
         assertTrue(lines.toString().contains("warning"), lines::toString);
         assertEquals(ErrorCode.STORE_NOT_COPIED,
             assertThrows(CodedException.class, () -> run.copyStore(dir.resolve("other"), List.of(8L, 9L))).error());
+    }
+
+    @Test
+    void shouldRefuseToBackUpDamagedRatings() throws IOException
+    {
+        final String line = Files.readString(folder.resolve(RATINGS));
+        final RatingFiles ratings = new RatingFiles(List.of(Files.writeString(dir.resolve("file"), "1" + line + line)));
+
+        assertEquals(ErrorCode.RATINGS_UNUSABLE,
+            assertThrows(CodedException.class, () -> ratings.copyInto(dir)).error());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = { "backup.json", "archive/0-0.rec", "store/store.db", RATINGS })
+    void shouldReportADamagedNewestBackupAsAVeryOldOne(final String file) throws IOException
+    {
+        final String intact = metricsOf(folder);
+        flip(withStore.resolve(file), 100);
+        final String damaged = metricsOf(folder);
+        flip(withStore.resolve(file), 100);
+
+        assertTrue(intact.contains("\nmuster_backup_intact 1\n") && !intact.contains("_seconds 0\n"), intact);
+        assertEquals(seriesWithoutABackup(2), damaged.lines().filter((line) -> !line.startsWith("#")).toList());
+        assertTrue(err.toString().contains("M0318"), err::toString);
+    }
+
+    @Test
+    void shouldReportAMissingBackupAsAVeryOldOne()
+    {
+        assertEquals(0, muster("backup", "status", "--metrics", "--to", dir.resolve("none").toString()));
+
+        assertEquals(seriesWithoutABackup(0), out.toString().lines().filter((line) -> !line.startsWith("#")).toList());
+        assertTrue(err.toString().contains(ErrorCode.NO_BACKUP.code()), err::toString);
+    }
+
+    private String metricsOf(final Path backups) throws IOException
+    {
+        final Path file = dir.resolve("backup.prom");
+        assertEquals(0, muster("backup", "status", "--to", backups.toString(), "--metrics-file", file.toString()));
+        return Files.readString(file);
+    }
+
+    private static List<String> seriesWithoutABackup(final int directories)
+    {
+        return Stream.of("directories " + directories, "intact 0", "last_success_timestamp_seconds 0",
+            "position_bytes 0", "size_bytes 0", "verified_timestamp_seconds 0").map("muster_backup_"::concat).toList();
     }
 
     @Test
@@ -224,6 +286,11 @@ class BackupTest
         final String[] arguments = Stream.concat(
             Stream.of("restore", from.toString(), "--into", dir.toString(), "--members", MEMBERS),
             Stream.of(more)).toArray(String[]::new);
+        return muster(arguments);
+    }
+
+    private int muster(final String... arguments)
+    {
         return Muster.run(new PrintWriter(out, true), new PrintWriter(err, true), arguments);
     }
 
