@@ -17,6 +17,9 @@ final class BannedTexts
 {
     private static final String ENGINE = "master/src/main/java/io/muster/master/engine/.*";
     private static final String MAIN = ".*/src/main/java/.*";
+    /** The product, without the classes that write only temporary files or files of the build. */
+    private static final String STORES = "(?!benchmarks|failover-tests)(?!.*/(DurableFiles|Preflight|ClassCache|" +
+        "MasterMemory|GameJarLoader|ReplicaFiles|Checkpoints)\\.java)" + MAIN;
     private static final String TEST = ".*/src/test/java/.*";
     private static final String QUICK_TEST = TEST + "Test\\.java";
     private static final String ANY = ".*";
@@ -44,6 +47,9 @@ final class BannedTexts
         ban("(codecs|master|session|game|client)/src/main/java/.*(?<!Node.java)",
             "\\bSystem\\s*\\.\\s*(out|err|exit)\\b",
             "a counter, an ErrorHandler, or an exception that ends the process; a node's main passes the stream in"),
+        ban(STORES, "\\bFiles\\s*(\\.|::)\\s*(write|writeString|move|copy|newOutputStream|newBufferedWriter)\\b|" +
+            "\\b(FileOutputStream|FileWriter|renameTo)\\b|\\bwriteValue\\([^;]*\\btoFile\\(",
+            "DurableFiles, so that the file survives a power cut"),
         ban(TEST + "(?<!Smoke.java)", "\\bThread\\s*(\\.|::)\\s*sleep\\b", "an awaited condition with a deadline"),
         ban(QUICK_TEST, "new (Splittable)?Random\\(\\s*(System\\b|\\))|\\bThreadLocalRandom\\b|Math\\.random\\b|" +
             "(?i:seed)\\s*=[^;]*\\b(nanoTime|currentTimeMillis)\\b", "a fixed seed, or a long test for new seeds"),

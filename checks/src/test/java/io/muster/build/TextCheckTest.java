@@ -52,6 +52,8 @@ class TextCheckTest
         "master | package io.muster.master.engine; class A { long a = System . nanoTime(); }",
         "master | package io.muster.master.engine; class A { volatile int a; }",
         "node   | package io.muster.node; class A { void a() throws Exception { Thread.sleep(1); } }",
+        "game   | package io.muster.game; class A { void a() { Files.writeString(file, text); } }",
+        "game   | package io.muster.game; class A { void a() { mapper.writeValue(file.toFile(), tokens); } }",
         "game   | package io.muster.game; class A { void a() { System.out.println(); } }",
         "client | package io.muster.client; class A { String a = String.format( \"%d\", 1); }",
         "client | package io.muster.client; class A { String a = \"%d\".formatted(1); }",

@@ -1,6 +1,7 @@
 package io.muster.console.report;
 
 import com.samskivert.mustache.Mustache;
+import io.muster.node.disk.DurableFiles;
 import io.muster.node.error.ErrorCode;
 
 import java.io.IOException;
@@ -8,7 +9,6 @@ import java.io.InputStream;
 import java.io.StringReader;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 
 /** Fills the Mustache templates of pages and pictures. A value in double braces is escaped. */
@@ -58,7 +58,7 @@ public final class Templates
     {
         try
         {
-            Files.writeString(file, content);
+            DurableFiles.write(file, content);
         }
         catch (final IOException ex)
         {

@@ -3,7 +3,6 @@ package io.muster.failover.fault.environment;
 import io.muster.console.local.ClusterPlan;
 import io.muster.console.local.ProcessKind;
 import io.muster.console.local.LocalNode;
-import io.muster.console.local.NodeSpec;
 import io.muster.node.Await;
 
 import java.io.IOException;
@@ -39,16 +38,21 @@ public final class MasterDisks implements AutoCloseable
 
     MasterDisks(final ClusterPlan plan)
     {
-        images = plan.data().resolveSibling("disks");
+        this(plan.data().resolveSibling("disks"), plan.nodes().stream()
+            .filter((spec) -> spec.kind() == ProcessKind.MASTER)
+            .map((spec) -> plan.data().resolve(spec.name())).toList());
+    }
+
+    /** Mounts a new file system at each folder. @param images directory of their files. */
+    MasterDisks(final Path images, final List<Path> mountPoints)
+    {
+        this.images = images;
         try
         {
             Files.createDirectories(images);
-            for (final NodeSpec spec : plan.nodes())
+            for (final Path folder : mountPoints)
             {
-                if (spec.kind() == ProcessKind.MASTER)
-                {
-                    make(Files.createDirectories(plan.data().resolve(spec.name())));
-                }
+                make(Files.createDirectories(folder));
             }
         }
         catch (final IOException ex)
