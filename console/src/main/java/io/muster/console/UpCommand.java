@@ -9,6 +9,7 @@ import io.muster.console.local.LocalCluster;
 import io.muster.console.local.LocalNode;
 import io.muster.console.local.ProcessKind;
 import io.muster.console.remote.LocalAdminApi;
+import io.muster.node.error.CodedException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -105,11 +106,26 @@ public final class UpCommand implements MusterCommand
         games.warnOfMissingClasses(out);
         if (!admin.isEmpty())
         {
-            out.println("Web console and admin API: " + LocalAdminApi.url(dataOption.data) + ", with the token in " +
-                dataOption.data.resolve("conf").resolve("admin.token"));
+            printAdminApi(out);
         }
         out.println("Next: ./muster status, ./muster bots --players 50, ./muster down");
         return 0;
+    }
+
+    /** The nodes serve players without the admin API, so its failure is only a warning. */
+    private void printAdminApi(final PrintWriter out)
+    {
+        out.flush();
+        try
+        {
+            LocalAdminApi.awaitReply(dataOption.data);
+            out.println("Web console and admin API: " + LocalAdminApi.url(dataOption.data) + ", with the token in " +
+                dataOption.data.resolve("conf").resolve("admin.token"));
+        }
+        catch (final CodedException ex)
+        {
+            out.println("Warning: " + ex.error().code() + " " + ex.getMessage());
+        }
     }
 
     private static String ports(final LocalNode node)

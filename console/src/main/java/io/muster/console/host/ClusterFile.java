@@ -8,13 +8,16 @@ import io.muster.node.error.ErrorCode;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -132,6 +135,21 @@ public record ClusterFile(String logs, int firstPort, ProcessEntry supervisor, L
         catch (final IOException ex)
         {
             throw new CodedException(ErrorCode.FILE_UNWRITABLE, "cannot write " + ex.getMessage());
+        }
+    }
+
+    /** Changes the file, if it exists. A lock keeps {@code up} and its agent from undoing each other's change. */
+    public static synchronized void update(final Path data, final UnaryOperator<ClusterFile> change)
+    {
+        try (FileChannel lock =
+            FileChannel.open(data.resolve(NAME + ".lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE))
+        {
+            lock.lock();
+            read(data).map(change).ifPresent((file) -> file.write(data));
+        }
+        catch (final IOException ex)
+        {
+            throw new CodedException(ErrorCode.FILE_UNWRITABLE, "cannot lock " + ex.getMessage());
         }
     }
 

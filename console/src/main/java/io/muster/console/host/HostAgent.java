@@ -7,6 +7,7 @@ import io.muster.node.Await;
 import io.muster.node.disk.DurableFiles;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
+import io.muster.node.log.NodeLog;
 import io.muster.node.machine.OpenFileLimit;
 import io.muster.node.status.AccessToken;
 import io.muster.node.status.HttpPageServer;
@@ -16,13 +17,14 @@ import io.muster.node.status.HttpPageServer.PageRequest;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * Starts, stops and restarts the processes that its settings file lists. Processes that run already are adopted, and
@@ -30,6 +32,9 @@ import java.util.concurrent.TimeUnit;
  */
 public final class HostAgent
 {
+    /** The name of the agent that {@code up} starts, and of its log. */
+    public static final String SUPERVISOR = "supervisor";
+
     private static final int POLL_MS = 200;
     private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -74,16 +79,16 @@ public final class HostAgent
         return process;
     }
 
-    /** @param args the settings file. */
+    /** Runs the agent of {@code up}. @param args the settings file. */
     public static void main(final String[] args)
     {
         try
         {
-            new HostAgent(HostSettings.read(Path.of(args[0]))).run();
+            new HostAgent(HostSettings.read(Path.of(args[0]))).run(List.of(SUPERVISOR), NodeLog::withTime);
         }
         catch (final CodedException ex)
         {
-            System.err.println(ex.report());
+            log(ex.report());
             System.exit(ex.error().exitStatus());
         }
     }
@@ -91,11 +96,22 @@ public final class HostAgent
     /** Runs until the process receives a signal, or {@code cluster.json} is deleted. */
     void run()
     {
+        run(List.of(), UnaryOperator.identity());
+    }
+
+    /**
+     * @param ownLogs   names of further logs to rotate.
+     * @param startLine formats each message of the start.
+     */
+    private void run(final List<String> ownLogs, final UnaryOperator<String> startLine)
+    {
         // The nodes of this host inherit the limit.
-        OpenFileLimit.ofThisProcess().warn(OpenFileLimit.OF_NODES, System.err::println);
+        OpenFileLimit.ofThisProcess().warn(OpenFileLimit.OF_NODES, (text) -> System.err.println(startLine.apply(text)));
+        final List<String> logNames = Stream.concat(processes.keySet().stream(), ownLogs.stream()).toList();
         Runtime.getRuntime().addShutdownHook(new Thread(this::stop, "stop-agent"));
-        try (HttpPageServer server = new HttpPageServer(settings.host(), settings.port(),
-            AccessToken.read("tokenFile", Path.of(settings.tokenFile()))))
+        try (HostLogs logs = new HostLogs(settings, logNames, audit);
+            HttpPageServer server = new HttpPageServer(settings.host(), settings.port(),
+                AccessToken.read("tokenFile", Path.of(settings.tokenFile()))))
         {
             server.get("/processes", (request) -> PageReply.of(200, "application/json", list()));
             server.get("/build", (request) -> settings.buildProblem(request.parameters().getOrDefault("name", ""))
@@ -105,13 +121,19 @@ public final class HostAgent
             server.start(() ->
             {
             });
-            System.out.println("ready host " + settings.host() + ":" + server.port() + " processes=" +
-                String.join(",", processes.keySet()));
+            logs.start();
+            System.out.println(startLine.apply("ready host " + settings.host() + ":" + server.port() + " processes=" +
+                String.join(",", processes.keySet())));
             while (poll())
             {
                 Await.delay(POLL_MS);
             }
         }
+    }
+
+    private static void log(final String text)
+    {
+        System.out.println(NodeLog.withTime(text));
     }
 
     private static long nowMs()
@@ -139,18 +161,18 @@ public final class HostAgent
             {
                 save(process.entry());
                 audit.done(name, done);
-                System.out.println(Instant.now() + " " + name + " " + done);
+                log(name + " " + done);
             }
         }
         catch (final IOException | UncheckedIOException | CodedException ex)
         {
-            System.out.println(Instant.now() + " could not start " + name + " and will retry: " + ex.getMessage());
+            log("could not start " + name + " and will retry: " + ex.getMessage());
         }
     }
 
     private void save(final ProcessEntry entry)
     {
-        ClusterFile.read(directory).ifPresent((file) -> file.withNode(entry).write(directory));
+        ClusterFile.update(directory, (file) -> file.withNode(entry));
     }
 
     /** Waits for a start that has begun: its process must be in the file, so that {@code down} finds it. */

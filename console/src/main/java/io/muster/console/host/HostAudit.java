@@ -8,16 +8,28 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
 
-/** The file in which a host agent records what was requested, refused and done: one JSON object a line. */
+/**
+ * The file in which a host agent records what was requested, refused and done: one JSON object a line. A record is on
+ * the disk before its method returns. After a rotation the first record names the file that was deleted. Any thread may
+ * use it.
+ */
 final class HostAudit
 {
     private static final ObjectMapper JSON = new ObjectMapper();
+    private static final LogRotation ROTATION = new LogRotation(16 << 20, 9);
 
     private final Path file;
+    private final LogRotation rotation;
 
     HostAudit(final Path directory)
     {
+        this(directory, ROTATION);
+    }
+
+    HostAudit(final Path directory, final LogRotation rotation)
+    {
         file = directory.resolve("host-audit.jsonl");
+        this.rotation = rotation;
     }
 
     /**
@@ -47,8 +59,12 @@ final class HostAudit
             .put("process", process);
     }
 
-    private void write(final ObjectNode line) throws IOException
+    private synchronized void write(final ObjectNode line) throws IOException
     {
+        if (rotation.isFull(file))
+        {
+            DurableFiles.append(file, line("done", "").put("outcome", rotation.rename(file)) + "\n");
+        }
         DurableFiles.append(file, line + "\n");
     }
 }

@@ -23,6 +23,7 @@ import java.util.regex.Pattern;
  * @param tokenFile contains the token that requests need.
  * @param directory contains the agent's files: cluster.json and host-audit.jsonl.
  * @param logs      directory with a log file for each process.
+ * @param logBytesMax size at which a log is rotated; 0 for never, null for 16 MiB.
  * @param builds    directory with a subdirectory for each build, or null.
  * @param processes commands by the names of processes, each as a list of arguments. {@code {build}} stands for the
  *                  directory of the requested build.
@@ -34,6 +35,7 @@ public record HostSettings(
     String tokenFile,
     String directory,
     String logs,
+    Long logBytesMax,
     String builds,
     Map<String, List<String>> processes,
     Map<String, List<String>> ofBuilds)
@@ -42,6 +44,13 @@ public record HostSettings(
         JsonMapper.builder().enable(JsonReadFeature.ALLOW_JAVA_COMMENTS).build();
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,63}");
     private static final String BUILD = "{build}";
+    private static final long LOG_BYTES_DEFAULT = 16 << 20;
+    private static final long LOG_BYTES_MIN = 64 << 10;
+
+    public HostSettings
+    {
+        logBytesMax = logBytesMax == null ? LOG_BYTES_DEFAULT : logBytesMax;
+    }
 
     /** Reads a file. @throws io.muster.node.error.CodedException CONFIG_MISSING, CONFIG_MALFORMED, SETTING_MISSING. */
     static HostSettings read(final Path file)
@@ -68,6 +77,11 @@ public record HostSettings(
         {
             throw ErrorCode.SETTING_MISSING.exception(
                 file + " needs host, port, tokenFile, directory, logs and processes");
+        }
+        if (logBytesMax != 0 && logBytesMax < LOG_BYTES_MIN)
+        {
+            throw ErrorCode.SETTING_MALFORMED.exception(
+                file + ": logBytesMax is a number of bytes, at least " + LOG_BYTES_MIN + ", or 0 for no limit");
         }
         processes.forEach((name, command) ->
         {

@@ -41,20 +41,26 @@ public final class ProcessFiles
 
     /**
      * Returns the last error that a node has reported since it was ready, without {@code muster:}, or null. It reads
-     * only the end of the log, which may be long.
+     * only the end of the log, which may be long, and which may just have been rotated.
      */
     static String lastError(final Path file)
+    {
+        final String tail = tailOf(file);
+        return lastError(tail.length() < LOG_TAIL_BYTES / 2 ? tailOf(LogRotation.older(file, 1)) + tail : tail);
+    }
+
+    private static String tailOf(final Path file)
     {
         try (RandomAccessFile log = new RandomAccessFile(file.toFile(), "r"))
         {
             log.seek(Math.max(0, log.length() - LOG_TAIL_BYTES));
             final byte[] tail = new byte[(int)Math.min(log.length(), LOG_TAIL_BYTES)];
             log.readFully(tail);
-            return lastError(new String(tail, StandardCharsets.UTF_8));
+            return new String(tail, StandardCharsets.UTF_8);
         }
         catch (final IOException ex)
         {
-            return null;
+            return "";
         }
     }
 

@@ -73,9 +73,8 @@ public final class BackgroundCluster
      */
     public static void supervise(final Path data, final Map<String, List<String>> others)
     {
-        final ClusterFile file = file(data);
-        final ClusterPlan plan = planOf(data, file);
-        file.withSupervisor(ProcessEntry.of("supervisor", startHost(find(data), plan, others))).write(data);
+        final ProcessHandle agent = startHost(find(data), planOf(data, file(data)), others);
+        ClusterFile.update(data, (file) -> file.withSupervisor(ProcessEntry.of(HostAgent.SUPERVISOR, agent)));
     }
 
     private static ProcessHandle startHost(
@@ -85,18 +84,18 @@ public final class BackgroundCluster
         final Map<String, List<String>> ofBuilds = new TreeMap<>();
         for (final LocalNode node : cluster.nodes())
         {
-            commands.put(node.name(), node.command());
+            commands.put(node.name(), node.command(node.backgroundFlags()));
             final ProcessKind kind = node.spec().kind();
             final List<String> ofBuild = new ArrayList<>(List.of(
                 "{build}/muster", "node", kind.word(), "--config", node.spec().config().toString()));
-            kind.jvmFlags().forEach((flag) -> ofBuild.addAll(List.of("--jvm", flag)));
+            node.backgroundFlags().forEach((flag) -> ofBuild.addAll(List.of("--jvm", flag)));
             ofBuilds.put(node.name(), ofBuild);
         }
         try
         {
             Files.createDirectories(plan.data().resolve("builds"));
             new HostSettings("127.0.0.1", plan.hostPort(), plan.hostTokenFile().toString(), plan.data().toString(),
-                plan.logs().toString(), plan.data().resolve("builds").toString(), commands, ofBuilds)
+                plan.logs().toString(), null, plan.data().resolve("builds").toString(), commands, ofBuilds)
                 .write(plan.hostFile());
             HostsFile.write(plan);
             final List<String> command = JvmCommandLine.command(HostAgent.class, HOST_JVM_FLAGS);
@@ -104,7 +103,8 @@ public final class BackgroundCluster
             return new ProcessBuilder(command)
                 .redirectInput(new File("/dev/null"))
                 .redirectErrorStream(true)
-                .redirectOutput(ProcessBuilder.Redirect.appendTo(plan.logs().resolve("supervisor.log").toFile()))
+                .redirectOutput(
+                    ProcessBuilder.Redirect.appendTo(plan.logs().resolve(HostAgent.SUPERVISOR + ".log").toFile()))
                 .start().toHandle();
         }
         catch (final IOException ex)

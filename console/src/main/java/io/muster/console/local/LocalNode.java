@@ -5,6 +5,7 @@ import io.muster.node.Await;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.log.LogFormat;
+import io.muster.node.log.NodeLog;
 
 import java.io.File;
 import java.io.IOException;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** One node of a local cluster and its process, which can be stopped and started again. */
 public final class LocalNode
@@ -108,7 +110,7 @@ public final class LocalNode
      */
     void start(final boolean endsWithParent)
     {
-        final List<String> command = command();
+        final List<String> command = command(endsWithParent ? spec.kind().jvmFlags() : backgroundFlags());
         if (endsWithParent)
         {
             command.add("--stop-with-parent");
@@ -130,11 +132,17 @@ public final class LocalNode
         }
     }
 
+    /** Returns the flags of a JVM that outlives this process. Its log is read much later, so its lines have times. */
+    List<String> backgroundFlags()
+    {
+        return Stream.concat(spec.kind().jvmFlags().stream(), Stream.of(NodeLog.TIMES_FLAG)).toList();
+    }
+
     /** Returns the command that starts the process. */
-    List<String> command()
+    List<String> command(final List<String> jvmFlags)
     {
         final List<String> command = new ArrayList<>(placement.prefix(name()));
-        command.addAll(JvmCommandLine.node(spec.kind(), spec.kind().jvmFlags()));
+        command.addAll(JvmCommandLine.node(spec.kind(), jvmFlags));
         command.addAll(List.of("--config", spec.config().toString()));
         return command;
     }

@@ -2,13 +2,17 @@ package io.muster.console.remote;
 
 import io.muster.console.Muster;
 import io.muster.console.command.MusterCommand;
+import io.muster.console.host.ClusterFile.ProcessEntry;
 import io.muster.console.local.BackgroundCluster;
 import io.muster.console.local.HostsFile;
 import io.muster.console.local.LocalNode;
 import io.muster.console.local.PortBlock;
 import io.muster.console.local.ProcessKind;
+import io.muster.node.Await;
 import io.muster.node.disk.DurableFiles;
+import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
+import io.muster.node.log.NodeLog;
 import io.muster.node.machine.Endpoint;
 import io.muster.node.status.AccessToken;
 import picocli.CommandLine;
@@ -17,8 +21,10 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -26,6 +32,9 @@ import java.util.stream.Stream;
 public final class LocalAdminApi
 {
     private static final String COMMAND = "admin";
+    private static final long START_MS_MAX = 60_000;
+    /** The first start may find the port still taken by the API of the previous cluster. */
+    private static final int RESTARTS_MAX = 2;
 
     private LocalAdminApi()
     {
@@ -66,7 +75,9 @@ public final class LocalAdminApi
         {
             return Map.of();
         }
-        final List<String> line = Muster.inOwnJvm(((MusterCommand)command.getCommand()).ownJvm().orElse(List.of()));
+        final List<String> flags = new ArrayList<>(((MusterCommand)command.getCommand()).ownJvm().orElse(List.of()));
+        flags.add(NodeLog.TIMES_FLAG);
+        final List<String> line = Muster.inOwnJvm(flags);
         line.addAll(List.of(COMMAND, "--config", conf(data).resolve("admin.conf").toString(),
             "--while-exists", data.toAbsolutePath().resolve("cluster.json").toString()));
         try
@@ -97,6 +108,41 @@ public final class LocalAdminApi
         {
             throw ErrorCode.FILE_UNWRITABLE.exception("cannot start the admin API: " + ex.getMessage(), ex);
         }
+    }
+
+    /**
+     * Waits until the API replies to the token.
+     *
+     * @throws CodedException API_UNREACHABLE after a minute, or earlier if the process keeps ending.
+     */
+    public static void awaitReply(final Path data)
+    {
+        final AdminClient api = client(data);
+        Await.within(START_MS_MAX, () -> replies(api) || failingProcess(data).isPresent());
+        if (!replies(api))
+        {
+            throw ErrorCode.API_UNREACHABLE.exception("the admin API has not started" +
+                failingProcess(data).map(ProcessEntry::lastError).map((error) -> " (" + error + ")").orElse("") +
+                "; its log is " + Path.of(BackgroundCluster.file(data).logs(), "admin.log"));
+        }
+    }
+
+    private static boolean replies(final AdminClient api)
+    {
+        try
+        {
+            return api.get("/v1/cluster").has("leader");
+        }
+        catch (final CodedException ex)
+        {
+            return false;
+        }
+    }
+
+    private static Optional<ProcessEntry> failingProcess(final Path data)
+    {
+        return BackgroundCluster.file(data).nodes().stream()
+            .filter((process) -> process.name().equals(COMMAND) && process.restarts() >= RESTARTS_MAX).findFirst();
     }
 
     private static void writeFiles(final Path data) throws IOException

@@ -44,7 +44,7 @@ class HostAgentTest
         }
         file = directory.resolve("host.json");
         new HostSettings("127.0.0.1", port, directory.resolve("token").toString(), directory.toString(),
-            directory.toString(), directory.resolve("builds").toString(),
+            directory.toString(), null, directory.resolve("builds").toString(),
             Map.of("game-1", List.of("/bin/sh", "-c", "echo \"$1\"; exec sleep 100", "sh", "a b;{build}")),
             null).write(file);
         startAgent();

@@ -53,8 +53,9 @@ class HostedProcessTest
     @Test
     void shouldNotReturnToThePreviousBuildWhenTheRequestedOneDoesNotStart(@TempDir final Path folder) throws IOException
     {
-        final HostSettings settings = new HostSettings("127.0.0.1", 1, "", "", folder.toString(), folder.toString(),
-            Map.of("game-1", List.of("/bin/true")), Map.of("game-1", List.of("{build}/muster")));
+        final HostSettings settings = new HostSettings("127.0.0.1", 1, "", "", folder.toString(), null,
+            folder.toString(), Map.of("game-1", List.of("/bin/true")),
+            Map.of("game-1", List.of("{build}/muster")));
         final HostedProcess process = new HostedProcess(settings, ProcessEntry.unstarted("game-1").stopped(), 0);
 
         process.start("empty", 0);

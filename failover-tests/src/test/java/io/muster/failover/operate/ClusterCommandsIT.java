@@ -25,6 +25,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -87,6 +88,19 @@ class ClusterCommandsIT
         return Stream.of("codecs", "node", kind.word(), kind.word() + "-api")
             .filter((module) -> Files.exists(Path.of(System.getProperty("muster.root"), module, "pom.xml")))
             .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    @Test
+    void shouldBeginEachLineOfTheLogsWithItsTime() throws IOException
+    {
+        final List<String> names = new ArrayList<>(List.of("supervisor", "admin"));
+        cluster().nodes().forEach((node) -> names.add(node.name()));
+        for (final String name : names)
+        {
+            final String log = Files.readString(folder.resolve("logs").resolve(name + ".log"));
+            assertTrue(Pattern.compile("(?m)^\\d{4}-\\S+Z ready ").matcher(log).find(), log);
+            assertFalse(Pattern.compile("(?m)^(muster|hint): ").matcher(log).find(), log);
+        }
     }
 
     @Test

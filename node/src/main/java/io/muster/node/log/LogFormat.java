@@ -19,6 +19,7 @@ public enum LogFormat
     JSON;
 
     private static final Pattern TEXT_EVENT = Pattern.compile("\\S+Z ([A-Z]+) +\\[.*?] (.*?)(\\\\n.*)?");
+    private static final Pattern TIME = Pattern.compile("^\\d{4}-\\S+Z ");
 
     /** Reads the setting {@code node.log}. */
     public static LogFormat of(final Settings settings)
@@ -43,7 +44,7 @@ public enum LogFormat
             }
         }
         final Matcher event = TEXT_EVENT.matcher(line);
-        return event.matches() ? plain(event.group(1), event.group(2)) : line;
+        return event.matches() ? plain(event.group(1), event.group(2)) : TIME.matcher(line).replaceFirst("");
     }
 
     private static String plain(final String level, final String message)

@@ -4,8 +4,12 @@ import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
 import org.apache.logging.log4j.ThreadContext;
 
+import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -19,14 +23,21 @@ import java.util.regex.Pattern;
  */
 public final class NodeLog
 {
+    /**
+     * The flag of a JVM that puts the time before each line of the plain format. It is no setting, because {@code up}
+     * gives it to nodes of earlier builds too, and these refuse a value that they do not know.
+     */
+    public static final String TIMES_FLAG = "-D" + NodeLog.TIMES + "=true";
+
     static final String PREFIX = "muster: ";
 
+    private static final String TIMES = "muster.log.times";
     private static final Pattern CODE = Pattern.compile("M\\d{4}\\b");
     private static final long FLUSH_MS_MAX = 2_000;
 
     private volatile Logger logger;
 
-    /** Replaces the streams of this process, unless the format is plain. Call this before any library logs. */
+    /** Replaces the streams of this process, if the format needs that. Call this before any library logs. */
     public void start(final LogFormat format)
     {
         if (format != LogFormat.PLAIN)
@@ -38,6 +49,23 @@ public final class NodeLog
             System.setOut(new EventStream((text) -> log(logger::info, text)));
             System.setErr(new EventStream((text) -> log(logger::warn, text)));
         }
+        else if (Boolean.getBoolean(TIMES))
+        {
+            System.setOut(withTimes(System.out));
+            System.setErr(withTimes(System.err));
+        }
+    }
+
+    private static PrintStream withTimes(final PrintStream out)
+    {
+        return new EventStream((text) -> out.println(withTime(text)));
+    }
+
+    /** Returns a text with the present time before each of its lines. */
+    public static String withTime(final String text)
+    {
+        final String time = TimeFormat.UTC_MS.format(Instant.now());
+        return time + String.join(System.lineSeparator() + time, text.split("\\R"));
     }
 
     /** Prints the reason why the process ends. */
@@ -82,5 +110,12 @@ public final class NodeLog
             CompletableFuture.runAsync(LogManager::shutdown).exceptionally((ignored) -> null)
                 .completeOnTimeout(null, FLUSH_MS_MAX, TimeUnit.MILLISECONDS).join();
         }
+    }
+
+    /** A class of its own, so that a node without times does not load the formatter. */
+    private static final class TimeFormat
+    {
+        static final DateTimeFormatter UTC_MS =
+            DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSS'Z '", Locale.ROOT).withZone(ZoneOffset.UTC);
     }
 }
