@@ -756,6 +756,9 @@
         <field name="userId" id="1" type="int64" description="From RevokeKeys"/>
         <field name="code" id="2" type="RefusalCode" description="NONE, or USER_UNKNOWN"/>
     </sbe:message>
+    <sbe:message name="Probe" id="490" semanticType="master>master" sinceVersion="5" description="Passes through the log and changes nothing, to measure how long commands wait. Sent to the ingress of the cluster, outside of any link. The leader returns it through the egress, at any feature level">
+        <field name="probeId" id="1" type="int64" description="Chosen by the sender"/>
+    </sbe:message>
     <sbe:message name="SettingsChanged" id="145" semanticType="master>master" sinceVersion="4" description="Sent to the egress of the cluster: the leader has applied or refused ChangeSettings or RaiseFeatureLevel">
         <field name="code" id="1" type="RefusalCode" description="NONE, or the reason of the refusal"/>
     </sbe:message>

@@ -6,6 +6,7 @@ import io.muster.codecs.ChangeSettingsDecoder;
 import io.muster.codecs.CommandBatchDecoder;
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.OperationKind;
+import io.muster.codecs.ProbeDecoder;
 import io.muster.codecs.RaiseFeatureLevelDecoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.RevokeKeysDecoder;
@@ -187,8 +188,8 @@ public final class Engine
 
     /**
      * Applies one message from the log, header first: a CommandBatch, or an operator's ChangeSettings, RevokeKeys,
-     * RaiseFeatureLevel, BeginOperation, UpdateOperation or CancelOperation. Malformed bytes change nothing and never
-     * throw.
+     * RaiseFeatureLevel, BeginOperation, UpdateOperation, CancelOperation or Probe. Malformed bytes change nothing and
+     * never throw.
      *
      * @param timestampMs of the log entry.
      * @param position    of the log after this entry.
@@ -232,6 +233,7 @@ public final class Engine
                 on(timestampMs, position, raiseFeatureLevel.wrapAndApplyHeader(buffer, offset, header));
             case BeginOperationDecoder.TEMPLATE_ID, UpdateOperationDecoder.TEMPLATE_ID,
                 CancelOperationDecoder.TEMPLATE_ID -> applyOperation(timestampMs, position, buffer, offset);
+            case ProbeDecoder.TEMPLATE_ID -> ApplyResult.APPLIED;
             default -> ApplyResult.MALFORMED;
         };
     }

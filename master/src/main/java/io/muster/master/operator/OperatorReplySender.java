@@ -10,6 +10,8 @@ import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.codecs.OperationChangedEncoder;
 import io.muster.codecs.OperationState;
+import io.muster.codecs.ProbeDecoder;
+import io.muster.codecs.ProbeEncoder;
 import io.muster.codecs.RaiseFeatureLevelDecoder;
 import io.muster.codecs.RevokeKeysDecoder;
 import io.muster.codecs.SettingsChangedEncoder;
@@ -25,11 +27,14 @@ public final class OperatorReplySender
 {
     private static final int TRIES_MAX = 3;
     private static final int COMMAND_LENGTH = MessageHeaderDecoder.ENCODED_LENGTH + RevokeKeysDecoder.BLOCK_LENGTH;
+    private static final int PROBE_LENGTH = MessageHeaderDecoder.ENCODED_LENGTH + ProbeDecoder.BLOCK_LENGTH;
     private static final int REPLY_BYTES_MAX = MessageHeaderEncoder.ENCODED_LENGTH +
         Math.max(KeysRevokedEncoder.BLOCK_LENGTH, OperationChangedEncoder.BLOCK_LENGTH);
 
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final RevokeKeysDecoder command = new RevokeKeysDecoder();
+    private final ProbeDecoder probe = new ProbeDecoder();
+    private final ProbeEncoder returnedProbe = new ProbeEncoder();
     private final MessageHeaderEncoder replyHeader = new MessageHeaderEncoder();
     private final KeysRevokedEncoder keysRevoked = new KeysRevokedEncoder();
     private final OperationChangedEncoder operationChanged = new OperationChangedEncoder();
@@ -44,10 +49,10 @@ public final class OperatorReplySender
     }
 
     /**
-     * Replies to a RevokeKeys, to changes of settings and to messages about operations; ignores all others.
+     * Replies to a RevokeKeys, a Probe, to changes of settings and to messages about operations; ignores all others.
      *
      * @param session that has sent the message, or null if it is closed.
-     * @return true if the message is a RevokeKeys.
+     * @return true if the message is a RevokeKeys or a Probe.
      */
     public boolean reply(
         final ClientSession session,
@@ -65,6 +70,7 @@ public final class OperatorReplySender
         {
             case RevokeKeysDecoder.TEMPLATE_ID ->
                 length < COMMAND_LENGTH ? 0 : encodeKeysRevoked(outcome, message, offset);
+            case ProbeDecoder.TEMPLATE_ID -> length < PROBE_LENGTH ? 0 : encodeProbe(message, offset);
             case ChangeSettingsDecoder.TEMPLATE_ID, RaiseFeatureLevelDecoder.TEMPLATE_ID ->
                 MessageHeaderEncoder.ENCODED_LENGTH + settingsChanged.wrapAndApplyHeader(buffer, 0, replyHeader)
                     .code(outcome.code()).encodedLength();
@@ -76,7 +82,7 @@ public final class OperatorReplySender
         {
             send(session, replyLength);
         }
-        return templateId == RevokeKeysDecoder.TEMPLATE_ID;
+        return templateId == RevokeKeysDecoder.TEMPLATE_ID || templateId == ProbeDecoder.TEMPLATE_ID;
     }
 
     private void send(final ClientSession session, final int replyLength)
@@ -93,6 +99,14 @@ public final class OperatorReplySender
             .userId(command.wrapAndApplyHeader(message, offset, header).userId())
             .code(outcome.code());
         return MessageHeaderEncoder.ENCODED_LENGTH + keysRevoked.encodedLength();
+    }
+
+    /** A reply is no state of the log, so it does not depend on the feature level. */
+    private int encodeProbe(final DirectBuffer message, final int offset)
+    {
+        returnedProbe.wrapAndApplyHeader(buffer, 0, replyHeader)
+            .probeId(probe.wrapAndApplyHeader(message, offset, header).probeId());
+        return PROBE_LENGTH;
     }
 
     private int encodeOperationChanged(final ApplyResult outcome)

@@ -12,8 +12,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 import java.util.concurrent.TimeUnit;
+import java.util.stream.LongStream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 /** The steps of the leader, which is replica 0. Replica 2 is promoted. */
 class HandoverTest
@@ -151,5 +153,21 @@ class HandoverTest
         poll(2 * SECOND_NS);
 
         assertEquals(2, trigger.fired);
+    }
+
+    @Test
+    void shouldKeepLeadingAndFailTheOperationIfNoElectionEverBegins()
+    {
+        apply(1);
+        apply(TARGET);
+        LongStream.rangeClosed(1, 60).forEach((second) -> poll(second * SECOND_NS));
+        assertEquals(30, trigger.fired);
+
+        log.advance(5_100);
+        poll(61 * SECOND_NS);
+        poll(70 * SECOND_NS);
+
+        assertFalse(handover.isActive());
+        assertEquals(30, trigger.fired);
     }
 }

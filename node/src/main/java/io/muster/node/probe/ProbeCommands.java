@@ -1,10 +1,10 @@
 package io.muster.node.probe;
 
 import io.aeron.cluster.client.AeronCluster;
-import io.muster.codecs.KeysRevokedDecoder;
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.MessageHeaderEncoder;
-import io.muster.codecs.RevokeKeysEncoder;
+import io.muster.codecs.ProbeDecoder;
+import io.muster.codecs.ProbeEncoder;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -13,28 +13,26 @@ import java.util.Deque;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The commands of a {@link ControlProbe} and the time until their replies. Each revokes the keys of a user that does
- * not exist, so it passes through the log and changes nothing.
+ * The commands of a {@link ControlProbe} and the time until their replies. Each is a Probe, which passes through the
+ * log and changes nothing.
  */
 public final class ProbeCommands
 {
     private static final long INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(5);
     private static final long RESEND_NS = TimeUnit.SECONDS.toNanos(1);
-    /** Ids of users are assigned from 1. */
-    private static final long FIRST_USER_ID = 1L << 60;
 
     /** A command without a reply. */
     private static final class Command
     {
-        private final long userId;
+        private final long probeId;
         private final long dueNs;
         private long sentNs;
         private boolean isSent;
         private boolean isToSend = true;
 
-        private Command(final long userId, final long dueNs)
+        private Command(final long probeId, final long dueNs)
         {
-            this.userId = userId;
+            this.probeId = probeId;
             this.dueNs = dueNs;
         }
     }
@@ -42,11 +40,11 @@ public final class ProbeCommands
     private final Deque<Command> pending = new ArrayDeque<>();
     private final MessageHeaderEncoder headerEncoder = new MessageHeaderEncoder();
     private final MessageHeaderDecoder headerDecoder = new MessageHeaderDecoder();
-    private final RevokeKeysEncoder command = new RevokeKeysEncoder();
-    private final KeysRevokedDecoder reply = new KeysRevokedDecoder();
+    private final ProbeEncoder command = new ProbeEncoder();
+    private final ProbeDecoder reply = new ProbeDecoder();
     private final UnsafeBuffer buffer =
-        new UnsafeBuffer(new byte[MessageHeaderEncoder.ENCODED_LENGTH + RevokeKeysEncoder.BLOCK_LENGTH]);
-    private long nextUserId = FIRST_USER_ID;
+        new UnsafeBuffer(new byte[MessageHeaderEncoder.ENCODED_LENGTH + ProbeEncoder.BLOCK_LENGTH]);
+    private long nextProbeId = 1;
     private long nextNs = System.nanoTime();
     private long longestNs;
     private int resent;
@@ -56,7 +54,7 @@ public final class ProbeCommands
     {
         while (nowNs - nextNs >= 0)
         {
-            pending.add(new Command(nextUserId++, nextNs));
+            pending.add(new Command(nextProbeId++, nextNs));
             nextNs += INTERVAL_NS;
         }
         resend(cluster, nowNs);
@@ -76,7 +74,7 @@ public final class ProbeCommands
 
     private boolean offer(final AeronCluster cluster, final Command next, final long nowNs)
     {
-        this.command.wrapAndApplyHeader(buffer, 0, headerEncoder).userId(next.userId);
+        this.command.wrapAndApplyHeader(buffer, 0, headerEncoder).probeId(next.probeId);
         if (cluster.offer(buffer, 0, buffer.capacity()) < 0)
         {
             return false;
@@ -96,15 +94,15 @@ public final class ProbeCommands
 
     void onReply(final DirectBuffer message, final int offset, final int length, final long nowNs)
     {
-        if (length < MessageHeaderDecoder.ENCODED_LENGTH + KeysRevokedDecoder.BLOCK_LENGTH ||
-            headerDecoder.wrap(message, offset).templateId() != KeysRevokedDecoder.TEMPLATE_ID)
+        if (length < MessageHeaderDecoder.ENCODED_LENGTH + ProbeDecoder.BLOCK_LENGTH ||
+            headerDecoder.wrap(message, offset).templateId() != ProbeDecoder.TEMPLATE_ID)
         {
             return;
         }
-        final long userId = reply.wrapAndApplyHeader(message, offset, headerDecoder).userId();
+        final long probeId = reply.wrapAndApplyHeader(message, offset, headerDecoder).probeId();
         pending.removeIf((next) ->
         {
-            if (next.userId != userId)
+            if (next.probeId != probeId)
             {
                 return false;
             }

@@ -78,7 +78,7 @@ public final class DumpCommand implements Callable<Integer>
         " malformed, unknown")
     private String type;
 
-    @Option(names = "--all", description = "ticks and heartbeats too")
+    @Option(names = "--all", description = "ticks, heartbeats and probes too")
     private boolean isAll;
 
     @Option(names = "--with", paramLabel = "DIR", description = "another replica of the same cluster; may be repeated")

@@ -6,6 +6,7 @@ import io.muster.replay.log.LogReader;
 import io.muster.replay.text.BatchedMessages;
 import io.muster.replay.text.DumpWriter;
 import io.muster.replay.text.MessagePrinter;
+import io.muster.replay.text.ProbeEntries;
 
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -106,10 +107,26 @@ public final class LogDump
 
     private void writeMalformed(final LogEntry entry)
     {
-        if (filter.accepts(LogEntryKind.BATCH))
+        final long probeId = ProbeEntries.idOf(entry.buffer(), entry.offset(), entry.length());
+        if (probeId != 0)
+        {
+            writeProbe(entry, probeId);
+        }
+        else if (filter.accepts(LogEntryKind.BATCH))
         {
             begin(entry, 0, 0, 0);
             message.print(entry.buffer(), entry.offset(), entry.length());
+            end();
+        }
+    }
+
+    private void writeProbe(final LogEntry entry, final long probeId)
+    {
+        if (filter.acceptsProbes())
+        {
+            begin(entry, 0, 0, 0);
+            lines.append(isJson ? "{\"type\":\"Probe\",\"probeId\":" : "Probe probeId=").append(probeId)
+                .append(isJson ? "}" : "");
             end();
         }
     }

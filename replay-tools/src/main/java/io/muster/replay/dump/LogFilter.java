@@ -2,6 +2,7 @@ package io.muster.replay.dump;
 
 import io.muster.replay.log.LogEntryKind;
 import io.muster.replay.text.MessagePrinter;
+import io.muster.replay.text.ProbeEntries;
 
 import java.util.Set;
 
@@ -13,7 +14,7 @@ import java.util.Set;
  * @param instanceId 0: any.
  * @param nodeId     0: any.
  * @param type       a message of the schema or the label of an {@link LogEntryKind}; null: any.
- * @param isAll      true to include ticks and heartbeats.
+ * @param isAll      true to include ticks, heartbeats and probes.
  */
 record LogFilter(Set<Long> userIds, String userName, long instanceId, int nodeId, String type, boolean isAll)
 {
@@ -34,6 +35,12 @@ record LogFilter(Set<Long> userIds, String userName, long instanceId, int nodeId
     boolean acceptsHeartbeats()
     {
         return isAll && userIds == null && instanceId == 0 && type == null;
+    }
+
+    /** True if the probes of a change of the leader are selected. */
+    boolean acceptsProbes()
+    {
+        return ProbeEntries.TYPE.equals(type) || acceptsHeartbeats() && nodeId == 0;
     }
 
     /** True if a command is selected. */

@@ -5,6 +5,7 @@ import io.muster.replay.log.LogEntryKind;
 import io.muster.replay.log.LogReader;
 import io.muster.replay.text.BatchedMessages;
 import io.muster.replay.text.MessageNames;
+import io.muster.replay.text.ProbeEntries;
 import org.agrona.collections.Int2ObjectHashMap;
 
 import java.util.ArrayList;
@@ -137,7 +138,7 @@ public final class LogStatistics
     {
         if (!batch.wrapCommands(entry.buffer(), entry.offset(), entry.length()))
         {
-            malformed++;
+            malformed += ProbeEntries.idOf(entry.buffer(), entry.offset(), entry.length()) == 0 ? 1 : 0;
             return 0;
         }
         if (batch.count() == 0)

@@ -112,16 +112,17 @@ final class LeaderChange
             out.println(begun(options, request.begin()));
             return;
         }
-        try (ControlProbe probe = probe())
+        try (ControlProbe probeOrNull = states.areProbesAnswered() ? probe() : null)
         {
             checks.await(target);
             final long beginNs = System.nanoTime();
             final long id = request.begin();
             final String newLeader = request.awaitLeader();
-            final ProbeCommands commands = probe.end();
+            final ProbeCommands commands = probeOrNull == null ? new ProbeCommands() : probeOrNull.end();
+            final long gapMs = probeOrNull == null ? request.durationMs() : commands.longestMs();
             report(new LeaderChangeResult(id, leader, newLeader, states.term(),
-                MasterStates.read(cluster).term(), commands.longestMs(), commands.resent(), commands.unanswered()),
-                System.nanoTime() - beginNs);
+                MasterStates.read(cluster).term(), gapMs, commands.resent(), commands.unanswered(),
+                probeOrNull != null), System.nanoTime() - beginNs);
         }
     }
 
@@ -196,7 +197,9 @@ final class LeaderChange
         }
         out.printf(Locale.ROOT, "%s leads (term %d), %.1f s after the request.%n",
             result.to(), result.termAfter(), durationNs / NS_PER_S);
-        out.printf(Locale.ROOT, "Commands waited for %d ms at most; %d were sent again, %d were lost.%n",
+        out.printf(Locale.ROOT, result.isProbed() ?
+            "Commands waited for %d ms at most; %d were sent again, %d were lost.%n" :
+            "The new term began %d ms after the request. No probes were sent, since a master has an older build.%n",
             result.gapMs(), result.commandsResent(), result.commandsLost());
     }
 }

@@ -12,6 +12,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
  * @param gapMs          longest time that a command of the console waited for its reply.
  * @param commandsResent commands of the console that were sent again.
  * @param commandsLost   commands of the console that never received a reply.
+ * @param isProbed       false if the console sent no commands. Then gapMs is the time from the request to the new term.
  */
 record LeaderChangeResult(
     long operation,
@@ -21,7 +22,8 @@ record LeaderChangeResult(
     long termAfter,
     long gapMs,
     int commandsResent,
-    int commandsLost)
+    int commandsLost,
+    boolean isProbed)
 {
     JsonNode json()
     {

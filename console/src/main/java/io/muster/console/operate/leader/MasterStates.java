@@ -5,6 +5,7 @@ import io.muster.console.local.NodeStatus;
 import io.muster.console.local.ProcessKind;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
+import io.muster.node.probe.ControlProbe;
 
 import java.io.PrintWriter;
 import java.util.Comparator;
@@ -56,6 +57,13 @@ final class MasterStates
         return masters.stream().filter(MasterState::isLeader)
             .max(Comparator.comparingLong((master) -> master.statusOrNull().term()))
             .orElseThrow(() -> new CodedException(ErrorCode.NOBODY_LEADS, "no master leads at the moment"));
+    }
+
+    /** True if all masters that reply have a build that knows probes. An older one counts them as malformed. */
+    boolean areProbesAnswered()
+    {
+        return masters.stream().allMatch((master) ->
+            master.statusOrNull() == null || master.number("feature_level_supported") >= ControlProbe.FIRST_LEVEL);
     }
 
     /** Returns the follower with the longest log. */
