@@ -109,8 +109,8 @@ final class MasterService implements ClusteredService
         operatorReplies = new OperatorReplySender(engine.operationReply());
         witness = new Witness(settings.peerIds(), settings.isWitnessRequired);
         this.elections = elections;
-        settingsPublisher = new SettingsPublisher(
-            settings.engine, new LogClient(settings.aeronDir, settings.members, settings.member), warnings);
+        settingsPublisher = new SettingsPublisher(settings.node.all, settings.engine,
+            new LogClient(settings.aeronDir, settings.members, settings.member), warnings);
         clockWatch = new ClockWatch(SystemEpochClock.INSTANCE, warnings);
     }
 
@@ -220,6 +220,7 @@ final class MasterService implements ClusteredService
             applied();
             status.onTick(timestamp, appliedPosition);
             clockWatch.onTick(timestamp);
+            settingsPublisher.onTick(SystemEpochClock.INSTANCE.time() - timestamp, engine.settings());
             // Published at every tick, besides once a cycle, so that replicas are compared at equal positions.
             witnessChannel.publish(appliedPosition, engine.digest());
             scheduleTick(timestamp);
@@ -268,7 +269,7 @@ final class MasterService implements ClusteredService
                 queries.poll(appliedPosition, witness.witnessed(), nowNs) +
                 (snapshot.isActive() ? snapshot.poll() : pollSchedule(isLeader, nowNs)) +
                 handover.poll(isLeader, !snapshot.isActive(), engine.leaderChange(), nowNs) +
-                settingsPublisher.poll(isLeader && mayPublish(), appliedPosition > 0, engine.settings(), nowNs) +
+                settingsPublisher.poll(isLeader && mayPublish(), engine.settings(), nowNs) +
                 clockWatch.poll(isLeader, nowNs) +
                 status.poll(appliedPosition, nowNs);
         }

@@ -116,13 +116,37 @@ public final class EngineSettingsParser
         {
             return own.describe();
         }
-        final Settings ofCluster = Settings.of(null, Map.of());
-        parse(ofCluster, inForce.values());
-        final Map<String, String> values = ofCluster.describe().stream()
-            .collect(Collectors.toMap(SettingDescription::name, SettingDescription::value));
+        final Map<String, String> values = valuesOf(inForce.values());
         return own.describe().stream().map((setting) -> values.containsKey(setting.name()) ?
             new SettingDescription(setting.name(), values.get(setting.name()), setting.range(), setting.sentence(),
                 "cluster") : setting).toList();
+    }
+
+    /**
+     * Returns a sentence for each limit or time that the settings of a process give, and that has another value in the
+     * log. A setting that is not given never differs.
+     *
+     * @param own        settings of this process, which {@link #parse} has read.
+     * @param configured the result of that call.
+     */
+    static List<String> differences(final Settings own, final EngineSettings configured, final EngineSettings inForce)
+    {
+        final Map<String, String> given = valuesOf(configured);
+        final Map<String, String> ofLog = valuesOf(inForce);
+        return own.describe().stream()
+            .filter((it) -> !it.source().equals("default") && given.containsKey(it.name()))
+            .filter((it) -> !given.get(it.name()).equals(ofLog.get(it.name())))
+            .map((it) -> it.name() + " is " + it.value() + " (" + it.source() + "), but " + ofLog.get(it.name()) +
+                " in the cluster's log").toList();
+    }
+
+    /** Returns the values by the names of their settings, each in one spelling. */
+    private static Map<String, String> valuesOf(final EngineSettings values)
+    {
+        final Settings settings = Settings.of(null, Map.of());
+        parse(settings, values);
+        return settings.describe().stream()
+            .collect(Collectors.toMap(SettingDescription::name, SettingDescription::value));
     }
 
     private static String text(final long durationMs)

@@ -8,9 +8,11 @@ import io.muster.master.engine.settings.EngineSettings;
 import io.muster.master.engine.settings.FeatureLevel;
 import io.muster.master.operator.LogClient;
 import io.muster.node.error.ErrorCode;
+import io.muster.node.settings.Settings;
 import org.agrona.concurrent.UnsafeBuffer;
 
 import java.security.SecureRandom;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
@@ -24,9 +26,12 @@ import java.util.function.Consumer;
 public final class SettingsPublisher
 {
     private static final long RETRY_NS = TimeUnit.SECONDS.toNanos(1);
+    /** An older entry is part of a replay, and later entries may change the settings again. */
+    private static final long RECENT_MS = 2_000;
     private static final int BUFFER_BYTES = 256;
 
     private final long clusterId = new SecureRandom().nextLong();
+    private final Settings own;
     private final EngineSettings configured;
     private final LogClient log;
     private final Consumer<String> warnings;
@@ -37,28 +42,26 @@ public final class SettingsPublisher
     /**
      * Creates a publisher that has not sent anything.
      *
+     * @param own        all settings of this process.
      * @param configured limits and times of this replica's settings file.
      * @param log        sends the settings.
      * @param warnings   receives an error code and a sentence for the operator.
      */
     public SettingsPublisher(
-        final EngineSettings configured, final LogClient log, final Consumer<String> warnings)
+        final Settings own, final EngineSettings configured, final LogClient log, final Consumer<String> warnings)
     {
+        this.own = own;
         this.configured = configured;
         this.log = log;
         this.warnings = warnings;
     }
 
-    /**
-     * Sends the settings if this replica leads and the log has none. Warns once if the log has other values.
-     *
-     * @param hasApplied true after the first entry of the log that this process has applied.
-     */
-    public int poll(final boolean isLeader, final boolean hasApplied, final ClusterSettings inForce, final long nowNs)
+    /** Sends the settings if this replica leads and the log has none. */
+    public int poll(final boolean isLeader, final ClusterSettings inForce, final long nowNs)
     {
         if (inForce.changes() > 0)
         {
-            return hasApplied && !isCompared ? compare(inForce.inForce()) : 0;
+            return 0;
         }
         if (!isLeader || sender != null && sender.isAlive() || sender != null && nowNs - nextTryNs < 0)
         {
@@ -71,15 +74,24 @@ public final class SettingsPublisher
         return 1;
     }
 
-    private int compare(final EngineSettings inForce)
+    /**
+     * Warns once, at the end of the log, if the settings of this process give other values than the log has.
+     *
+     * @param ageMs of the tick that was applied.
+     */
+    public void onTick(final long ageMs, final ClusterSettings inForce)
     {
-        isCompared = true;
-        if (!inForce.equals(configured))
+        if (isCompared || ageMs > RECENT_MS || inForce.changes() == 0)
         {
-            warnings.accept(ErrorCode.SETTINGS_DIFFER.code() + " the settings file of this replica has " + configured +
-                ", but the cluster's log has " + inForce + "; the values of the log are in force");
+            return;
         }
-        return 1;
+        isCompared = true;
+        final List<String> differences = EngineSettingsParser.differences(own, configured, inForce.inForce());
+        if (!differences.isEmpty())
+        {
+            warnings.accept(ErrorCode.SETTINGS_DIFFER.code() + " " + String.join("; ", differences) +
+                "; the values of the log are in force");
+        }
     }
 
     /** Sends the settings once. After a failure the next poll tries again. */
