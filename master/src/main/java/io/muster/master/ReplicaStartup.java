@@ -2,8 +2,10 @@ package io.muster.master;
 
 import io.aeron.archive.client.AeronArchive;
 import io.muster.master.engine.Engine;
+import io.muster.master.recording.RecordingLayout;
 import io.muster.master.recovery.InvalidatedSnapshots;
 import io.muster.master.recovery.Recovery;
+import io.muster.master.recovery.ReplicaCompaction;
 import io.muster.master.recovery.RestoredState;
 import io.muster.master.recovery.TornFrameRepair;
 import io.muster.master.seed.ReplicaSeeder;
@@ -29,6 +31,7 @@ final class ReplicaStartup
     private final Consumer<String> warnings;
     private final ReplicaSeeder seeder;
     private final InvalidatedSnapshots invalidatedSnapshots;
+    private final ReplicaCompaction compaction;
     private long trustedPosition;
 
     /** @param warnings receives an error code and a sentence for the operator. */
@@ -43,6 +46,7 @@ final class ReplicaStartup
         this.snapshotsRefused = snapshotsRefused;
         this.warnings = warnings;
         invalidatedSnapshots = new InvalidatedSnapshots(settings.dir);
+        compaction = new ReplicaCompaction(settings.clusterDir(), settings.archiveDir());
         trustedPosition = invalidatedSnapshots.lastValidPosition();
         seeder = new ReplicaSeeder(
             new SeedSettings(
@@ -112,6 +116,8 @@ final class ReplicaStartup
         final boolean isEmpty = seeder.isEmpty();
         seeder.checkVotes();
         new TornFrameRepair(settings.archiveDir(), settings.checksum(), warnings).repair();
+        compaction.deleteOldErrorLogs();
+        compaction.compactCatalog();
         replica.launchArchive();
         if (isEmpty)
         {
@@ -169,7 +175,7 @@ final class ReplicaStartup
     {
         try (AeronArchive archive = replica.connectArchive())
         {
-            return new Recovery(
+            final RestoredState restored = new Recovery(
                 settings.clusterDir(),
                 settings.archiveDir(),
                 settings.checksum(),
@@ -179,6 +185,8 @@ final class ReplicaStartup
                     snapshotsRefused.increment();
                     warnings.accept(refusal);
                 }).restore(archive, trustedPosition);
+            compaction.compactRecordingLog(RecordingLayout.all(archive));
+            return restored;
         }
     }
 }

@@ -6,6 +6,8 @@ import io.aeron.archive.client.RecordingDescriptorConsumer;
 import io.aeron.cluster.ConsensusModule;
 
 import java.io.File;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.function.Consumer;
 
 /** The position range and file layout of a recording, from the archive's catalog. */
@@ -39,6 +41,14 @@ public record RecordingLayout(
             throw new CorruptionException("the archive's catalog has the invalid entry " + found[0]);
         }
         return found[0];
+    }
+
+    /** Returns the recordings that were not purged by their ids, with one request. */
+    public static Map<Long, RecordingLayout> all(final AeronArchive archive)
+    {
+        final Map<Long, RecordingLayout> all = new HashMap<>();
+        archive.listRecordings(0, Integer.MAX_VALUE, listener((found) -> all.put(found.recordingId, found)));
+        return all;
     }
 
     /** Returns the log that was recorded last, whether or not Aeron's recording log names it, or null. */

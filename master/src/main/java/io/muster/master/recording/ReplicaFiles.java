@@ -39,6 +39,7 @@ public final class ReplicaFiles
 {
     private static final String CATALOG = RecordingLayout.CATALOG;
     private static final String SUFFIX = ".rec";
+    private static final int MISSING_MAX = 16;
 
     private final Path dir;
     private final File archiveDir;
@@ -101,15 +102,29 @@ public final class ReplicaFiles
             final RecordingLayout log = recording(archiveDir, snapshots.logRecordingId());
             require(log.streamId() == RecordingLayout.LOG_STREAM,
                 recordingLog + " names recording " + log.recordingId() + " as the log, but it is another stream");
-            // The recording log still lists snapshots that were purged.
-            final List<SnapshotPair> left = snapshots.snapshots().stream()
-                .filter((it) -> !recordings(archiveDir, it.service().recordingId()).isEmpty()).toList();
-            return new ReplicaFiles(dir, archiveDir, log, left);
+            return new ReplicaFiles(dir, archiveDir, log, unpurged(archiveDir, snapshots.snapshots()));
         }
         catch (final IOException | UncheckedIOException ex)
         {
             throw new CorruptionException(dir + " cannot be read: " + ex, ex);
         }
+    }
+
+    /**
+     * The recording log still lists the snapshots that were purged since the replica started. They are the oldest ones,
+     * and each look-up reads the whole catalog, so the search ends after some that are missing.
+     */
+    private static List<SnapshotPair> unpurged(final File archiveDir, final List<SnapshotPair> newestFirst)
+    {
+        final List<SnapshotPair> left = new ArrayList<>();
+        for (int i = 0; i < newestFirst.size() && i - left.size() < MISSING_MAX; i++)
+        {
+            if (!recordings(archiveDir, newestFirst.get(i).service().recordingId()).isEmpty())
+            {
+                left.add(newestFirst.get(i));
+            }
+        }
+        return left;
     }
 
     /** Reads a copy, because Aeron always opens this file for writing. */

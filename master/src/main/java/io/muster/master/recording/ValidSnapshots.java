@@ -8,7 +8,9 @@ import io.aeron.cluster.RecordingLog.Snapshot;
 import java.io.File;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /** The valid snapshots of a recording log, newest first, and the recording id of the log itself. */
 public record ValidSnapshots(long logRecordingId, List<SnapshotPair> snapshots)
@@ -31,20 +33,28 @@ public record ValidSnapshots(long logRecordingId, List<SnapshotPair> snapshots)
     {
         try (RecordingLog log = new RecordingLog(clusterDir, false))
         {
-            final List<SnapshotPair> snapshots = new ArrayList<>();
-            for (final Entry entry : log.entries())
-            {
-                if (isSnapshotOf(MODULE_ID, entry))
-                {
-                    log.entries().stream()
-                        .filter((it) -> isSnapshotOf(SERVICE_ID, it) && it.logPosition == entry.logPosition)
-                        .findFirst()
-                        .ifPresent((it) -> snapshots.add(new SnapshotPair(snapshot(entry), snapshot(it))));
-                }
-            }
-            snapshots.sort(Comparator.comparingLong(SnapshotPair::position).reversed());
-            return new ValidSnapshots(log.findLastTermRecordingId(), snapshots);
+            return of(log.entries(), log.findLastTermRecordingId());
         }
+    }
+
+    /** Pairs the entries of a recording log, in one pass. The service's part is listed before the module's. */
+    public static ValidSnapshots of(final Iterable<Entry> entries, final long logRecordingId)
+    {
+        final Map<Long, Snapshot> services = new HashMap<>();
+        final List<SnapshotPair> snapshots = new ArrayList<>();
+        for (final Entry entry : entries)
+        {
+            if (isSnapshotOf(SERVICE_ID, entry))
+            {
+                services.putIfAbsent(entry.logPosition, snapshot(entry));
+            }
+            else if (isSnapshotOf(MODULE_ID, entry) && services.containsKey(entry.logPosition))
+            {
+                snapshots.add(new SnapshotPair(snapshot(entry), services.get(entry.logPosition)));
+            }
+        }
+        snapshots.sort(Comparator.comparingLong(SnapshotPair::position).reversed());
+        return new ValidSnapshots(logRecordingId, snapshots);
     }
 
     private static boolean isSnapshotOf(final int serviceId, final Entry entry)

@@ -15,8 +15,10 @@ import org.agrona.concurrent.Agent;
 import java.io.File;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import java.util.stream.LongStream;
 
 /**
  * Deletes files that recovery can no longer need. It reads each new snapshot back and retains the newest valid ones,
@@ -33,8 +35,8 @@ public final class PurgeAgent implements Agent
     private final SnapshotVerifier check;
     private final LongHashSet valid = new LongHashSet();
     private final LongHashSet corrupt = new LongHashSet();
-    private final LongHashSet purged = new LongHashSet();
     private long lastModifiedMs;
+    private boolean hasFailed;
 
     /**
      * @param retainedMax snapshots to retain; 0: all, and the whole log.
@@ -59,9 +61,23 @@ public final class PurgeAgent implements Agent
         check = new SnapshotVerifier(archiveDir, checksum);
     }
 
-    /** Purges if a snapshot or a term was added since the last call, and all snapshots are complete. */
+    /** Pauses after a failure. The runner of an agent does not, so a lasting failure would take a whole processor. */
     @Override
     public int doWork()
+    {
+        if (hasFailed)
+        {
+            hasFailed = false;
+            return 0;
+        }
+        hasFailed = true;
+        final int work = purgeIfChanged();
+        hasFailed = false;
+        return work;
+    }
+
+    /** Purges if a snapshot or a term was added since the last call, and all snapshots are complete. */
+    private int purgeIfChanged()
     {
         final long changedMs = new File(clusterDir, RecordingLog.RECORDING_LOG_FILE_NAME).lastModified();
         if (changedMs == lastModifiedMs)
@@ -86,8 +102,11 @@ public final class PurgeAgent implements Agent
 
     private void purge(final AeronArchive archive, final ValidSnapshots snapshots)
     {
+        final Map<Long, RecordingLayout> recordings = RecordingLayout.all(archive);
+        final List<SnapshotPair> stored = snapshots.snapshots().stream().filter((it) -> recordings.containsKey(
+            it.service().recordingId()) || recordings.containsKey(it.consensusModule().recordingId())).toList();
         final List<SnapshotPair> retained = new ArrayList<>();
-        for (final SnapshotPair snapshot : snapshots.snapshots())
+        for (final SnapshotPair snapshot : stored)
         {
             if (retained.size() < Math.max(1, retainedMax) && isValid(archive, snapshot))
             {
@@ -102,9 +121,9 @@ public final class PurgeAgent implements Agent
         {
             final long position = retained.get(retainedMax - 1).position();
             purgeLog(archive, snapshots.logRecordingId(), position);
-            snapshots.snapshots().stream()
-                .filter((it) -> it.position() < position)
-                .forEach((it) -> purgeSnapshot(archive, it));
+            stored.stream().filter((it) -> it.position() < position)
+                .forEach((it) -> purgeSnapshot(archive, it, recordings));
+            purgeUnlisted(archive, stored.stream().filter((it) -> it.position() >= position).toList(), recordings);
         }
         counters.logStart.setRelease(RecordingLayout.of(archive, snapshots.logRecordingId()).startPosition());
     }
@@ -161,23 +180,29 @@ public final class PurgeAgent implements Agent
         }
     }
 
-    private void purgeSnapshot(final AeronArchive archive, final SnapshotPair snapshot)
+    /** @param recordings of the archive; the purged ones are removed. */
+    private void purgeSnapshot(
+        final AeronArchive archive, final SnapshotPair snapshot, final Map<Long, RecordingLayout> recordings)
     {
-        if (purged.add(snapshot.position()))
-        {
-            // The service's part first: the consensus module's part alone does not count as a snapshot.
-            purge(archive, snapshot.service().recordingId());
-            purge(archive, snapshot.consensusModule().recordingId());
-            counters.snapshots.increment();
-        }
+        // The service's part first: the consensus module's part alone does not count as a snapshot.
+        LongStream.of(snapshot.service().recordingId(), snapshot.consensusModule().recordingId())
+            .filter((id) -> recordings.remove(id) != null).forEach(archive::purgeRecording);
+        valid.remove(snapshot.position());
+        corrupt.remove(snapshot.position());
+        counters.snapshots.increment();
     }
 
-    private static void purge(final AeronArchive archive, final long recordingId)
+    /** Purges the parts of interrupted and invalidated snapshots that were recorded before all that are kept. */
+    private static void purgeUnlisted(
+        final AeronArchive archive, final List<SnapshotPair> kept, final Map<Long, RecordingLayout> recordings)
     {
-        if (archive.listRecording(recordingId, RecordingLayout.listener((recording) -> {})) > 0)
-        {
-            archive.purgeRecording(recordingId);
-        }
+        final long firstId = kept.stream()
+            .mapToLong((it) -> Math.min(it.service().recordingId(), it.consensusModule().recordingId()))
+            .min().orElseThrow();
+        recordings.values().stream()
+            .filter((it) -> it.recordingId() < firstId && it.streamId() != RecordingLayout.LOG_STREAM)
+            .filter((it) -> it.stopPosition() != AeronArchive.NULL_POSITION)
+            .forEach((it) -> archive.purgeRecording(it.recordingId()));
     }
 
     @Override

@@ -57,6 +57,8 @@ class PurgeIT
         final long logStart = firstLogFile(member);
         assertTrue(logStart > 0 && logStart <= new SnapshotFiles(dirOf(member)).positions().get(1), "at " + logStart);
         recover(member, 0);
+        assertEquals(2, ValidSnapshots.of(dirOf(member).resolve("cluster").toFile()).snapshots().size());
+        assertEquals(0, cluster.status(member, "snapshots_purged_total"), "purged snapshots are not purged again");
     }
 
     @Test
