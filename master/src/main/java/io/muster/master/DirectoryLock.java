@@ -28,7 +28,7 @@ final class DirectoryLock implements AutoCloseable
     /** @throws CodedException DIRECTORY_IN_USE if another process holds the lock. */
     static DirectoryLock acquire(final Path directory)
     {
-        final Path file = directory.resolve("lock");
+        final Path file = fileOf(directory);
         try
         {
             final FileChannel channel = FileChannel.open(file, CREATE, WRITE);
@@ -44,6 +44,12 @@ final class DirectoryLock implements AutoCloseable
         }
         throw new CodedException(
             ErrorCode.DIRECTORY_IN_USE, directory.toAbsolutePath() + " is in use by another running replica");
+    }
+
+    /** Returns the file that is locked. */
+    static Path fileOf(final Path directory)
+    {
+        return directory.resolve("lock");
     }
 
     private static boolean isLocked(final FileChannel channel) throws IOException

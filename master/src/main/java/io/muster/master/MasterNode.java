@@ -1,5 +1,9 @@
 package io.muster.master;
 
+import io.aeron.CncFileDescriptor;
+import io.aeron.cluster.NodeStateFile;
+import io.aeron.cluster.RecordingLog;
+import io.aeron.cluster.service.ClusterMarkFile;
 import io.muster.master.disk.ThreadFailureHandler;
 import io.muster.master.engine.settings.FeatureLevel;
 import io.muster.master.operator.LogClient;
@@ -7,6 +11,7 @@ import io.muster.master.operator.OperationRequests;
 import io.muster.master.operator.OperatorCommands;
 import io.muster.master.operator.SnapshotRequests;
 import io.muster.master.outbound.OperatorQueries;
+import io.muster.master.recording.RecordingLayout;
 import io.muster.master.recovery.PurgeAgent;
 import io.muster.master.recovery.PurgeCounters;
 import io.muster.master.settings.EngineSettingsParser;
@@ -18,6 +23,7 @@ import io.muster.node.Node;
 import io.muster.node.NodeProcess;
 import io.muster.node.NodeResources;
 import io.muster.node.Preflight;
+import io.muster.node.disk.OpenFileWatch;
 import io.muster.node.machine.Endpoint;
 import io.muster.node.machine.OpenFileLimit;
 import io.muster.node.metrics.NodeMetrics;
@@ -30,6 +36,7 @@ import org.agrona.concurrent.SleepingMillisIdleStrategy;
 import org.agrona.concurrent.SystemEpochClock;
 import org.agrona.concurrent.status.AtomicCounter;
 
+import java.nio.file.Path;
 import java.util.List;
 
 /** The process of one master replica. */
@@ -75,6 +82,7 @@ public final class MasterNode implements Node
         Preflight.checkWritable(settings.dir);
         Preflight.checkDiskSpace(settings.dir, settings.node.diskBytesMin);
         resources.add(DirectoryLock.acquire(settings.dir));
+        resources.add(OpenFileWatch.start(List.of(DirectoryLock.fileOf(settings.dir)), onFailure));
         new MarkFiles(SystemEpochClock.INSTANCE).releaseAll(settings);
         UDP_PORTS.forEach((port) -> Preflight.checkUdpPort(settings.member.host(), settings.member.port(port)));
 
@@ -97,15 +105,30 @@ public final class MasterNode implements Node
             .text("role", () -> masterCounters.isLeader.get() == 1 ? "leader" : "follower")
             .text("build", () -> BuildVersion.NAME)
             .text("digestHex", () -> Long.toHexString(masterCounters.digest.get()))
+            .problem(replica.repeatedErrors()::problem)
             .queries(operatorQueries::execute).probes(probes).replicaCounters(MasterCounters.FOR_PEERS)
             .node(new NodeMetrics("master", settings.member.memberId(), settings.aeronDir, replica::threadWatch))
             .metrics(replica::writeTo).start();
         replica.join(new MasterService(settings, masterCounters, probes.onRecovered(startup.recover()),
             operatorQueries, replica.elections(), MasterNode::warn, onFailure));
-        resources.run(purge, new SleepingMillisIdleStrategy(PURGE_INTERVAL_MS), errors);
+        watchFiles(onFailure);
+        resources.run(purge, new SleepingMillisIdleStrategy(PURGE_INTERVAL_MS),
+            replica.repeatedErrors().before(errors));
         resources.<AutoCloseable>add(replica::leave); // Closed first, since the purge may wait for a failing disk.
         return "master " + settings.member.memberId() + " ingress=" + settings.member.endpoint(ReplicaPort.INGRESS) +
             " status=" + Endpoint.of(settings.status.host(), settings.status.port());
+    }
+
+    /** Called after the recovery, which may replace these files. */
+    private void watchFiles(final ErrorHandler onFailure)
+    {
+        final Path cluster = settings.clusterDir().toPath();
+        resources.add(OpenFileWatch.start(List.of(
+            settings.archiveDir().toPath().resolve(RecordingLayout.CATALOG),
+            cluster.resolve(ClusterMarkFile.markFilenameForService(0)),
+            cluster.resolve(RecordingLog.RECORDING_LOG_FILE_NAME),
+            cluster.resolve(NodeStateFile.FILENAME),
+            settings.aeronDir.resolve(CncFileDescriptor.CNC_FILE)), onFailure));
     }
 
     private StatusPage addCommands(final StatusPage page, final MasterCounters masterCounters)

@@ -9,6 +9,7 @@ import org.agrona.concurrent.status.AtomicCounter;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /** The probes of a replica. */
@@ -79,6 +80,11 @@ final class MasterProbes implements Probes
         if (isStopping)
         {
             return "this master stops";
+        }
+        final String failure = Optional.ofNullable(replica.repeatedErrors().problem()).orElseGet(this::threadProblem);
+        if (failure != null)
+        {
+            return failure;
         }
         if (!isRecovered || !replica.isInService())
         {

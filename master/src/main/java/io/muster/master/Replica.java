@@ -36,6 +36,7 @@ import org.agrona.BitUtil;
 import org.agrona.CloseHelper;
 import org.agrona.ErrorHandler;
 import org.agrona.ExpandableArrayBuffer;
+import org.agrona.concurrent.SystemNanoClock;
 
 import java.util.concurrent.TimeUnit;
 
@@ -87,6 +88,7 @@ public final class Replica implements AutoCloseable
     private final ErrorHandler onError;
     private final ErrorHandler onFailure;
     private final ElectionHooks elections = new ElectionHooks();
+    private final RepeatedErrors repeatedErrors = new RepeatedErrors(SystemNanoClock.INSTANCE);
     private final DurationHistogram diskSyncs =
         new DurationHistogram("muster_disk_sync_seconds", "time of the writes and syncs of one cycle of the archive");
     private volatile NodeThreads threads;
@@ -235,6 +237,12 @@ public final class Replica implements AutoCloseable
             ElectionState.get(module.context().electionStateCounter()) == ElectionState.CLOSED;
     }
 
+    /** Returns the errors of the archive, the consensus module and the service. Peers cause most of the driver's. */
+    RepeatedErrors repeatedErrors()
+    {
+        return repeatedErrors;
+    }
+
     /** Returns the watch over the threads that run at present. Any thread may call this. */
     ThreadWatch threadWatch()
     {
@@ -267,7 +275,7 @@ public final class Replica implements AutoCloseable
     {
         if (!(isClosing && thrown instanceof ClusterTerminationException))
         {
-            onError.onError(thrown);
+            repeatedErrors.before(onError).onError(thrown);
         }
     }
 
@@ -330,7 +338,7 @@ public final class Replica implements AutoCloseable
             .lowStorageSpaceThreshold(settings.disk.lowBytes())
             .controlTermBufferSparse(true)
             .epochClock(MonotonicEpochClock.INSTANCE)
-            .errorHandler(new DiskErrorHandler(onError));
+            .errorHandler(new DiskErrorHandler(repeatedErrors.before(onError)));
     }
 
     private AeronArchive.Context archiveClientContext()

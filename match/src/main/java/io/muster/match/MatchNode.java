@@ -11,6 +11,7 @@ import io.muster.match.queue.QueueRegistry;
 import io.muster.match.rating.RatingBook;
 import io.muster.match.rating.RatingFile;
 import io.muster.match.rating.RatingStore;
+import io.muster.node.AeronLauncher;
 import io.muster.node.Node;
 import io.muster.node.NodeProcess;
 import io.muster.node.NodeResources;
@@ -80,6 +81,7 @@ public final class MatchNode implements Node
             counters, onFailure)).capture().createRing();
         final NodeThreads threads = resources.add(NodeThreads.launch(node,
             resources.add(new PeerAuthentication(node, counters, MatchNode::warn)), onFailure));
+        resources.add(AeronLauncher.watchDriver(node.aeronDir, onFailure));
         final Aeron aeron = Aeron.connect(threads.clientContext());
         resources.add(threads.run(aeron.conductorAgentInvoker(), aeron));
         final MatchAgent agent = new MatchAgent(SystemNanoClock.INSTANCE,

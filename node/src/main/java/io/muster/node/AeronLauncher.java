@@ -1,9 +1,11 @@
 package io.muster.node;
 
 import io.aeron.Aeron;
+import io.aeron.CncFileDescriptor;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
 import io.aeron.exceptions.StorageSpaceException;
+import io.muster.node.disk.OpenFileWatch;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.machine.DriverDirectory;
@@ -100,6 +102,12 @@ public final class AeronLauncher
             .errorHandler(survivingShortage(directory, onFailure))
             .terminationHook(() -> onFailure.onError(
                 new CodedException(ErrorCode.DRIVER_LOST, "the media driver was terminated")));
+    }
+
+    /** Watches the directory of a running driver. Without it no new stream can be opened, as to a new leader. */
+    public static OpenFileWatch watchDriver(final Path directory, final ErrorHandler onFailure)
+    {
+        return OpenFileWatch.start(List.of(directory.resolve(CncFileDescriptor.CNC_FILE)), onFailure);
     }
 
     private static DriverDirectory directory(final NodeSettings settings, final Path directory)

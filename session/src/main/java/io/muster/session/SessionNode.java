@@ -2,6 +2,7 @@ package io.muster.session;
 
 import io.aeron.Aeron;
 import io.muster.codecs.NodeKind;
+import io.muster.node.AeronLauncher;
 import io.muster.node.Node;
 import io.muster.node.NodeProcess;
 import io.muster.node.NodeResources;
@@ -77,6 +78,7 @@ public final class SessionNode implements Node
         final PeerAuthentication authentication =
             resources.add(new PeerAuthentication(node, counters, SessionNode::warn));
         final NodeThreads threads = resources.add(NodeThreads.launch(node, authentication, onFailure));
+        resources.add(AeronLauncher.watchDriver(node.aeronDir, onFailure));
         final Aeron aeron = Aeron.connect(threads.clientContext());
         resources.add(threads.run(aeron.conductorAgentInvoker(), aeron));
         final CertificateWatcher<SslContext> certificate = session.gateway.certificate(SessionNode::warn);

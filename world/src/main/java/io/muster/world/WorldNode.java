@@ -2,6 +2,7 @@ package io.muster.world;
 
 import io.aeron.Aeron;
 import io.muster.codecs.world.SlotTable;
+import io.muster.node.AeronLauncher;
 import io.muster.node.Node;
 import io.muster.node.NodeProcess;
 import io.muster.node.NodeResources;
@@ -66,6 +67,7 @@ public final class WorldNode implements Node
             new DatabaseStore(world.store(), System::currentTimeMillis, counters, WorldNode::warn, onFailure));
         final NodeThreads threads = resources.add(NodeThreads.launch(node,
             resources.add(new PeerAuthentication(node, counters, WorldNode::warn)), onFailure));
+        resources.add(AeronLauncher.watchDriver(node.aeronDir, onFailure));
         final Aeron aeron = Aeron.connect(threads.clientContext());
         resources.add(threads.run(aeron.conductorAgentInvoker(), aeron));
         store.awaitFirstAttempt();

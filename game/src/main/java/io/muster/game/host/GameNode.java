@@ -13,6 +13,7 @@ import io.muster.game.store.SpoolThread;
 import io.muster.game.store.StoreEnvironment;
 import io.muster.game.store.StorePages;
 import io.muster.game.worker.WorkerAgent;
+import io.muster.node.AeronLauncher;
 import io.muster.node.Node;
 import io.muster.node.NodeProcess;
 import io.muster.node.NodeResources;
@@ -21,6 +22,7 @@ import io.muster.node.Preflight;
 import io.muster.node.capture.Capture;
 import io.muster.node.capture.CaptureSettings;
 import io.muster.node.capture.CaptureThread;
+import io.muster.node.disk.OpenFileWatch;
 import io.muster.node.link.LinkSettings;
 import io.muster.node.link.MasterLink;
 import io.muster.node.link.NodeRegistration;
@@ -38,6 +40,8 @@ import io.muster.node.thread.NodeThreads;
 import org.agrona.ErrorHandler;
 import org.agrona.concurrent.SystemEpochClock;
 import org.agrona.concurrent.SystemNanoClock;
+
+import java.util.List;
 
 /** A game node: a media driver, the game agent, workers for instances, threads that load games, and the spool. */
 public final class GameNode implements Node
@@ -80,6 +84,7 @@ public final class GameNode implements Node
         final PeerAuthentication authentication =
             resources.add(new PeerAuthentication(node, counters, GameNode::warn));
         final NodeThreads threads = resources.add(NodeThreads.launch(node, authentication, onFailure));
+        resources.add(AeronLauncher.watchDriver(node.aeronDir, onFailure));
         final Aeron aeron = Aeron.connect(threads.clientContext());
         resources.add(threads.run(aeron.conductorAgentInvoker(), aeron));
         final SpoolThread spool = startSpool(threads, onFailure);
@@ -133,6 +138,7 @@ public final class GameNode implements Node
         {
             spool.start(new StoreEnvironment(node.nodeId, disk, game.spoolBytesMax, SystemNanoClock.INSTANCE,
                 SystemEpochClock.INSTANCE, GameNode::warn), counters, threads::wake, onFailure);
+            resources.add(OpenFileWatch.start(List.of(disk.lockFile()), onFailure));
         }
         return spool;
     }

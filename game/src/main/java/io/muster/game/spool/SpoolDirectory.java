@@ -86,9 +86,15 @@ public final class SpoolDirectory implements SpoolDisk
         }
     }
 
+    /** Returns the file that stays open as long as the spool does. */
+    public Path lockFile()
+    {
+        return directory.resolve(LOCK);
+    }
+
     private FileChannel acquireLock() throws IOException
     {
-        final FileChannel channel = FileChannel.open(directory.resolve(LOCK), CREATE, WRITE);
+        final FileChannel channel = FileChannel.open(lockFile(), CREATE, WRITE);
         if (isLocked(channel))
         {
             return channel;

@@ -48,8 +48,13 @@ public final class MasterCluster implements AutoCloseable
         all.put("master.members", IntStream.range(0, MEMBERS)
             .mapToObj((id) -> id + "=127.0.0.1:" + basePorts.get(id))
             .collect(Collectors.joining(",")));
-        all.put("node.aeronDir", driverDir.resolve("master-" + memberId).toString());
+        all.put("node.aeronDir", driverDirOf(memberId).toString());
         return new MasterProcess(memberId, basePorts.get(memberId), dir, all);
+    }
+
+    public Path driverDirOf(final int memberId)
+    {
+        return driverDir.resolve("master-" + memberId);
     }
 
     /** Starts all members, and waits until they apply the log. On failure every process is killed again. */

@@ -157,13 +157,13 @@ public final class MasterProcess implements AutoCloseable
     /** Returns a counter of its status page, or a default if the page is unavailable. */
     public long status(final String name, final long otherwise)
     {
-        return valueOf(name, page(), otherwise);
+        return valueOf(name, page("/status"), otherwise);
     }
 
     /** Returns an applied position and the digest there; empty if the status page is unavailable. */
     public String digest()
     {
-        final String page = page();
+        final String page = page("/status");
         final long position = valueOf("digest_position", page, 0);
         return position == 0 ? "" : position + " " + valueOf("digest", page, 0);
     }
@@ -174,12 +174,13 @@ public final class MasterProcess implements AutoCloseable
         return matcher.find() ? Long.parseLong(matcher.group(1)) : otherwise;
     }
 
-    private String page()
+    /** Returns the body of a page, such as {@code /readyz}; empty without a reply. */
+    public String page(final String path)
     {
         try
         {
             final HttpRequest request = HttpRequest.newBuilder(
-                URI.create("http://127.0.0.1:" + statusPort + "/status")).timeout(Duration.ofSeconds(10)).build();
+                URI.create("http://127.0.0.1:" + statusPort + path)).timeout(Duration.ofSeconds(10)).build();
             return HTTP.send(request, HttpResponse.BodyHandlers.ofString()).body();
         }
         catch (final IOException ex)

@@ -322,6 +322,9 @@ public enum ErrorCode
     GAME_FATAL(860, ErrorCode.SYSTEM,
         "a game has called System.exit, or the JVM has failed while it ran games, most often for lack of memory",
         "correct the game, or raise -Xmx if it needs that memory; ./muster crashes lists the instance"),
+    FILE_LOST(880, ErrorCode.SYSTEM,
+        "a file that the process has open was deleted or replaced, so writes to it would be lost",
+        "find what removes the files, such as a cleaner of /tmp or RemoveIPC of systemd; then restart the process"),
     COMMAND_BUG(299, ErrorCode.DEFECT, "an unexpected error occurred in the muster command; this is a bug of Muster",
         "please report it with the stack trace");
 

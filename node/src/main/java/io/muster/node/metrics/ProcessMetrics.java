@@ -26,6 +26,7 @@ public final class ProcessMetrics
     /** Adds the values that {@code /status} shows. */
     static void addTo(final Map<String, Object> status)
     {
+        status.put("process_start_ms", ManagementFactory.getRuntimeMXBean().getStartTime());
         status.put("process_cpu_ms_total", processorMs());
         status.put("process_resident_bytes", residentBytes());
         status.put("jvm_heap_used_bytes", Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory());

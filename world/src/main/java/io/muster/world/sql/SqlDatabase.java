@@ -2,11 +2,13 @@ package io.muster.world.sql;
 
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
+import io.muster.node.disk.FileIdentity;
 import io.muster.node.error.ErrorCode;
 import io.muster.world.sql.DatabaseException.Failure;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.Optional;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import javax.sql.DataSource;
@@ -30,6 +32,8 @@ public final class SqlDatabase implements AutoCloseable
 
     private HikariDataSource pool;
     private boolean isClosed;
+    /** The file of SQLite since the first migration. */
+    private volatile FileIdentity file;
 
     /** The body of a transaction. It runs again after contention, so it must change nothing but the database. */
     @FunctionalInterface
@@ -81,6 +85,7 @@ public final class SqlDatabase implements AutoCloseable
                 // The journal mode is stored in the file, so a foreign file must be refused before.
                 transact(connection, false, (sql) -> schema.versionOf(sql, url));
                 SqliteFile.useWriteAheadLog(new Sql(connection, true));
+                file = FileIdentity.of(url.file()).orElse(null);
             }
             return transact(connection, true, (sql) -> schema.migrate(sql, url));
         }
@@ -165,6 +170,7 @@ public final class SqlDatabase implements AutoCloseable
                     isWrite ? "BEGIN IMMEDIATE" : "BEGIN");
             }
             final T result = work.run(sql);
+            requireSameFile();
             commit(connection, sql, isWrite);
             isCommitted = true;
             return result;
@@ -176,6 +182,18 @@ public final class SqlDatabase implements AutoCloseable
                 rollBack(connection, sql);
             }
         }
+    }
+
+    /**
+     * With a write-ahead log SQLite commits to a deleted file without an error. The database is away instead, so the
+     * writes stay in the spools, and a file that was only moved can be moved back.
+     */
+    private void requireSameFile()
+    {
+        Optional.ofNullable(file).flatMap(FileIdentity::loss).ifPresent((loss) ->
+        {
+            throw new DatabaseException(Failure.AWAY, loss.getMessage(), loss);
+        });
     }
 
     private void commit(final Connection connection, final Sql sql, final boolean isWrite)

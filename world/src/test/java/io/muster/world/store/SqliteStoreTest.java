@@ -4,6 +4,7 @@ import io.muster.node.Await;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.metrics.MetricsText;
 import io.muster.node.status.Counters;
+import io.muster.world.sql.DatabaseException;
 import io.muster.world.sql.DatabaseUrl;
 import io.muster.world.sql.Schema;
 import io.muster.world.sql.Sql;
@@ -26,6 +27,7 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 class SqliteStoreTest extends SqlStoreContract
@@ -94,6 +96,26 @@ class SqliteStoreTest extends SqlStoreContract
             final byte[] before = Files.readAllBytes(file);
             assertEquals(ErrorCode.DATABASE_UNUSABLE, errorOf(() -> node(DatabaseUrl.ofFile(file))));
             assertArrayEquals(before, Files.readAllBytes(file));
+        }
+    }
+
+    @Test
+    void shouldCommitNothingWhileTheFileIsNotInItsPlace() throws IOException
+    {
+        final Path file = directory.resolve("moved.db");
+        try (SqlDatabase database = new SqlDatabase(DatabaseUrl.ofFile(file), "", 1))
+        {
+            database.migrate(new Schema("notes", List.of(Schema.Step.of("CREATE TABLE notes (id bigint)"))));
+            database.write((sql) -> sql.update("INSERT INTO notes VALUES (1)"));
+
+            final Path elsewhere = Files.move(file, directory.resolve("elsewhere.db"));
+            final DatabaseException away = assertThrows(DatabaseException.class,
+                () -> database.write((sql) -> sql.update("INSERT INTO notes VALUES (2)")));
+            Files.move(elsewhere, file);
+
+            assertEquals(DatabaseException.Failure.AWAY, away.failure());
+            assertTrue(away.getMessage().startsWith("M0880 " + file), away::getMessage);
+            assertEquals(1, valueOf(database, "SELECT count(*) FROM notes"));
         }
     }
 
