@@ -8,16 +8,11 @@ import io.muster.admin.access.Role;
 import io.muster.admin.access.TokenFile;
 import io.muster.admin.monitor.ClusterMonitor;
 import io.muster.admin.recorded.Recordings;
-import io.muster.console.crash.CrashReader;
-import io.muster.console.find.Records;
+import io.muster.console.cluster.ClusterCall;
+import io.muster.console.cluster.DirectCluster;
+import io.muster.console.cluster.world.WorldCall;
 import io.muster.console.local.LocalCluster;
 import io.muster.console.local.LocalNode;
-import io.muster.console.match.MatchNodes;
-import io.muster.console.operate.OperationClient;
-import io.muster.console.report.ClusterReport;
-import io.muster.console.settings.KnownSettings;
-import io.muster.console.world.WorldCall;
-import io.muster.console.world.WorldCalls;
 import io.muster.node.error.ErrorCode;
 import io.muster.replay.backup.BackupText;
 import io.vertx.core.json.JsonArray;
@@ -32,7 +27,6 @@ import java.net.HttpURLConnection;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Function;
 
 /** Finds the code that handles an operation of the contract. */
@@ -46,13 +40,13 @@ final class ApiHandlers
     private final Recordings recordings;
     private final ChangeLimit changes;
     private final NanoClock clock;
-    private final ClusterReport report;
+    private final DirectCluster cluster;
     private final RecordReads records;
     private final OperationCalls operations;
     private final TokenCalls tokens;
     private final WorldEndpoints world;
 
-    ApiHandlers(final LocalCluster cluster, final TokenFile tokenFile, final AdminSettings settings,
+    ApiHandlers(final LocalCluster masters, final TokenFile tokenFile, final AdminSettings settings,
         final ClusterMonitor monitor, final NanoClock clock)
     {
         this.settings = settings;
@@ -60,12 +54,11 @@ final class ApiHandlers
         this.clock = clock;
         recordings = new Recordings(settings.dataDir());
         changes = new ChangeLimit(settings.changesPerMinute());
-        final OperationClient client = new OperationClient(cluster);
-        report = new ClusterReport(cluster);
+        cluster = new DirectCluster(masters, monitor::cluster);
         records = new RecordReads(monitor);
-        operations = new OperationCalls(cluster, client, settings);
-        tokens = new TokenCalls(tokenFile, client);
-        world = new WorldEndpoints(new WorldCalls(monitor::cluster, client));
+        operations = new OperationCalls(masters, cluster, settings);
+        tokens = new TokenCalls(tokenFile, cluster.operations());
+        world = new WorldEndpoints(cluster.world());
     }
 
     private static ApiReply readContract()
@@ -106,8 +99,7 @@ final class ApiHandlers
         return switch (id)
         {
             case "getContract" -> (request) -> contract;
-            case "getCluster" -> (request) -> ApiReply.of(report.summary());
-            case "listMasters" -> (request) -> ApiReply.of(report.masters());
+            case "listRecords" -> (request) -> records.page(request, request.parameter("table", ""), List.of());
             case "beginOperation" -> (request) ->
             {
                 OperationRules.of(model).check(request);
@@ -119,7 +111,7 @@ final class ApiHandlers
             case "createToken" -> tokens::create;
             case "revokeToken" -> tokens::revoke;
             case "getCaller" -> this::caller;
-            case "checkOperation" -> operations::check;
+            case "checkOperation" -> (request) -> operations.check(request, model.getJsonObject("x-kind-needs"));
             case "addShard" -> world::addShard;
             default -> WorldCall.of(id).map(world::handlerOf).orElseGet(() -> readerOf(id).andThen(ApiReply::of));
         };
@@ -134,17 +126,18 @@ final class ApiHandlers
             case "getRates" -> (request) -> monitor.rates(Long.parseLong(request.parameter("spanMs", "600000")));
             case "listTimeline" -> (request) -> items(monitor.events());
             case "getProcess" -> (request) -> statusOf(request.parameter("name", ""));
-            case "listSettings" -> (request) -> items(KnownSettings.read(monitor.cluster()).rows(request.flag("all")));
             case "listBackups" -> (request) -> items(BackupText.list(Path.of(settings.backupDir())));
-            case "listQueues" -> (request) -> items(new MatchNodes(monitor.cluster()).queues());
-            case "explainMatch" -> (request) -> JSON.valueToTree(
-                Map.of("explanations", new MatchNodes(monitor.cluster()).explain(request.id())));
-            case "getCrash" -> (request) -> new CrashReader(new Records(monitor.replicas())).of(request.id());
             case "replayLog" -> (request) -> recordings.replay(request.parameters());
             case "getUserMessages" -> (request) -> recordings.messagesOfUser(request.id());
             case "getInstanceMessages" -> (request) -> recordings.messagesOfInstance(request.id());
-            default -> throw new IllegalStateException("the operation " + id + " has no handler");
+            default -> callerOf(ClusterCall.of(id)
+                .orElseThrow(() -> new IllegalStateException("the operation " + id + " has no handler")));
         };
+    }
+
+    private Function<ApiRequest, JsonNode> callerOf(final ClusterCall call)
+    {
+        return (request) -> cluster.call(call, request.arguments());
     }
 
     ApiReply caller(final ApiRequest request)
@@ -155,10 +148,10 @@ final class ApiHandlers
 
     private JsonNode statusOf(final String name)
     {
-        final LocalCluster cluster = monitor.cluster();
-        final LocalNode node = cluster.nodes().stream().filter((listed) -> listed.name().equals(name)).findFirst()
+        final LocalCluster all = monitor.cluster();
+        final LocalNode node = all.nodes().stream().filter((listed) -> listed.name().equals(name)).findFirst()
             .orElseThrow(() -> ErrorCode.NODE_UNKNOWN.exception("admin.hostsFile does not list " + name));
-        return cluster.page(node, "/status").orElseThrow(() -> ErrorCode.NOT_UP.exception(name + " does not reply"));
+        return all.page(node, "/status").orElseThrow(() -> ErrorCode.NOT_UP.exception(name + " does not reply"));
     }
 
     private static JsonNode items(final List<ObjectNode> rows)

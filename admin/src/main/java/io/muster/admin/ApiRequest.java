@@ -1,7 +1,9 @@
 package io.muster.admin;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.admin.access.Caller;
+import io.muster.console.cluster.Cluster;
 
 import java.util.Map;
 
@@ -30,5 +32,13 @@ record ApiRequest(Caller caller, String via, Map<String, String> parameters, Str
     long id()
     {
         return Long.parseLong(parameters.get("id"));
+    }
+
+    /** Returns the body with the parameters, which are texts. */
+    ObjectNode arguments()
+    {
+        final ObjectNode arguments = Cluster.arguments();
+        parameters.forEach(arguments::put);
+        return body instanceof ObjectNode fields ? arguments.setAll(fields) : arguments;
     }
 }

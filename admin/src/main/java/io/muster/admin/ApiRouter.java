@@ -35,7 +35,8 @@ import java.util.function.Function;
  */
 final class ApiRouter
 {
-    private static final int BODY_BYTES_MAX = 16 << 10;
+    /** The definition of a queue has up to 32,000 bytes without its spaces. */
+    private static final int BODY_BYTES_MAX = 64 << 10;
     private static final int INTERNAL_ERROR = 500;
     /** Failures for which Vert.x has no exception, or one of its own. */
     private static final List<Integer> FAILURES = List.of(400, 401, 404, 405, 406, 413, 415, 431, INTERNAL_ERROR);

@@ -1,14 +1,11 @@
 package io.muster.admin;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.admin.access.Caller;
 import io.muster.codecs.OperationKind;
-import io.muster.codecs.TargetKind;
-import io.muster.console.find.Records;
-import io.muster.console.find.Replicas;
-import io.muster.console.find.TargetFinder;
+import io.muster.console.cluster.DirectCluster;
+import io.muster.console.cluster.OperationPlan;
 import io.muster.console.local.HostsFile;
 import io.muster.console.local.LocalCluster;
 import io.muster.console.local.LocalNode;
@@ -18,15 +15,14 @@ import io.muster.console.master.MasterPages;
 import io.muster.console.operate.DrainOptions;
 import io.muster.console.operate.Operation;
 import io.muster.console.operate.OperationClient;
-import io.muster.console.operate.OperationClient.OperationSteps;
 import io.muster.console.operate.OperationRequest;
 import io.muster.console.operate.OperationTarget;
 import io.muster.console.operate.leader.LeaderChangeRequest;
 import io.muster.console.operate.node.HostedNodes;
 import io.muster.console.operate.node.NodeOperation;
-import io.muster.console.settings.SettingChange;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
+import io.vertx.core.json.JsonObject;
 
 import java.net.HttpURLConnection;
 import java.nio.ByteBuffer;
@@ -37,7 +33,6 @@ import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
@@ -53,26 +48,24 @@ final class OperationCalls
     private static final long KEY_MAX = 1_000_000_000_000_000_000L;
 
     private static final long SNAPSHOT_MS = TimeUnit.MINUTES.toMillis(10);
-    private static final long DEADLINE_MS = TimeUnit.HOURS.toMillis(1);
     /** A roll has its plan after the parameters of the request, so that a console can resume it. */
     private static final String ROLL_PLAN = " nodes=.* sinceMs=\\d+$";
     /** A script may repeat a request of the web console. */
     private static final String VIA = "^via=\\w+";
     private static final long GRACE_MS = TimeUnit.SECONDS.toMillis(30);
-    private static final long SPREAD_MS = TimeUnit.SECONDS.toMillis(30);
 
     private final Set<Long> keysInUse = ConcurrentHashMap.newKeySet();
     private final LocalCluster cluster;
     private final OperationClient operations;
     private final AdminSettings settings;
-    private final TargetFinder targets;
+    private final DirectCluster direct;
 
-    OperationCalls(final LocalCluster cluster, final OperationClient operations, final AdminSettings settings)
+    OperationCalls(final LocalCluster cluster, final DirectCluster direct, final AdminSettings settings)
     {
         this.cluster = cluster;
-        this.operations = operations;
+        this.direct = direct;
         this.settings = settings;
-        targets = new TargetFinder(new Records(new Replicas(cluster, cluster.nodes(ProcessKind.MASTER))));
+        operations = direct.operations();
     }
 
     /**
@@ -122,16 +115,24 @@ final class OperationCalls
         final Set<String> names = new TreeSet<>();
         request.body().fieldNames().forEachRemaining(names::add);
         names.stream().filter((name) -> !name.equals("kind") && !name.equals("reason")).forEach((name) ->
-            text.append(' ').append(name).append('=').append(request.body().path(name).asText()));
+            text.append(' ').append(name).append('=').append(textOf(request.body().path(name))));
         // The plan of a roll has the same values, and there is no space for both.
         final boolean isRoll = request.body().path("kind").asText().equals("roll");
         return "via=" + request.via() + " role=" + request.caller().role().word() +
             (isRoll ? " request=" + Integer.toHexString(text.toString().hashCode()) : text);
     }
 
+    /** The definition of a queue is too long for the log. */
+    private static String textOf(final JsonNode value)
+    {
+        return value.isObject() ? Integer.toHexString(value.toString().hashCode()) : value.asText();
+    }
+
     private static Operation requireSame(final Operation known, final ApiRequest request, final String parameters)
     {
-        if (!List.of(request.body().path("kind").asText().split("-")).contains(known.kind()) ||
+        // Below feature level 5 the change of a queue is recorded as that of a setting.
+        final String kind = request.body().path("kind").asText();
+        if (!List.of((kind.equals("change-queue") ? "queue-setting" : kind).split("-")).contains(known.kind()) ||
             !known.text("parameters").replaceFirst(ROLL_PLAN, "").replaceFirst(VIA, "")
                 .equals(parameters.replaceFirst(VIA, "")))
         {
@@ -143,49 +144,56 @@ final class OperationCalls
     /** @param completion adds the operator, the parameters and the key to a request. */
     private Operation begin(final ApiRequest request, final UnaryOperator<OperationRequest> completion)
     {
-        final JsonNode body = request.body();
-        final String target = body.path("target").asText();
-        final String reason = body.path("reason").asText();
-        final OperationKind kind = kindOf(body);
-        return switch (kind)
+        final OperationPlan plan = plan(request.caller(), request.body());
+        final Operation begun = operations.begin(completion.apply(plan.request()));
+        if (plan.stepsOrNull() == null)
         {
-            case CHANGE_SETTING ->
+            return begun;
+        }
+        return plan.isLong() ? runInBackground(begun, () -> operations.run(begun, plan.stepsOrNull())) :
+            operations.run(begun, plan.stepsOrNull());
+    }
+
+    /** @throws io.muster.node.error.CodedException the precondition that does not hold. */
+    private OperationPlan plan(final Caller caller, final JsonNode body)
+    {
+        final String reason = body.path("reason").asText();
+        return switch (body.path("kind").asText())
+        {
+            case "snapshot" ->
             {
-                final SettingChange change = SettingChange.of(cluster, target, body.path("value").asText());
-                yield operations.run(
-                    completion.apply(change.request(reason)), (operation, progress) -> change.apply(cluster));
+                final long waitMs = body.path("timeoutMs").asLong(SNAPSHOT_MS);
+                yield new OperationPlan(OperationRequest.of(OperationKind.SNAPSHOT, OperationTarget.CLUSTER, reason)
+                    .withTimeout(Duration.ofMillis(Math.max(waitMs, SNAPSHOT_MS))),
+                    (operation, progress) -> ClusterSnapshot.take(MasterPages.of(cluster), waitMs).result(), true);
             }
-            case SNAPSHOT -> runInBackground(
-                operations.begin(completion.apply(OperationRequest.of(kind, OperationTarget.CLUSTER, reason)
-                    .withTimeout(Duration.ofMillis(SNAPSHOT_MS)))),
-                (operation, progress) -> ClusterSnapshot.take(
-                    MasterPages.of(settings.masters(), settings.statusTokenFile()), SNAPSHOT_MS).result());
-            case START, STOP, RESTART, REPLACE, ROLL, DRILL ->
+            case "start", "stop", "restart", "replace", "roll", "drill" ->
             {
-                final NodeOperation change = nodeOperation(kind, request);
-                yield runInBackground(operations.begin(completion.apply(change.request())), change.steps());
+                final NodeOperation change = nodeOperation(caller, body);
+                yield new OperationPlan(change.request(), change.steps(), true);
             }
-            case DRAIN -> operations.begin(completion.apply(
-                drainOptions(body).request(new OperationTarget(TargetKind.NODE, targets.nodeId(target)), reason)));
-            default -> operations.begin(completion.apply(
-                OperationRequest.of(kind, targetOf(kind, target, body), reason).withTimeout(TIMEOUT)));
+            case "promote", "demote" -> OperationPlan.ofMasters(
+                OperationRequest.of(kindOf(body), OperationTarget.of(masterOf(body)), reason).withTimeout(TIMEOUT));
+            default -> direct.plan(body);
         };
     }
 
-    /** Checks the preconditions of an operation, and changes nothing. The log makes further checks when it begins. */
-    ApiReply check(final ApiRequest request)
+    /**
+     * Checks the preconditions of an operation, and changes nothing. The log makes further checks when it begins.
+     *
+     * @param needs the fields that each kind needs.
+     */
+    ApiReply check(final ApiRequest request, final JsonObject needs)
     {
-        final ObjectNode body = JsonNodeFactory.instance.objectNode();
-        request.parameters().forEach(body::put);
-        final OperationKind kind = kindOf(body);
+        final ObjectNode body = request.arguments();
         try
         {
-            switch (kind)
+            OperationRules.requireFields(needs, body);
+            if (kindOf(body) == OperationKind.START)
             {
-                case PROMOTE, DEMOTE, KICK, CLOSE_INSTANCE -> targetOf(kind, body.path("target").asText(), body);
-                case START -> requireStopped(request.caller(), body.path("target").asText());
-                default -> nodeOperation(kind, new ApiRequest(request.caller(), request.via(), Map.of(), null, body));
+                requireStopped(request.caller(), body.path("target").asText());
             }
+            plan(request.caller(), body);
             return ApiReply.of(body.objectNode().put("possible", true));
         }
         catch (final CodedException refusal)
@@ -219,30 +227,28 @@ final class OperationCalls
         return new HostedNodes(HostsFile.read(Path.of(settings.hostsFile())), by, reason);
     }
 
-    private NodeOperation nodeOperation(final OperationKind kind, final ApiRequest request)
+    private NodeOperation nodeOperation(final Caller caller, final JsonNode body)
     {
-        final JsonNode body = request.body();
-        final HostedNodes nodes = hostedNodes(request.caller().name(), body.path("reason").asText());
+        final OperationKind kind = kindOf(body);
+        final HostedNodes nodes = hostedNodes(caller.name(), body.path("reason").asText());
         final String target = body.path("target").asText();
         final String build = body.path("build").textValue();
         final Duration grace = Duration.ofMillis(body.path("graceMs").asLong(GRACE_MS));
         return switch (kind)
         {
             case START -> NodeOperation.start(nodes, nodes.node(target), build);
-            case ROLL -> NodeOperation.roll(nodes, target, grace, build);
+            case ROLL -> NodeOperation.roll(nodes, target, grace, build,
+                Duration.ofMillis(body.path("settleMs").asLong(NodeOperation.SETTLE.toMillis())),
+                Duration.ofMillis(body.path("timeoutMs").asLong(NodeOperation.TIMEOUT.toMillis())));
             case REPLACE -> NodeOperation.replace(
                 nodes, nodes.node(target), nodes.node(body.path("by").asText()), DrainOptions.beforeStop(grace));
             case DRILL -> NodeOperation.drill(nodes, nodes.node(target));
-            default -> NodeOperation.stop(kind, nodes, nodes.node(target), DrainOptions.beforeStop(grace), build);
+            default -> NodeOperation.stop(kind, nodes, nodes.node(target),
+                body.path("now").asBoolean() ? null : DrainOptions.beforeStop(grace), build);
         };
     }
 
     /** Carries out an operation on a thread of its own. The log contains its progress and its result. */
-    private Operation runInBackground(final Operation begun, final OperationSteps steps)
-    {
-        return runInBackground(begun, () -> operations.run(begun, steps));
-    }
-
     static Operation runInBackground(final Operation begun, final Runnable execution)
     {
         final Thread thread = new Thread(() ->
@@ -261,28 +267,11 @@ final class OperationCalls
         return begun;
     }
 
-    private static DrainOptions drainOptions(final JsonNode body)
-    {
-        return new DrainOptions(
-            Duration.ofMillis(body.path("deadlineMs").asLong(DEADLINE_MS)), body.path("atDeadline").asText("keep"),
-            Duration.ofMillis(body.path("spreadMs").asLong(SPREAD_MS)), body.path("joins").asBoolean(),
-            body.path("keep").asBoolean(), body.path("force").asBoolean());
-    }
-
-    private OperationTarget targetOf(final OperationKind kind, final String target, final JsonNode body)
-    {
-        return switch (kind)
-        {
-            case KICK -> new OperationTarget(TargetKind.USER, targets.userId(target));
-            case CLOSE_INSTANCE -> new OperationTarget(TargetKind.INSTANCE, targets.instanceId(target));
-            default -> OperationTarget.of(masterOf(kind, target, body));
-        };
-    }
-
     /** @throws io.muster.node.error.CodedException the reason for which the leader cannot change now. */
-    private LocalNode masterOf(final OperationKind kind, final String name, final JsonNode body)
+    private LocalNode masterOf(final JsonNode body)
     {
-        final boolean isPromotion = kind == OperationKind.PROMOTE;
+        final String name = body.path("target").asText();
+        final boolean isPromotion = kindOf(body) == OperationKind.PROMOTE;
         final Long expectedTerm = body.has("expectTerm") ? body.path("expectTerm").asLong() : null;
         LeaderChangeRequest.requirePossible(cluster, isPromotion ? name : null, expectedTerm);
         final LocalNode leader = cluster.leader().orElseThrow(() ->

@@ -2,11 +2,11 @@ package io.muster.admin;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.muster.console.cluster.world.Requester;
+import io.muster.console.cluster.world.ShardAddition;
+import io.muster.console.cluster.world.WorldCall;
+import io.muster.console.cluster.world.WorldCalls;
 import io.muster.console.operate.Operation;
-import io.muster.console.world.Requester;
-import io.muster.console.world.ShardAddition;
-import io.muster.console.world.WorldCall;
-import io.muster.console.world.WorldCalls;
 import io.muster.node.error.ErrorCode;
 
 import java.util.function.Function;

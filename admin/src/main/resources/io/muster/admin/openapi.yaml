@@ -93,6 +93,26 @@ paths:
       x-table: mailboxes
       parameters: *query
       responses: *records
+  /v1/tables/{table}:
+    get:
+      operationId: listRecords
+      summary: The records of any table of `muster find`, such as rooms.
+      x-role: operator
+      parameters:
+        - name: table
+          in: path
+          required: true
+          description: The name of the table.
+          schema: {type: string, pattern: "^[a-z0-9-]{1,12}$"}
+          example: rooms
+        - {$ref: "#/components/parameters/where"}
+        - {$ref: "#/components/parameters/order"}
+        - {$ref: "#/components/parameters/limit"}
+        - {$ref: "#/components/parameters/after"}
+        - {$ref: "#/components/parameters/explain"}
+      responses:
+        "200": {$ref: "#/components/responses/Records"}
+        default: {$ref: "#/components/responses/Problem"}
   /v1/operations:
     get:
       operationId: listOperations
@@ -107,7 +127,8 @@ paths:
       summary: Changes the cluster.
       description: |
         The reply comes when the log has the request; GET its Location for the result. A repetition with the same
-        Idempotency-Key returns the same operation.
+        Idempotency-Key returns the same operation. `x-kind-needs` has the required fields of each kind; `a|b` requires
+        exactly one of them.
       x-role: operator
       x-kind-roles:
         promote: operator
@@ -121,19 +142,41 @@ paths:
         restart: operator
         replace: operator
         roll: operator
+        change-queue: operator
+        replace-ranges: operator
         drill: admin
         change-setting: admin
+        finalize: admin
+      x-kind-needs: &needs
+        promote: [target]
+        drain: [target]
+        kick: [target]
+        close-instance: [target]
+        start: [target]
+        stop: [target]
+        restart: [target]
+        replace: [target, by]
+        roll: [target]
+        change-queue: [target, definition|state|splitAt]
+        replace-ranges: [target, by]
+        drill: [target]
+        change-setting: [target, value]
+        finalize: [target]
       x-kind-options:
         promote: [expectTerm]
         demote: [expectTerm]
         drain: [deadlineMs, atDeadline, spreadMs, joins, keep, force]
         start: [build]
-        stop: [graceMs]
-        restart: [graceMs, build]
+        stop: [graceMs, now]
+        restart: [graceMs, now, build]
         replace: [graceMs, by]
-        roll: [graceMs, build]
+        roll: [graceMs, build, settleMs, timeoutMs]
+        snapshot: [timeoutMs]
+        change-queue: [definition, state, splitAt]
+        replace-ranges: [by]
         change-setting: [value]
-      x-option-roles: {force: admin}
+        finalize: [withoutBackup]
+      x-option-roles: {force: admin, now: admin}
       parameters:
         - {$ref: "#/components/parameters/key"}
       requestBody:
@@ -148,13 +191,14 @@ paths:
                 kind:
                   type: string
                   enum: [promote, demote, drain, snapshot, kick, close-instance, start, stop, restart, roll, drill,
-                         replace, change-setting]
+                         replace, change-setting, change-queue, replace-ranges, finalize]
                 target:
                   type: string
                   maxLength: 64
                   description: |
-                    Name of a master; id or name of a node; id or name of a user; id of an instance; name of a setting.
-                    Missing for snapshot. For a roll: all, or names and kinds of nodes, separated by commas.
+                    Name of a master; id or name of a node; id or name of a user; id of an instance; name of a setting
+                    or a queue; a version. Missing for snapshot. For a roll: all, or names and kinds of nodes, separated
+                    by commas.
                 reason: {type: string, maxLength: 160, pattern: "^[^\\x00-\\x1f]*$"}
                 by: {type: string, maxLength: 64, description: The node that replaces the target.}
                 expectTerm: {type: integer, minimum: 0, description: Refuse if another term has begun.}
@@ -185,6 +229,21 @@ paths:
                   type: string
                   pattern: "^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$"
                   description: Start another build, by the name of its directory.
+                now: {type: boolean, description: "Without a drain or a handover, even if no other node is ready."}
+                settleMs:
+                  type: integer
+                  minimum: 0
+                  maximum: 3600000
+                  description: Each node must be ready for this time before the next restarts, by default 5 seconds.
+                timeoutMs:
+                  type: integer
+                  minimum: 1
+                  maximum: 86400000
+                  description: The longest wait for each node of a roll (2 minutes), or for a snapshot (10 minutes).
+                definition: {type: object, description: "The whole queue, with `game` and `ruleSet`."}
+                state: {type: string, enum: [open, paused, deleted], description: The new state of the queue.}
+                splitAt: {type: number, description: The lowest key of a new range of the queue.}
+                withoutBackup: {type: boolean, description: Finalize also if there is no recent backup.}
             examples:
               start: {value: {kind: start, target: game-2}}
               stop: {value: {kind: stop, target: game-2, graceMs: 600000}}
@@ -200,6 +259,10 @@ paths:
               kick: {value: {kind: kick, target: ada, reason: insults in the chat}}
               close-instance: {value: {kind: close-instance, target: "281"}}
               change-setting: {value: {kind: change-setting, target: master.grace, value: 20s}}
+              pause-queue: {value: {kind: change-queue, target: arena, state: paused}}
+              split-range: {value: {kind: change-queue, target: connect-four, splitAt: 1500}}
+              replace-ranges: {value: {kind: replace-ranges, target: match-1, by: match-2}}
+              finalize: {value: {kind: finalize, target: 0.2.0}}
       responses:
         "200": {$ref: "#/components/responses/Record"}
         "202": {$ref: "#/components/responses/Record"}
@@ -311,6 +374,7 @@ paths:
       operationId: checkOperation
       summary: Checks the preconditions of an operation, and changes nothing.
       x-role: operator
+      x-kind-needs: *needs
       parameters:
         - name: kind
           in: path
@@ -350,6 +414,14 @@ paths:
       summary: Elections, faults, alerts, new builds and snapshots that the admin process has seen, newest first.
       x-role: viewer
       responses: *records
+  /v1/processes:
+    get:
+      operationId: listProcesses
+      summary: The name, kind and id of each master, and of each node in admin.hostsFile.
+      x-role: viewer
+      responses:
+        "200": {$ref: "#/components/responses/Records"}
+        default: {$ref: "#/components/responses/Problem"}
   /v1/processes/{name}:
     get:
       operationId: getProcess
@@ -363,6 +435,86 @@ paths:
           schema: {type: string, maxLength: 64}
           example: master-0
       responses: *record
+  /v1/games:
+    get:
+      operationId: listGames
+      summary: The game types that the game nodes in admin.hostsFile run.
+      x-role: viewer
+      responses:
+        "200": {$ref: "#/components/responses/Records"}
+        default: {$ref: "#/components/responses/Problem"}
+  /v1/snapshots:
+    get:
+      operationId: listSnapshots
+      summary: The newest snapshot of each master that replies.
+      x-role: viewer
+      responses:
+        "200": {$ref: "#/components/responses/Records"}
+        default: {$ref: "#/components/responses/Problem"}
+  /v1/upgrade:
+    get:
+      operationId: getUpgrade
+      summary: The feature level of the cluster, and the version of each process.
+      x-role: viewer
+      responses:
+        "200": {$ref: "#/components/responses/Record"}
+        default: {$ref: "#/components/responses/Problem"}
+  /v1/upgrade/{version}:
+    get:
+      operationId: checkUpgrade
+      summary: Checks the preconditions of the operation finalize. `isNeeded` is false if it would change nothing.
+      x-role: operator
+      parameters:
+        - name: version
+          in: path
+          required: true
+          description: The version that all processes run.
+          schema: {type: string, maxLength: 64}
+          example: 0.2.0
+        - name: withoutBackup
+          in: query
+          description: As for the operation.
+          schema: {type: boolean, default: false}
+      responses:
+        "200": {$ref: "#/components/responses/Record"}
+        default: {$ref: "#/components/responses/Problem"}
+  /v1/users/{user}/revoke-keys:
+    post:
+      operationId: revokeKeys
+      summary: Makes the keys of a user invalid, and disconnects the user.
+      x-role: operator
+      parameters:
+        - name: user
+          in: path
+          required: true
+          description: The id or the name of the user.
+          schema: {type: string, maxLength: 128}
+          example: ada
+        - {$ref: "#/components/parameters/key"}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              properties:
+                clientId: {type: boolean, description: Nobody can log in as this guest again.}
+            examples:
+              keys: {value: {clientId: false}}
+      responses:
+        "200": {$ref: "#/components/responses/Record"}
+        default: {$ref: "#/components/responses/Problem"}
+  /v1/keys/revoke:
+    post:
+      operationId: revokeAllKeys
+      summary: Makes the keys of all users invalid. Everybody stays connected.
+      x-role: admin
+      parameters:
+        - {$ref: "#/components/parameters/key"}
+      responses:
+        "200": {$ref: "#/components/responses/Record"}
+        default: {$ref: "#/components/responses/Problem"}
   /v1/backups:
     get:
       operationId: listBackups

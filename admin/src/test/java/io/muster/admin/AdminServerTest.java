@@ -2,11 +2,15 @@ package io.muster.admin;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.admin.access.Role;
 import io.muster.admin.access.StreamLimit;
 import io.muster.admin.access.TokenFile;
+import io.muster.console.cluster.AdminClient;
+import io.muster.console.cluster.Cluster;
+import io.muster.console.cluster.ClusterCall;
+import io.muster.console.cluster.world.WorldCall;
 import io.muster.console.local.PortBlock;
-import io.muster.console.remote.AdminClient;
 import io.muster.node.Await;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
@@ -39,9 +43,13 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -158,6 +166,7 @@ class AdminServerTest
         assertTrue(calls.size() > 22, calls::toString);
         for (final ContractCall call : calls)
         {
+            CLOCK.advance(TimeUnit.MINUTES.toNanos(1));
             for (final Role role : Role.values())
             {
                 final HttpResponse<InputStream> response = CLIENT.send(
@@ -204,6 +213,68 @@ class AdminServerTest
         final HttpResponse<String> kick = post("{\"kind\": \"kick\", \"target\": \"ada\", \"force\": true}", token);
         assertProblem(400, "M0370", kick);
         assertTrue(kick.body().contains("kick has no option force"), kick::body);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', value = {
+        "{'kind': 'promote'}                                    | promote needs the field target",
+        "{'kind': 'kick', 'target': ' '}                        | kick needs the field target",
+        "{'kind': 'replace', 'target': 'game-1'}                | replace needs the field by",
+        "{'kind': 'change-setting', 'target': 'master.grace'}   | change-setting needs the field value",
+        "{'kind': 'change-queue', 'target': 'a'}                | exactly one of the fields definition, state, splitAt",
+        "{'kind': 'snapshot', 'target': 'master-0'}             | snapshot has no target",
+        "{'kind': 'promote', 'traget': 'master-0'}              | the field traget is unknown",
+        "{'kind': 'promote', 'target': 0}                       | the field target is invalid",
+        "{'kind': 'promotion'}                                  | the field kind is invalid" })
+    void shouldNameTheFieldThatIsMissingOrWrong(final String body, final String detail) throws Exception
+    {
+        final HttpResponse<String> response = post(body.replace('\'', '"'), token);
+        assertProblem(400, "M0370", response);
+        assertTrue(response.body().contains(detail), response::body);
+    }
+
+    /** Each field of each example of the contract gets a wrong type, and is then left out. */
+    @Test
+    void shouldNameTheFieldOnEveryRoute() throws Exception
+    {
+        for (final ContractCall call : ContractCall.all().stream().filter((it) -> !it.body().isEmpty()).toList())
+        {
+            final ObjectNode valid = (ObjectNode)new ObjectMapper().readTree(call.body());
+            for (final String field : valid.propertyStream().map(Map.Entry::getKey).toList())
+            {
+                CLOCK.advance(TimeUnit.HOURS.toNanos(1));
+                final HttpResponse<String> wrong =
+                    post(call.path(), valid.deepCopy().set(field, valid.arrayNode()).toString(), token);
+                assertTrue(wrong.body().contains("the field " + field + " is invalid"), call + wrong.body());
+                final HttpResponse<String> lacking =
+                    post(call.path(), valid.deepCopy().without(field).toString(), token);
+                assertTrue(lacking.statusCode() == 400 ? lacking.body().contains(field) :
+                    !field.matches("kind|target|by|value"), call + " without " + field + lacking.body());
+            }
+        }
+        assertTrue(get("/v1/checks/promote").body().contains("promote needs the field target"));
+    }
+
+    @Test
+    void shouldHaveTheEndpointOfEveryCallOfACluster() throws Exception
+    {
+        final JsonNode paths = new ObjectMapper().readTree(get("/v1/openapi.json").body()).path("paths");
+        final Function<String, String> idOf = (route) -> paths.path(route.split(" ")[1])
+            .path(route.split(" ")[0].toLowerCase(Locale.ROOT)).path("operationId").asText();
+        Stream.of(ClusterCall.values())
+            .forEach((call) -> assertEquals(Optional.of(call), ClusterCall.of(idOf.apply(call.route()))));
+        Stream.of(WorldCall.values())
+            .forEach((call) -> assertEquals(Optional.of(call), WorldCall.of(idOf.apply(call.route()))));
+    }
+
+    @Test
+    void shouldTellAClientThatTheTokenOfItsChangeIsInvalid() throws Exception
+    {
+        final Path other = Files.writeString(Files.createTempFile(folder, "other", ""), AccessToken.random().value());
+        final AdminClient client = new AdminClient("http://127.0.0.1:" + server.port(), other, null);
+
+        assertEquals(ErrorCode.TOKEN_INVALID, assertThrows(CodedException.class,
+            () -> client.post("/v1/operations", Cluster.change("snapshot", "", ""), "key-of-a-test")).error());
     }
 
     @Test

@@ -4,25 +4,27 @@ import io.muster.client.SessionNode;
 import io.muster.client.simulation.PlayerSimulation;
 import io.muster.client.simulation.PlayerSimulationResult;
 import io.muster.client.simulation.PlayerSimulationSettings;
+import io.muster.console.cluster.ClusterOption;
 import io.muster.console.command.GameJarsOption;
 import io.muster.console.command.JarGameNames;
 import io.muster.console.command.JsonFileOption;
 import io.muster.console.command.MusterCommand;
 import io.muster.console.command.OptionRange;
 import io.muster.console.command.ProgressLine;
-import io.muster.console.crash.CrashReader;
 import io.muster.console.crash.CrashesCommand;
+import io.muster.console.find.CrashReader;
 import io.muster.console.load.LoadOptions;
 import io.muster.console.load.ReportOption;
 import io.muster.console.load.TlsOptions;
 import io.muster.console.load.run.ConcurrentRecorder;
 import io.muster.console.load.run.LoadSource;
 import io.muster.console.local.BackgroundCluster;
-import io.muster.console.local.HostsFile;
 import io.muster.console.local.LocalCluster;
 import io.muster.console.report.StatusLine;
 import io.muster.console.report.Verdict;
 import io.muster.node.error.CodedException;
+import io.muster.node.error.ErrorCode;
+import io.muster.node.machine.Endpoint;
 import io.muster.node.machine.OpenFileLimit;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -66,7 +68,7 @@ public final class BotsCommand implements MusterCommand
     private CommandSpec spec;
 
     @Mixin
-    private DataFolderOption dataOption;
+    private ClusterOption options;
 
     @Option(
         names = "--players",
@@ -103,14 +105,11 @@ public final class BotsCommand implements MusterCommand
         names = "--nodes",
         paramLabel = "HOST:PORT",
         split = ",",
-        description = "session nodes to connect to (default: those of `muster up`)")
+        description = "session nodes to connect to (default: those of the cluster)")
     private List<String> nodes;
 
     @Mixin
     private TlsOptions tls;
-
-    @Option(names = "--hosts", paramLabel = "FILE", description = "hosts file of the cluster of --nodes, for --report")
-    private Path hosts;
 
     @Option(names = "--match", description = "get seats by tickets, in the queues that are named like the games")
     private boolean isMatched;
@@ -136,7 +135,7 @@ public final class BotsCommand implements MusterCommand
         settings.tls = tls.context();
         load.applyTo(settings);
         OpenFileLimit.ofThisProcess().require(settings.players);
-        final LocalCluster cluster = nodes == null ? BackgroundCluster.find(dataOption.data) : null;
+        final LocalCluster cluster = nodes == null ? options.data().map(BackgroundCluster::find).orElse(null) : null;
         settings.games = gamesOf(cluster, settings.games);
         settings.inputs = inputs;
         settings.hasAccounts = hasAccounts;
@@ -147,7 +146,8 @@ public final class BotsCommand implements MusterCommand
         settings.sessionNodes = sessionNodes(cluster);
         settings.finishMaxNs = TimeUnit.SECONDS.toNanos(FINISH_S);
         settings.seed = System.nanoTime();
-        final LocalCluster observed = hosts == null ? cluster : HostsFile.read(hosts).cluster();
+        final LocalCluster observed =
+            options.data().isPresent() || options.isRemote() ? cluster : options.direct().processes();
         final long startMs = System.currentTimeMillis();
         final Verdict verdict = play(settings, observed);
         if (!verdict.isOk() && observed != null)
@@ -198,7 +198,13 @@ public final class BotsCommand implements MusterCommand
 
     private List<SessionNode> sessionNodes(final LocalCluster cluster)
     {
-        final List<String> endpoints = cluster != null ? cluster.playerEndpoints() : nodes;
+        final List<String> endpoints = nodes != null ? nodes : cluster != null ? cluster.playerEndpoints() :
+            options.cluster().rows("nodes", "kind=session up=yes", null, Integer.MAX_VALUE).stream()
+                .map((row) -> Endpoint.of(row.path("playerHost").asText(), row.path("tcpPort").asInt())).toList();
+        if (endpoints.isEmpty())
+        {
+            throw ErrorCode.NOT_UP.exception("no session node is up");
+        }
         try
         {
             return endpoints.stream().map(SessionNode::of).toList();

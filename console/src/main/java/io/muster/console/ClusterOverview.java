@@ -2,16 +2,14 @@ package io.muster.console;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.muster.console.cluster.Cluster;
+import io.muster.console.cluster.ClusterCall;
+import io.muster.console.cluster.ClusterOption;
 import io.muster.console.command.JsonFileOption;
 import io.muster.console.find.TextTable;
-import io.muster.console.local.BackgroundCluster;
-import io.muster.console.remote.RecordReader;
-import io.muster.console.remote.ServerOption;
-import io.muster.console.report.ClusterReport;
 
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
@@ -20,35 +18,19 @@ final class ClusterOverview
 {
     private static final int OPERATIONS = 5;
 
-    private final ServerOption server;
+    private final ClusterOption options;
 
-    ClusterOverview(final ServerOption server)
+    ClusterOverview(final ClusterOption options)
     {
-        this.server = server;
-    }
-
-    private JsonNode summary()
-    {
-        return server.isRemote() ? server.client().get("/v1/cluster") :
-            new ClusterReport(BackgroundCluster.find(server.data())).summary();
-    }
-
-    private JsonNode masters()
-    {
-        return server.isRemote() ? server.client().get("/v1/masters") :
-            new ClusterReport(BackgroundCluster.find(server.data())).masters();
-    }
-
-    private List<ObjectNode> operations()
-    {
-        return new RecordReader(server).read("operations", "operations", "", "newest", OPERATIONS).rows();
+        this.options = options;
     }
 
     String json()
     {
-        final ObjectNode root = (ObjectNode)summary();
-        root.set("masterStates", masters().path("items"));
-        root.putArray("operations").addAll(operations());
+        final Cluster cluster = options.cluster();
+        final ObjectNode root = (ObjectNode)cluster.call(ClusterCall.SUMMARY, Cluster.arguments());
+        root.putArray("masterStates").addAll(cluster.items(ClusterCall.MASTERS));
+        root.putArray("operations").addAll(cluster.rows("operations", "", "newest", OPERATIONS));
         return JsonFileOption.pretty(root) + System.lineSeparator();
     }
 
@@ -64,17 +46,16 @@ final class ClusterOverview
     {
         final StringWriter text = new StringWriter();
         final PrintWriter page = new PrintWriter(text);
-        final JsonNode cluster = summary();
+        final Cluster cluster = options.cluster();
+        final JsonNode summary = cluster.call(ClusterCall.SUMMARY, Cluster.arguments());
         page.printf(Locale.ROOT, "%s  %d of %d masters up, %d may fail  %,d nodes  %,d users  %,d instances%n%n",
-            cluster.path("leader").isNull() ? "No master leads." :
-                cluster.path("leader").asText() + " leads (term " + cluster.path("term").asLong() + ")",
-            cluster.path("mastersUp").asInt(), cluster.path("masters").asInt(),
-            cluster.path("failureTolerance").asInt(), cluster.path("nodes").asLong(),
-            cluster.path("users").asLong(), cluster.path("instances").asLong());
-        final List<ObjectNode> masters = new ArrayList<>();
-        masters().path("items").forEach((item) -> masters.add(complete((ObjectNode)item)));
-        new TextTable(masters).print(page);
-        final List<ObjectNode> operations = operations();
+            summary.path("leader").isNull() ? "No master leads." :
+                summary.path("leader").asText() + " leads (term " + summary.path("term").asLong() + ")",
+            summary.path("mastersUp").asInt(), summary.path("masters").asInt(),
+            summary.path("failureTolerance").asInt(), summary.path("nodes").asLong(),
+            summary.path("users").asLong(), summary.path("instances").asLong());
+        new TextTable(cluster.items(ClusterCall.MASTERS).stream().map(ClusterOverview::complete).toList()).print(page);
+        final List<ObjectNode> operations = cluster.rows("operations", "", "newest", OPERATIONS);
         if (!operations.isEmpty())
         {
             page.println();

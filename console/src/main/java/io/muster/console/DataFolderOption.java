@@ -4,7 +4,7 @@ import picocli.CommandLine.Option;
 
 import java.nio.file.Path;
 
-/** The option {@code --data}, shared by all commands that use the cluster of {@code up}. */
+/** The option {@code --data}, the directory of the cluster of {@code up}. */
 public final class DataFolderOption
 {
     @Option(

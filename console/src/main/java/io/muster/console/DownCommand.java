@@ -1,5 +1,6 @@
 package io.muster.console;
 
+import io.muster.console.cluster.ClusterOption;
 import io.muster.console.command.MusterCommand;
 import io.muster.console.local.BackgroundCluster;
 import picocli.CommandLine.Command;
@@ -26,12 +27,12 @@ public final class DownCommand implements MusterCommand
     private CommandSpec spec;
 
     @Mixin
-    private DataFolderOption dataOption;
+    private ClusterOption options;
 
     @Override
     public Integer call()
     {
-        spec.commandLine().getOut().println(BackgroundCluster.stop(dataOption.data) + " nodes stopped.");
+        spec.commandLine().getOut().println(BackgroundCluster.stop(options.requireData()) + " nodes stopped.");
         return 0;
     }
 }

@@ -1,29 +1,15 @@
 package io.muster.console;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import io.muster.console.command.JsonFileOption;
+import io.muster.console.cluster.ClusterOption;
+import io.muster.console.cluster.RecordSearch;
 import io.muster.console.command.MusterCommand;
 import io.muster.console.command.OptionRange;
-import io.muster.console.find.RecordFinder;
-import io.muster.console.find.RecordQuery;
-import io.muster.console.find.Replicas;
-import io.muster.console.local.BackgroundCluster;
-import io.muster.console.local.LocalCluster;
-import io.muster.console.local.LocalNode;
-import io.muster.console.local.ProcessKind;
-import io.muster.console.remote.RecordPage;
-import io.muster.console.remote.RecordReader;
-import io.muster.console.remote.ServerOption;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
-
-import java.io.PrintWriter;
-import java.util.List;
 
 /** Queries a replica of the master for records. */
 @Command(
@@ -58,7 +44,7 @@ public final class FindCommand implements MusterCommand
     private CommandSpec spec;
 
     @Mixin
-    private ServerOption server;
+    private ClusterOption options;
 
     @Parameters(index = "0", paramLabel = "TABLE", description = "such as users, instances or nodes")
     private String table;
@@ -99,60 +85,9 @@ public final class FindCommand implements MusterCommand
     @Override
     public Integer call()
     {
-        final RecordQuery query = new RecordQuery(table, where, order, isExplained);
-        if (server.isRemote())
-        {
-            return findRemote();
-        }
-        final LocalCluster cluster = BackgroundCluster.find(server.data());
-        final Replicas replicas = new Replicas(cluster, replicas(cluster));
-        final RecordFinder finder = new RecordFinder(replicas);
-        finder.find(query, limit);
-
-        final PrintWriter out = spec.commandLine().getOut();
-        if (isExplained)
-        {
-            out.println(isJson ? explanation(finder, replicas.respondingReplica()) : finder.explanation());
-        }
-        else
-        {
-            new RecordPage(finder.rows(), finder.hasMore(), finder.position(), replicas.respondingReplica().name())
-                .print(out, isJson);
-        }
+        final RecordSearch search = new RecordSearch(table, where, order, limit, isExplained, true, master);
+        options.refuseWithServer("--master");
+        options.cluster().search(search).print(spec.commandLine().getOut(), isJson);
         return 0;
-    }
-
-    private int findRemote()
-    {
-        if (isExplained || master != null)
-        {
-            throw new ParameterException(spec.commandLine(), "--server supports neither --explain nor --master");
-        }
-        new RecordReader(server).read(table, table, where, order, limit).print(spec.commandLine().getOut(), isJson);
-        return 0;
-    }
-
-    /**
-     * Returns the replicas to query. Followers come first: they have the same records and less load than the leader.
-     */
-    private List<LocalNode> replicas(final LocalCluster cluster)
-    {
-        final List<LocalNode> masters = cluster.nodes(ProcessKind.MASTER);
-        if (master != null)
-        {
-            return masters.stream().filter((node) -> node.spec().number() == master).findFirst().map(List::of)
-                .orElseThrow(() -> new ParameterException(spec.commandLine(), "there is no master " + master));
-        }
-        final LocalNode leader = cluster.leader().orElse(null);
-        return masters.stream().filter(LocalNode::isAlive)
-            .sorted((a, b) -> Boolean.compare(a.equals(leader), b.equals(leader))).toList();
-    }
-
-    private static String explanation(final RecordFinder finder, final LocalNode respondingReplica)
-    {
-        return JsonFileOption.pretty(new ObjectMapper().createObjectNode()
-            .put("position", finder.position())
-            .put("answeredBy", respondingReplica.name())
-            .put("explanation", finder.explanation()));
     }
 }

@@ -1,16 +1,9 @@
 package io.muster.console;
 
-import io.muster.codecs.RefusalCode;
+import io.muster.console.cluster.Cluster;
+import io.muster.console.cluster.ClusterCall;
+import io.muster.console.cluster.ClusterOption;
 import io.muster.console.command.MusterCommand;
-import io.muster.console.find.Records;
-import io.muster.console.find.Replicas;
-import io.muster.console.find.TargetFinder;
-import io.muster.console.local.BackgroundCluster;
-import io.muster.console.local.LocalCluster;
-import io.muster.console.local.LocalNode;
-import io.muster.console.local.ProcessKind;
-import io.muster.node.error.CodedException;
-import io.muster.node.error.ErrorCode;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -19,8 +12,6 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
 import picocli.CommandLine.Spec;
-
-import java.util.List;
 
 /** Revokes the keys with which users resume their sessions. */
 @Command(
@@ -43,8 +34,6 @@ import java.util.List;
     })
 public final class RevokeKeysCommand implements MusterCommand
 {
-    private static final String ALL_USERS = "all";
-
     @Spec
     private CommandSpec spec;
 
@@ -52,7 +41,7 @@ public final class RevokeKeysCommand implements MusterCommand
     private UsersCommand users;
 
     @Mixin
-    private DataFolderOption dataOption;
+    private ClusterOption options;
 
     @Parameters(index = "0", arity = "0..1", paramLabel = "NAME", description = "name or id of the user")
     private String name;
@@ -66,10 +55,6 @@ public final class RevokeKeysCommand implements MusterCommand
     @Override
     public Integer call()
     {
-        if (users.isRemote())
-        {
-            throw new ParameterException(spec.commandLine(), "revoke does not support --server");
-        }
         if (isAll == (name != null))
         {
             throw new ParameterException(spec.commandLine(), "give either the name of a user or --all");
@@ -78,27 +63,12 @@ public final class RevokeKeysCommand implements MusterCommand
         {
             throw new ParameterException(spec.commandLine(), "--client-id needs the name of a user");
         }
-        final LocalCluster cluster = BackgroundCluster.find(dataOption.data);
-        final List<LocalNode> masters =
-            cluster.nodes(ProcessKind.MASTER).stream().filter(LocalNode::isAlive).toList();
-        revoke(cluster, masters, isAll ? ALL_USERS :
-            String.valueOf(new TargetFinder(new Records(new Replicas(cluster, masters))).userId(name)));
+        final Cluster cluster = (options.isGiven() ? options : users.clusterOption()).cluster();
+        cluster.call(isAll ? ClusterCall.REVOKE_ALL_KEYS : ClusterCall.REVOKE_KEYS,
+            isAll ? Cluster.arguments() : Cluster.arguments().put("user", name).put("clientId", isClientId));
         spec.commandLine().getOut().println(isAll ? "The keys of all users are revoked." :
             "The keys " + (isClientId ? "and the clientId " : "") + "of " + name +
             " are revoked, and it was disconnected.");
         return 0;
-    }
-
-    private void revoke(final LocalCluster cluster, final List<LocalNode> masters, final String user)
-    {
-        final String path = "/revoke-keys?user=" + user + "&clientId=" + isClientId;
-        final String code = masters.stream()
-            .flatMap((master) -> cluster.command(master, path).stream())
-            .findFirst().orElseThrow(() -> new CodedException(ErrorCode.RESULT_UNKNOWN,
-                "no master has confirmed the command; repeat it, which is harmless"));
-        if (!code.equals(RefusalCode.NONE.name()))
-        {
-            throw new CodedException(ErrorCode.TARGET_UNKNOWN, "there is no user " + name);
-        }
     }
 }

@@ -3,6 +3,7 @@ package io.muster.console;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.muster.console.cluster.ClusterOption;
 import io.muster.console.command.JsonFileOption;
 import io.muster.console.command.MusterCommand;
 import io.muster.console.host.ClusterFile;
@@ -12,7 +13,6 @@ import io.muster.console.local.LocalCluster;
 import io.muster.console.local.LocalNode;
 import io.muster.console.local.NodeStatus;
 import io.muster.console.local.ProcessKind;
-import io.muster.console.remote.ServerOption;
 import io.muster.node.machine.Endpoint;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -28,7 +28,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Shows the state of the cluster that {@code up} started, as its nodes' status pages report it. */
+/** Shows the state of a cluster, as its nodes' status pages report it. */
 @Command(
     name = "status",
     header = "Show the leader and the state of all nodes.",
@@ -52,7 +52,7 @@ public final class StatusCommand implements MusterCommand
     private CommandSpec spec;
 
     @Mixin
-    private ServerOption server;
+    private ClusterOption options;
 
     @Option(names = "--json", description = "print JSON instead of a table")
     private boolean isJson;
@@ -60,13 +60,13 @@ public final class StatusCommand implements MusterCommand
     @Override
     public Integer call()
     {
-        if (server.isRemote())
+        if (options.isRemote())
         {
-            final ClusterOverview overview = new ClusterOverview(server);
+            final ClusterOverview overview = new ClusterOverview(options);
             spec.commandLine().getOut().println((isJson ? overview.json() : overview.text()).stripTrailing());
             return 0;
         }
-        final LocalCluster cluster = BackgroundCluster.find(server.data());
+        final LocalCluster cluster = options.direct().processes();
         if (isJson)
         {
             printJson(cluster);
@@ -98,13 +98,15 @@ public final class StatusCommand implements MusterCommand
                 reported.textOrDash(NodeStatus.NODES), reported.textOrDash(NodeStatus.USERS),
                 reported.textOrDash(NodeStatus.INSTANCES));
         }
-        for (final LocalNode node : cluster.nodes(ProcessKind.SESSION))
+        // A hosts file has neither the ports for players nor the restarts.
+        for (final LocalNode node : options.data().isPresent() ? cluster.nodes(ProcessKind.SESSION) :
+            List.<LocalNode>of())
         {
             out.println("Players reach " + node + " at TCP " + Endpoint.of(node.spec().host(), node.spec().tcpPort()) +
                 " and WebSocket " + Endpoint.of(node.spec().host(), node.spec().webSocketPort()) + ".");
         }
         printWaiting(out, cluster);
-        printRestarts(out, BackgroundCluster.file(server.data()));
+        options.data().ifPresent((data) -> printRestarts(out, BackgroundCluster.file(data)));
         out.println(cluster.leader().map((leader) -> leader + " leads.").orElse("No master leads."));
     }
 
@@ -137,18 +139,20 @@ public final class StatusCommand implements MusterCommand
 
     private void printJson(final LocalCluster cluster)
     {
-        final ClusterFile file = BackgroundCluster.file(server.data());
+        final Optional<ClusterFile> file = options.data().map(BackgroundCluster::file);
         final ObjectMapper mapper = new ObjectMapper();
         final ObjectNode root = mapper.createObjectNode();
         root.put("leader", cluster.leader().map(LocalNode::name).orElse(null));
-        root.put("restartsNodes", BackgroundCluster.supervisor(file).isPresent());
+        file.ifPresent((known) -> root.put("restartsNodes", BackgroundCluster.supervisor(known).isPresent()));
         final ArrayNode nodes = root.putArray("nodes");
         for (final LocalNode node : cluster.nodes())
         {
-            final ObjectNode entry = nodes.addObject().put("name", node.name()).put("alive", node.isAlive())
-                .put("restarts", file.node(node.name()).restarts());
+            final Optional<NodeStatus> status = cluster.status(node);
+            final ObjectNode entry = nodes.addObject().put("name", node.name())
+                .put("alive", file.isPresent() ? node.isAlive() : status.isPresent());
+            file.ifPresent((known) -> entry.put("restarts", known.node(node.name()).restarts()));
             node.process().ifPresent((process) -> entry.put("pid", process.pid()));
-            cluster.status(node).ifPresent((status) -> entry.set("status", status.values()));
+            status.ifPresent((reported) -> entry.set("status", reported.values()));
         }
         spec.commandLine().getOut().println(JsonFileOption.pretty(root));
     }

@@ -1,8 +1,8 @@
 package io.muster.console;
 
+import io.muster.console.cluster.ClusterOption;
 import io.muster.console.command.MusterCommand;
 import io.muster.console.command.ProgressLine;
-import io.muster.console.remote.ServerOption;
 import io.muster.node.Await;
 import io.muster.node.error.CodedException;
 import picocli.CommandLine.Command;
@@ -32,7 +32,7 @@ public final class TopCommand implements MusterCommand
     private CommandSpec spec;
 
     @Mixin
-    private ServerOption server;
+    private ClusterOption options;
 
     @Option(names = "--once", description = "print the state once")
     private boolean isOnce;
@@ -45,7 +45,7 @@ public final class TopCommand implements MusterCommand
     {
         final PrintWriter out = spec.commandLine().getOut();
         final boolean isLive = !isOnce && !isJson && Boolean.getBoolean(ProgressLine.TERMINAL);
-        final ClusterOverview overview = new ClusterOverview(server);
+        final ClusterOverview overview = new ClusterOverview(options);
         do
         {
             final String state = isJson ? overview.json() : isLive ? textOrProblem(overview) : overview.text();

@@ -1,5 +1,6 @@
 package io.muster.console;
 
+import io.muster.console.cluster.ClusterOption;
 import io.muster.console.command.MusterCommand;
 import io.muster.console.remote.ListingOptions;
 import picocli.CommandLine.Command;
@@ -24,16 +25,16 @@ public final class UsersCommand implements MusterCommand
     @Mixin
     private ListingOptions listing;
 
-    /** True if the options name a cluster elsewhere. */
-    boolean isRemote()
+    /** Returns the options that precede a subcommand. */
+    ClusterOption clusterOption()
     {
-        return listing.isRemote();
+        return listing.clusterOption();
     }
 
     @Override
     public Integer call()
     {
-        listing.print(spec.commandLine().getOut(), "users", "users", null);
+        listing.print(spec.commandLine().getOut(), "users", null);
         return 0;
     }
 }

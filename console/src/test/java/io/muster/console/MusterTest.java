@@ -95,8 +95,8 @@ class MusterTest
     @Test
     void shouldNotRevokeKeysOfTheLocalClusterWhenAServerIsGiven()
     {
-        assertEquals(2, run("users", "--server", "https://admin.example.com:20090", "revoke", "ada"));
-        assertTrue(err.toString().contains("revoke does not support --server"), err.toString());
+        assertEquals(2, run("users", "--server", "https://127.0.0.1:1", "revoke", "ada"));
+        assertTrue(err.toString().contains("--server needs --token-file"), err.toString());
     }
 
     @Test

@@ -130,6 +130,17 @@ final class Architecture
             .flatMap((rule) -> violations(rule).stream()).toList();
     }
 
+    /** The admin API serves the cluster that commands call. Only the command that starts it knows of commands. */
+    List<String> commandsInAdmin()
+    {
+        final DescribedPredicate<JavaClass> command = describe("commands or their options", (type) ->
+            type.getDirectDependenciesFromSelf().stream()
+                .anyMatch((it) -> it.getTargetClass().getPackageName().equals("picocli")));
+        return violations(noClasses()
+            .that().resideInAPackage("io.muster.admin..").and().doNotHaveSimpleName("AdminCommand")
+            .should().dependOnClassesThat(command));
+    }
+
     /** Packages of a module have no cyclic dependencies; the module's root package composes them. */
     List<String> packageCycles()
     {

@@ -36,6 +36,12 @@ class ArchitectureTest
     }
 
     @Test
+    void shouldKeepTheAdminApiIndependentOfCommands()
+    {
+        expectNone(ARCHITECTURE.commandsInAdmin());
+    }
+
+    @Test
     void shouldHaveNoCyclesBetweenPackages()
     {
         expectNone(ARCHITECTURE.packageCycles());

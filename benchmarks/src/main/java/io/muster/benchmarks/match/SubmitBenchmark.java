@@ -11,10 +11,10 @@ import io.muster.client.ticket.TicketListener;
 import io.muster.client.ticket.TicketRequest;
 import io.muster.codecs.TicketState;
 import io.muster.codecs.match.PlayerAttributes;
+import io.muster.console.cluster.MatchNodes;
 import io.muster.console.local.ClusterPlan;
 import io.muster.console.local.LocalCluster;
 import io.muster.console.local.ProcessKind;
-import io.muster.console.match.MatchNodes;
 import io.muster.node.error.ErrorCode;
 import org.HdrHistogram.Histogram;
 

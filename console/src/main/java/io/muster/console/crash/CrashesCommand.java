@@ -4,12 +4,13 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.codecs.crash.CrashLimits;
+import io.muster.console.cluster.Cluster;
+import io.muster.console.cluster.ClusterCall;
+import io.muster.console.cluster.ClusterOption;
 import io.muster.console.command.JsonFileOption;
 import io.muster.console.command.MusterCommand;
 import io.muster.console.command.OptionRange;
-import io.muster.console.local.BackgroundCluster;
-import io.muster.console.remote.AdminClient;
-import io.muster.console.remote.ServerOption;
+import io.muster.console.find.CrashReader;
 import io.muster.node.error.ErrorCode;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -40,7 +41,7 @@ public final class CrashesCommand implements MusterCommand
     @Spec
     private CommandSpec spec;
     @Mixin
-    private ServerOption server;
+    private ClusterOption options;
     @Parameters(arity = "0..1", paramLabel = "INSTANCE", description = "only the crash of this instance")
     private Long instanceId;
     @Option(names = "--where", paramLabel = "CONDITIONS", defaultValue = "",
@@ -59,7 +60,7 @@ public final class CrashesCommand implements MusterCommand
         {
             throw ErrorCode.OPTION_INVALID.exception("the id of an instance is at least 1, not " + instanceId);
         }
-        final List<? extends JsonNode> crashes = server.isRemote() ? readRemote(server.client()) : readLocal();
+        final List<JsonNode> crashes = read(options.cluster());
         final PrintWriter out = spec.commandLine().getOut();
         if (isJson)
         {
@@ -74,17 +75,11 @@ public final class CrashesCommand implements MusterCommand
         return 0;
     }
 
-    private List<ObjectNode> readLocal()
-    {
-        final CrashReader reader = new CrashReader(BackgroundCluster.find(server.data()));
-        return instanceId == null ? reader.newest(where, limit) : List.of(reader.of(instanceId));
-    }
-
-    private List<JsonNode> readRemote(final AdminClient client)
+    private List<JsonNode> read(final Cluster cluster)
     {
         final Stream<Long> ids = instanceId != null ? Stream.of(instanceId) :
-            client.read("crashes", where, "newest", limit).rows().stream().map((row) -> row.path("id").asLong());
-        return ids.map((id) -> client.get("/v1/crashes/" + id)).toList();
+            cluster.rows("crashes", where, "newest", limit).stream().map((row) -> row.path("id").asLong());
+        return ids.map((id) -> cluster.call(ClusterCall.CRASH, Cluster.arguments().put("id", id))).toList();
     }
 
     /** Returns the lines that describe a crash of {@link CrashReader}. */

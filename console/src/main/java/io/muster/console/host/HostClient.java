@@ -5,27 +5,21 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.status.AccessToken;
+import io.muster.node.status.HttpCaller;
+import io.muster.node.status.HttpCaller.HttpReply;
 
 import java.io.IOException;
-import java.net.URI;
+import java.net.HttpURLConnection;
 import java.net.URLEncoder;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.time.Duration;
+import java.util.Map;
 
 /** Sends requests to a host agent. */
 public final class HostClient
 {
-    private static final Duration TIMEOUT = Duration.ofSeconds(5);
+    private static final HttpCaller HTTP = new HttpCaller(5_000, 5_000, null);
     private static final ObjectMapper JSON = new ObjectMapper();
-    private static final int OK = 200;
-
-    /** Shared, since each client has threads of its own. */
-    private static final HttpClient CLIENT =
-        HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(TIMEOUT).build();
     private final String address;
     private final AccessToken token;
 
@@ -41,14 +35,14 @@ public final class HostClient
     {
         if (!build.equals(HostRequest.DEFAULT_BUILD))
         {
-            send("/build?name=" + URLEncoder.encode(build, StandardCharsets.UTF_8), "GET");
+            send("/build?name=" + URLEncoder.encode(build, StandardCharsets.UTF_8), null);
         }
     }
 
     /** Sends a request. The agent carries it out later. @throws CodedException HOST_REFUSED. */
     public void send(final HostRequest request)
     {
-        send(request.path(), "POST");
+        send(request.path(), new byte[0]);
     }
 
     /**
@@ -60,7 +54,7 @@ public final class HostClient
     {
         try
         {
-            for (final JsonNode process : JSON.readTree(send("/processes", "GET")))
+            for (final JsonNode process : JSON.readTree(send("/processes", null)))
             {
                 if (process.path("name").asText().equals(name))
                 {
@@ -75,27 +69,22 @@ public final class HostClient
         throw new CodedException(ErrorCode.HOST_REFUSED, "the host agent at " + address + " has no process " + name);
     }
 
-    private String send(final String path, final String method)
+    private String send(final String path, final byte[] bodyOrNull)
     {
         try
         {
-            final HttpResponse<String> response = CLIENT.send(HttpRequest.newBuilder(
-                URI.create("http://" + address + path)).timeout(TIMEOUT).header("Authorization", token.header())
-                .method(method, HttpRequest.BodyPublishers.noBody()).build(), HttpResponse.BodyHandlers.ofString());
-            if (response.statusCode() != OK)
+            final HttpReply reply =
+                HTTP.send("http://" + address + path, Map.of("Authorization", token.header()), bodyOrNull);
+            if (!reply.isOk())
             {
-                throw new CodedException(ErrorCode.HOST_REFUSED, response.body().strip());
+                throw ErrorCode.HOST_REFUSED.exception(reply.status() == HttpURLConnection.HTTP_UNAUTHORIZED ?
+                    "the host agent at " + address + " refuses the token of hostTokenFile" : reply.text().strip());
             }
-            return response.body();
+            return reply.text();
         }
         catch (final IOException ex)
         {
             throw new CodedException(ErrorCode.HOST_REFUSED, "the host agent at " + address + " does not reply");
-        }
-        catch (final InterruptedException ex)
-        {
-            Thread.currentThread().interrupt();
-            throw new CodedException(ErrorCode.HOST_REFUSED, "interrupted");
         }
     }
 }

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -184,6 +185,14 @@ public final class LocalCluster implements AutoCloseable
             .filter((node) -> node.spec().kind() == kind && node.spec().number() == number)
             .findFirst()
             .orElseThrow(() -> new IllegalArgumentException("no " + kind.word() + "-" + number));
+    }
+
+    /** Returns the masters in the format of the setting {@code master.members}. */
+    public String members()
+    {
+        return nodes(ProcessKind.MASTER).stream().map(LocalNode::spec)
+            .map((master) -> master.number() + "=" + Endpoint.of(master.host(), master.firstPort()))
+            .collect(Collectors.joining(","));
     }
 
     /** Returns the game types that the game nodes report. */

@@ -6,24 +6,19 @@ import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.machine.Endpoint;
 import io.muster.node.status.AccessToken;
+import io.muster.node.status.HttpCaller;
+import io.muster.node.status.HttpCaller.HttpReply;
 
-import java.io.EOFException;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.net.HttpURLConnection;
-import java.net.Proxy;
-import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Optional;
 
-/**
- * An HTTP client for the nodes' status pages. That of {@code java.net.http} would make each command slower: it loads
- * TLS, and its selector thread delays the exit of the JVM.
- */
+/** Reads the nodes' status pages, and sends commands to them. */
 final class StatusClient
 {
     private static final int CONNECT_TIMEOUT_MS = 500;
@@ -81,7 +76,7 @@ final class StatusClient
     /** Sends a query to a master and returns the reply, or empty when there is none. */
     Optional<byte[]> query(final NodeSpec spec, final byte[] query)
     {
-        return send(spec, "/query", query, REPLY_TIMEOUT_MS).filter(Response::isOk).map(Response::body);
+        return send(spec, "/query", query, REPLY_TIMEOUT_MS).filter(HttpReply::isOk).map(HttpReply::body);
     }
 
     /**
@@ -92,13 +87,13 @@ final class StatusClient
      */
     Optional<String> command(final NodeSpec spec, final String path, final byte[] body)
     {
-        final Optional<Response> reply = send(spec, path, body, COMMAND_TIMEOUT_MS);
-        final String text = reply.map((it) -> new String(it.body(), StandardCharsets.UTF_8).trim()).orElse("");
+        final Optional<HttpReply> reply = send(spec, path, body, COMMAND_TIMEOUT_MS);
+        final String text = reply.map((it) -> it.text().trim()).orElse("");
         if (reply.filter((it) -> it.status() == HttpURLConnection.HTTP_BAD_REQUEST).isPresent())
         {
             throw new CodedException(ErrorCode.OPTION_INVALID, text);
         }
-        return reply.filter(Response::isOk).map((it) -> text);
+        return reply.filter(HttpReply::isOk).map((it) -> text);
     }
 
     private JsonNode parse(final byte[] body)
@@ -115,21 +110,16 @@ final class StatusClient
 
     private Optional<byte[]> get(final NodeSpec spec, final String path)
     {
-        return send(spec, path, null, REPLY_TIMEOUT_MS).filter(Response::isOk).map(Response::body);
+        return send(spec, path, null, REPLY_TIMEOUT_MS).filter(HttpReply::isOk).map(HttpReply::body);
     }
 
     /** Returns the reply, or empty when there is none. @param body of a POST, or null for a GET. */
-    private Optional<Response> send(final NodeSpec spec, final String path, final byte[] body, final int timeoutMs)
+    private Optional<HttpReply> send(final NodeSpec spec, final String path, final byte[] body, final int timeoutMs)
     {
         try
         {
-            final HttpURLConnection connection = connection(spec, path);
-            connection.setReadTimeout(timeoutMs);
-            if (body != null)
-            {
-                post(connection, body);
-            }
-            return Optional.of(Response.read(connection));
+            return Optional.of(new HttpCaller(CONNECT_TIMEOUT_MS, timeoutMs, null)
+                .send("http://" + Endpoint.resolved(spec.host(), spec.statusPort()) + path, headers(), body));
         }
         catch (final IOException ex)
         {
@@ -137,52 +127,9 @@ final class StatusClient
         }
     }
 
-    private HttpURLConnection connection(final NodeSpec spec, final String path) throws IOException
+    private Map<String, String> headers()
     {
-        final URI uri = URI.create("http://" + Endpoint.resolved(spec.host(), spec.statusPort()) + path);
-        final HttpURLConnection connection = (HttpURLConnection)uri.toURL().openConnection(Proxy.NO_PROXY);
-        connection.setConnectTimeout(CONNECT_TIMEOUT_MS);
-        connection.setInstanceFollowRedirects(false);
-        if (Files.isRegularFile(tokenFile))
-        {
-            connection.setRequestProperty(
-                "Authorization", AccessToken.read("the token of ./muster up", tokenFile).header());
-        }
-        return connection;
-    }
-
-    /** Streams the body. The JDK would send a buffered one again if the connection closed before the reply. */
-    private static void post(final HttpURLConnection connection, final byte[] body) throws IOException
-    {
-        connection.setDoOutput(true);
-        connection.setFixedLengthStreamingMode(body.length);
-        try (OutputStream out = connection.getOutputStream())
-        {
-            out.write(body);
-        }
-    }
-
-    private record Response(int status, byte[] body)
-    {
-        /** @throws IOException also if the body is shorter than announced, which the JDK does not report. */
-        static Response read(final HttpURLConnection connection) throws IOException
-        {
-            final int status = connection.getResponseCode();
-            try (InputStream in = status < HttpURLConnection.HTTP_BAD_REQUEST ?
-                connection.getInputStream() : connection.getErrorStream())
-            {
-                final byte[] body = in == null ? new byte[0] : in.readAllBytes();
-                if (body.length < connection.getContentLengthLong())
-                {
-                    throw new EOFException();
-                }
-                return new Response(status, body);
-            }
-        }
-
-        boolean isOk()
-        {
-            return status == HttpURLConnection.HTTP_OK;
-        }
+        return !Files.isRegularFile(tokenFile) ? Map.of() :
+            Map.of("Authorization", AccessToken.read("the token of ./muster up", tokenFile).header());
     }
 }

@@ -1,6 +1,8 @@
 package io.muster.console.master;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.node.MasterMembers.Member;
 
 /** The counters of one master, read from its page for other replicas. */
@@ -39,5 +41,12 @@ public record MasterPage(Member member, JsonNode counters)
     public long commitPosition()
     {
         return number("commit_position");
+    }
+
+    /** Returns the description of the newest snapshot. */
+    public ObjectNode snapshotRow()
+    {
+        return JsonNodeFactory.instance.objectNode().put("name", name()).put("position", snapshotPosition())
+            .put("bytes", number("snapshot_bytes")).put("tookMs", number("snapshot_ms"));
     }
 }

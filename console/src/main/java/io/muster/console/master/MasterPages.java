@@ -48,6 +48,12 @@ public final class MasterPages
         return new MasterPages(members, LocalCluster.ofMasters(members, Path.of(tokenFile)));
     }
 
+    /** Returns the pages of the masters among the processes of a cluster. */
+    public static MasterPages of(final LocalCluster cluster)
+    {
+        return new MasterPages(MasterMembers.parse(cluster.members()), cluster);
+    }
+
     /** Returns the pages of masters that may not exist, without a token. */
     public static MasterPages of(final MasterMembers members)
     {

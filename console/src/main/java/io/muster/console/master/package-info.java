@@ -1,7 +1,6 @@
 /**
- * The pages of a running cluster's masters, and commands that need nothing else. The cluster may run on this machine or
- * on others: its addresses and secrets come from the settings file of any of its processes.
+ * The pages of a running cluster's masters, on this machine or on others, and snapshots, which need nothing else.
  * <p>
- * Each command runs on the console's main thread.
+ * The calling thread owns each object.
  */
 package io.muster.console.master;

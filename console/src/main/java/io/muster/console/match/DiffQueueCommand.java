@@ -2,6 +2,8 @@ package io.muster.console.match;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.muster.console.cluster.ClusterOption;
+import io.muster.console.cluster.QueueRows;
 import io.muster.console.command.MusterCommand;
 import io.muster.console.rules.RuleFiles;
 import picocli.CommandLine.Command;
@@ -33,7 +35,7 @@ public final class DiffQueueCommand implements MusterCommand
     private CommandSpec spec;
 
     @Mixin
-    private MatchClusterOptions options;
+    private ClusterOption options;
 
     @Parameters(index = "0", paramLabel = "QUEUE", description = "1 to 12 of a-z, 0-9 and -")
     private String name;
@@ -46,7 +48,7 @@ public final class DiffQueueCommand implements MusterCommand
     {
         final PrintWriter out = spec.commandLine().getOut();
         final ObjectNode given = RuleFiles.read(file, spec).json;
-        final JsonNode present = options.nodes().queue(name).get("definition");
+        final JsonNode present = QueueRows.of(options.cluster()).named(name).get("definition");
         final Map<String, String> before = new TreeMap<>();
         final Map<String, String> after = new TreeMap<>();
         flatten("", present, before);

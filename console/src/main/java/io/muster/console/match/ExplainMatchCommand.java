@@ -1,5 +1,9 @@
 package io.muster.console.match;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import io.muster.console.cluster.Cluster;
+import io.muster.console.cluster.ClusterCall;
+import io.muster.console.cluster.ClusterOption;
 import io.muster.console.command.MusterCommand;
 import io.muster.console.rules.RuleFiles;
 import io.muster.node.error.ErrorCode;
@@ -31,7 +35,7 @@ public final class ExplainMatchCommand implements MusterCommand
     private CommandSpec spec;
 
     @Mixin
-    private MatchClusterOptions options;
+    private ClusterOption options;
 
     @Parameters(paramLabel = "ID", description = "a match, or the user of a ticket")
     private long id;
@@ -43,7 +47,7 @@ public final class ExplainMatchCommand implements MusterCommand
     @Override
     public Integer call()
     {
-        final List<List<String>> explanations = capture == null ? options.nodes().explain(id) :
+        final List<List<String>> explanations = capture == null ? explainLive() :
             RuleFiles.readCaptures(capture, id, spec).explanations;
         if (explanations.isEmpty())
         {
@@ -53,5 +57,11 @@ public final class ExplainMatchCommand implements MusterCommand
         explanations.forEach(
             (lines) -> spec.commandLine().getOut().println(String.join(System.lineSeparator() + "  ", lines)));
         return 0;
+    }
+
+    private List<List<String>> explainLive()
+    {
+        return options.cluster().call(ClusterCall.EXPLAIN, Cluster.arguments().put("id", id)).path("explanations")
+            .valueStream().map((lines) -> lines.valueStream().map(JsonNode::asText).toList()).toList();
     }
 }

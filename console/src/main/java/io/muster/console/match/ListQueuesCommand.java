@@ -1,6 +1,8 @@
 package io.muster.console.match;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.muster.console.cluster.ClusterOption;
+import io.muster.console.cluster.QueueRows;
 import io.muster.console.command.MusterCommand;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -27,7 +29,7 @@ public final class ListQueuesCommand implements MusterCommand
     private CommandSpec spec;
 
     @Mixin
-    private MatchClusterOptions options;
+    private ClusterOption options;
 
     @Option(names = "--json", description = "print JSON")
     private boolean isJson;
@@ -36,10 +38,10 @@ public final class ListQueuesCommand implements MusterCommand
     public Integer call()
     {
         final PrintWriter out = spec.commandLine().getOut();
-        final List<ObjectNode> rows = options.nodes().distinctQueues();
+        final List<ObjectNode> rows = QueueRows.of(options.cluster()).distinct();
         if (isJson)
         {
-            out.println(MatchNodes.json(
+            out.println(QueueText.json(
                 rows.stream().map((row) -> row.retain("queue", "version", "state", "definition")).toList()));
         }
         else if (rows.isEmpty())
@@ -48,7 +50,7 @@ public final class ListQueuesCommand implements MusterCommand
         }
         else
         {
-            MatchNodes.print(out, rows.stream().map((row) -> row.put("ranges", row.get("ranges").size())).toList(),
+            QueueText.print(out, rows.stream().map((row) -> row.put("ranges", row.get("ranges").size())).toList(),
                 "queue version state game ranges");
         }
         return 0;

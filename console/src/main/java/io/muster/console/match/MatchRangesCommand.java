@@ -2,6 +2,8 @@ package io.muster.console.match;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.muster.console.cluster.ClusterOption;
+import io.muster.console.cluster.QueueRows;
 import io.muster.console.command.MusterCommand;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -29,7 +31,7 @@ public final class MatchRangesCommand implements MusterCommand
     private CommandSpec spec;
 
     @Mixin
-    private MatchClusterOptions options;
+    private ClusterOption options;
 
     @Option(names = "--json", description = "print JSON")
     private boolean isJson;
@@ -38,10 +40,9 @@ public final class MatchRangesCommand implements MusterCommand
     public Integer call()
     {
         final PrintWriter out = spec.commandLine().getOut();
-        final MatchNodes nodes = options.nodes();
-        final List<ObjectNode> byNode = nodes.queues();
+        final QueueRows queues = QueueRows.of(options.cluster());
         final List<ObjectNode> rows = new ArrayList<>();
-        for (final ObjectNode queue : nodes.distinctQueues())
+        for (final ObjectNode queue : queues.distinct())
         {
             for (final String list : List.of("ranges", "previous"))
             {
@@ -49,10 +50,10 @@ public final class MatchRangesCommand implements MusterCommand
                 {
                     final int percent = queue.get("previousPercent").asInt();
                     final JsonNode owner =
-                        byNode.stream().filter((row) -> row.get("queue").equals(queue.get("queue")) &&
+                        queues.all().stream().filter((row) -> row.get("queue").equals(queue.get("queue")) &&
                         row.get("nodeId").equals(range.get("nodeId"))).findFirst().orElse(queue.objectNode());
                     rows.add(((ObjectNode)range).put("queue", queue.get("queue").asText()).put("epoch",
-                        queue.get("epoch").asLong()).put("node", nodes.nameOf(range.get("nodeId").asInt()))
+                        queue.get("epoch").asLong())
                         .put("tickets", owner.path("ticketsWaiting").asLong()).put("ticketsPerSecond",
                         owner.path("ticketsPerSecond").asLong()).put("state", percent == 0 ? "active" :
                         list.equals("ranges") ? "growing, " + (100 - percent) + " %" : "shrinking, " + percent + " %"));
@@ -61,11 +62,11 @@ public final class MatchRangesCommand implements MusterCommand
         }
         if (isJson)
         {
-            out.println(MatchNodes.json(rows));
+            out.println(QueueText.json(rows));
         }
         else
         {
-            MatchNodes.print(out, rows, "queue epoch from to node tickets new/s=ticketsPerSecond state");
+            QueueText.print(out, rows, "queue epoch from to node tickets new/s=ticketsPerSecond state");
         }
         return 0;
     }

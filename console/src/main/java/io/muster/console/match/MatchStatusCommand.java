@@ -1,6 +1,8 @@
 package io.muster.console.match;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.muster.console.cluster.ClusterCall;
+import io.muster.console.cluster.ClusterOption;
 import io.muster.console.command.MusterCommand;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -31,7 +33,7 @@ public final class MatchStatusCommand implements MusterCommand
     private CommandSpec spec;
 
     @Mixin
-    private MatchClusterOptions options;
+    private ClusterOption options;
 
     @Option(names = "--json", description = "print JSON")
     private boolean isJson;
@@ -43,18 +45,18 @@ public final class MatchStatusCommand implements MusterCommand
     public Integer call()
     {
         final PrintWriter out = spec.commandLine().getOut();
-        final List<ObjectNode> rows = options.nodes().queues().stream()
+        final List<ObjectNode> rows = options.cluster().items(ClusterCall.QUEUES).stream()
             .filter((row) -> row.get("isOwner").asBoolean() || !row.get("bands").isEmpty()).toList();
         if (isJson)
         {
-            out.println(MatchNodes.json(rows.stream().map((row) -> row.without("definition")).toList()));
+            out.println(QueueText.json(rows.stream().map((row) -> row.without("definition")).toList()));
         }
         else if (isByBand)
         {
             final List<ObjectNode> bands = new ArrayList<>();
             rows.forEach(
                 (row) -> row.get("bands").forEach((band) -> bands.add(row.deepCopy().setAll((ObjectNode)band))));
-            MatchNodes.print(out, bands,
+            QueueText.print(out, bands,
                 "queue node from tickets=ticketsWaiting players=playersWaiting matched=ticketsMatched" + WAITS);
         }
         else
@@ -68,7 +70,7 @@ public final class MatchStatusCommand implements MusterCommand
     {
         out.println(rows.stream().mapToLong((row) -> row.get("playersWaiting").asLong()).sum() + " players wait in " +
             rows.stream().map((row) -> row.get("queue")).distinct().count() + " queues.");
-        MatchNodes.print(out, rows,
+        QueueText.print(out, rows,
             "queue node tickets=ticketsWaiting players=playersWaiting new/s=ticketsPerSecond backfills matches" +
             WAITS + " errorMs=expectedWaitErrorP50Ms");
         rows.stream().filter((row) -> !row.get("obstacle").asText().isEmpty()).map(

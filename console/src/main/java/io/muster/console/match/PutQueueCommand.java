@@ -2,13 +2,13 @@ package io.muster.console.match;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.muster.console.cluster.Cluster;
+import io.muster.console.cluster.ClusterCall;
+import io.muster.console.cluster.ClusterOption;
+import io.muster.console.cluster.QueueRows;
 import io.muster.console.command.MusterCommand;
-import io.muster.console.local.LocalCluster;
-import io.muster.console.local.NodeStatus;
-import io.muster.console.local.ProcessKind;
+import io.muster.console.operate.Operation;
 import io.muster.console.rules.RuleFiles;
-import io.muster.match.json.JsonDocument;
-import io.muster.match.language.QueueDefinition;
 import io.muster.match.queue.QueueRegistry;
 import io.muster.node.error.ErrorCode;
 import picocli.CommandLine.Command;
@@ -19,9 +19,6 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 import java.nio.file.Path;
-import java.util.List;
-import java.util.Objects;
-import java.util.stream.Stream;
 
 /** Creates a queue or its next version. */
 @Command(
@@ -41,7 +38,7 @@ public final class PutQueueCommand implements MusterCommand
     private CommandSpec spec;
 
     @Mixin
-    private MatchClusterOptions options;
+    private ClusterOption options;
 
     @Parameters(index = "0", paramLabel = "QUEUE", description = "1 to 12 of a-z, 0-9 and -")
     private String name;
@@ -62,9 +59,9 @@ public final class PutQueueCommand implements MusterCommand
     {
         QueueRegistry.nameOf(name);
         final ObjectNode given = RuleFiles.read(file, spec).json;
-        final MatchNodes nodes = options.nodes();
-        final ObjectNode json = nodes.distinctQueues().stream().filter((row) -> row.get("queue").asText().equals(name))
-            .map((row) -> changed(row.get("definition"), given)).findFirst().orElse(given);
+        final Cluster cluster = options.cluster();
+        final ObjectNode json =
+            QueueRows.of(cluster).find(name).map((row) -> changed(row.get("definition"), given)).orElse(given);
         if (game != null)
         {
             json.put("game", game);
@@ -73,32 +70,14 @@ public final class PutQueueCommand implements MusterCommand
         {
             throw ErrorCode.OPTION_INVALID.exception(file + " names no game; add --game");
         }
-        final QueueDefinition definition = QueueRegistry.read(JsonDocument.of(name, json.toString()));
-        requireSeats(nodes.cluster(), definition);
-        spec.commandLine().getOut().println(nodes.record("queue=" + name, reason,
-            () -> "Version " + nodes.put(name, definition) + " of " + name + " is in force."));
-        if (!nodes.cluster().gameTypes().contains(definition.game))
+        final Operation change = cluster.run(Cluster.change("change-queue", name, reason).set("definition", json));
+        spec.commandLine().getOut().println(change.text("phase"));
+        if (cluster.items(ClusterCall.GAMES).stream().noneMatch((row) -> row.get("name").equals(json.get("game"))))
         {
             spec.commandLine().getErr()
-                .println("note: no game node runs " + definition.game + " yet, so no match can start");
+                .println("note: no game node runs " + json.get("game").asText() + " yet, so no match can start");
         }
         return 0;
-    }
-
-    /** The master would refuse such a match again and again, and the tickets behind it would wait. */
-    private static void requireSeats(final LocalCluster cluster, final QueueDefinition definition)
-    {
-        final List<String> problems = cluster.nodes(ProcessKind.GAME).stream()
-            .flatMap((node) -> cluster.status(node).stream())
-            .flatMap((status) -> Stream.of(status.text(NodeStatus.GAME_SEATS).split(",")))
-            .filter((offer) -> offer.startsWith(definition.game + "="))
-            .map((offer) -> offer.substring(definition.game.length() + 1).split("-"))
-            .map((seats) -> definition.problemOfSeats(Integer.parseInt(seats[0]), Integer.parseInt(seats[1])))
-            .toList();
-        if (!problems.isEmpty() && problems.stream().allMatch(Objects::nonNull))
-        {
-            throw ErrorCode.RULES_INVALID.exception(problems.get(0));
-        }
     }
 
     /** A bare rule set keeps the other properties of the queue. */

@@ -1,6 +1,7 @@
 package io.muster.console.match;
 
-import io.muster.codecs.QueueState;
+import io.muster.console.cluster.Cluster;
+import io.muster.console.cluster.ClusterOption;
 import io.muster.console.command.MusterCommand;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -16,7 +17,7 @@ final class QueueStateChange
     private CommandSpec spec;
 
     @Mixin
-    private MatchClusterOptions options;
+    private ClusterOption options;
 
     @Parameters(index = "0", paramLabel = "QUEUE", description = "1 to 12 of a-z, 0-9 and -")
     private String name;
@@ -24,15 +25,10 @@ final class QueueStateChange
     @Option(names = "--reason", paramLabel = "TEXT", defaultValue = "", description = "recorded with the operation")
     private String reason;
 
-    private int apply(final QueueState state, final String sentence)
+    private int apply(final String state)
     {
-        final MatchNodes nodes = options.nodes();
-        nodes.queue(name);
-        spec.commandLine().getOut().println(nodes.record("queue=" + name, reason, () ->
-        {
-            nodes.setState(name, state);
-            return name + sentence;
-        }));
+        spec.commandLine().getOut().println(
+            options.cluster().run(Cluster.change("change-queue", name, reason).put("state", state)).text("phase"));
         return 0;
     }
 
@@ -46,7 +42,7 @@ final class QueueStateChange
         @Override
         public Integer call()
         {
-            return change.apply(QueueState.PAUSED, " is paused. Its tickets wait, and can time out.");
+            return change.apply("paused");
         }
     }
 
@@ -60,7 +56,7 @@ final class QueueStateChange
         @Override
         public Integer call()
         {
-            return change.apply(QueueState.OPEN, " makes matches.");
+            return change.apply("open");
         }
     }
 
@@ -73,7 +69,7 @@ final class QueueStateChange
         @Override
         public Integer call()
         {
-            return change.apply(QueueState.DELETED, " is deleted. Its tickets end with QUEUE_UNKNOWN.");
+            return change.apply("deleted");
         }
     }
 }

@@ -1,6 +1,11 @@
 package io.muster.console.match;
 
+import io.muster.console.cluster.Cluster;
+import io.muster.console.cluster.ClusterOption;
 import io.muster.console.command.MusterCommand;
+import io.muster.console.command.ProgressLine;
+import io.muster.console.operate.Operation;
+import io.muster.node.error.ErrorCode;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -25,7 +30,7 @@ public final class SplitRangeCommand implements MusterCommand
     private CommandSpec spec;
 
     @Mixin
-    private MatchClusterOptions options;
+    private ClusterOption options;
 
     @Parameters(index = "0", paramLabel = "QUEUE", description = "1 to 12 of a-z, 0-9 and -")
     private String name;
@@ -39,13 +44,14 @@ public final class SplitRangeCommand implements MusterCommand
     @Override
     public Integer call()
     {
-        final MatchNodes nodes = options.nodes();
-        nodes.queue(name);
-        spec.commandLine().getOut().println(nodes.record("queue=" + name, reason, () ->
+        if (!Double.isFinite(key))
         {
-            nodes.split(name, key);
-            return name + " has a new range from " + (float)key + ".";
-        }));
+            throw ErrorCode.OPTION_INVALID.exception("--at cannot be '" + key + "'");
+        }
+        final ProgressLine line = new ProgressLine(spec.commandLine().getErr());
+        final Operation split = options.cluster()
+            .begin(Cluster.change("change-queue", name, reason).put("splitAt", key)).finish(line);
+        spec.commandLine().getOut().println(split.text("phase"));
         return 0;
     }
 }

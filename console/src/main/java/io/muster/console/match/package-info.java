@@ -1,5 +1,2 @@
-/**
- * The commands for queues and matches. They use the pages of the match nodes, which check definitions and send changes
- * to the master. The calling thread owns each object.
- */
+/** The commands for queues and matches. Each runs on the console's main thread. */
 package io.muster.console.match;

@@ -1,6 +1,7 @@
 package io.muster.console.operate;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 
 /** An operation as the replicas know it. @param row with the columns of the table {@code operations}. */
@@ -51,9 +52,15 @@ public record Operation(ObjectNode row)
     {
         if (!isDone())
         {
-            throw ErrorCode.ENDED_OTHERWISE.exception(this + " has ended otherwise: " + OperationText.result(this));
+            throw otherResult();
         }
         return this;
+    }
+
+    /** Returns the error for an operation that has ended and is not done. */
+    public CodedException otherResult()
+    {
+        return ErrorCode.ENDED_OTHERWISE.exception(this + " has ended otherwise: " + OperationText.result(this));
     }
 
     /** Returns the name for messages, such as {@code roll op-418}. */

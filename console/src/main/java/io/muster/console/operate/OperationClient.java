@@ -17,6 +17,7 @@ import io.muster.node.error.ErrorCode;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Begins, finds and cancels the operations of a cluster. They are entries of the log, so they survive this process.
@@ -32,8 +33,8 @@ public final class OperationClient implements Operations
     static final long APPLIED_MS = 5_000;
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    private final long executor = new SecureRandom().nextLong(1, Long.MAX_VALUE / 10);
     private final LocalCluster cluster;
+    private final AtomicLong executor = new AtomicLong();
 
     public OperationClient(final LocalCluster cluster)
     {
@@ -95,7 +96,7 @@ public final class OperationClient implements Operations
         final JsonNode reply = send("/operations?" + request.query() + switch (request.kind())
         {
             case PROMOTE, DEMOTE, DRAIN, KICK, CLOSE_INSTANCE -> "";
-            default -> "&leaseMs=" + LEASE_MS + "&executor=" + executor;
+            default -> "&leaseMs=" + LEASE_MS + "&executor=" + executor();
         });
         if (reply.path("code").asText().equals("OPERATION_KEY_REUSED"))
         {
@@ -165,7 +166,7 @@ public final class OperationClient implements Operations
     /** Sends a report of the executor. Returns the reply, or empty if no master replied. */
     Optional<JsonNode> report(final long id, final String fields)
     {
-        return trySend("/operations/update?id=" + id + "&executor=" + executor + fields);
+        return trySend("/operations/update?id=" + id + "&executor=" + executor() + fields);
     }
 
     private JsonNode update(final long id, final String fields)
@@ -230,5 +231,12 @@ public final class OperationClient implements Operations
         {
             throw new IllegalStateException("a master replied " + reply, ex);
         }
+    }
+
+    /** Returns the number of this executor. It is drawn late, since a SecureRandom delays commands that only read. */
+    private long executor()
+    {
+        return executor.updateAndGet(
+            (drawn) -> drawn != 0 ? drawn : new SecureRandom().nextLong(1, Long.MAX_VALUE / 10));
     }
 }

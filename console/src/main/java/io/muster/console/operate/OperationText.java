@@ -8,10 +8,12 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
+import java.util.regex.Pattern;
 
 /** Sentences about operations. */
 public final class OperationText
 {
+    private static final Pattern UNPRINTABLE = Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}]");
     private static final DateTimeFormatter TIME =
         DateTimeFormatter.ofPattern("HH:mm", Locale.ROOT).withZone(ZoneId.systemDefault());
 
@@ -63,5 +65,12 @@ public final class OperationText
     public static String time(final long epochMs)
     {
         return epochMs == 0 ? "" : TIME.format(Instant.ofEpochMilli(epochMs));
+    }
+
+    /** Returns a text with escapes for its control characters. */
+    public static String printable(final String text)
+    {
+        return UNPRINTABLE.matcher(text).replaceAll(
+            (match) -> String.format(Locale.ROOT, "\\\\u%04x", match.group().codePointAt(0)));
     }
 }

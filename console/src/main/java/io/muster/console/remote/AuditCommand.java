@@ -1,5 +1,6 @@
 package io.muster.console.remote;
 
+import io.muster.console.cluster.RecordSearch;
 import io.muster.console.command.MusterCommand;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -25,7 +26,7 @@ public final class AuditCommand implements MusterCommand
     @Override
     public Integer call()
     {
-        listing.print(spec.commandLine().getOut(), "audit", "operations", "newest");
+        listing.print(spec.commandLine().getOut(), RecordSearch.AUDIT, "newest");
         return 0;
     }
 }

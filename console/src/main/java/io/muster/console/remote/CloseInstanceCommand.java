@@ -1,6 +1,5 @@
 package io.muster.console.remote;
 
-import io.muster.codecs.OperationKind;
 import io.muster.console.command.MusterCommand;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -34,7 +33,7 @@ public final class CloseInstanceCommand implements MusterCommand
     @Override
     public Integer call()
     {
-        removal.run(spec.commandLine().getOut(), OperationKind.CLOSE_INSTANCE, id,
+        removal.run(spec.commandLine().getOut(), "close-instance", id,
             "End instance " + id + " and all of its seats?", "Instance " + id + " is closed.");
         return 0;
     }

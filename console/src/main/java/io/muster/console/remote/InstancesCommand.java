@@ -25,7 +25,7 @@ public final class InstancesCommand implements MusterCommand
     @Override
     public Integer call()
     {
-        listing.print(spec.commandLine().getOut(), "instances", "instances", null);
+        listing.print(spec.commandLine().getOut(), "instances", null);
         return 0;
     }
 }

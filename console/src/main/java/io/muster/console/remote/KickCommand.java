@@ -1,6 +1,5 @@
 package io.muster.console.remote;
 
-import io.muster.codecs.OperationKind;
 import io.muster.console.command.MusterCommand;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -40,7 +39,7 @@ public final class KickCommand implements MusterCommand
     @Override
     public Integer call()
     {
-        removal.run(spec.commandLine().getOut(), OperationKind.KICK, user, "Log out " + user + "?",
+        removal.run(spec.commandLine().getOut(), "kick", user, "Log out " + user + "?",
             user + " is logged out.");
         return 0;
     }

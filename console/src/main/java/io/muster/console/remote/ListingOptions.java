@@ -1,5 +1,7 @@
 package io.muster.console.remote;
 
+import io.muster.console.cluster.ClusterOption;
+import io.muster.console.cluster.RecordSearch;
 import io.muster.console.command.OptionRange;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -12,7 +14,7 @@ public final class ListingOptions
     private static final int LIMIT_MAX = 100_000;
 
     @Mixin
-    private ServerOption server;
+    private ClusterOption options;
 
     @Option(
         names = "--where",
@@ -34,22 +36,15 @@ public final class ListingOptions
     @Option(names = "--json", description = "print JSON instead of a table")
     private boolean isJson;
 
-    /** True if a server is given. */
-    public boolean isRemote()
+    public ClusterOption clusterOption()
     {
-        return server.isRemote();
+        return options;
     }
 
-    /**
-     * Prints the records.
-     *
-     * @param path          of the table in the admin API.
-     * @param table         of the masters.
-     * @param standardOrder used without {@code --order}; may be null.
-     */
-    public void print(final PrintWriter out, final String path, final String table, final String standardOrder)
+    /** Prints the records. @param standardOrder used without {@code --order}; may be null. */
+    public void print(final PrintWriter out, final String table, final String standardOrder)
     {
-        new RecordReader(server).read(path, table, where, order == null ? standardOrder : order, limit)
+        options.cluster().search(new RecordSearch(table, where, order == null ? standardOrder : order, limit))
             .print(out, isJson);
     }
 }

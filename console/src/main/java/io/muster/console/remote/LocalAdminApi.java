@@ -1,19 +1,17 @@
 package io.muster.console.remote;
 
 import io.muster.console.Muster;
+import io.muster.console.cluster.AdminClient;
 import io.muster.console.command.MusterCommand;
 import io.muster.console.host.ClusterFile.ProcessEntry;
 import io.muster.console.local.BackgroundCluster;
 import io.muster.console.local.HostsFile;
-import io.muster.console.local.LocalNode;
 import io.muster.console.local.PortBlock;
-import io.muster.console.local.ProcessKind;
 import io.muster.node.Await;
 import io.muster.node.disk.DurableFiles;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.log.NodeLog;
-import io.muster.node.machine.Endpoint;
 import io.muster.node.status.AccessToken;
 import picocli.CommandLine;
 
@@ -25,7 +23,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The admin API of the cluster that {@code up} starts. It listens on loopback, and ends with the cluster. */
@@ -152,9 +149,7 @@ public final class LocalAdminApi
         {
             DurableFiles.writeSecret(token, AccessToken.random().value() + "\n");
         }
-        final String members = BackgroundCluster.find(data).nodes(ProcessKind.MASTER).stream().map(LocalNode::spec)
-            .map((master) -> master.number() + "=" + Endpoint.of(master.host(), master.firstPort()))
-            .collect(Collectors.joining(","));
+        final String members = BackgroundCluster.find(data).members();
         DurableFiles.write(conf(data).resolve("admin.conf"),
             "# admin API. To describe the settings: ./muster admin --config admin.conf --print-settings\n" +
             "admin.port = " + port(data) + "\n" +

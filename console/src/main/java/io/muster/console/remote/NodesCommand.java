@@ -25,7 +25,7 @@ public final class NodesCommand implements MusterCommand
     @Override
     public Integer call()
     {
-        listing.print(spec.commandLine().getOut(), "nodes", "nodes", null);
+        listing.print(spec.commandLine().getOut(), "nodes", null);
         return 0;
     }
 }

@@ -2,7 +2,9 @@ package io.muster.console.remote;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.muster.console.cluster.AdminClient;
+import io.muster.console.cluster.Cluster;
+import io.muster.console.cluster.ClusterOption;
 import io.muster.console.command.JsonFileOption;
 import io.muster.console.command.MusterCommand;
 import io.muster.console.command.OptionRange;
@@ -17,8 +19,6 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 import java.io.PrintWriter;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.UUID;
 
 /** Manages the tokens of the admin API. */
@@ -52,7 +52,7 @@ public final class TokenCommand implements MusterCommand
     private CommandSpec spec;
 
     @Mixin
-    private ServerOption server;
+    private ClusterOption options;
 
     @Parameters(index = "0", paramLabel = "ACTION", description = "${COMPLETION-CANDIDATES}")
     private Action action;
@@ -81,7 +81,7 @@ public final class TokenCommand implements MusterCommand
             throw new ParameterException(spec.commandLine(), action == Action.create ?
                 "give the new token a name, such as ci" : "give the id of the token; ./muster token list shows it");
         }
-        final AdminClient client = server.client();
+        final AdminClient client = options.data().map(LocalAdminApi::client).orElseGet(options::api);
         final JsonNode reply = switch (action)
         {
             case list -> client.get("/v1/tokens");
@@ -116,9 +116,7 @@ public final class TokenCommand implements MusterCommand
         }
         else if (action == Action.list)
         {
-            final List<ObjectNode> rows = new ArrayList<>();
-            reply.path("items").forEach((item) -> rows.add((ObjectNode)item));
-            new TextTable(rows).print(out);
+            new TextTable(Cluster.itemsOf(reply)).print(out);
         }
         else
         {

@@ -1,6 +1,5 @@
 /**
- * Commands that read and change a cluster which may run elsewhere. Without {@code --server} they use the masters that
- * {@code up} has started here, and with it an admin API.
+ * Commands that list or remove records and manage tokens, and the admin API that {@code up} starts.
  * <p>
  * Each command runs on the console's main thread.
  */

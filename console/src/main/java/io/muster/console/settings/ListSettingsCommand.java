@@ -3,10 +3,11 @@ package io.muster.console.settings;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.muster.console.cluster.Cluster;
+import io.muster.console.cluster.ClusterCall;
+import io.muster.console.cluster.ClusterOption;
 import io.muster.console.command.MusterCommand;
 import io.muster.console.find.TextTable;
-import io.muster.console.master.ClusterOption;
-import io.muster.console.remote.ApiOption;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -14,7 +15,6 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 import java.io.PrintWriter;
-import java.util.ArrayList;
 import java.util.List;
 
 /** Lists settings with their values, sources and purposes. */
@@ -39,10 +39,7 @@ public final class ListSettingsCommand implements MusterCommand
     private CommandSpec spec;
 
     @Mixin
-    private ClusterOption clusterOption;
-
-    @Mixin
-    private ApiOption api;
+    private ClusterOption options;
 
     @Option(names = "--all", description = "also settings of processes that have their default value")
     private boolean isAll;
@@ -54,7 +51,7 @@ public final class ListSettingsCommand implements MusterCommand
     public Integer call()
     {
         final List<ObjectNode> rows =
-            api.isRemote() ? readRemote() : KnownSettings.read(clusterOption.cluster()).rows(isAll);
+            Cluster.itemsOf(options.cluster().call(ClusterCall.SETTINGS, Cluster.arguments().put("all", isAll)));
         final PrintWriter out = spec.commandLine().getOut();
         if (isJson)
         {
@@ -68,12 +65,5 @@ public final class ListSettingsCommand implements MusterCommand
             new TextTable(rows).print(out);
         }
         return 0;
-    }
-
-    private List<ObjectNode> readRemote()
-    {
-        final List<ObjectNode> rows = new ArrayList<>();
-        api.client().get("/v1/settings?all=" + isAll).path("items").forEach((item) -> rows.add((ObjectNode)item));
-        return rows;
     }
 }

@@ -1,14 +1,10 @@
 package io.muster.console.settings;
 
-import io.muster.codecs.OperationKind;
+import io.muster.console.cluster.Cluster;
+import io.muster.console.cluster.ClusterOption;
 import io.muster.console.command.JsonFileOption;
 import io.muster.console.command.MusterCommand;
-import io.muster.console.local.LocalCluster;
-import io.muster.console.master.ClusterOption;
 import io.muster.console.operate.Operation;
-import io.muster.console.operate.OperationClient;
-import io.muster.console.remote.ApiOption;
-import io.muster.console.remote.RemoteOperations;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -40,10 +36,7 @@ public final class SetSettingCommand implements MusterCommand
     private CommandSpec spec;
 
     @Mixin
-    private ClusterOption clusterOption;
-
-    @Mixin
-    private ApiOption api;
+    private ClusterOption options;
 
     @Parameters(index = "0", paramLabel = "NAME", description = "such as master.grace")
     private String name;
@@ -61,22 +54,11 @@ public final class SetSettingCommand implements MusterCommand
     @Override
     public Integer call()
     {
-        if (api.isRemote())
-        {
-            print(api.operations().run(
-                RemoteOperations.request(OperationKind.CHANGE_SETTING, name, reason).put("value", value)), ".");
-            return 0;
-        }
-        final LocalCluster cluster = clusterOption.cluster();
-        final SettingChange change = SettingChange.of(cluster, name, value);
-        print(new OperationClient(cluster).run(change.request(reason), (operation, progress) -> change.apply(cluster)),
-            "; it was " + change.before() + ".");
-        return 0;
-    }
-
-    private void print(final Operation change, final String end)
-    {
+        final Operation change =
+            options.cluster().run(Cluster.change("change-setting", name, reason).put("value", value));
+        final String before = options.isRemote() ? "" : "; it was " + change.text("phase").split(" -> ")[0];
         spec.commandLine().getOut()
-            .println(isJson ? JsonFileOption.pretty(change.row()) : name + " is now " + value + end);
+            .println(isJson ? JsonFileOption.pretty(change.row()) : name + " is now " + value + before + ".");
+        return 0;
     }
 }

@@ -1,7 +1,10 @@
 package io.muster.console.upgrade;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import io.muster.console.cluster.Cluster;
+import io.muster.console.cluster.ClusterCall;
+import io.muster.console.cluster.ClusterOption;
 import io.muster.console.command.MusterCommand;
-import io.muster.console.master.ClusterOption;
 import io.muster.console.operate.Confirmation;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -31,7 +34,7 @@ public final class FinalizeCommand implements MusterCommand
     private CommandSpec spec;
 
     @Mixin
-    private ClusterOption clusterOption;
+    private ClusterOption options;
 
     @Parameters(paramLabel = "VERSION", description = "the version that all processes run, such as 0.2.0")
     private String version;
@@ -52,19 +55,19 @@ public final class FinalizeCommand implements MusterCommand
     @Override
     public Integer call()
     {
-        final UpgradeFinalizer finalizer = new UpgradeFinalizer(clusterOption.cluster(), version);
-        if (!finalizer.isNeeded())
+        final Cluster cluster = options.cluster();
+        final JsonNode check = cluster.call(ClusterCall.CHECK_UPGRADE,
+            Cluster.arguments().put("version", version).put("withoutBackup", isWithoutBackup));
+        if (!check.path("isNeeded").asBoolean())
         {
-            print(finalizer.levelInForce(), false, ", the highest that " + version + " supports. Nothing was changed.");
+            print(check.path("featureLevel").asInt(), false,
+                ", the highest that " + version + " supports. Nothing was changed.");
             return 0;
-        }
-        if (!isWithoutBackup)
-        {
-            finalizer.requireBackup();
         }
         Confirmation.requireName(version, confirmed,
             "afterwards the previous version cannot read the log, and the only way back is a backup");
-        print(finalizer.run(reason), true, ". The upgrade to " + version + " is final.");
+        cluster.run(Cluster.change("finalize", version, reason).put("withoutBackup", isWithoutBackup));
+        print(check.path("featureLevelMax").asInt(), true, ". The upgrade to " + version + " is final.");
         return 0;
     }
 

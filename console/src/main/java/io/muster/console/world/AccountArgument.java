@@ -1,6 +1,8 @@
 package io.muster.console.world;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.muster.console.cluster.Cluster;
+import io.muster.console.cluster.world.WorldCall;
 import io.muster.node.error.ErrorCode;
 import picocli.CommandLine.Parameters;
 
@@ -19,14 +21,14 @@ final class AccountArgument
      */
     ObjectNode resolve(final WorldOptions options)
     {
-        final List<String> ids = options.call(WorldCall.FIND, WorldOptions.arguments().put("text", text)).path("items")
+        final List<String> ids = options.call(WorldCall.FIND, Cluster.arguments().put("text", text)).path("items")
             .valueStream().map((match) -> match.path("id").asText()).toList();
         if (!ids.contains(text) && ids.size() != 1)
         {
             throw ErrorCode.ACCOUNT_NOT_FOUND.exception(ids.isEmpty() ? "no account matches '" + text + "'" :
                 "'" + text + "' matches several accounts; use one of the ids " + String.join(", ", ids));
         }
-        return WorldOptions.arguments().put("id", Long.parseLong(ids.contains(text) ? text : ids.get(0)));
+        return Cluster.arguments().put("id", Long.parseLong(ids.contains(text) ? text : ids.get(0)));
     }
 
     /** Returns the account as the operator has named it. */

@@ -7,7 +7,7 @@ import io.muster.console.operate.OperationText;
 import java.io.PrintWriter;
 import java.util.stream.Collectors;
 
-import static io.muster.console.world.WorldText.printable;
+import static io.muster.console.operate.OperationText.printable;
 import static io.muster.console.world.WorldText.section;
 import static io.muster.console.world.WorldText.table;
 import static io.muster.console.world.WorldText.time;

@@ -1,6 +1,7 @@
 package io.muster.console.world;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.muster.console.cluster.Cluster;
 import io.muster.console.command.MusterCommand;
 import io.muster.console.operate.Operation;
 import io.muster.console.operate.OperationIdConverter;
@@ -43,12 +44,12 @@ final class AddShardCommand implements MusterCommand
     @Override
     public Integer call()
     {
-        final ObjectNode arguments = reason.addTo(WorldOptions.arguments());
+        final ObjectNode arguments = reason.addTo(Cluster.arguments());
         Optional.ofNullable(url).ifPresent((given) -> arguments.put("url", given));
         Optional.ofNullable(resumedId).ifPresent((id) -> arguments.put("resume", id));
         if (options.confirm(isConfirmed || resumedId != null, "Add a shard? It cannot be removed again."))
         {
-            final Operation ended = options.addShard(arguments).requireDone();
+            final Operation ended = options.addShard(arguments);
             options.print(ended.row(), (row, out) -> out.println("Done: " + ended.text("phase") + " (" + ended + ")."));
         }
         return 0;

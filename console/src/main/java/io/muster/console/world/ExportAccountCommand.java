@@ -1,6 +1,7 @@
 package io.muster.console.world;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.muster.console.cluster.world.WorldCall;
 import io.muster.console.command.JsonFileOption;
 import io.muster.console.command.MusterCommand;
 import picocli.CommandLine.Command;

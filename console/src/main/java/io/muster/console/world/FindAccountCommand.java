@@ -1,5 +1,7 @@
 package io.muster.console.world;
 
+import io.muster.console.cluster.Cluster;
+import io.muster.console.cluster.world.WorldCall;
 import io.muster.console.command.MusterCommand;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -21,7 +23,7 @@ final class FindAccountCommand implements MusterCommand
     @Override
     public Integer call()
     {
-        options.print(options.call(WorldCall.FIND, WorldOptions.arguments().put("text", text)), AccountText::matches);
+        options.print(options.call(WorldCall.FIND, Cluster.arguments().put("text", text)), AccountText::matches);
         return 0;
     }
 }

@@ -2,6 +2,7 @@ package io.muster.console.world;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.muster.console.cluster.world.WorldCall;
 import io.muster.console.command.MusterCommand;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;

@@ -1,6 +1,7 @@
 package io.muster.console.world;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.muster.console.cluster.world.WorldCall;
 import io.muster.console.command.MusterCommand;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

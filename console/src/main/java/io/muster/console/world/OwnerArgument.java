@@ -1,6 +1,7 @@
 package io.muster.console.world;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.muster.console.cluster.Cluster;
 import io.muster.node.error.ErrorCode;
 import picocli.CommandLine.Parameters;
 
@@ -17,6 +18,6 @@ final class OwnerArgument
         {
             throw ErrorCode.OPTION_INVALID.exception(id + " is not the id of an account");
         }
-        return WorldOptions.arguments().put("id", id);
+        return Cluster.arguments().put("id", id);
     }
 }

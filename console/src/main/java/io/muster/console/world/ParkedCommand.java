@@ -1,5 +1,7 @@
 package io.muster.console.world;
 
+import io.muster.console.cluster.Cluster;
+import io.muster.console.cluster.world.WorldCall;
 import io.muster.console.command.MusterCommand;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -17,7 +19,7 @@ final class ParkedCommand implements MusterCommand
     @Override
     public Integer call()
     {
-        options.print(options.call(WorldCall.PARKED, WorldOptions.arguments()), StoreText::parked);
+        options.print(options.call(WorldCall.PARKED, Cluster.arguments()), StoreText::parked);
         return 0;
     }
 }

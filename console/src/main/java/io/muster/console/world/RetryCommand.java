@@ -1,5 +1,6 @@
 package io.muster.console.world;
 
+import io.muster.console.cluster.world.WorldCall;
 import io.muster.console.command.MusterCommand;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

@@ -1,6 +1,8 @@
 package io.muster.console.world;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.muster.console.cluster.Cluster;
+import io.muster.console.cluster.world.WorldCall;
 import io.muster.console.command.MusterCommand;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -23,10 +25,10 @@ final class StoreStatusCommand implements MusterCommand
     @Override
     public Integer call()
     {
-        final ObjectNode status = (ObjectNode)options.call(WorldCall.STATUS, WorldOptions.arguments());
+        final ObjectNode status = (ObjectNode)options.call(WorldCall.STATUS, Cluster.arguments());
         if (isAudited)
         {
-            status.set("audit", options.call(WorldCall.AUDIT, WorldOptions.arguments()));
+            status.set("audit", options.call(WorldCall.AUDIT, Cluster.arguments()));
         }
         options.print(status, StoreText::status);
         return status.at("/audit/mismatches").asLong() == 0 ? 0 : 1;

@@ -10,7 +10,7 @@ import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
 
-import static io.muster.console.world.WorldText.printable;
+import static io.muster.console.operate.OperationText.printable;
 import static io.muster.console.world.WorldText.section;
 import static io.muster.console.world.WorldText.table;
 

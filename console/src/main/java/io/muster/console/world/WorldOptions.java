@@ -1,27 +1,21 @@
 package io.muster.console.world;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.muster.console.DataFolderOption;
+import io.muster.console.cluster.BegunOperation;
+import io.muster.console.cluster.Cluster;
+import io.muster.console.cluster.ClusterOption;
+import io.muster.console.cluster.world.WorldCall;
 import io.muster.console.command.JsonFileOption;
 import io.muster.console.command.ProgressLine;
-import io.muster.console.local.BackgroundCluster;
-import io.muster.console.local.HostsFile;
-import io.muster.console.local.LocalCluster;
 import io.muster.console.operate.Confirmation;
 import io.muster.console.operate.Operation;
-import io.muster.console.operate.OperationClient;
-import io.muster.console.operate.OperationRequest;
-import io.muster.console.operate.OperationText;
-import io.muster.console.remote.ApiOption;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 import java.io.PrintWriter;
-import java.nio.file.Path;
 import java.util.UUID;
 import java.util.function.BiConsumer;
 
@@ -32,24 +26,12 @@ final class WorldOptions
     private CommandSpec spec;
 
     @Mixin
-    private DataFolderOption dataOption;
-
-    @Option(names = "--hosts", paramLabel = "FILE",
-        description = "the nodes of a cluster that ./muster up did not start")
-    private Path hosts;
-
-    @Mixin
-    private ApiOption api;
+    private ClusterOption options;
 
     @Option(names = "--json", description = "print JSON")
     private boolean isJson;
 
-    private WorldCalls calls;
-
-    static ObjectNode arguments()
-    {
-        return JsonNodeFactory.instance.objectNode();
-    }
+    private Cluster cluster;
 
     static String newKey()
     {
@@ -63,55 +45,27 @@ final class WorldOptions
 
     JsonNode call(final WorldCall call, final ObjectNode arguments, final String key)
     {
-        api.refuse("--hosts", "--data");
-        return api.isRemote() ? call.sendTo(api.client(), arguments, key) :
-            calls().call(call, arguments, requester(key));
+        return cluster().call(call, arguments, key);
     }
 
-    /** Adds a shard, shows the progress, and returns the ended operation. */
+    /** Adds a shard, shows the progress, and returns the operation when it is done. */
     Operation addShard(final ObjectNode arguments)
     {
-        api.refuse("--hosts", "--data");
-        final ProgressLine line = new ProgressLine(notes());
-        try
-        {
-            if (api.isRemote())
-            {
-                final JsonNode begun = api.client().post("/v1/store/shards", arguments, newKey());
-                return api.operations().awaitEnd(announce(new Operation((ObjectNode)begun)),
-                    (running) -> line.update(() -> OperationText.progress(running)));
-            }
-            final ShardAddition addition = calls().shardAddition(arguments, requester(newKey()));
-            announce(addition.begin());
-            return addition.run((text) -> line.update(() -> text));
-        }
-        finally
-        {
-            line.clear();
-        }
-    }
-
-    private Operation announce(final Operation begun)
-    {
-        notes().println(begun + " runs. If it is interrupted: ./muster store add-shard --resume op-" + begun.id());
+        final BegunOperation begun = cluster().addShard(arguments);
+        notes().println(begun.operation() + " runs. If it is interrupted: ./muster store add-shard --resume op-" +
+            begun.operation().id());
         notes().flush();
-        return begun;
+        return begun.finish(new ProgressLine(notes()));
     }
 
-    private static Requester requester(final String key)
+    private Cluster cluster()
     {
-        return new Requester(OperationRequest.operator(), "via=cli", key);
-    }
-
-    private WorldCalls calls()
-    {
-        if (calls == null)
+        options.refuseWithServer("--hosts", "--config", "--data");
+        if (cluster == null)
         {
-            final LocalCluster cluster =
-                hosts == null ? BackgroundCluster.find(dataOption.data) : HostsFile.read(hosts).cluster();
-            calls = new WorldCalls(() -> cluster, new OperationClient(cluster));
+            cluster = options.cluster();
         }
-        return calls;
+        return cluster;
     }
 
     /** Prints a reply as JSON or as text. */

@@ -10,25 +10,18 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+
+import static io.muster.console.operate.OperationText.printable;
 
 /** Prints values of world nodes. Players choose some of them, so no control character reaches the terminal. */
 final class WorldText
 {
-    private static final Pattern UNPRINTABLE = Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}]");
     private static final DateTimeFormatter TIME =
         DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss", Locale.ROOT).withZone(ZoneId.systemDefault());
 
     private WorldText()
     {
-    }
-
-    /** Returns a text with escapes for its control characters. */
-    static String printable(final String text)
-    {
-        return UNPRINTABLE.matcher(text).replaceAll(
-            (match) -> String.format(Locale.ROOT, "\\\\u%04x", match.group().codePointAt(0)));
     }
 
     /** Returns the local time, or an empty text for 0. */

@@ -1,8 +1,8 @@
 package io.muster.failover.node;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.muster.console.crash.CrashReader;
 import io.muster.console.crash.CrashesCommand;
+import io.muster.console.find.CrashReader;
 import io.muster.console.local.ClusterPlan;
 import io.muster.console.local.LocalCluster;
 import io.muster.console.local.LocalNode;

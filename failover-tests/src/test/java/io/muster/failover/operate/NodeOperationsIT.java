@@ -2,10 +2,10 @@ package io.muster.failover.operate;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.muster.console.cluster.KnownSettings;
 import io.muster.console.local.LocalCluster;
 import io.muster.console.local.LocalNode;
 import io.muster.console.local.ProcessKind;
-import io.muster.console.settings.KnownSettings;
 import io.muster.node.Await;
 import io.muster.node.error.ErrorCode;
 import org.junit.jupiter.api.BeforeEach;

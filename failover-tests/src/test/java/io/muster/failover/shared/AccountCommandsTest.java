@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.muster.client.PlayerState;
 import io.muster.client.account.Credential;
 import io.muster.codecs.RefusalCode;
-import io.muster.console.remote.AdminClient;
+import io.muster.console.cluster.AdminClient;
 import io.muster.failover.node.TestPlayer;
 import io.muster.failover.operate.Operator;
 import io.muster.node.error.ErrorCode;

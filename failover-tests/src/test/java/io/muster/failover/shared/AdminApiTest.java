@@ -2,7 +2,7 @@ package io.muster.failover.shared;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.muster.client.PlayerState;
-import io.muster.console.remote.AdminClient;
+import io.muster.console.cluster.AdminClient;
 import io.muster.failover.node.TestPlayer;
 import org.junit.jupiter.api.Test;
 

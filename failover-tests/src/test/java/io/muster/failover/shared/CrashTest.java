@@ -1,7 +1,7 @@
 package io.muster.failover.shared;
 
 import io.muster.client.request.InstanceOptions;
-import io.muster.console.remote.AdminClient;
+import io.muster.console.cluster.AdminClient;
 import io.muster.failover.node.TestPlayer;
 import org.agrona.DirectBuffer;
 import org.junit.jupiter.api.Test;

@@ -1,8 +1,8 @@
 package io.muster.replay.backup;
 
 import io.muster.codecs.OperationKind;
+import io.muster.console.cluster.ClusterOption;
 import io.muster.console.command.JsonFileOption;
-import io.muster.console.master.ClusterOption;
 import io.muster.node.error.ErrorCode;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -64,12 +64,13 @@ final class BackupRunCommand implements Callable<Integer>
     public Integer call()
     {
         final PrintWriter out = spec.commandLine().getOut();
+        final Path settingsFile = cluster.settingsFile();
         final StoreFiles store = storeDir != null ? namedStore() : cluster.data().map(StoreFiles::in).orElse(null);
         final RatingFiles ratings =
             ratingFile != null ? namedRatings() : cluster.data().map(RatingFiles::in).orElse(RatingFiles.NONE);
         cluster.run(OperationKind.BACKUP, (phase) ->
         {
-            final Path backup = new BackupRun(cluster.settingsFile(), backups.folder(), store, ratings,
+            final Path backup = new BackupRun(settingsFile, backups.folder(), store, ratings,
                 spec.root().version()[0], phase.andThen(this::printPhase)).run();
             print(out, backup);
             return "backup " + backup.getFileName();

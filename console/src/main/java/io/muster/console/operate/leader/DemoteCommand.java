@@ -1,7 +1,6 @@
 package io.muster.console.operate.leader;
 
 import io.muster.console.command.MusterCommand;
-import io.muster.console.remote.ApiOption;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -31,13 +30,10 @@ public final class DemoteCommand implements MusterCommand
     @Mixin
     private LeaderChangeOptions options;
 
-    @Mixin
-    private ApiOption api;
-
     @Override
     public Integer call()
     {
-        LeaderChange.run(options, api, spec.commandLine().getOut(), null);
+        LeaderChange.run(options, spec.commandLine().getOut(), null);
         return 0;
     }
 }

@@ -1,9 +1,8 @@
 package io.muster.console.operate.leader;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.muster.codecs.OperationKind;
+import io.muster.console.cluster.Cluster;
 import io.muster.console.command.JsonFileOption;
-import io.muster.console.local.BackgroundCluster;
 import io.muster.console.local.LocalCluster;
 import io.muster.console.local.LocalNode;
 import io.muster.console.local.NodeSpec;
@@ -12,8 +11,6 @@ import io.muster.console.operate.Confirmation;
 import io.muster.console.operate.Operation;
 import io.muster.console.operate.OperationClient;
 import io.muster.console.operate.OperationText;
-import io.muster.console.remote.ApiOption;
-import io.muster.console.remote.RemoteOperations;
 import io.muster.node.machine.Endpoint;
 import io.muster.node.probe.ControlProbe;
 import io.muster.node.probe.ProbeCommands;
@@ -41,17 +38,17 @@ final class LeaderChange
     {
         this.options = options;
         this.out = out;
-        cluster = BackgroundCluster.find(options.dataOption.data);
+        cluster = options.cluster.direct().processes();
         checks = new LeaderChangeChecks(options, () -> MasterStates.read(cluster), this::runningOperation);
     }
 
     /** Makes a master the leader, or any other than the current one. @param target its name, or null. */
-    static void run(final LeaderChangeOptions options, final ApiOption api, final PrintWriter out, final String target)
+    static void run(final LeaderChangeOptions options, final PrintWriter out, final String target)
     {
-        if (api.isRemote())
+        if (options.cluster.isRemote())
         {
-            api.refuse("--wait", "--force", "--dry-run", "--expect-leader");
-            out.println(runRemote(options, api.operations(), target));
+            options.cluster.refuseWithServer("--wait", "--force", "--dry-run", "--expect-leader");
+            out.println(runRemote(options, options.cluster.cluster(), target));
         }
         else
         {
@@ -61,24 +58,26 @@ final class LeaderChange
 
     /** The admin API checks the preconditions. The gap is not measured, since the masters are out of reach. */
     private static String runRemote(
-        final LeaderChangeOptions options, final RemoteOperations operations, final String target)
+        final LeaderChangeOptions options, final Cluster remote, final String target)
     {
         if (!options.isConfirmed && !ask(target == null ? "another master" : target))
         {
             return "Nothing was changed.";
         }
         final ObjectNode request = target == null ?
-            RemoteOperations.request(OperationKind.DEMOTE, "", options.reason) :
-            RemoteOperations.request(OperationKind.PROMOTE, target, options.reason);
+            Cluster.change("demote", "", options.reason) :
+            Cluster.change("promote", target, options.reason);
         if (options.expectedTerm != null)
         {
             request.put("expectTerm", options.expectedTerm);
         }
-        if (options.isDetached)
-        {
-            return begun(options, operations.begin(request).id());
-        }
-        final Operation change = operations.run(request);
+        final Operation begun = remote.begin(request).operation();
+        return options.isDetached ? begun(options, begun.id()) :
+            ended(options, remote.awaitEnd(begun, (running) -> {}).requireDone());
+    }
+
+    private static String ended(final LeaderChangeOptions options, final Operation change)
+    {
         return options.isJson ? JsonFileOption.pretty(change.row()) : change.text("leader") + " leads.";
     }
 
@@ -110,6 +109,15 @@ final class LeaderChange
         {
             checks.await(target);
             out.println(begun(options, request.begin()));
+            return;
+        }
+        if (options.cluster.data().isEmpty())
+        {
+            // The probe needs the cluster's key, and an address of this machine that the masters reach.
+            checks.await(target);
+            request.begin();
+            request.awaitLeader();
+            out.println(ended(options, request.operation()));
             return;
         }
         try (ControlProbe probeOrNull = states.areProbesAnswered() ? probe() : null)

@@ -1,6 +1,6 @@
 package io.muster.console.operate.leader;
 
-import io.muster.console.DataFolderOption;
+import io.muster.console.cluster.ClusterOption;
 import io.muster.console.command.DurationConverter;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -9,7 +9,7 @@ import picocli.CommandLine.Option;
 final class LeaderChangeOptions
 {
     @Mixin
-    DataFolderOption dataOption;
+    ClusterOption cluster;
 
     @Option(names = {"-y", "--yes"}, description = "do not ask for a confirmation")
     boolean isConfirmed;

@@ -124,4 +124,10 @@ public final class LeaderChangeRequest
             return false;
         }
     }
+
+    /** Returns the operation as it was read last. */
+    Operation operation()
+    {
+        return operation;
+    }
 }

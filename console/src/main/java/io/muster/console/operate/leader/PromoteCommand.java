@@ -1,7 +1,6 @@
 package io.muster.console.operate.leader;
 
 import io.muster.console.command.MusterCommand;
-import io.muster.console.remote.ApiOption;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 import picocli.CommandLine.Command;
@@ -40,9 +39,6 @@ public final class PromoteCommand implements MusterCommand
     @Mixin
     private LeaderChangeOptions options;
 
-    @Mixin
-    private ApiOption api;
-
     @Parameters(paramLabel = "MASTER", description = "such as master-2")
     private String name;
 
@@ -55,7 +51,7 @@ public final class PromoteCommand implements MusterCommand
         final PrintWriter out = spec.commandLine().getOut();
         try
         {
-            LeaderChange.run(options, api, out, name);
+            LeaderChange.run(options, out, name);
         }
         catch (final CodedException refusal)
         {

@@ -1,5 +1,6 @@
 package io.muster.console.operate.leave;
 
+import io.muster.console.cluster.ClusterOption;
 import io.muster.console.command.DurationConverter;
 import io.muster.console.command.MusterCommand;
 import io.muster.console.local.LocalCluster;
@@ -9,6 +10,7 @@ import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.settings.Settings;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -46,11 +48,11 @@ public final class LeaveCommand implements MusterCommand
     @Spec
     private CommandSpec spec;
 
-    @Option(names = "--self", required = true, description = "the node of the settings file, on this machine")
+    @Option(names = "--self", required = true, description = "the node of --config, on this machine")
     private boolean isSelf;
 
-    @Option(names = "--config", required = true, paramLabel = "FILE", description = "settings file of the node")
-    private Path config;
+    @Mixin
+    private ClusterOption options;
 
     @Option(names = "--grace", paramLabel = "TIME", defaultValue = "1m", converter = DurationConverter.class,
         description = "time limit (default: ${DEFAULT-VALUE})")
@@ -67,6 +69,12 @@ public final class LeaveCommand implements MusterCommand
         {
             throw new ParameterException(spec.commandLine(), "--grace is from 1s to 168h");
         }
+        if (options.data().isPresent())
+        {
+            throw options.isGiven() ? options.unfit("the settings file of its own node; use --config") :
+                new ParameterException(spec.commandLine(), "Missing required option: '--config=FILE'");
+        }
+        final Path config = options.settingsFile();
         final Settings settings = Settings.of(config, Map.of());
         final String memberId = settings.text("master.memberId", "", "the member id of a master");
         final int nodeId = settings.count("node.id", 0, 0, Integer.MAX_VALUE, "the id of a node other than a master");

@@ -1,5 +1,6 @@
 package io.muster.console.operate.node;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.console.command.DurationConverter;
 import io.muster.console.operate.DrainOptions;
 import picocli.CommandLine.Option;
@@ -22,5 +23,11 @@ final class GraceOption
     DrainOptions drain()
     {
         return DrainOptions.beforeStop(grace());
+    }
+
+    /** Adds the option to a request for the admin API. @param isNow true to stop without a drain. */
+    ObjectNode addTo(final ObjectNode change, final boolean isNow)
+    {
+        return isNow ? change.put("now", true) : change.put("graceMs", grace().toMillis());
     }
 }

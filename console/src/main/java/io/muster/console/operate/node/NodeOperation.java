@@ -25,9 +25,9 @@ import java.util.stream.Collectors;
 public record NodeOperation(OperationRequest request, OperationSteps steps)
 {
     /** The time that a node has to become ready. */
-    static final Duration TIMEOUT = Duration.ofMinutes(2);
+    public static final Duration TIMEOUT = Duration.ofMinutes(2);
     /** The time for which a node must be ready before a roll continues. */
-    static final Duration SETTLE = Duration.ofSeconds(5);
+    public static final Duration SETTLE = Duration.ofSeconds(5);
 
     private static final Duration RESERVE = Duration.ofHours(2);
 
@@ -118,9 +118,10 @@ public record NodeOperation(OperationRequest request, OperationSteps steps)
 
     /** Returns a roll. @param nodes {@code all}, or names and kinds of nodes, separated by commas. */
     public static NodeOperation roll(
-        final HostedNodes control, final String nodes, final Duration grace, final String build)
+        final HostedNodes control, final String nodes, final Duration grace, final String build,
+        final Duration settle, final Duration timeout)
     {
-        return roll(control, RollPlan.of(control, nodes, build, SETTLE, grace), TIMEOUT, (line) -> {});
+        return roll(control, RollPlan.of(control, nodes, build, settle, grace), timeout, (line) -> {});
     }
 
     static NodeOperation roll(final HostedNodes control, final RollPlan plan, final Duration timeout,

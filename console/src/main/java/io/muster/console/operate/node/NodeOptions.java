@@ -2,11 +2,11 @@ package io.muster.console.operate.node;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.muster.console.DataFolderOption;
+import io.muster.console.cluster.Cluster;
+import io.muster.console.cluster.ClusterOption;
 import io.muster.console.command.JsonFileOption;
+import io.muster.console.command.ProgressLine;
 import io.muster.console.local.BackgroundCluster;
-import io.muster.console.local.HostsFile;
-import io.muster.console.local.LocalCluster;
 import io.muster.console.operate.Confirmation;
 import io.muster.console.operate.Operation;
 import io.muster.console.operate.OperationRequest;
@@ -17,17 +17,12 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 import java.io.PrintWriter;
-import java.nio.file.Path;
 
 /** Options of the commands that start and stop nodes. */
 public final class NodeOptions
 {
     @Mixin
-    DataFolderOption dataOption;
-
-    @Option(names = "--hosts", paramLabel = "FILE",
-        description = "lists the nodes and host agents of a cluster elsewhere")
-    Path hostsFile;
+    ClusterOption cluster;
 
     @Option(names = {"-y", "--yes"}, description = "do not ask for a confirmation")
     boolean isConfirmed;
@@ -78,21 +73,50 @@ public final class NodeOptions
         return isConfirmed;
     }
 
-    /** Returns the cluster. @throws io.muster.node.error.CodedException NOT_UP, or an error in the hosts file. */
-    public LocalCluster cluster()
+    public ClusterOption clusterOption()
     {
-        return hostsFile == null ? BackgroundCluster.find(dataOption.data) : HostsFile.read(hostsFile).cluster();
+        return cluster;
     }
 
-    /** @throws io.muster.node.error.CodedException as {@link #cluster}, or HOST_REFUSED. */
+    /** True if the admin API carries out the change, with the host agents that it knows. */
+    public boolean isRemote()
+    {
+        return cluster.isRemote();
+    }
+
+    /** Returns the request for the admin API. @param build null for the same as before. */
+    ObjectNode change(final String kind, final String target, final String build)
+    {
+        final ObjectNode change = Cluster.change(kind, target, reason);
+        return build == null ? change : change.put("build", build);
+    }
+
+    /**
+     * Lets the admin API carry out a change, and shows its progress.
+     *
+     * @param question for the operator; null to ask none.
+     * @return the exit status.
+     */
+    int request(final ObjectNode change, final String question)
+    {
+        final Cluster remote = cluster.cluster();
+        if (question == null || confirm(question))
+        {
+            onEnded(remote.begin(change).finish(new ProgressLine(text())));
+        }
+        text().println(result.path("phase").asText("Nothing was changed") + ".");
+        return finish();
+    }
+
+    /** @throws io.muster.node.error.CodedException NOT_UP, HOST_REFUSED, or an error in the hosts file. */
     HostedNodes control()
     {
-        if (hostsFile == null && BackgroundCluster.supervisor(BackgroundCluster.file(dataOption.data)).isEmpty())
+        if (cluster.data().filter((data) -> BackgroundCluster.supervisor(BackgroundCluster.file(data)).isEmpty())
+            .isPresent())
         {
             throw ErrorCode.HOST_REFUSED.exception("no host agent runs; the cluster was started with --no-restart");
         }
-        final Path file = hostsFile == null ? HostsFile.in(dataOption.data) : hostsFile;
-        return new HostedNodes(HostsFile.read(file), OperationRequest.operator(), reason);
+        return new HostedNodes(cluster.hostsFile(), OperationRequest.operator(), reason);
     }
 
     /** Returns the reason of the operator, or an empty text. */

@@ -62,6 +62,15 @@ public final class ReplaceCommand implements MusterCommand
     @Override
     public Integer call()
     {
+        if (options.isRemote())
+        {
+            if (successor == null)
+            {
+                throw options.cluster.unfit("--by, or for a master the files of its machine; use --data there");
+            }
+            return options.request(grace.addTo(options.change("replace", name, null).put("by", successor), false),
+                "Stop " + name + " after the start of " + successor + "?");
+        }
         final NodeChange change = new NodeChange(options, name);
         final boolean isMaster = change.node().spec().kind() == ProcessKind.MASTER;
         if (isMaster == (successor != null))
@@ -80,7 +89,7 @@ public final class ReplaceCommand implements MusterCommand
             other.start(null);
             change.stop(OperationKind.REPLACE, grace.drain(), null);
         }
-        else if (options.hostsFile == null)
+        else if (options.cluster.data().isPresent())
         {
             Confirmation.requireName(name, confirmed, name + " loses its data and copies those of the others");
             change.replaceMaster(this::setAside);
@@ -95,7 +104,7 @@ public final class ReplaceCommand implements MusterCommand
 
     private void setAside(final LocalNode master)
     {
-        final Path directory = options.dataOption.data.resolve(master.name());
+        final Path directory = options.cluster.requireData().resolve(master.name());
         try
         {
             if (Files.exists(directory))

@@ -48,6 +48,10 @@ public final class RestartCommand implements MusterCommand
     @Override
     public Integer call()
     {
+        if (options.isRemote())
+        {
+            return options.request(grace.addTo(options.change("restart", name, build), isNow), "Restart " + name + "?");
+        }
         new NodeChange(options, name).stop(
             OperationKind.RESTART, isNow ? null : grace.drain(), build);
         return options.finish();

@@ -103,6 +103,10 @@ public final class RollCommand implements MusterCommand
         {
             throw new ParameterException(spec.commandLine(), "--build and --dry-run are for a new roll");
         }
+        if (options.isRemote())
+        {
+            return request();
+        }
         control = options.control();
         if (resumedId != null)
         {
@@ -118,6 +122,16 @@ public final class RollCommand implements MusterCommand
                 grace.grace()));
         }
         return options.finish();
+    }
+
+    private int request()
+    {
+        options.cluster.refuseWithServer("--resume", "--abort", "--dry-run");
+        final String nodes = isAll ? "all" : String.join(",", names);
+        return options.request(grace.addTo(options.change("roll", nodes, build), false)
+            .put("settleMs", settleOf(NodeOperation.SETTLE).toMillis())
+            .put("timeoutMs", Duration.ofNanos(timeoutNs).toMillis()),
+            "Restart " + nodes + "? Instances that do not end within the time of --grace are ended.");
     }
 
     private Duration settleOf(final Duration standard)

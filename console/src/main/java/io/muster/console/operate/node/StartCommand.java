@@ -39,6 +39,10 @@ public final class StartCommand implements MusterCommand
     @Override
     public Integer call()
     {
+        if (options.isRemote())
+        {
+            return options.request(options.change("start", name, build), null);
+        }
         new NodeChange(options, name).start(build);
         return options.finish();
     }

@@ -44,6 +44,10 @@ public final class StopCommand implements MusterCommand
     @Override
     public Integer call()
     {
+        if (options.isRemote())
+        {
+            return options.request(grace.addTo(options.change("stop", name, null), isNow), "Stop " + name + "?");
+        }
         new NodeChange(options, name).stop(
             OperationKind.STOP, isNow ? null : grace.drain(), null);
         return options.finish();

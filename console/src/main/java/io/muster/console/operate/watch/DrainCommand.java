@@ -1,26 +1,17 @@
 package io.muster.console.operate.watch;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.muster.codecs.OperationKind;
-import io.muster.codecs.TargetKind;
+import io.muster.console.cluster.Cluster;
 import io.muster.console.command.DurationConverter;
 import io.muster.console.command.JsonFileOption;
 import io.muster.console.command.MusterCommand;
-import io.muster.console.find.Records;
-import io.muster.console.find.Replicas;
-import io.muster.console.local.LocalCluster;
 import io.muster.console.local.ProcessKind;
 import io.muster.console.operate.Confirmation;
 import io.muster.console.operate.DrainOptions;
 import io.muster.console.operate.Operation;
-import io.muster.console.operate.OperationClient;
 import io.muster.console.operate.OperationRequest;
-import io.muster.console.operate.OperationTarget;
 import io.muster.console.operate.Operations;
 import io.muster.console.operate.node.NodeChange;
 import io.muster.console.operate.node.NodeOptions;
-import io.muster.console.remote.ApiOption;
-import io.muster.console.remote.RemoteOperations;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 import picocli.CommandLine.Command;
@@ -33,7 +24,6 @@ import picocli.CommandLine.Spec;
 
 import java.io.PrintWriter;
 import java.time.Duration;
-import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /** Drains a node. */
@@ -71,9 +61,6 @@ public final class DrainCommand implements MusterCommand
 
     @Mixin
     private NodeOptions options;
-
-    @Mixin
-    private ApiOption api;
 
     @Parameters(paramLabel = "NODE", description = "such as session-1 or game-2, or the id of a node")
     private String name;
@@ -132,13 +119,12 @@ public final class DrainCommand implements MusterCommand
             throw new ParameterException(
                 spec.commandLine(), "--deadline is from 1s to 168h, and --spread at most 1h");
         }
-        api.refuse("--stop");
-        final Operations client = api.isRemote() ? api.operations() : new OperationClient(options.cluster());
-        final DrainedNode node =
-            api.isRemote() ? DrainedNode.find(api.client(), name) : DrainedNode.find(options.cluster(), name);
+        options.clusterOption().refuseWithServer("--stop");
+        final Cluster client = options.clusterOption().cluster();
+        final DrainedNode node = DrainedNode.find(client, name, options.isRemote());
         if (isStatus)
         {
-            print(lastOf(client, node), node);
+            print(client, lastOf(client, node), node);
         }
         else if (isCancelled)
         {
@@ -153,7 +139,7 @@ public final class DrainCommand implements MusterCommand
         return 0;
     }
 
-    private void drain(final Operations client, final DrainedNode node)
+    private void drain(final Cluster client, final DrainedNode node)
     {
         if (isForced)
         {
@@ -164,16 +150,16 @@ public final class DrainCommand implements MusterCommand
             out().println("Nothing was changed.");
             return;
         }
-        final Operation begun = begin(node);
+        final Operation begun = begin(client, node);
         if (isDetached)
         {
-            print(begun, node);
+            print(client, begun, node);
             return;
         }
         final PrintWriter progress = options.text();
         final Operation ended =
             new OperationWatch(client, progress, (it) -> DrainText.progress(it, node)).await(begun);
-        print(ended, node);
+        print(client, ended, node);
         ended.requireDone();
         if (isStopped)
         {
@@ -181,21 +167,12 @@ public final class DrainCommand implements MusterCommand
         }
     }
 
-    private Operation begin(final DrainedNode node)
+    private Operation begin(final Cluster client, final DrainedNode node)
     {
-        final DrainOptions drain = new DrainOptions(
-            Duration.ofNanos(deadlineNs), atDeadline, Duration.ofNanos(spreadNs), allowsJoins, isKept, isForced);
-        if (!api.isRemote())
-        {
-            return new OperationClient(options.cluster())
-                .begin(drain.request(new OperationTarget(TargetKind.NODE, node.id()), options.reason()));
-        }
-        final ObjectNode request = RemoteOperations
-            .request(OperationKind.DRAIN, String.valueOf(node.id()), options.reason())
-            .put("deadlineMs", drain.deadline().toMillis()).put("atDeadline", atDeadline)
-            .put("spreadMs", drain.spread().toMillis()).put("joins", allowsJoins).put("keep", isKept);
-        // Only an admin may send this option.
-        return api.operations().begin(isForced ? request.put("force", true) : request);
+        return client.begin(Cluster.change("drain", String.valueOf(node.id()), options.reason())
+            .put("deadlineMs", TimeUnit.NANOSECONDS.toMillis(deadlineNs)).put("atDeadline", atDeadline)
+            .put("spreadMs", TimeUnit.NANOSECONDS.toMillis(spreadNs))
+            .put("joins", allowsJoins).put("keep", isKept).put("force", isForced)).operation();
     }
 
     private Operation lastOf(final Operations client, final DrainedNode node)
@@ -204,26 +181,14 @@ public final class DrainCommand implements MusterCommand
             new CodedException(ErrorCode.DRAIN_STATE, node + " was never drained"));
     }
 
-    private void print(final Operation operation, final DrainedNode node)
+    private void print(final Cluster client, final Operation operation, final DrainedNode node)
     {
         out().println(options.isJson() ? JsonFileOption.pretty(operation.row()) : DrainText.result(operation, node));
         if (!options.isJson() && node.kind() == ProcessKind.GAME &&
             (operation.isActive() || operation.state().equals("failed")))
         {
-            out().println(DrainText.left(instancesOf(node)));
+            out().println(DrainText.left(client.rows("instances", "node=" + node.id(), null, DrainText.NAMED_MAX + 1)));
         }
-    }
-
-    private List<ObjectNode> instancesOf(final DrainedNode node)
-    {
-        final String where = "node=" + node.id();
-        if (api.isRemote())
-        {
-            return api.client().read("instances", where, null, DrainText.NAMED_MAX + 1).rows();
-        }
-        final LocalCluster cluster = options.cluster();
-        return new Records(new Replicas(cluster, cluster.nodes(ProcessKind.MASTER)))
-            .find("instances", where, null, DrainText.NAMED_MAX + 1);
     }
 
     private PrintWriter out()

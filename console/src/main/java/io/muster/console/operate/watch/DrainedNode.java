@@ -1,13 +1,12 @@
 package io.muster.console.operate.watch;
 
-import io.muster.console.local.LocalCluster;
-import io.muster.console.local.LocalNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.muster.console.cluster.Cluster;
+import io.muster.console.cluster.ClusterCall;
 import io.muster.console.local.ProcessKind;
-import io.muster.console.remote.AdminClient;
 import io.muster.node.error.ErrorCode;
 
 import java.util.List;
-import java.util.Locale;
 import java.util.stream.Collectors;
 
 /** The target of a drain. @param name such as {@code session-1} or {@code node-11}. */
@@ -15,26 +14,22 @@ record DrainedNode(String name, long id, ProcessKind kind)
 {
     private static final int NODES_MAX = 10_000;
 
-    /** Finds a node that {@code up} has started. @throws io.muster.node.error.CodedException NODE_UNKNOWN. */
-    static DrainedNode find(final LocalCluster cluster, final String name)
+    /**
+     * Finds a node by its name in the list of processes, or else by its id among the registered nodes.
+     *
+     * @param keepsId true to call a node {@code node-11} if its id is given, as the admin API does.
+     * @throws io.muster.node.error.CodedException NODE_UNKNOWN.
+     */
+    static DrainedNode find(final Cluster cluster, final String name, final boolean keepsId)
     {
-        return find(name, cluster.nodes().stream().map(LocalNode::spec)
-            .filter((spec) -> spec.kind() != ProcessKind.MASTER)
-            .map((spec) -> new DrainedNode(spec.name(), spec.nodeId(), spec.kind())).toList());
-    }
-
-    /** Finds a node of a cluster elsewhere by its id. @throws io.muster.node.error.CodedException NODE_UNKNOWN. */
-    static DrainedNode find(final AdminClient api, final String name)
-    {
-        return find(name, api.read("nodes", "", null, NODES_MAX).rows().stream()
-            .map((row) -> new DrainedNode(
-                "node-" + row.path("id"), row.path("id").asLong(),
-                ProcessKind.valueOf(row.path("kind").asText().toUpperCase(Locale.ROOT))))
-            .toList());
-    }
-
-    private static DrainedNode find(final String name, final List<DrainedNode> nodes)
-    {
+        final List<ObjectNode> listed = name.matches(keepsId ? "(node-)?\\d+" : "node-\\d+") ? List.of() :
+            cluster.items(ClusterCall.PROCESSES).stream()
+                .filter((row) -> !row.path("kind").asText().equals(ProcessKind.MASTER.word())).toList();
+        final List<ObjectNode> rows = listed.isEmpty() ? cluster.rows("nodes", "", null, NODES_MAX) : listed;
+        final List<DrainedNode> nodes = rows.stream()
+            .map((row) -> new DrainedNode(listed.isEmpty() ? "node-" + row.path("id") : row.path("name").asText(),
+                row.path("id").asLong(), ProcessKind.ofWord(row.path("kind").asText()).orElseThrow()))
+            .toList();
         return nodes.stream().filter((node) -> name.equals(node.name) || name.equals(String.valueOf(node.id)))
             .findFirst().orElseThrow(() -> ErrorCode.NODE_UNKNOWN.exception("there is no node to drain named " +
                 name + "; there are " + nodes.stream().map(DrainedNode::name).collect(Collectors.joining(", "))));

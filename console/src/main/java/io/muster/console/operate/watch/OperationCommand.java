@@ -1,15 +1,13 @@
 package io.muster.console.operate.watch;
 
+import io.muster.console.cluster.ClusterOption;
 import io.muster.console.command.JsonFileOption;
 import io.muster.console.command.MusterCommand;
-import io.muster.console.master.ClusterOption;
 import io.muster.console.operate.Operation;
-import io.muster.console.operate.OperationClient;
 import io.muster.console.operate.OperationIdConverter;
 import io.muster.console.operate.OperationRequest;
 import io.muster.console.operate.OperationText;
 import io.muster.console.operate.Operations;
-import io.muster.console.remote.ApiOption;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -40,10 +38,7 @@ public final class OperationCommand implements MusterCommand
     private CommandSpec spec;
 
     @Mixin
-    private ClusterOption clusterOption;
-
-    @Mixin
-    private ApiOption api;
+    private ClusterOption options;
 
     @Parameters(paramLabel = "ID", converter = OperationIdConverter.class,
         description = "such as op-12, as in ./muster operations")
@@ -61,7 +56,7 @@ public final class OperationCommand implements MusterCommand
     @Override
     public Integer call()
     {
-        final Operations client = api.isRemote() ? api.operations() : new OperationClient(clusterOption.cluster());
+        final Operations client = options.cluster();
         final PrintWriter out = spec.commandLine().getOut();
         Operation operation =
             isCancelled ? client.cancel(id, OperationRequest.operator()) : client.find(id);

@@ -2,16 +2,14 @@ package io.muster.console.operate.watch;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.muster.console.cluster.ClusterOption;
 import io.muster.console.command.JsonFileOption;
 import io.muster.console.command.MusterCommand;
 import io.muster.console.command.OptionRange;
 import io.muster.console.find.TextTable;
-import io.muster.console.master.ClusterOption;
 import io.muster.console.operate.Operation;
-import io.muster.console.operate.OperationClient;
 import io.muster.console.operate.OperationText;
 import io.muster.console.operate.Operations;
-import io.muster.console.remote.ApiOption;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -39,10 +37,7 @@ public final class OperationsCommand implements MusterCommand
     private CommandSpec spec;
 
     @Mixin
-    private ClusterOption clusterOption;
-
-    @Mixin
-    private ApiOption api;
+    private ClusterOption options;
 
     @Option(names = "--running", description = "only those that have not ended")
     private boolean isRunning;
@@ -58,7 +53,7 @@ public final class OperationsCommand implements MusterCommand
     @Override
     public Integer call()
     {
-        final Operations client = api.isRemote() ? api.operations() : new OperationClient(clusterOption.cluster());
+        final Operations client = options.cluster();
         final List<Operation> operations = isRunning ? client.findActive() : client.find("", limit);
         final PrintWriter out = spec.commandLine().getOut();
         if (isJson)

@@ -1,9 +1,9 @@
 package io.muster.failover.fault.process;
 
+import io.muster.console.cluster.MatchNodes;
 import io.muster.console.local.ClusterPlan;
 import io.muster.console.local.LocalNode;
 import io.muster.console.local.ProcessKind;
-import io.muster.console.match.MatchNodes;
 import io.muster.failover.fault.Fault;
 import io.muster.failover.fault.IneffectiveFaultException;
 import io.muster.failover.fault.environment.FaultyCluster;

@@ -42,7 +42,8 @@ public final class OperationDirectory
         OPERATIONS.number("newest", OperationRecordDecoder.newestEncodingOffset(), Long.BYTES);
     static final Field KIND = OPERATIONS.words("kind", OperationRecordDecoder.kindEncodingOffset(), List.of(
         "", "promote", "demote", "drain", "replace", "start", "stop", "restart", "roll", "snapshot", "backup", "kick",
-        "close", "setting", "finalize", "token", "restore", "drill", "add-shard", "account", "export", "spool"));
+        "close", "setting", "finalize", "token", "restore", "drill", "add-shard", "account", "export", "spool",
+        "queue"));
     static final Field TARGET =
         OPERATIONS.number("target", OperationRecordDecoder.targetEncodingOffset(), Long.BYTES);
     static final Field STATE = OPERATIONS.words("state", OperationRecordDecoder.stateEncodingOffset(),
@@ -140,8 +141,27 @@ public final class OperationDirectory
             case USER -> "user-" + target;
             case INSTANCE -> "instance-" + target;
             case ACCOUNT -> "account-" + target;
-            case CLUSTER, SBE_UNKNOWN, NULL_VAL -> "";
+            case CLUSTER, SBE_UNKNOWN, NULL_VAL -> namedTargetOf(operation);
         };
+    }
+
+    /**
+     * Returns the setting, the queue or the version that an operation changes. They have no numbers, so the parameters
+     * name them: {@code NAME=VALUE}, {@code queue=NAME} or {@code VERSION} from a command, and {@code target=NAME} from
+     * the admin API.
+     */
+    private String namedTargetOf(final int operation)
+    {
+        final OperationKind kind = kindOf(operation);
+        if (kind != OperationKind.CHANGE_SETTING && kind != OperationKind.CHANGE_QUEUE &&
+            kind != OperationKind.FINALIZE)
+        {
+            return "";
+        }
+        final String name = slab.buffer(operation)
+            .getStringWithoutLengthAscii(slab.offset(operation) + PARAMETERS.offset(), PARAMETERS.bytes())
+            .replaceFirst("^(via=.*? target=|queue=)", "").split("[^\\w.+-]", 2)[0];
+        return name.substring(0, Math.min(name.length(), COMPUTED_TEXT_MAX));
     }
 
     /** Returns the slot of an operation by its id, or {@link Slab#NONE}. */

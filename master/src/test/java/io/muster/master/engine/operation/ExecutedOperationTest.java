@@ -12,8 +12,11 @@ import io.muster.master.engine.TestLog;
 import io.muster.master.engine.command.ApplyResult;
 import io.muster.master.engine.findrecords.FindRecordsBuilder;
 import io.muster.master.engine.findrecords.QueryResult;
+import io.muster.master.engine.settings.FeatureLevel;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import java.util.List;
 
@@ -40,6 +43,26 @@ class ExecutedOperationTest
         assertEquals(RefusalCode.NONE, update(1, ANNA, OperationState.DONE, "all restarted"));
 
         assertEquals(List.of("1 state=done done=1 total=7 phase=all restarted cancelled-by="), operations());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "CHANGE_QUEUE,   queue=arena,                                         queue target=arena",
+        "CHANGE_QUEUE,   via=api role=admin state=paused target=connect-four, queue target=connect-four",
+        "CHANGE_SETTING, queue=arena,                                         setting target=arena",
+        "CHANGE_SETTING, master.grace=20s,                                    setting target=master.grace",
+        "CHANGE_SETTING, via=api role=admin target=master.grace value=20s,    setting target=master.grace",
+        "FINALIZE,       0.2.0,                                               finalize target=0.2.0",
+        "CHANGE_TOKEN,   create viewer anna,                                  token target=" })
+    void shouldShowATargetThatHasOnlyAName(final OperationKind kind, final String parameters, final String row)
+    {
+        log.raiseFeatureLevel(FeatureLevel.WORLD);
+        apply(new BeginOperationEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder())
+            .operationKey(1).kind(kind).targetKind(TargetKind.CLUSTER).timeoutMs(TIMEOUT_MS).leaseMs(LEASE_MS)
+            .executor(ANNA).requestedBy("anna").reason("").parameters(parameters).encodedLength());
+
+        assertEquals(List.of("1 kind=" + row), QueryResult.of(
+            log.engine(), new FindRecordsBuilder("operations").columns("id", "kind", "target"), log.position()).rows);
     }
 
     @Test

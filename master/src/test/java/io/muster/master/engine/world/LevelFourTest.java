@@ -55,6 +55,7 @@ class LevelFourTest
     void shouldNotKnowTheNewValuesOfOperations()
     {
         assertEquals(ApplyResult.MALFORMED, begin(OperationKind.ADD_SHARD, TargetKind.CLUSTER));
+        assertEquals(ApplyResult.MALFORMED, begin(OperationKind.CHANGE_QUEUE, TargetKind.CLUSTER));
         assertEquals(ApplyResult.MALFORMED, begin(OperationKind.BACKUP, TargetKind.ACCOUNT));
         assertEquals(ApplyResult.APPLIED, begin(OperationKind.BACKUP, TargetKind.CLUSTER));
 

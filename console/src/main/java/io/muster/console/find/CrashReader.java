@@ -1,9 +1,7 @@
-package io.muster.console.crash;
+package io.muster.console.find;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.codecs.crash.CrashLimits;
-import io.muster.console.find.Records;
-import io.muster.console.find.Replicas;
 import io.muster.console.local.LocalCluster;
 import io.muster.console.local.ProcessKind;
 import io.muster.node.error.ErrorCode;

@@ -1,4 +1,4 @@
-package io.muster.console.world;
+package io.muster.console.cluster.world;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;

@@ -1,37 +1,27 @@
-package io.muster.console.match;
+package io.muster.console.cluster;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.codecs.Keyword;
-import io.muster.codecs.OperationKind;
 import io.muster.codecs.QueueState;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.frame.RefusalSentences;
-import io.muster.console.command.JsonFileOption;
-import io.muster.console.find.TextTable;
 import io.muster.console.local.LocalCluster;
 import io.muster.console.local.LocalNode;
 import io.muster.console.local.ProcessKind;
-import io.muster.console.operate.OperationClient;
-import io.muster.console.operate.OperationRequest;
-import io.muster.console.operate.OperationTarget;
 import io.muster.match.language.QueueDefinition;
 import io.muster.match.queue.QueueRegistry;
 import io.muster.node.Await;
 import io.muster.node.error.ErrorCode;
 
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -48,22 +38,16 @@ public record MatchNodes(LocalCluster cluster)
         final List<ObjectNode> rows = new ArrayList<>();
         askAll("/match/queues")
             .forEach((node, queues) -> queues.forEach((queue) -> rows.add(((ObjectNode)queue).put("node", node))));
+        rows.forEach((row) -> Stream.of("ranges", "previous").flatMap((list) -> row.path(list).valueStream())
+            .forEach((range) -> ((ObjectNode)range).put("node", nameOf(range.path("nodeId").asInt()))));
         rows.sort(Comparator.comparing((ObjectNode row) -> row.get("queue").asText())
             .thenComparing((row) -> -row.get("version").asLong()).thenComparing((row) -> -row.get("epoch").asLong()));
         return rows;
     }
 
-    /** Returns one row for each queue. */
-    public List<ObjectNode> distinctQueues()
-    {
-        final Set<JsonNode> seen = new HashSet<>();
-        return queues().stream().filter((row) -> seen.add(row.get("queue"))).toList();
-    }
-
     public ObjectNode queue(final String name)
     {
-        return queues().stream().filter((row) -> row.get("queue").asText().equals(name)).findFirst()
-            .orElseThrow(() -> ErrorCode.MATCH_TARGET_UNKNOWN.exception("there is no queue " + name));
+        return new QueueRows(queues()).named(name);
     }
 
     /** Returns the explanations of a user or a match, each with its heading first. */
@@ -103,7 +87,7 @@ public record MatchNodes(LocalCluster cluster)
     public void replace(final LocalNode node, final LocalNode by)
     {
         awaitSettled();
-        distinctQueues().forEach((row) -> change("replace", row.get("queue").asText(),
+        new QueueRows(queues()).distinct().forEach((row) -> change("replace", row.get("queue").asText(),
             "&node=" + node.spec().nodeId() + "&by=" + by.spec().nodeId()));
         awaitSettled();
     }
@@ -123,30 +107,13 @@ public record MatchNodes(LocalCluster cluster)
         return queues().stream().allMatch((row) -> row.get("previousPercent").asInt() == 0);
     }
 
-    /**
-     * Runs a change as an operation, which the audit shows.
-     *
-     * @return the sentence of the change.
-     */
-    String record(final String parameters, final String reason, final Supplier<String> change)
-    {
-        final String[] sentence = new String[1];
-        new OperationClient(cluster).run(OperationRequest.of(OperationKind.CHANGE_SETTING, OperationTarget.CLUSTER,
-            reason).withParameters(parameters), (operation, progress) ->
-            {
-                sentence[0] = change.get();
-                return sentence[0];
-            });
-        return sentence[0];
-    }
-
     LocalNode node(final String name)
     {
         return cluster.nodes(ProcessKind.MATCH).stream().filter((node) -> node.name().equals(name)).findFirst()
             .orElseThrow(() -> ErrorCode.MATCH_TARGET_UNKNOWN.exception("there is no match node " + name));
     }
 
-    String nameOf(final int nodeId)
+    private String nameOf(final int nodeId)
     {
         return cluster.nodes(ProcessKind.MATCH).stream().filter((node) -> node.spec().nodeId() == nodeId)
             .map(LocalNode::name).findFirst().orElse(nodeId == 0 ? "none" : "node-" + nodeId);
@@ -175,7 +142,8 @@ public record MatchNodes(LocalCluster cluster)
             .forEach((node) -> cluster.command(node, path).ifPresent((text) -> replies.put(node.name(), parse(text))));
         if (replies.isEmpty())
         {
-            throw ErrorCode.MATCH_NODES_SILENT.exception("no match node replies");
+            throw ErrorCode.MATCH_NODES_SILENT.exception(cluster.nodes(ProcessKind.MATCH).isEmpty() ?
+                "the cluster has no match node, or no hosts file lists one" : "no match node replies");
         }
         return replies;
     }
@@ -195,26 +163,5 @@ public record MatchNodes(LocalCluster cluster)
         {
             throw new UncheckedIOException(ex);
         }
-    }
-
-    /**
-     * Prints some properties of rows as a table.
-     *
-     * @param columns names, separated by spaces; {@code heading=name} gives a column another heading.
-     */
-    static void print(final PrintWriter out, final List<ObjectNode> rows, final String columns)
-    {
-        new TextTable(rows.stream().map((row) ->
-        {
-            final ObjectNode shown = row.objectNode();
-            Stream.of(columns.split(" ")).forEach(
-                (column) -> shown.set(column.replaceFirst("=.*", ""), row.get(column.replaceFirst(".*=", ""))));
-            return shown;
-        }).toList()).print(out);
-    }
-
-    static String json(final Object value)
-    {
-        return JsonFileOption.pretty(JSON.valueToTree(value));
     }
 }

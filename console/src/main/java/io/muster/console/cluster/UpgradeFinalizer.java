@@ -1,5 +1,6 @@
-package io.muster.console.upgrade;
+package io.muster.console.cluster;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.codecs.OperationKind;
 import io.muster.codecs.RefusalCode;
 import io.muster.console.local.LocalCluster;
@@ -8,7 +9,7 @@ import io.muster.console.local.ProcessKind;
 import io.muster.console.operate.OperationClient;
 import io.muster.console.operate.OperationRequest;
 import io.muster.console.operate.OperationTarget;
-import io.muster.console.upgrade.ProcessVersions.ProcessVersion;
+import io.muster.console.cluster.ProcessVersions.ProcessVersion;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 
@@ -17,7 +18,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /** Raises the feature level of a cluster to that of a version, after it has checked that all processes run it. */
-public final class UpgradeFinalizer
+final class UpgradeFinalizer
 {
     private static final long BACKUP_AGE_MS_MAX = TimeUnit.DAYS.toMillis(1);
 
@@ -30,11 +31,22 @@ public final class UpgradeFinalizer
      *
      * @param version that all processes run; {@code 0.2} stands for {@code 0.2.0}.
      */
-    public UpgradeFinalizer(final LocalCluster cluster, final String version)
+    UpgradeFinalizer(final LocalCluster cluster, final String version)
     {
         this.cluster = cluster;
         this.version = version;
         versions = ProcessVersions.read(cluster);
+    }
+
+    /** Returns the reply of {@link ClusterCall#CHECK_UPGRADE}. @throws CodedException why the level cannot rise. */
+    ObjectNode check(final boolean isWithoutBackup)
+    {
+        final boolean isNeeded = isNeeded();
+        if (isNeeded && !isWithoutBackup)
+        {
+            requireBackup();
+        }
+        return versions.json().put("isNeeded", isNeeded);
     }
 
     /**
@@ -43,7 +55,7 @@ public final class UpgradeFinalizer
      * @throws CodedException MASTER_DOWN, BUILDS_DIFFER, NOT_UPGRADED or LEVEL_NEEDS_MEMORY with the names of the
      *                        processes.
      */
-    public boolean isNeeded()
+    private boolean isNeeded()
     {
         for (final ProcessVersion master : versions.masters())
         {
@@ -85,7 +97,7 @@ public final class UpgradeFinalizer
     }
 
     /** Checks that there is a way back. @throws CodedException BACKUP_NEEDED. */
-    public void requireBackup()
+    private void requireBackup()
     {
         final long earliestMs = Math.max(last("kind=roll", "endedMs"), System.currentTimeMillis() - BACKUP_AGE_MS_MAX);
         if (last("kind=backup state=done", "beganMs") < earliestMs)
@@ -100,12 +112,6 @@ public final class UpgradeFinalizer
         return new OperationClient(cluster).find(where, 1).stream().mapToLong((it) -> it.number(column)).sum();
     }
 
-    /** Returns the feature level that the cluster had when this object was created. */
-    public int levelInForce()
-    {
-        return versions.levelInForce();
-    }
-
     private boolean isOfVersion(final ProcessVersion master)
     {
         return master.version().equals(version) || master.version().startsWith(version + ".") ||
@@ -117,19 +123,13 @@ public final class UpgradeFinalizer
         return new CodedException(ErrorCode.NOT_UPGRADED, processes + "; upgrade to " + version + " first");
     }
 
-    /**
-     * Raises the feature level, which cannot be undone.
-     *
-     * @param reason of the operator, recorded with the operation.
-     * @return the new feature level.
-     * @throws CodedException OPERATION_RUNNING, NOBODY_LEADS, NOT_UPGRADED or RESULT_UNKNOWN.
-     */
-    public int run(final String reason)
+    /** Returns the operation that raises the feature level, which cannot be undone. */
+    OperationPlan plan(final boolean isWithoutBackup, final String reason)
     {
-        new OperationClient(cluster).run(
+        check(isWithoutBackup);
+        return new OperationPlan(
             OperationRequest.of(OperationKind.FINALIZE, OperationTarget.CLUSTER, reason).withParameters(version),
-            (operation, progress) -> raise());
-        return versions.levelMax();
+            (operation, progress) -> raise(), false);
     }
 
     private String raise()

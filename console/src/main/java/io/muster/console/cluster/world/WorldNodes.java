@@ -1,4 +1,4 @@
-package io.muster.console.world;
+package io.muster.console.cluster.world;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;

@@ -1,4 +1,4 @@
-package io.muster.console.settings;
+package io.muster.console.cluster;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;

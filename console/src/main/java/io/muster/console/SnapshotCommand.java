@@ -1,16 +1,18 @@
-package io.muster.console.master;
+package io.muster.console;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.codecs.OperationKind;
+import io.muster.console.cluster.Cluster;
+import io.muster.console.cluster.ClusterCall;
+import io.muster.console.cluster.ClusterOption;
 import io.muster.console.command.DurationConverter;
 import io.muster.console.command.JsonFileOption;
 import io.muster.console.command.MusterCommand;
+import io.muster.console.master.ClusterSnapshot;
+import io.muster.console.master.MasterPage;
+import io.muster.console.master.MasterPages;
 import io.muster.console.operate.Operation;
-import io.muster.console.remote.ApiOption;
-import io.muster.console.remote.RemoteOperations;
-import io.muster.node.error.ErrorCode;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -50,10 +52,7 @@ public final class SnapshotCommand implements MusterCommand
     private CommandSpec spec;
 
     @Mixin
-    private ClusterOption cluster;
-
-    @Mixin
-    private ApiOption api;
+    private ClusterOption options;
 
     @Option(names = "--list", description = "take no snapshot, and show the newest one of each master")
     private boolean isList;
@@ -69,33 +68,40 @@ public final class SnapshotCommand implements MusterCommand
     public Integer call()
     {
         final PrintWriter out = spec.commandLine().getOut();
-        if (api.isRemote())
-        {
-            api.refuse("--list", "--wait");
-            final Operation done = api.operations().run(RemoteOperations.request(OperationKind.SNAPSHOT, "", ""));
-            out.println(isJson ? JsonFileOption.pretty(done.row()) :
-                "All masters that are up have a snapshot: " + done.text("phase") + ".");
-            return 0;
-        }
-        final MasterPages masters = cluster.pages();
+        final long waitMs = TimeUnit.NANOSECONDS.toMillis(waitNs);
         if (isList)
         {
-            final List<MasterPage> pages = masters.readAll();
-            if (pages.isEmpty())
-            {
-                throw ErrorCode.REPLICAS_UNREACHABLE.exception("no master replies");
-            }
-            final ObjectNode root = new ObjectMapper().createObjectNode();
-            print(out, root, pages);
-            return 0;
+            print(out, Cluster.arguments(), options.cluster().items(ClusterCall.SNAPSHOTS));
         }
-        cluster.run(OperationKind.SNAPSHOT, (phase) ->
+        else if (options.isRemote())
         {
-            final ClusterSnapshot snapshot = ClusterSnapshot.take(masters, TimeUnit.NANOSECONDS.toMillis(waitNs));
-            print(out, snapshot);
-            return snapshot.result();
-        });
+            requestSnapshot(out, waitMs);
+        }
+        else
+        {
+            final MasterPages masters = MasterPages.of(options.direct().processes());
+            options.run(OperationKind.SNAPSHOT, (phase) ->
+            {
+                final ClusterSnapshot snapshot = ClusterSnapshot.take(masters, waitMs);
+                print(out, snapshot);
+                return snapshot.result();
+            });
+        }
         return 0;
+    }
+
+    /** The admin API takes the snapshot, and reports only its position. */
+    private void requestSnapshot(final PrintWriter out, final long waitMs)
+    {
+        final Cluster cluster = options.cluster();
+        final ObjectNode change = Cluster.change("snapshot", "", "");
+        if (spec.commandLine().getParseResult().hasMatchedOption("--wait"))
+        {
+            change.put("timeoutMs", waitMs);
+        }
+        final Operation done = cluster.awaitEnd(cluster.begin(change).operation(), (running) -> {}).requireDone();
+        out.println(isJson ? JsonFileOption.pretty(done.row()) :
+            "All masters that are up have a snapshot: " + done.text("phase") + ".");
     }
 
     private void print(final PrintWriter out, final ClusterSnapshot snapshot)
@@ -113,34 +119,25 @@ public final class SnapshotCommand implements MusterCommand
             root.put("pausedMs", snapshot.pausedNs() / NS_PER_MS);
         }
         snapshot.withoutPage().forEach(root.putArray("down")::add);
-        print(out, root, snapshot.replicas());
+        print(out, root, snapshot.replicas().stream().map(MasterPage::snapshotRow).toList());
     }
 
-    private void print(final PrintWriter out, final ObjectNode root, final List<MasterPage> pages)
+    private void print(final PrintWriter out, final ObjectNode root, final List<ObjectNode> masters)
     {
         if (isJson)
         {
-            final ArrayNode masters = root.putArray("masters");
-            pages.forEach((page) -> masters.addObject()
-                .put("name", page.name())
-                .put("position", page.snapshotPosition())
-                .put("bytes", page.number("snapshot_bytes"))
-                .put("tookMs", page.number("snapshot_ms")));
+            root.putArray("masters").addAll(masters);
             out.println(JsonFileOption.pretty(root));
             return;
         }
         out.printf(Locale.ROOT, "%-10s %16s %14s %9s%n", "master", "position", "bytes", "took");
-        for (final MasterPage page : pages)
+        for (final ObjectNode master : masters)
         {
-            if (page.snapshotPosition() == 0)
-            {
-                out.printf(Locale.ROOT, "%-10s %16s%n", page.name(), "no snapshot");
-            }
-            else
-            {
-                out.printf(Locale.ROOT, "%-10s %,16d %,14d %6d ms%n", page.name(), page.snapshotPosition(),
-                    page.number("snapshot_bytes"), page.number("snapshot_ms"));
-            }
+            final String name = master.path("name").asText();
+            final long position = master.path("position").asLong();
+            out.println(position == 0 ? String.format(Locale.ROOT, "%-10s %16s", name, "no snapshot") :
+                String.format(Locale.ROOT, "%-10s %,16d %,14d %6d ms",
+                    name, position, master.path("bytes").asLong(), master.path("tookMs").asLong()));
         }
     }
 }

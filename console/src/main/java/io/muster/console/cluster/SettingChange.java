@@ -1,4 +1,4 @@
-package io.muster.console.settings;
+package io.muster.console.cluster;
 
 import io.muster.codecs.OperationKind;
 import io.muster.codecs.RefusalCode;

@@ -1,4 +1,4 @@
-package io.muster.console.world;
+package io.muster.console.cluster.world;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -103,8 +103,8 @@ final class AuditedChanges
         return OperationRequest
             .of(kind, new OperationTarget(TargetKind.ACCOUNT, arguments.path("id").asLong()), reasonOf(arguments))
             .withBy(requester.name()).withTimeout(TIMEOUT)
-            .withParameters(OperationText.shorten(WorldText.printable(summary.toString()), SUMMARY_BYTES_MAX) + " " +
-                requester.channel() + " request=" + digestOf(call, arguments));
+            .withParameters(OperationText.shorten(OperationText.printable(summary.toString()), SUMMARY_BYTES_MAX) +
+                " " + requester.channel() + " request=" + digestOf(call, arguments));
     }
 
     private static String reasonOf(final ObjectNode arguments)

@@ -1,4 +1,4 @@
-package io.muster.console.world;
+package io.muster.console.cluster.world;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;

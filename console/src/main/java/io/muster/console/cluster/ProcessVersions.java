@@ -1,5 +1,6 @@
-package io.muster.console.upgrade;
+package io.muster.console.cluster;
 
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.console.find.RecordFinder;
 import io.muster.console.find.RecordQuery;
@@ -12,6 +13,7 @@ import io.muster.console.local.ProcessKind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -86,5 +88,29 @@ record ProcessVersions(int levelInForce, List<ProcessVersion> masters, List<Proc
     {
         return masters.stream().filter((master) -> master.level() == levelMax()).map(ProcessVersion::version)
             .findFirst().orElse("");
+    }
+
+    /** Returns the reply of {@link ClusterCall#UPGRADE}. */
+    ObjectNode json()
+    {
+        final ObjectNode page = Cluster.arguments()
+            .put("featureLevel", levelInForce).put("featureLevelMax", levelMax()).put("next", next());
+        final ArrayNode processes = page.putArray("processes");
+        all().forEach((process) -> processes.addObject().put("process", process.name())
+            .put("version", process.isUnknown() ? "no reply" : process.version()).put("supports", process.level()));
+        return page;
+    }
+
+    private String next()
+    {
+        if (levelMax() <= levelInForce())
+        {
+            return "No process supports a higher one, so there is nothing to finalize.";
+        }
+        final List<ProcessVersion> old = below(levelMax());
+        return old.isEmpty() ?
+            "All processes support " + levelMax() + ": ./muster upgrade finalize " + newestVersion() :
+            "To be upgraded to " + newestVersion() + ": " +
+                old.stream().map(ProcessVersion::name).collect(Collectors.joining(", ")) + ".";
     }
 }

@@ -1,0 +1,104 @@
+package io.muster.console.cluster;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.muster.node.error.CodedException;
+import io.muster.node.error.ErrorCode;
+import io.muster.node.status.AccessToken;
+import io.muster.node.status.HttpCaller;
+import io.muster.node.status.HttpCaller.HttpReply;
+import io.muster.node.tls.PemFile;
+
+import java.io.IOException;
+import java.net.HttpURLConnection;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.Map;
+import java.util.Optional;
+
+/** Sends requests to an admin API, and converts its problems to exceptions with the same code. */
+public final class AdminClient
+{
+    private static final int TIMEOUT_MS = 30_000;
+    private static final String LOOPBACK = "http://(localhost|127\\.[0-9.]+|\\[::1])(:[0-9]+)?/?";
+
+    private final ObjectMapper mapper = new ObjectMapper();
+    private final HttpCaller http;
+    private final String server;
+    private final AccessToken token;
+
+    /**
+     * @param server    such as {@code https://admin.example.com:20090}.
+     * @param tokenFile contains the token and nothing else.
+     * @param caFile    PEM certificates of a private authority; null to trust the public ones.
+     * @throws CodedException OPTION_INVALID, API_UNENCRYPTED, CONFIG_MISSING.
+     */
+    public AdminClient(final String server, final Path tokenFile, final Path caFile)
+    {
+        if (!server.matches("https?://[^/\\s]+/?"))
+        {
+            throw ErrorCode.OPTION_INVALID.exception("'" + server + "' is not a URL such as https://host:20090");
+        }
+        if (server.startsWith("http:") && !server.matches(LOOPBACK))
+        {
+            throw ErrorCode.API_UNENCRYPTED.exception(server + " is not encrypted; use https");
+        }
+        this.server = server.endsWith("/") ? server.substring(0, server.length() - 1) : server;
+        token = AccessToken.read("--token-file", tokenFile);
+        http = new HttpCaller(TIMEOUT_MS, TIMEOUT_MS, caFile == null ? null : PemFile.trusting("--ca-file", caFile));
+    }
+
+    /** Returns the reply to a GET. @param path with its parameters. */
+    public JsonNode get(final String path)
+    {
+        return send(path, Map.of("Authorization", token.header()), null);
+    }
+
+    /** Returns the reply to a POST. @param key makes a repetition harmless. */
+    public JsonNode post(final String path, final ObjectNode body, final String key)
+    {
+        return send(path,
+            Map.of("Authorization", token.header(), "Content-Type", "application/json", "Idempotency-Key", key),
+            body.toString().getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** @throws CodedException API_UNREACHABLE, or the problem that the API reports. */
+    private JsonNode send(final String path, final Map<String, String> headers, final byte[] bodyOrNull)
+    {
+        try
+        {
+            final HttpReply reply = http.send(server + path, headers, bodyOrNull);
+            if (reply.status() == HttpURLConnection.HTTP_UNAUTHORIZED)
+            {
+                throw ErrorCode.TOKEN_INVALID.exception("the token is unknown, expired or revoked");
+            }
+            final JsonNode body = mapper.readTree(reply.body());
+            if (reply.status() >= HttpURLConnection.HTTP_MULT_CHOICE)
+            {
+                throw errorOf(body.path("code").asText(), body.path("detail").asText()).orElseGet(() ->
+                    ErrorCode.API_UNREACHABLE.exception(server + " replied with an unknown code: " + body));
+            }
+            return body;
+        }
+        catch (final IOException | IllegalArgumentException ex)
+        {
+            throw ErrorCode.API_UNREACHABLE.exception("no reply from " + server + " (" + ex + ")", ex);
+        }
+    }
+
+    /** Returns the exception for a code such as {@code M0314}, or empty if this build has no such code. */
+    static Optional<CodedException> errorOf(final String code, final String detail)
+    {
+        return Arrays.stream(ErrorCode.values()).filter((error) -> error.code().equals(code)).findFirst()
+            .map((error) -> error.exception(detail));
+    }
+
+    /** Returns the URL of the server. */
+    @Override
+    public String toString()
+    {
+        return server;
+    }
+}

@@ -1,0 +1,196 @@
+package io.muster.console.cluster;
+
+import io.muster.codecs.OperationKind;
+import io.muster.console.DataFolderOption;
+import io.muster.console.local.BackgroundCluster;
+import io.muster.console.local.HostsFile;
+import io.muster.console.local.LocalCluster;
+import io.muster.console.master.MasterPages;
+import io.muster.console.operate.OperationRequest;
+import io.muster.console.operate.OperationTarget;
+import io.muster.node.error.CodedException;
+import io.muster.node.error.ErrorCode;
+import io.muster.node.settings.Settings;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/**
+ * The options that name a running cluster. Of several, {@code --server} counts first, then {@code --hosts}, then
+ * {@code --config}, and last {@code --data}. A method throws CLUSTER_WAY_UNFIT if the given way lacks what it returns.
+ */
+public final class ClusterOption
+{
+    private static final Duration TIMEOUT = Duration.ofDays(1);
+
+    @Spec(Spec.Target.MIXEE)
+    private CommandSpec spec;
+
+    @Mixin
+    private DataFolderOption dataOption;
+
+    @Option(names = "--hosts", paramLabel = "FILE", description = "lists the nodes and host agents of a cluster")
+    private Path hosts;
+
+    @Option(names = "--config", paramLabel = "FILE", description = "settings file of any process of a cluster")
+    private Path config;
+
+    @Option(names = "--server", paramLabel = "URL", description = "admin API of a cluster, such as https://admin:20090")
+    private String server;
+
+    @Option(names = "--token-file", paramLabel = "FILE", description = "contains the token for --server")
+    private Path tokenFile;
+
+    @Option(names = "--ca-file", paramLabel = "FILE",
+        description = "PEM certificates of a private authority, for --server")
+    private Path caFile;
+
+    private AdminClient api;
+
+    /** Returns the cluster as it is now. @throws CodedException NOT_UP, or an error in a file or an option. */
+    public Cluster cluster()
+    {
+        return isRemote() ? new RemoteCluster(api()) : direct();
+    }
+
+    /** True if the cluster is behind its admin API. */
+    public boolean isRemote()
+    {
+        return server != null;
+    }
+
+    /** True if the command line has one of the four ways. */
+    public boolean isGiven()
+    {
+        return data().isEmpty() || isMatched("--data");
+    }
+
+    /** Returns the client of {@code --server}. */
+    public AdminClient api()
+    {
+        if (!isRemote())
+        {
+            throw unfit("the admin API; use --server, or --data for the cluster of ./muster up");
+        }
+        if (tokenFile == null)
+        {
+            throw ErrorCode.OPTION_INVALID.exception("--server needs --token-file");
+        }
+        if (api == null)
+        {
+            api = new AdminClient(server, tokenFile, caFile);
+        }
+        return api;
+    }
+
+    /** Returns the cluster, whose status pages this process must reach. */
+    public DirectCluster direct()
+    {
+        if (isRemote())
+        {
+            throw unfit("the status pages of the nodes; use --data, --hosts or --config");
+        }
+        if (hosts == null && config != null)
+        {
+            return new DirectCluster(MasterPages.of(config).cluster(), () -> hostsFile().cluster());
+        }
+        final LocalCluster all = hosts == null ? BackgroundCluster.find(dataOption.data) : hostsFile().cluster();
+        return new DirectCluster(all, () -> all);
+    }
+
+    /** Returns the data directory of {@code up}, or empty if another way names the cluster. */
+    public Optional<Path> data()
+    {
+        return isRemote() || hosts != null || config != null ? Optional.empty() : Optional.of(dataOption.data);
+    }
+
+    /** Returns the data directory of {@code up}. */
+    public Path requireData()
+    {
+        return data().orElseThrow(() ->
+            unfit("the processes of ./muster up on this machine; use --data, or ./muster stop for a node elsewhere"));
+    }
+
+    /** Returns the settings file with the addresses of the masters and the secrets of the cluster. */
+    public Path settingsFile()
+    {
+        if (isRemote() || hosts != null && config == null)
+        {
+            throw unfit("the settings file of a process of the cluster; use --config, without --server");
+        }
+        final Path file = config == null ? dataOption.data.resolve("conf").resolve("master-0.conf") : config;
+        if (config == null && !Files.exists(file))
+        {
+            throw ErrorCode.NOT_UP.exception("no cluster was started in " + dataOption.data +
+                "; --config names the settings file of a cluster elsewhere");
+        }
+        return file;
+    }
+
+    /** Returns the list of all nodes. A settings file has only the masters, but names such a list or lies beside it. */
+    public HostsFile hostsFile()
+    {
+        if (hosts != null || config == null)
+        {
+            return HostsFile.read(hosts == null ? HostsFile.in(dataOption.data) : hosts);
+        }
+        final String named = Settings.of(config, Map.of()).text("admin.hostsFile", "", "lists the nodes");
+        if (!named.isEmpty())
+        {
+            return HostsFile.read(Path.of(named));
+        }
+        return Optional.of(config.resolveSibling("hosts.json")).filter(Files::isRegularFile).map(HostsFile::read)
+            .filter((beside) -> beside.cluster().members().equals(MasterPages.of(config).cluster().members()))
+            .orElseThrow(() -> unfit("the list of all nodes, but " + config + " has no admin.hostsFile, and no" +
+                " hosts.json with the same masters is beside it; use --hosts or --server"));
+    }
+
+    /**
+     * Carries out an operation on the whole cluster in this process. The log records it.
+     *
+     * @param steps receives a listener for the phase that begins, and returns the result as a short text.
+     */
+    public void run(final OperationKind kind, final Function<Consumer<String>, String> steps)
+    {
+        direct().operations().run(
+            OperationRequest.of(kind, OperationTarget.CLUSTER, "").withTimeout(TIMEOUT),
+            (operation, progress) -> steps.apply(progress::phase));
+    }
+
+    /**
+     * Refuses options that the admin API does not have, since ignoring one would do something else than requested.
+     *
+     * @throws CodedException OPTION_INVALID if one of them is given together with a server.
+     */
+    public void refuseWithServer(final String... options)
+    {
+        for (final String option : options)
+        {
+            if (isRemote() && isMatched(option))
+            {
+                throw ErrorCode.OPTION_INVALID.exception(option + " is not possible with --server");
+            }
+        }
+    }
+
+    private boolean isMatched(final String option)
+    {
+        return spec.commandLine().getParseResult().hasMatchedOption(option);
+    }
+
+    /** Returns CLUSTER_WAY_UNFIT. @param need of the command, and the way that has it. */
+    public CodedException unfit(final String need)
+    {
+        return ErrorCode.CLUSTER_WAY_UNFIT.exception(spec.commandLine().getCommandSpec().qualifiedName() + " needs " +
+            need);
+    }
+}

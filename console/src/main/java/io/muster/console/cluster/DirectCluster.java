@@ -1,0 +1,260 @@
+package io.muster.console.cluster;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.muster.codecs.OperationKind;
+import io.muster.codecs.RefusalCode;
+import io.muster.codecs.TargetKind;
+import io.muster.console.cluster.world.Requester;
+import io.muster.console.cluster.world.ShardAddition;
+import io.muster.console.cluster.world.WorldCall;
+import io.muster.console.cluster.world.WorldCalls;
+import io.muster.console.find.CrashReader;
+import io.muster.console.find.RecordFinder;
+import io.muster.console.find.Records;
+import io.muster.console.find.Replicas;
+import io.muster.console.find.TargetFinder;
+import io.muster.console.local.LocalCluster;
+import io.muster.console.local.LocalNode;
+import io.muster.console.local.ProcessKind;
+import io.muster.console.master.MasterPage;
+import io.muster.console.master.MasterPages;
+import io.muster.console.operate.DrainOptions;
+import io.muster.console.operate.Operation;
+import io.muster.console.operate.OperationClient;
+import io.muster.console.operate.OperationRequest;
+import io.muster.console.operate.OperationTarget;
+import io.muster.console.operate.OperationText;
+import io.muster.console.report.ClusterReport;
+import io.muster.node.error.CodedException;
+import io.muster.node.error.ErrorCode;
+
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+
+/** A cluster whose status pages this process reaches. The admin API serves one, and commands use one themselves. */
+public final class DirectCluster implements Cluster
+{
+    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final long DEADLINE_MS = TimeUnit.HOURS.toMillis(1);
+    private static final long SPREAD_MS = TimeUnit.SECONDS.toMillis(30);
+
+    private final LocalCluster cluster;
+    private final Supplier<LocalCluster> listed;
+    private final OperationClient operations;
+    private final WorldCalls world;
+
+    /**
+     * @param cluster has at least the masters.
+     * @param listed  returns the masters with the other nodes, or throws a CodedException that says why it cannot.
+     */
+    public DirectCluster(final LocalCluster cluster, final Supplier<LocalCluster> listed)
+    {
+        this.cluster = cluster;
+        this.listed = listed;
+        operations = new OperationClient(cluster);
+        world = new WorldCalls(listed, operations);
+    }
+
+    /** Returns all processes whose addresses are known, which may be only the masters. */
+    public LocalCluster processes()
+    {
+        try
+        {
+            return listed.get();
+        }
+        catch (final CodedException unlisted)
+        {
+            return cluster;
+        }
+    }
+
+    public OperationClient operations()
+    {
+        return operations;
+    }
+
+    public WorldCalls world()
+    {
+        return world;
+    }
+
+    @Override
+    public RecordPage search(final RecordSearch search)
+    {
+        final Replicas replicas = new Replicas(cluster, mastersFor(search));
+        final RecordFinder found = new RecordFinder(replicas).find(search.query(), search.limit());
+        return new RecordPage(
+            found.rows(), found.hasMore(), found.position(), replicas.respondingReplica().name(), found.explanation());
+    }
+
+    private List<LocalNode> mastersFor(final RecordSearch search)
+    {
+        final List<LocalNode> masters = cluster.nodes(ProcessKind.MASTER);
+        if (search.masterOrNull() != null)
+        {
+            return List.of(masters.stream().filter((node) -> node.spec().number() == search.masterOrNull()).findFirst()
+                .orElseThrow(() -> ErrorCode.OPTION_INVALID.exception("there is no master " + search.masterOrNull())));
+        }
+        final LocalNode last = search.sparesLeader() ? cluster.leader().orElse(null) : null;
+        return masters.stream().sorted(Comparator.comparing((master) -> master == last)).toList();
+    }
+
+    @Override
+    public JsonNode call(final ClusterCall call, final ObjectNode arguments)
+    {
+        final long id = arguments.path("id").asLong();
+        return switch (call)
+        {
+            case SUMMARY -> new ClusterReport(cluster).summary();
+            case MASTERS -> new ClusterReport(cluster).masters();
+            case PROCESSES -> page(processes().nodes().stream().map(LocalNode::spec).map((node) -> Cluster.arguments()
+                .put("name", node.name()).put("kind", node.kind().word()).put("id", node.nodeId())).toList());
+            case GAMES ->
+                page(listed.get().gameTypes().stream().map((game) -> Cluster.arguments().put("name", game)).toList());
+            case SNAPSHOTS -> page(snapshots());
+            case SETTINGS -> page(KnownSettings.read(processes()).rows(arguments.path("all").asBoolean()));
+            case CRASH -> new CrashReader(cluster).of(id);
+            case QUEUES -> page(new MatchNodes(listed.get()).queues());
+            case EXPLAIN -> JSON.valueToTree(Map.of("explanations", new MatchNodes(listed.get()).explain(id)));
+            case UPGRADE -> ProcessVersions.read(processes()).json();
+            case CHECK_UPGRADE -> new UpgradeFinalizer(processes(), arguments.path("version").asText())
+                .check(arguments.path("withoutBackup").asBoolean());
+            case REVOKE_KEYS -> revokeKeys(String.valueOf(targets().userId(arguments.path("user").asText())),
+                arguments.path("clientId").asBoolean());
+            case REVOKE_ALL_KEYS -> revokeKeys("all", false);
+        };
+    }
+
+    private static JsonNode page(final List<ObjectNode> items)
+    {
+        return Cluster.arguments().set("items", JSON.createArrayNode().addAll(items));
+    }
+
+    private List<ObjectNode> snapshots()
+    {
+        final List<MasterPage> pages = MasterPages.of(cluster).readAll();
+        if (pages.isEmpty())
+        {
+            throw ErrorCode.REPLICAS_UNREACHABLE.exception("no master replies");
+        }
+        return pages.stream().map(MasterPage::snapshotRow).toList();
+    }
+
+    private JsonNode revokeKeys(final String user, final boolean isClientId)
+    {
+        final String code = cluster.nodes(ProcessKind.MASTER).stream()
+            .flatMap((node) -> cluster.command(node, "/revoke-keys?user=" + user + "&clientId=" + isClientId).stream())
+            .findFirst().orElseThrow(() -> ErrorCode.RESULT_UNKNOWN.exception(
+                "no master has confirmed the command; repeat it, which is harmless"));
+        if (!code.equals(RefusalCode.NONE.name()))
+        {
+            throw ErrorCode.TARGET_UNKNOWN.exception("there is no user " + user);
+        }
+        return Cluster.arguments().put("user", user).put("outcome", "revoked");
+    }
+
+    @Override
+    public JsonNode call(final WorldCall call, final ObjectNode arguments, final String key)
+    {
+        return world.call(call, arguments, requester(key));
+    }
+
+    @Override
+    public BegunOperation addShard(final ObjectNode arguments)
+    {
+        final ShardAddition addition = world.shardAddition(arguments, requester(UUID.randomUUID().toString()));
+        return new BegunOperation(addition.begin(), addition::run);
+    }
+
+    private static Requester requester(final String key)
+    {
+        return new Requester(OperationRequest.operator(), "via=cli", key);
+    }
+
+    @Override
+    public BegunOperation begin(final ObjectNode change)
+    {
+        final OperationPlan plan = plan(change);
+        final Operation begun = operations.begin(plan.request());
+        return new BegunOperation(begun, (listener) -> plan.stepsOrNull() != null ?
+            operations.run(begun, plan.stepsOrNull()) :
+            awaitEnd(begun, (running) -> listener.accept(OperationText.progress(running))));
+    }
+
+    /**
+     * Checks a change, and returns its operation. Snapshots, and changes of the leader and of processes, have steps
+     * of their own, which the commands and the admin API take with {@link #processes}.
+     */
+    public OperationPlan plan(final JsonNode change)
+    {
+        final String kind = change.path("kind").asText();
+        final String target = change.path("target").asText();
+        final String reason = change.path("reason").asText();
+        return switch (kind)
+        {
+            case "kick" -> OperationPlan.ofMasters(OperationRequest.of(
+                OperationKind.KICK, new OperationTarget(TargetKind.USER, targets().userId(target)), reason));
+            case "close-instance" -> OperationPlan.ofMasters(OperationRequest.of(OperationKind.CLOSE_INSTANCE,
+                new OperationTarget(TargetKind.INSTANCE, targets().instanceId(target)), reason));
+            case "drain" -> OperationPlan.ofMasters(drainOptions(change).request(nodeOf(target), reason));
+            case "change-setting" ->
+            {
+                final SettingChange setting = SettingChange.of(processes(), target, change.path("value").asText());
+                yield new OperationPlan(setting.request(reason), (begun, progress) -> setting.apply(cluster), false);
+            }
+            case "change-queue" -> new QueueChanges(new MatchNodes(listed.get()), reason).change(target, change);
+            case "replace-ranges" -> new QueueChanges(new MatchNodes(listed.get()), reason)
+                .replace(target, change.path("by").asText(), operations);
+            case "finalize" ->
+                new UpgradeFinalizer(processes(), target).plan(change.path("withoutBackup").asBoolean(), reason);
+            default -> throw new IllegalArgumentException(kind + " has steps of its own");
+        };
+    }
+
+    private static DrainOptions drainOptions(final JsonNode change)
+    {
+        return new DrainOptions(
+            Duration.ofMillis(change.path("deadlineMs").asLong(DEADLINE_MS)), change.path("atDeadline").asText("keep"),
+            Duration.ofMillis(change.path("spreadMs").asLong(SPREAD_MS)), change.path("joins").asBoolean(),
+            change.path("keep").asBoolean(), change.path("force").asBoolean());
+    }
+
+    /** A listed node may never have registered; then the log refuses its drain. */
+    private OperationTarget nodeOf(final String idOrName)
+    {
+        return processes().nodes().stream().filter((node) -> node.spec().kind() != ProcessKind.MASTER &&
+            (idOrName.equals(node.name()) || idOrName.equals(String.valueOf(node.spec().nodeId()))))
+            .findFirst().map(OperationTarget::of)
+            .orElseGet(() -> new OperationTarget(TargetKind.NODE, targets().nodeId(idOrName)));
+    }
+
+    private TargetFinder targets()
+    {
+        return new TargetFinder(new Records(new Replicas(cluster, cluster.nodes(ProcessKind.MASTER))));
+    }
+
+    @Override
+    public Operation find(final long id)
+    {
+        return operations.find(id);
+    }
+
+    @Override
+    public List<Operation> find(final String where, final int rowsMax)
+    {
+        return operations.find(where, rowsMax);
+    }
+
+    @Override
+    public Operation cancel(final long id, final String by)
+    {
+        return operations.cancel(id, by);
+    }
+}

@@ -1,0 +1,53 @@
+package io.muster.console.cluster.world;
+
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The requests of operators about accounts and the store, each with its endpoint of the admin API. */
+public enum WorldCall
+{
+    FIND("findAccounts", "POST /v1/accounts/search"),
+    SHOW("getAccount", "GET /v1/accounts/{id}"),
+    DOCUMENTS("listDocuments", "GET /v1/accounts/{id}/documents"),
+    LEDGER("listLedger", "GET /v1/accounts/{id}/ledger"),
+    GRANT("grantAssets", "POST /v1/accounts/{id}/grant"),
+    BAN("banAccount", "POST /v1/accounts/{id}/ban"),
+    UNBAN("unbanAccount", "POST /v1/accounts/{id}/unban"),
+    LOGOUT("logOutAccount", "POST /v1/accounts/{id}/logout"),
+    PASSWORD("resetPassword", "POST /v1/accounts/{id}/reset-password"),
+    EXPORT("exportAccount", "POST /v1/accounts/{id}/export"),
+    DELETE("deleteAccount", "POST /v1/accounts/{id}/delete"),
+    STATUS("getStore", "GET /v1/store"),
+    AUDIT("auditLedger", "GET /v1/store/audit"),
+    PARKED("listParkedOwners", "GET /v1/store/parked"),
+    RETRY("retryParkedOwner", "POST /v1/store/parked/{id}/retry"),
+    SKIP("skipParkedWrite", "POST /v1/store/parked/{id}/skip");
+
+    private final String operationId;
+    private final String route;
+
+    WorldCall(final String operationId, final String route)
+    {
+        this.operationId = operationId;
+        this.route = route;
+    }
+
+    /** Returns the call with an {@code operationId} of the contract, if there is one. */
+    public static Optional<WorldCall> of(final String operationId)
+    {
+        return Stream.of(values()).filter((call) -> call.operationId.equals(operationId)).findFirst();
+    }
+
+    /** Returns the method and the path. */
+    public String route()
+    {
+        return route;
+    }
+
+    /** Returns the name in the audit and on the pages of nodes, such as {@code grant}. */
+    String word()
+    {
+        return name().toLowerCase(Locale.ROOT);
+    }
+}
