@@ -8,6 +8,15 @@ final class GameErrors
     }
 
     /**
+     * Loads this class and the classes that it names. With a full heap, loading would throw a second OutOfMemoryError,
+     * which hides the stack of the game.
+     */
+    static void load()
+    {
+        rethrowIfFatal(new StackOverflowError());
+    }
+
+    /**
      * Returns a throwable that ends only the instance. That includes a StackOverflowError: it is caused by an infinite
      * recursion of the game, and the stack has been unwound where it is caught.
      *

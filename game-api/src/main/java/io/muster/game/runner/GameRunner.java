@@ -37,6 +37,11 @@ public final class GameRunner
     private Throwable failure;
     private Throwable snapshotFailure;
 
+    static
+    {
+        GameErrors.load();
+    }
+
     /** @param game of the setup's type, or a {@link WrappingGame}. A game that is null must not be started. */
     public GameRunner(final GameSetup setup, final Game game, final GameListener listener)
     {

@@ -16,6 +16,11 @@ public final class PreparedGame
     private Throwable failure;
     private long checksum;
 
+    static
+    {
+        GameErrors.load();
+    }
+
     /** Creates the game. Exceptions of the game are not thrown: see {@link #failure}. */
     public PreparedGame(final GameSetup setup)
     {
