@@ -13,11 +13,16 @@ import java.util.concurrent.atomic.AtomicLong;
  */
 public final class RefusalCounters
 {
+    /** Few of the codes from this code on ever close a connection, so their series begin with the first closing. */
+    private static final RefusalCode FIRST_RARE_CLOSING = RefusalCode.STORE_AWAY;
+
+    private final Counters counters;
     private final AtomicCounter[] byCode;
     private final AtomicLong[] closings;
 
     public RefusalCounters(final Counters counters)
     {
+        this.counters = counters;
         final RefusalCode[] codes = RefusalCode.values();
         byCode = new AtomicCounter[codes.length];
         closings = new AtomicLong[codes.length];
@@ -27,8 +32,8 @@ public final class RefusalCounters
             {
                 byCode[code.ordinal()] = counters.counter(
                     nameOf(code), "refusals sent to players: " + RefusalSentences.of(code));
-                closings[code.ordinal()] = counters.sample("muster_session_closings_total",
-                    "connections that the node closed, by code; they count as refusals too", "code", code.name());
+                final boolean isRare = code.value() >= FIRST_RARE_CLOSING.value() && code != RefusalCode.SBE_UNKNOWN;
+                closings[code.ordinal()] = isRare ? null : closingsOf(code);
             }
         }
         byCode[RefusalCode.NULL_VAL.ordinal()] = byCode[RefusalCode.SBE_UNKNOWN.ordinal()];
@@ -55,6 +60,13 @@ public final class RefusalCounters
     void countClosing(final RefusalCode code)
     {
         count(code);
-        closings[code.ordinal()].incrementAndGet();
+        final AtomicLong common = closings[code.ordinal()];
+        (common == null ? closingsOf(code) : common).incrementAndGet();
+    }
+
+    private AtomicLong closingsOf(final RefusalCode code)
+    {
+        return counters.sample("muster_session_closings_total",
+            "connections that the node closed, by code; they count as refusals too", "code", code.name());
     }
 }

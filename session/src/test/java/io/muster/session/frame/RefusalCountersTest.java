@@ -3,7 +3,6 @@ package io.muster.session.frame;
 import io.muster.codecs.RefusalCode;
 import io.muster.node.status.Counters;
 import org.agrona.ExpandableArrayBuffer;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -23,16 +22,17 @@ class RefusalCountersTest
         assertEquals(1, counters.value(RefusalCounters.nameOf(code)));
     }
 
-    @Test
-    void shouldCountClosingsAmongRefusalsAndApart()
+    @ParameterizedTest
+    @EnumSource(names = { "RATE_LIMITED", "ACCOUNT_BANNED" })
+    void shouldCountClosingsAmongRefusalsAndApart(final RefusalCode code)
     {
         final Counters counters = new Counters();
         final RefusalCounters refusals = new RefusalCounters(counters);
         final RefusalPublisher publisher = new RefusalPublisher(refusals);
-        publisher.refused(new ExpandableArrayBuffer(), 0, RefusalCode.RATE_LIMITED, RefusalPublisher.NO_TEXT);
-        publisher.closing(new ExpandableArrayBuffer(), 0, RefusalCode.RATE_LIMITED, RefusalPublisher.NO_TEXT);
+        publisher.refused(new ExpandableArrayBuffer(), 0, code, RefusalPublisher.NO_TEXT);
+        publisher.closing(new ExpandableArrayBuffer(), 0, code, RefusalPublisher.NO_TEXT);
 
-        assertEquals(2, refusals.total(RefusalCode.RATE_LIMITED));
-        assertEquals(1, counters.sample("muster_session_closings_total", "", "code", "RATE_LIMITED").get());
+        assertEquals(2, refusals.total(code));
+        assertEquals(1, counters.sample("muster_session_closings_total", "", "code", code.name()).get());
     }
 }
