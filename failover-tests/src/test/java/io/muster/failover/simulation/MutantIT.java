@@ -38,7 +38,7 @@ class MutantIT
         "events are sent before a second replica confirms the state",
         "a batch that was applied is applied again",
         "a freed seat is not found",
-        "a node processes an event twice",
+        "a seat is not freed when its player leaves",
         "match: a ticket that has ended is placed" })
     @Timeout(value = 30, unit = TimeUnit.MINUTES)
     void shouldFind(final String name)

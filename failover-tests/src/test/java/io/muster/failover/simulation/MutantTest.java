@@ -39,7 +39,7 @@ class MutantTest
 
     /** Nearly every history shows these defects, so a new feature, which changes the histories, needs no other seed. */
     @ParameterizedTest
-    @ValueSource(strings = { "a seat is not freed when its player leaves", "match: a distance is not checked" })
+    @ValueSource(strings = { "a node processes an event twice", "match: a distance is not checked" })
     void shouldFindInTheFirstSeeds(final String name)
     {
         assertFound(name, FIRST_SEEDS);
