@@ -4,6 +4,9 @@
 import { keywordOf, wordOf } from './keyword.mjs';
 import { Refusal } from './refusal.mjs';
 
+const ATTRIBUTE_BYTES_MAX = 896;
+const UUID = /^([0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}|[0-9a-f]{32})$/i;
+
 /**
  * @typedef {import('./connection.mjs').Message} Message
  *
@@ -60,6 +63,10 @@ export class Tickets
         const { schema } = this.#channel;
         const attributes = { attributes: attributesOf(options), joinData: options.joinData };
         schema.checkLimits('TicketAttributes', attributes);
+        if (schema.encode('TicketAttributes', attributes).length > ATTRIBUTE_BYTES_MAX)
+        {
+            attributes.attributes = attributes.attributes.map(packed);
+        }
         const values = {
             ticketId: (crypto.getRandomValues(new BigUint64Array(1))[0] >> 12n) + 1n,
             eventSeq: this.#channel.eventSeq(),
@@ -225,6 +232,39 @@ function attributesOf({ attributes = {}, latencies = {}, blocked = [] })
         { kind: 'BLOCKED_PLAYERS', values: blocked.map(userId => ({ text: String(userId) })) }];
     return [...Object.entries(attributes).map(([name, value]) => ({ name, ...typed(value) })),
         ...unnamed.filter(({ values }) => values.length > 0)];
+}
+
+/** Packs the UUIDs of a list, as PACKED_STRING_LIST in the schema describes. */
+function packed(attribute)
+{
+    const isList = attribute.kind === 'STRING_LIST';
+    if (!isList && attribute.kind !== 'BLOCKED_PLAYERS' || !attribute.values.some(({ text }) => markOf(text)))
+    {
+        return attribute;
+    }
+    const texts = [];
+    for (const { text } of attribute.values)
+    {
+        const mark = markOf(text);
+        if (!mark || texts.at(-1)?.[0] !== mark)
+        {
+            texts.push(mark ? [mark] : text);
+        }
+        if (mark)
+        {
+            texts.at(-1).push(...text.match(/\w\w/g).map(pair => parseInt(pair, 16)));
+        }
+    }
+    const values = texts.map(text => ({ text: Array.isArray(text) ? Uint8Array.from(text) : text }));
+    return { ...attribute, kind: isList ? 'PACKED_STRING_LIST' : attribute.kind, values };
+}
+
+/** Returns 0 for a text that would not be restored exactly. */
+function markOf(text)
+{
+    const isLower = text === text.toLowerCase();
+    const isUuid = UUID.test(text) && (isLower || text === text.toUpperCase());
+    return isUuid ? 0xF8 + (isLower ? 0 : 1) + (text.includes('-') ? 0 : 2) : 0;
 }
 
 function typed(value)

@@ -304,7 +304,8 @@
             <validValue name="STRING_LIST" description="Any number of texts">3</validValue>
             <validValue name="STRING_NUMBER_MAP" description="Texts with a number each">4</validValue>
             <validValue name="LATENCIES" description="Regions with milliseconds; the name is empty">5</validValue>
-            <validValue name="BLOCKED_PLAYERS" description="Ids of users, as decimal texts, that the player must not meet; the name is empty">6</validValue>
+            <validValue name="BLOCKED_PLAYERS" description="Ids of users, as decimal texts, that the player must not meet; the name is empty. A text may be packed as in PACKED_STRING_LIST">6</validValue>
+            <validValue name="PACKED_STRING_LIST" description="From version 5 on: a STRING_LIST in which a text may be several UUIDs. Such a text is the byte 0xF8, plus 1 for upper case, plus 2 for no dashes, and then 16 bytes for each UUID">7</validValue>
         </enum>
         <enum name="TicketState" encodingType="uint8" description="The state of a ticket">
             <validValue name="SENT" description="No match node has it yet">1</validValue>

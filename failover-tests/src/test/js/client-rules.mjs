@@ -159,6 +159,20 @@ test('does not follow a move to a node without TLS', async () =>
     assert.equal((await nextSocket()).url, 'wss://127.0.0.1/');
 });
 
+test('packs the UUIDs of a list that would not fit a ticket', async () =>
+{
+    const node = (await connect('Ada')).welcome();
+    const uuids = Array.from({ length: 20 }, (_, i) => `00000000-0000-0000-0000-0000000000${10 + i}`);
+
+    ada.player.tickets.submit('duel', { attributes: { avoid: ['Bo', ...uuids] } });
+
+    const bytes = node.sent.find(sent => sent.message === 'SubmitTicket').attributes;
+    const [{ kind, values }] = schema.decode(bytes).attributes;
+    assert.deepEqual([kind, values.length, values[0].text], ['PACKED_STRING_LIST', 2, 'Bo']);
+    const packed = bytes.subarray(bytes.indexOf(0xF8));
+    assert.deepEqual([packed[16], packed[20 * 16]], [0x10, 0x29]);
+});
+
 test('refuses arguments above their limits without sending them', async () =>
 {
     const node = (await connect('Ada')).welcome();

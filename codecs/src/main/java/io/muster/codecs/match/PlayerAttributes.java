@@ -22,8 +22,8 @@ import java.util.TreeMap;
 
 /**
  * The attributes of one player in a ticket. Together they may take {@link #BYTES_MAX} bytes: about 8 for each attribute
- * and 10 for each value, plus their texts and the join data. The match node checks them against the rules of the queue,
- * and the game gets them with the player.
+ * and 10 for each value, plus their texts and the join data. If that is too much, each UUID in a list takes only 16.
+ * The match node checks the attributes against the rules of the queue, and the game gets them with the player.
  */
 public final class PlayerAttributes
 {
@@ -35,6 +35,17 @@ public final class PlayerAttributes
 
     private record AttributeName(ValueKind kind, String name)
     {
+    }
+
+    /** An attribute as the message has it, with its texts in UTF-8 or packed. */
+    private record EncodedAttribute(AttributeName key, ValueKind kind, List<Map.Entry<byte[], Double>> values)
+    {
+        long bytes()
+        {
+            return AttributesEncoder.sbeBlockLength() + ValuesEncoder.HEADER_SIZE +
+                AttributesEncoder.nameHeaderLength() + utf8(key.name).length + values.stream().mapToLong((value) ->
+                ValuesEncoder.sbeBlockLength() + ValuesEncoder.textHeaderLength() + value.getKey().length).sum();
+        }
     }
 
     /** Sets a number, which must be finite. */
@@ -124,16 +135,21 @@ public final class PlayerAttributes
         {
             throw new IllegalArgumentException("a player has at most 32 attributes, not " + attributes.size());
         }
-        requireFits();
+        // Only packed lists need a match node of version 5, so the plain form comes first.
+        final List<EncodedAttribute> plain = attributes.keySet().stream().map(this::plain).toList();
+        final List<EncodedAttribute> encoded = bytesOf(plain) <= BYTES_MAX ? plain :
+            plain.stream().map(this::packed).toList();
+        requireFits(encoded);
         final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();
         final AttributesEncoder group = encoder.wrapAndApplyHeader(buffer, 0,
-            new MessageHeaderEncoder()).attributesCount(attributes.size());
-        attributes.forEach((key, values) ->
+            new MessageHeaderEncoder()).attributesCount(encoded.size());
+        for (final EncodedAttribute attribute : encoded)
         {
-            final ValuesEncoder entries = group.next().kind(key.kind).valuesCount(values.size());
-            values.forEach((text, number) -> entries.next().number(number).text(text));
-            group.name(key.name);
-        });
+            final ValuesEncoder entries = group.next().kind(attribute.kind).valuesCount(attribute.values.size());
+            attribute.values.forEach(
+                (value) -> entries.next().number(value.getValue()).putText(value.getKey(), 0, value.getKey().length));
+            group.name(attribute.key.name);
+        }
         encoder.putJoinData(joinData, 0, joinData.length);
         if (encoder.limit() > BYTES_MAX)
         {
@@ -144,32 +160,52 @@ public final class PlayerAttributes
         return new UnsafeBuffer(Arrays.copyOf(buffer.byteArray(), encoder.limit()));
     }
 
-    private void requireFits()
+    private EncodedAttribute plain(final AttributeName key)
     {
-        final long bytes = MessageHeaderEncoder.ENCODED_LENGTH + TicketAttributesEncoder.BLOCK_LENGTH +
-            AttributesEncoder.HEADER_SIZE + attributes.keySet().stream().mapToLong(this::bytesOf).sum() +
-            (joinData.length == 0 ? 0 : TicketAttributesEncoder.joinDataHeaderLength() + joinData.length);
-        if (bytes > BYTES_MAX)
+        return new EncodedAttribute(key, key.kind, attributes.get(key).entrySet().stream()
+            .map((value) -> Map.entry(utf8(value.getKey()), value.getValue())).toList());
+    }
+
+    /**
+     * A packed list has a kind of its own, so that an older match node refuses the ticket and misreads no rule. A block
+     * list keeps its kind, so that such a node still honours the user ids in the list.
+     */
+    private EncodedAttribute packed(final EncodedAttribute plain)
+    {
+        if (plain.kind != ValueKind.STRING_LIST && plain.kind != ValueKind.BLOCKED_PLAYERS)
         {
-            final AttributeName largest = Collections.max(attributes.keySet(), Comparator.comparingLong(this::bytesOf));
+            return plain;
+        }
+        final EncodedAttribute packed = new EncodedAttribute(plain.key,
+            plain.kind == ValueKind.STRING_LIST ? ValueKind.PACKED_STRING_LIST : plain.kind,
+            PackedUuids.pack(attributes.get(plain.key).keySet()).stream().map((text) -> Map.entry(text, 0.0)).toList());
+        return packed.bytes() < plain.bytes() ? packed : plain;
+    }
+
+    private void requireFits(final List<EncodedAttribute> encoded)
+    {
+        if (bytesOf(encoded) > BYTES_MAX)
+        {
+            final EncodedAttribute largest =
+                Collections.max(encoded, Comparator.comparingLong(EncodedAttribute::bytes));
             final String name = largest.kind == ValueKind.BLOCKED_PLAYERS ? "the block list" :
-                largest.kind == ValueKind.LATENCIES ? "the list of latencies" : largest.name;
+                largest.kind == ValueKind.LATENCIES ? "the list of latencies" : largest.key.name;
             throw new IllegalArgumentException("the attributes of a player take at most " + BYTES_MAX + " bytes, not " +
-                bytes + "; " + name + " takes " + bytesOf(largest) + " for " + attributes.get(largest).size() +
-                " values" + (joinData.length == 0 ? "" : ", and the join data takes " + joinData.length));
+                bytesOf(encoded) + "; " + name + " takes " + largest.bytes() + " for " +
+                attributes.get(largest.key).size() + " values" +
+                (joinData.length == 0 ? "" : ", and the join data takes " + joinData.length));
         }
     }
 
-    private long bytesOf(final AttributeName key)
+    private long bytesOf(final List<EncodedAttribute> encoded)
     {
-        return AttributesEncoder.sbeBlockLength() + ValuesEncoder.HEADER_SIZE + AttributesEncoder.nameHeaderLength() +
-            bytesOf(key.name) + attributes.get(key).keySet().stream()
-            .mapToLong((text) -> ValuesEncoder.sbeBlockLength() + ValuesEncoder.textHeaderLength() + bytesOf(text))
-            .sum();
+        return MessageHeaderEncoder.ENCODED_LENGTH + TicketAttributesEncoder.BLOCK_LENGTH +
+            AttributesEncoder.HEADER_SIZE + encoded.stream().mapToLong(EncodedAttribute::bytes).sum() +
+            (joinData.length == 0 ? 0 : TicketAttributesEncoder.joinDataHeaderLength() + joinData.length);
     }
 
-    private static int bytesOf(final String text)
+    private static byte[] utf8(final String text)
     {
-        return text.getBytes(StandardCharsets.UTF_8).length;
+        return text.getBytes(StandardCharsets.UTF_8);
     }
 }

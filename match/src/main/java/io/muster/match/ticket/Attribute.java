@@ -2,6 +2,8 @@ package io.muster.match.ticket;
 
 import io.muster.codecs.ValueKind;
 
+import java.util.List;
+
 /**
  * An attribute that a rule set declares.
  *
@@ -21,6 +23,12 @@ public record Attribute(String name, String from, ValueKind kind, int slot, Attr
     public boolean isOptional()
     {
         return absent != null && absent.length == 1 && Double.isNaN(absent[0]);
+    }
+
+    /** Returns the names under which players can send it. PlayFab may write {@code $.a.b} for the path {@code a.b}. */
+    public List<String> sentNames()
+    {
+        return from.matches("\\$\\..+") ? List.of(from, from.substring(2)) : List.of(from);
     }
 
     public boolean isScalar()

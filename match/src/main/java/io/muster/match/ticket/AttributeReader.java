@@ -5,8 +5,11 @@ import io.muster.codecs.RefusalCode;
 import io.muster.codecs.TicketAttributesDecoder;
 import io.muster.codecs.ValueKind;
 import io.muster.codecs.frame.Flow;
+import io.muster.codecs.match.AttributeValues;
+import io.muster.codecs.match.PackedUuids;
 import io.muster.codecs.match.PlayerAttributes;
 import io.muster.codecs.match.TextHash;
+import io.muster.node.settings.SpellingSuggestion;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.Long2ObjectHashMap;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -34,6 +37,7 @@ public final class AttributeReader
     private final TicketAttributesDecoder decoder = new TicketAttributesDecoder();
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final UnsafeBuffer text = new UnsafeBuffer(0, 0);
+    private final PackedUuids uuids = new PackedUuids();
     private final byte[] digits = new byte[20];
     private final Long2ObjectHashMap<Attribute> byName = new Long2ObjectHashMap<>();
     private final Long2ObjectHashMap<byte[]> regions = new Long2ObjectHashMap<>();
@@ -50,6 +54,8 @@ public final class AttributeReader
         attributes = declared.toArray(Attribute[]::new);
         declared.stream().filter((it) -> it.source() == Attribute.AttributeSource.PLAYER)
             .forEach((it) -> byName.putIfAbsent(TextHash.of(it.from()), it));
+        declared.stream().filter((it) -> it.source() == Attribute.AttributeSource.PLAYER).forEach((it) ->
+            it.sentNames().forEach((name) -> byName.putIfAbsent(TextHash.of(name), it)));
         firstSlots = declared.stream().mapToInt((it) -> it.source() == Attribute.AttributeSource.PLAYER ?
             byName.get(TextHash.of(it.from())).slot() : it.slot()).toArray();
         values = new double[PlayerAttributes.BYTES_MAX + declared.stream()
@@ -84,7 +90,8 @@ public final class AttributeReader
         }
         for (int i = 0; problem == null && i < attributes.length; i++)
         {
-            problem = complete(attributes[i], member.userId, rating, lastMatchId);
+            problem = complete(attributes[i], member.userId, rating, lastMatchId) ? null :
+                nameOf(attributes[i]) + " is missing" + hintFor(attributes[i], message);
         }
         member.values = member.values.length < length ? new double[length] : member.values;
         System.arraycopy(values, 0, member.values, 0, length);
@@ -94,15 +101,16 @@ public final class AttributeReader
 
     private String read(final TicketAttributesDecoder.AttributesDecoder entry)
     {
-        final ValueKind kind = entry.kind();
+        final ValueKind kind = entry.kind() == ValueKind.PACKED_STRING_LIST ? ValueKind.STRING_LIST : entry.kind();
         final int start = length++;
-        final boolean isValid = readValues(kind, entry.values());
+        final boolean isValid = readValues(entry.kind(), entry.values());
         values[start] = length - start - 1;
         entry.wrapName(text);
         if (kind == ValueKind.BLOCKED_PLAYERS)
         {
+            final boolean isFirst = blocked == 0;
             blocked = start;
-            return null;
+            return isFirst ? null : "the block list is given twice";
         }
         final Attribute attribute = byName.get(TextHash.of(text));
         if (attribute == null)
@@ -131,7 +139,12 @@ public final class AttributeReader
         {
             final double number = entries.next().number();
             entries.wrapText(text);
-            if (kind != ValueKind.NUMBER)
+            final int packed = PackedUuids.mayOccurIn(kind) ? PackedUuids.count(text) : 0;
+            for (int i = 0; i < packed; i++)
+            {
+                values[length++] = TextHash.of(uuids.unpack(text, i));
+            }
+            if (kind != ValueKind.NUMBER && packed == 0)
             {
                 values[length++] = TextHash.of(text);
             }
@@ -165,7 +178,8 @@ public final class AttributeReader
         return isShort;
     }
 
-    private String complete(final Attribute attribute, final long userId, final double rating, final long lastMatchId)
+    /** Returns false if a required attribute is missing. */
+    private boolean complete(final Attribute attribute, final long userId, final double rating, final long lastMatchId)
     {
         final int slot = attribute.slot();
         values[slot] = switch (attribute.source())
@@ -176,7 +190,15 @@ public final class AttributeReader
             case LAST_MATCH -> lastMatchId == 0 ? Double.NaN : lastMatchId;
         };
         hasNegativeNumbers |= values[slot] < 0;
-        return Double.isNaN(values[slot]) && !attribute.isOptional() ? nameOf(attribute) + " is missing" : null;
+        return !Double.isNaN(values[slot]) || attribute.isOptional();
+    }
+
+    private String hintFor(final Attribute missing, final DirectBuffer message)
+    {
+        final String similar = SpellingSuggestion.find(missing.from(), AttributeValues.decode(message).stream()
+            .map(AttributeValues::name).filter((name) -> !name.isEmpty() && !byName.containsKey(TextHash.of(name)))
+            .toList());
+        return similar == null ? "" : "; the ticket has " + similar.replaceAll("\\p{C}", "?");
     }
 
     private double absentValueOf(final Attribute attribute)
