@@ -75,6 +75,8 @@ public final class MatchStatusCommand implements MusterCommand
             WAITS + " errorMs=expectedWaitErrorP50Ms");
         rows.stream().filter((row) -> !row.get("obstacle").asText().isEmpty()).map(
             (row) -> row.get("queue").asText() + ": " + row.get("obstacle").asText()).distinct().forEach(out::println);
+        rows.forEach((row) -> row.path("notes").forEach((note) ->
+            out.println(row.get("queue").asText() + " on " + row.get("node").asText() + ": " + note.asText())));
         rows.stream().filter((row) -> !row.get("recentMatches").isEmpty())
             .forEach((row) -> out.println("A recent match of " + row.get("queue").asText() +
             ": ./muster match explain " + row.get("recentMatches").get(0)));

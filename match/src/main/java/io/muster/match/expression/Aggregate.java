@@ -29,7 +29,7 @@ public final class Aggregate implements Expression
         this.function = function;
         this.argument = argument;
         this.hasNegativeNumbers = hasNegativeNumbers;
-        isOfSinglePlayers = argument instanceof PlayerPath players && players.hasSinglePlayers();
+        isOfSinglePlayers = argument instanceof PlayerPath && argument.hasSingleItems();
     }
 
     @Override
@@ -41,15 +41,15 @@ public final class Aggregate implements Expression
             return items.flatten();
         }
         result.clear();
+        if (intersectsGroups())
+        {
+            return sharedByGroups(items);
+        }
         for (int group = 0; group < items.groups(); group++)
         {
             if (function == AggregateFunction.SET_INTERSECTION)
             {
-                final Values shared = path().sharedBy(lineup, items, group);
-                for (int i = 0; i < shared.count(); i++)
-                {
-                    result.add(shared.get(i));
-                }
+                result.addAll(path().sharedBy(lineup, items, group));
                 result.endGroup();
             }
             else if (items.to(group) > items.from(group) || function == AggregateFunction.COUNT ||
@@ -59,6 +59,30 @@ public final class Aggregate implements Expression
             }
         }
         return function == AggregateFunction.SET_INTERSECTION ? result : result.endGroup();
+    }
+
+    private boolean intersectsGroups()
+    {
+        return function == AggregateFunction.SET_INTERSECTION && argument.type() == ItemType.STRING;
+    }
+
+    /** Without a list for each team, the string of each player counts as a list of one. */
+    private Values sharedByGroups(final Values items)
+    {
+        final int needed = argument instanceof PlayerPath players && !players.isNested() ? items.count() : 1;
+        for (int i = 0; i < items.to(0); i++)
+        {
+            boolean isShared = !result.contains(items.get(i));
+            for (int group = 0; isShared && group < items.groups(); group++)
+            {
+                isShared = items.occurrences(group, items.get(i)) >= needed;
+            }
+            if (isShared)
+            {
+                result.add(items.get(i));
+            }
+        }
+        return result.endGroup();
     }
 
     private double apply(final Values items, final int group)
@@ -102,6 +126,16 @@ public final class Aggregate implements Expression
         return sum;
     }
 
+    public AggregateFunction function()
+    {
+        return function;
+    }
+
+    public Expression argument()
+    {
+        return argument;
+    }
+
     /** True if it applies a function to the values of all selected players at once. */
     public boolean isOfAllPlayers(final AggregateFunction other)
     {
@@ -118,7 +152,8 @@ public final class Aggregate implements Expression
     @Override
     public int depth()
     {
-        return function == AggregateFunction.SET_INTERSECTION ? argument.depth() : Math.max(0, argument.depth() - 1);
+        return intersectsGroups() ? 1 :
+            function == AggregateFunction.SET_INTERSECTION ? argument.depth() : Math.max(0, argument.depth() - 1);
     }
 
     @Override

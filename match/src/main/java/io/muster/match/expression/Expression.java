@@ -38,6 +38,12 @@ public interface Expression
     /** Returns 0 for one item, 1 for a list, and 2 for a list of lists. */
     int depth();
 
+    /** True if no list of the result can have more than one item. */
+    default boolean hasSingleItems()
+    {
+        return depth() == 0;
+    }
+
     Trend trend();
 
     /** Returns the players that it reads, or null for a constant. */

@@ -9,7 +9,9 @@ import io.muster.match.ticket.AttributeReader;
 import io.muster.match.ticket.PartyFold;
 
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -27,6 +29,7 @@ public final class ExpressionParser
     private final List<Team> teams;
     private final List<Attribute> attributes;
     private final BooleanSupplier hasNegativeNumbers;
+    private final Set<Attribute> read = new HashSet<>();
     private boolean namesSomeTeams;
 
     public ExpressionParser(final List<Team> teams, final List<Attribute> attributes,
@@ -60,21 +63,42 @@ public final class ExpressionParser
             .filter((it) -> it.name().equalsIgnoreCase(call.group(1))).findFirst()
             .orElseThrow(() -> source.error("there is no function " + call.group(1)));
         final Expression argument = parse(source, call.group(2).strip(), fold);
-        if (function == AggregateFunction.FLATTEN && argument instanceof PlayerPath players)
+        if (function == AggregateFunction.FLATTEN)
         {
-            return players.flattened();
+            return flatten(argument);
         }
-        final boolean isOfLists = function == AggregateFunction.SET_INTERSECTION;
-        source.require(function == AggregateFunction.COUNT || function == AggregateFunction.FLATTEN ||
-            argument.type() == (isOfLists ? ItemType.STRING_LIST : ItemType.NUMBER),
-            call.group(1) + " needs " + (isOfLists ? "lists of strings" : "numbers"));
-        if ((function == AggregateFunction.AVG || function == AggregateFunction.SUM) &&
-            argument instanceof PlayerPath players)
+        if (function == AggregateFunction.SET_INTERSECTION)
         {
-            return new Aggregate(function, players.forSums(), hasNegativeNumbers);
+            source.require(argument.type() == ItemType.STRING || argument.type() == ItemType.STRING_LIST,
+                call.group(1) + " needs strings or lists of strings");
+            return intersection(argument);
         }
-        return function == AggregateFunction.FLATTEN && argument.depth() < 2 ? argument :
-            new Aggregate(function, argument, hasNegativeNumbers);
+        if (function == AggregateFunction.COUNT && argument.type() == ItemType.STRING_LIST)
+        {
+            return new ListContents(argument.path(), true);
+        }
+        source.require(function == AggregateFunction.COUNT || argument.type() == ItemType.NUMBER,
+            call.group(1) + " needs numbers");
+        final boolean isSum = function == AggregateFunction.AVG || function == AggregateFunction.SUM;
+        return new Aggregate(function, isSum && argument instanceof PlayerPath players ? players.forSums() : argument,
+            hasNegativeNumbers);
+    }
+
+    /** Removes one level of lists: that of the teams if there is one, and otherwise that of the players. */
+    private Expression flatten(final Expression argument)
+    {
+        if (argument instanceof PlayerPath players)
+        {
+            return players.isNested() || players.type() != ItemType.STRING_LIST ? players.flattened() :
+                new ListContents(players, false);
+        }
+        return argument.depth() < 2 ? argument : new Aggregate(AggregateFunction.FLATTEN, argument, hasNegativeNumbers);
+    }
+
+    /** Returns {@code set_intersection} of strings or of lists. */
+    public Expression intersection(final Expression argument)
+    {
+        return new Aggregate(AggregateFunction.SET_INTERSECTION, ListContents.separated(argument), hasNegativeNumbers);
     }
 
     private Expression path(final JsonValue source, final String text, final PartyFold fold)
@@ -93,7 +117,7 @@ public final class ExpressionParser
             path.group(4) == null ? null : attributeOf(source, path.group(4).strip());
         source.require(attribute == null || attribute.kind() != ValueKind.STRING_NUMBER_MAP,
             "only sort rules can read a string_number_map");
-        return new PlayerPath(teams, selected, attribute, fold, selected.length > 1);
+        return new PlayerPath(teams, selected, attribute, fold, selected.length > 1 || path.group(2).contains("*"));
     }
 
     /** Returns the teams of a selection such as {@code *} or {@code red,blue}. */
@@ -108,10 +132,20 @@ public final class ExpressionParser
         }).distinct().toArray();
     }
 
+    /** Returns a declared attribute, which from then on counts as read. */
     public Attribute attributeOf(final JsonValue source, final String name)
     {
-        return attributes.stream().filter((it) -> !name.isEmpty() && it.name().equals(name)).findFirst()
+        final Attribute attribute = attributes.stream().filter((it) -> !name.isEmpty() && it.name().equals(name))
+            .findFirst()
             .orElseThrow(() -> source.error("the attribute " + name + " is not declared in playerAttributes"));
+        read.add(attribute);
+        return attribute;
+    }
+
+    /** True if a rule or the algorithm reads an attribute. An attribute without a name exists only if one does. */
+    public boolean isRead(final Attribute attribute)
+    {
+        return attribute.name().isEmpty() || read.contains(attribute);
     }
 
     /** True if an expression treats some teams differently from others. */

@@ -26,22 +26,30 @@ public final class PlayerPath implements Expression
     private final Attribute attribute;
     private PartyFold fold;
     private final ItemType type;
+    private final boolean isNested;
+    /** True if the result has several groups, one for each team. */
     private final boolean isByTeam;
 
     /**
      * @param attribute null for the players themselves.
-     * @param isByTeam true if the result has a group for each team.
+     * @param isNested true if FlexMatch has a list for each team, as for {@code teams[*]} even with one team.
      */
     public PlayerPath(final List<Team> allTeams, final int[] teams, final Attribute attribute, final PartyFold fold,
-        final boolean isByTeam)
+        final boolean isNested)
     {
         this.allTeams = allTeams;
         this.teams = teams;
         this.attribute = attribute;
-        this.isByTeam = isByTeam;
+        this.isNested = isNested;
+        isByTeam = isNested && teams.length > 1;
         type = attribute == null ? ItemType.PLAYER : ItemType.valueOf(attribute.kind().name());
         final boolean isForLists = fold == PartyFold.UNION || fold == PartyFold.INTERSECTION;
         this.fold = type == (isForLists ? ItemType.STRING_LIST : ItemType.NUMBER) ? fold : PartyFold.NONE;
+    }
+
+    boolean isNested()
+    {
+        return isNested;
     }
 
     PlayerPath flattened()
@@ -53,7 +61,7 @@ public final class PlayerPath implements Expression
     PlayerPath forSums()
     {
         return fold == PartyFold.AVG && !attribute.isOptional() ?
-            new PlayerPath(allTeams, teams, attribute, PartyFold.NONE, isByTeam) : this;
+            new PlayerPath(allTeams, teams, attribute, PartyFold.NONE, isNested) : this;
     }
 
     @Override
@@ -165,11 +173,17 @@ public final class PlayerPath implements Expression
         return isByTeam ? sizes.max().orElse(0) : sizes.sum();
     }
 
-    /** True if no group can have more than one player. */
-    boolean hasSinglePlayers()
+    /** Returns the number of players that a group of the result can have. */
+    public int playersMax()
     {
-        return (isByTeam || teams.length == 1) &&
-            Arrays.stream(teams).allMatch((team) -> allTeams.get(team).capacity() == 1);
+        final IntStream sizes = Arrays.stream(teams).map((team) -> allTeams.get(team).capacity());
+        return isByTeam ? sizes.max().orElse(0) : sizes.sum();
+    }
+
+    @Override
+    public boolean hasSingleItems()
+    {
+        return playersMax() == 1;
     }
 
     /** True if it has a value of each player of the match, and the mean of a party lies among them. */
@@ -182,8 +196,9 @@ public final class PlayerPath implements Expression
     @Override
     public boolean isSameAs(final Expression expression)
     {
-        return expression instanceof PlayerPath other && attribute == other.attribute && fold == other.fold &&
-            isByTeam == other.isByTeam && Arrays.equals(teams, other.teams);
+        return expression instanceof PlayerPath other && attribute == other.attribute &&
+            (fold == other.fold || hasSingleItems()) && isByTeam == other.isByTeam &&
+            Arrays.equals(teams, other.teams);
     }
 
     public Attribute attribute()

@@ -74,6 +74,14 @@ public final class Values
         return ends[group];
     }
 
+    public void addAll(final Values others)
+    {
+        for (int i = 0; i < others.count; i++)
+        {
+            add(others.items[i]);
+        }
+    }
+
     public boolean contains(final double item)
     {
         for (int i = 0; i < count; i++)
@@ -84,6 +92,17 @@ public final class Values
             }
         }
         return false;
+    }
+
+    /** Returns how often an item occurs in a group. */
+    public int occurrences(final int group, final double item)
+    {
+        int found = 0;
+        for (int i = from(group); i < to(group); i++)
+        {
+            found += items[i] == item ? 1 : 0;
+        }
+        return found;
     }
 
     /** Removes the items that others lack. */

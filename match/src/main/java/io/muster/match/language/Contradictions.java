@@ -81,7 +81,7 @@ final class Contradictions
             return "the teams have too few seats for the minCount of " + rule.name() +
                 " and of other rules on its attribute";
         }
-        if (!isSatisfiable(rule))
+        if (!mayBe(true, rule))
         {
             return "the statement of " + rule.name() + " is never true";
         }
@@ -113,11 +113,12 @@ final class Contradictions
             (path.attribute() == null || !path.attribute().isOptional());
     }
 
-    private static boolean isSatisfiable(final Rule rule)
+    /** False if the statement of a compound rule has the other result whatever its rules give. */
+    static boolean mayBe(final boolean result, final Rule rule)
     {
         final List<Rule> leaves = rule.leaves().distinct().toList();
         return leaves.size() > STATEMENT_RULES_MAX ||
-            IntStream.range(0, 1 << leaves.size()).anyMatch((truth) -> isTrue(rule, leaves, truth));
+            IntStream.range(0, 1 << leaves.size()).anyMatch((truth) -> isTrue(rule, leaves, truth) == result);
     }
 
     private static boolean isTrue(final Rule rule, final List<Rule> leaves, final int truth)

@@ -12,11 +12,13 @@ import io.muster.match.ticket.Attribute;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -35,6 +37,8 @@ final class Declarations
     final ExpressionParser expressions;
     /** The limits by the target with which an expansion names them. */
     final Map<String, Limit> limits = new LinkedHashMap<>();
+    /** The limits that an expansion may name, although changing them changes nothing. */
+    final Set<Limit> withoutEffect = new HashSet<>();
     private final List<String> sides = new ArrayList<>();
 
     Declarations(final BooleanSupplier hasNegativeNumbers)
@@ -127,17 +131,30 @@ final class Declarations
             final long ageMs = step.allow("waitTimeSeconds value").get("waitTimeSeconds").secondsAsMs();
             final double value = target.text().endsWith("Players") ?
                 step.get("value").integer(0, MatchShape.PLAYERS_MAX) : step.get("value").number();
-            final double before = expanded.get(0).atAge(ageMs);
-            if (target.text().contains("].max") && value <= before || target.text().contains("].min") &&
-                value >= before)
-            {
-                step.note("this step does not relax the limit of " + Values.format(before));
-            }
+            noteStep(step, target.text(), expanded.get(0), ageMs, value);
             if (ageMs >= timeoutMs)
             {
                 step.note("tickets time out before this step");
             }
             expanded.forEach((limit) -> limit.expand(ageMs, value));
+        }
+    }
+
+    private void noteStep(final JsonValue step, final String target, final Limit limit, final long ageMs,
+        final double value)
+    {
+        final double before = limit.atAge(ageMs);
+        if (withoutEffect.contains(limit))
+        {
+            step.note("not used; strings are equal or not, and have no distance");
+        }
+        else if (target.contains("].max") && value <= before || target.contains("].min") && value >= before)
+        {
+            step.note("this step does not relax the limit of " + Values.format(before));
+        }
+        else if (limit.agesMs().contains(ageMs) && value != before && (ageMs > 0 || !target.endsWith("].enabled")))
+        {
+            step.note("this step replaces the value " + Values.format(before) + " for the same time");
         }
     }
 

@@ -15,12 +15,14 @@ import io.muster.match.ticket.PartyFold;
 import java.util.ArrayList;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** Compiles one rule set in the FlexMatch rule language 1.0. */
 final class RuleSetReader
 {
-    private static final int RULES_MAX = 64;
+    static final int RULES_MAX = 64;
     private static final int SMALL_MATCH_MAX = 40;
     private static final double ELO_SCALE = 400;
     private static final double SMALL_KEY_MAX = 10;
@@ -39,15 +41,22 @@ final class RuleSetReader
         final MatchShape shape = shape(json.get("matchSize"));
         json.get("rules").require(json.get("rules").list().size() <= RULES_MAX,
             "has more than " + RULES_MAX + " rules");
+        // Expressions are compiled for the largest sizes of the teams, so the expansions of teams come first.
+        final Map<Boolean, List<JsonValue>> expansions = json.get("expansions").list().stream()
+            .collect(Collectors.partitioningBy((it) -> it.get("target").text("").startsWith("teams[")));
+        expansions.get(true).forEach((it) -> declared.addExpansion(it, timeoutMs));
         json.get("rules").list().forEach(rules::add);
-        json.get("expansions").list().forEach((it) -> declared.addExpansion(it, timeoutMs));
+        expansions.get(false).forEach((it) -> declared.addExpansion(it, timeoutMs));
         json.get("teams").require(shape.capacity() <= MatchShape.PLAYERS_MAX,
             "a match has at most 200 players, not " + shape.capacity());
         final long[] stagesMs = declared.compile(json.get("expansions"));
         linkRoles();
-        compiled = new RuleSet(declared.attributes, shape, rules.enforced(),
-            algorithm(json.get("algorithm"), shape, stagesMs.length), stagesMs);
+        final Algorithm algorithm = algorithm(json.get("algorithm"), shape, stagesMs.length);
+        compiled = new RuleSet(declared.attributes, declared.attributes.stream().filter(declared.expressions::isRead)
+            .toList(), shape, rules.enforced(), algorithm, stagesMs);
         new Contradictions(compiled, declared).check(json, timeoutMs);
+        final RuleNotes notes = new RuleNotes(stagesMs.length);
+        json.get("rules").list().forEach((it) -> rules.compiled(it).ifPresent((rule) -> notes.check(rule, it)));
         return compiled;
     }
 

@@ -68,6 +68,10 @@ final class StatementParser
         final List<Rule> parts = argumentsOf(call.group(2)).stream().map((part) -> parse(source, part.strip()))
             .toList();
         source.require(!call.group(1).equals("not") || parts.size() == 1, "not has one argument");
+        if (call.group(1).equals("xor") && parts.size() > 2)
+        {
+            source.note("xor holds if exactly one of its arguments does");
+        }
         return new Rule("", new Compound(Compound.Connective.valueOf(call.group(1).toUpperCase(Locale.ROOT)), parts),
             always);
     }

@@ -49,7 +49,7 @@ public final class MatchQuality
     private static double shareOfFastPlayers(final RuleSet rules, final Lineup match)
     {
         final Latency latency = rules.latency();
-        final double region = latency.bestRegion(match, rules.stageOf(match));
+        final double region = rules.bestRegion(match);
         double fast = 0;
         for (int i = 0; i < match.count(); i++)
         {

@@ -19,6 +19,7 @@ import io.muster.match.rating.Rating;
 import io.muster.match.report.MatchCopy;
 import io.muster.match.report.QueueStatistics;
 import io.muster.match.rule.RuleSet;
+import io.muster.match.ticket.AttributeUsage;
 import io.muster.match.ticket.Lineup;
 import io.muster.match.ticket.Member;
 import io.muster.match.ticket.Ticket;
@@ -45,6 +46,7 @@ public final class MatchQueue
     final RuleSet rules;
     final TicketPool pool;
     final QueueStatistics statistics;
+    final AttributeUsage usage;
     final QueueJournal journal;
     final RangeLoad load;
     final Backfills backfills = new Backfills(this);
@@ -68,6 +70,7 @@ public final class MatchQueue
         rules = definition.rules;
         pool = new TicketPool(rules);
         statistics = new QueueStatistics(rules);
+        usage = new AttributeUsage(rules.attributesRead);
         journal = new QueueJournal(host.capture, route.queue, definition.bytes());
         load = new RangeLoad(host.settings);
         proposals = new Proposals(this);
@@ -163,6 +166,7 @@ public final class MatchQueue
             .lastMatchId(offer.lastMatchId()).players((short)players);
         journal.arrived(attributes);
         keepAttributes(member);
+        host.attributesUnread.getAndAddRelease(member.isGuest ? 0 : usage.count(attributes));
         return true;
     }
 

@@ -30,6 +30,7 @@ public final class QueueHost
     final CaptureRing capture;
     final AtomicCounter placed;
     final AtomicCounter invalid;
+    final AtomicCounter attributesUnread;
     private long matches;
 
     public QueueHost(final int nodeId, final MatchSettings settings, final MatchBackend backend,
@@ -46,6 +47,7 @@ public final class QueueHost
         placed = counters.counter("matches_placed_total", "matches that the master has seated");
         refused = counters.counter("matches_refused_total", "matches that the master has refused");
         invalid = counters.counter("tickets_refused_total", "tickets that were invalid or found no room");
+        attributesUnread = counters.counter("attributes_unread_total", "attributes of tickets that no rule reads");
     }
 
     /** Returns the rating of a player. @param accountId 0 or less for a visitor. */

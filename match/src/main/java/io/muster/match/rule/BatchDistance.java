@@ -68,8 +68,24 @@ public record BatchDistance(Attribute attribute, PartyFold fold, Limit max, bool
     @Override
     public String describe(final Lineup lineup, final int stage)
     {
-        return attribute.kind() == ValueKind.STRING ? attribute.name() + (spread(lineup) == 0 ? " is equal" :
+        return (attribute.kind() == ValueKind.STRING ? attribute.name() + (spread(lineup) == 0 ? " is equal" :
             " differs") + ", all must be equal" : attribute.name() + " differs by " + Values.format(spread(lineup)) +
-            ", " + Condition.allowed(0, max.at(stage)) + (isByPair ? " for the newest ticket" : "");
+            ", " + Condition.allowed(0, max.at(stage)) + (isByPair ? " for the newest ticket" : "")) +
+            remarkOnAbsence(lineup);
+    }
+
+    /** Players that all lack the attribute seem to fit perfectly. */
+    private String remarkOnAbsence(final Lineup lineup)
+    {
+        boolean areAllAbsent = attribute.absent() != null;
+        for (int i = 0; areAllAbsent && i < lineup.count(); i++)
+        {
+            for (Member member = lineup.ticket(i).first; member != null; member = member.next)
+            {
+                areAllAbsent &= Double.compare(member.values[attribute.slot()], attribute.absent()[0]) == 0;
+            }
+        }
+        return !areAllAbsent ? "" : attribute.isOptional() ? " (no player has a value)" :
+            " (all players have the default value)";
     }
 }

@@ -10,8 +10,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The rule type {@code collection}: counts strings. A single string counts as a list of one. A list for each team is
- * counted by team.
+ * The rule type {@code collection}: counts strings. The string of a player counts as a list of one. A list for each
+ * team is counted by team.
  */
 public final class CollectionCount implements Condition
 {
@@ -30,6 +30,8 @@ public final class CollectionCount implements Condition
     private final Limit min;
     private final Limit max;
     private final boolean isOfLists;
+    /** True if each group is one list, as the result of {@code set_intersection} is. */
+    private final boolean isOfGroups;
     /** The string that it counts, if that is a constant and each player has one string; otherwise NaN. */
     private final double role;
     /** True if an earlier rule tests this one in incomplete lineups. */
@@ -44,6 +46,7 @@ public final class CollectionCount implements Condition
         this.min = min;
         this.max = max;
         isOfLists = measurement.type() == Expression.ItemType.STRING_LIST;
+        isOfGroups = !(measurement instanceof PlayerPath);
         final boolean isRole = operation == CollectionOperation.CONTAINS && !isOfLists &&
             measurement instanceof PlayerPath && reference.path() == null && reference.depth() == 0;
         role = isRole ? reference.evaluate(null, 0).get(0) : Double.NaN;
@@ -146,26 +149,31 @@ public final class CollectionCount implements Condition
     private void countShared(final Lineup lineup, final Values items, final int group)
     {
         final int size = items.to(group) - items.from(group);
-        if (size > 0)
+        if (isOfGroups)
+        {
+            counts.add(size);
+        }
+        else if (size > 0)
         {
             counts.add(isOfLists ? measurement.path().sharedBy(lineup, items, group).count() :
-                occurrences(items, group, items.get(items.from(group))) == size ? 1 : 0);
+                items.occurrences(group, items.get(items.from(group))) == size ? 1 : 0);
         }
     }
 
     private void countReferences(final Lineup lineup, final Values items, final int group, final Values references)
     {
+        final boolean isByGroup = isOfGroups || operation == CollectionOperation.CONTAINS;
         int containing = 0;
         for (int i = items.from(group); i < items.to(group); i++)
         {
             final int overlap = overlap(lineup, items.get(i), references);
             containing += Math.min(1, overlap);
-            if (operation != CollectionOperation.CONTAINS)
+            if (!isByGroup)
             {
                 counts.add(overlap);
             }
         }
-        if (operation == CollectionOperation.CONTAINS)
+        if (isByGroup)
         {
             counts.add(containing);
         }
@@ -202,14 +210,18 @@ public final class CollectionCount implements Condition
         return false;
     }
 
-    private static int occurrences(final Values items, final int group, final double item)
+    /** True if the limits of a stage allow every count that players can reach. */
+    public boolean allowsEveryCount(final int stage)
     {
-        int count = 0;
-        for (int i = items.from(group); i < items.to(group); i++)
-        {
-            count += items.get(i) == item ? 1 : 0;
-        }
-        return count;
+        final double largest = !isOfGroups && operation == CollectionOperation.CONTAINS ?
+            measurement.path().playersMax() : isOfGroups || isOfLists ? Double.POSITIVE_INFINITY : 1;
+        return min.at(stage) <= 0 && max.at(stage) >= largest;
+    }
+
+    /** True if it intersects the lists of each team, and the teams have one player. */
+    public boolean intersectsSingleLists()
+    {
+        return operation == CollectionOperation.INTERSECTION && measurement.hasSingleItems();
     }
 
     @Override

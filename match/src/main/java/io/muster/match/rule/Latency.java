@@ -40,7 +40,7 @@ public record Latency(int slot, PartyFold fold, Limit max, Limit distanceMax, bo
         return regions;
     }
 
-    private boolean isAllowed(final Lineup lineup, final int stage, final double region, final boolean isComplete)
+    boolean isAllowed(final Lineup lineup, final int stage, final double region, final boolean isComplete)
     {
         double low = Double.POSITIVE_INFINITY;
         double high = 0;
@@ -64,7 +64,7 @@ public record Latency(int slot, PartyFold fold, Limit max, Limit distanceMax, bo
     }
 
     /** Returns the common region with the lowest latency for its slowest player, or NaN. Allowed regions come first. */
-    public double bestRegion(final Lineup lineup, final int stage)
+    double bestRegion(final Lineup lineup, final int stage)
     {
         final boolean isAnyAllowed = test(lineup, stage, true);
         final Member first = lineup.ticket(0).first;
@@ -82,7 +82,7 @@ public record Latency(int slot, PartyFold fold, Limit max, Limit distanceMax, bo
         return best;
     }
 
-    private double slowestMs(final Lineup lineup, final double region)
+    double slowestMs(final Lineup lineup, final double region)
     {
         double slowest = 0;
         for (int i = 0; i < lineup.count(); i++)

@@ -22,18 +22,23 @@ public final class RuleSet
     public final Algorithm algorithm;
     /** The rules that must hold. Those that a compound names are only inside it. */
     public final List<Rule> rules;
+    /** The attributes that the rules or the algorithm read. */
+    public final List<Attribute> attributesRead;
     private final long[] stagesMs;
     private final double[] reaches;
     private final int[] equalSlots;
     private final Rule latency;
     /** False if the latency rule is in a compound, so that a match may break it. */
     private final boolean isLatencyEnforced;
+    /** Null unless several latency rules must agree on the region. */
+    private final OneRegion oneRegion;
     private final int capacity;
     private final int partyMax;
 
-    public RuleSet(final List<Attribute> attributes, final MatchShape shape, final List<Rule> rules,
-        final Algorithm algorithm, final long[] stagesMs)
+    public RuleSet(final List<Attribute> attributes, final List<Attribute> attributesRead, final MatchShape shape,
+        final List<Rule> rules, final Algorithm algorithm, final long[] stagesMs)
     {
+        this.attributesRead = attributesRead;
         this.shape = shape;
         this.rules = new ArrayList<>(rules);
         this.algorithm = algorithm;
@@ -46,6 +51,8 @@ public final class RuleSet
         latency = Stream.concat(rules.stream(), rules.stream().flatMap(Rule::leaves))
             .filter((rule) -> rule.condition() instanceof Latency).findFirst().orElse(null);
         isLatencyEnforced = this.rules.contains(latency);
+        oneRegion = rules.stream().map(Rule::condition).filter(OneRegion.class::isInstance).map(OneRegion.class::cast)
+            .findFirst().orElse(null);
         capacity = shape.capacity();
         partyMax = Math.min(shape.teams().stream().mapToInt(Team::capacity).max().orElseThrow(),
             Math.min(shape.partyMax(), playersMax() - shape.ticketsMin() + 1));
@@ -169,6 +176,13 @@ public final class RuleSet
     /** Returns the name of the best region of a match in UTF-8; empty without a latency rule. */
     public byte[] regionOf(final Lineup lineup)
     {
-        return reader.regionOf(latency == null ? Double.NaN : latency().bestRegion(lineup, stageOf(lineup)));
+        return reader.regionOf(bestRegion(lineup));
+    }
+
+    /** Returns the hash of the best region of a match, or NaN. */
+    public double bestRegion(final Lineup lineup)
+    {
+        final double agreed = oneRegion == null ? Double.NaN : oneRegion.bestRegion(lineup, stageOf(lineup));
+        return latency != null && Double.isNaN(agreed) ? latency().bestRegion(lineup, stageOf(lineup)) : agreed;
     }
 }

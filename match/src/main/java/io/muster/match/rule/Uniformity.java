@@ -57,7 +57,7 @@ public final class Uniformity implements Condition
             {
                 for (int other = from; other < (isEqual ? from + 1 : i); other++)
                 {
-                    if (values.get(i) == values.get(other) != isEqual)
+                    if (Math.abs(values.get(i) - values.get(other)) <= TOLERANCE != isEqual)
                     {
                         return false;
                     }
