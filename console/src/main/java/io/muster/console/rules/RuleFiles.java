@@ -2,10 +2,13 @@ package io.muster.console.rules;
 
 import io.muster.console.command.ProgressLine;
 import io.muster.match.json.JsonDocument;
+import io.muster.match.json.Notes;
 import io.muster.match.language.QueueDefinition;
 import io.muster.match.offline.CapturedQueues;
 import io.muster.match.offline.OfflineRun;
 import io.muster.match.offline.RecordedTicket;
+import io.muster.match.offline.TicketFile;
+import io.muster.match.ticket.AttributeUsage;
 import io.muster.node.capture.CaptureReader;
 import io.muster.node.error.ErrorCode;
 import picocli.CommandLine.Model.CommandSpec;
@@ -23,11 +26,32 @@ public final class RuleFiles
     {
     }
 
+    /** Reads a file of rules. {@code FILE#NAME} selects one of several rule sets. */
     public static QueueDefinition read(final Path file, final CommandSpec spec)
     {
-        final QueueDefinition definition = new QueueDefinition(JsonDocument.of(file));
+        final String path = file.toString();
+        final int mark = Files.exists(file) ? -1 : path.lastIndexOf('#');
+        final QueueDefinition definition = mark <= 0 ? new QueueDefinition(JsonDocument.of(file)) :
+            new QueueDefinition(JsonDocument.of(Path.of(path.substring(0, mark))), path.substring(mark + 1));
         note(definition.notes, spec);
         return definition;
+    }
+
+    /** Reads a file of tickets, and adds the notes about it and about its attributes to a list. */
+    static List<RecordedTicket> readTickets(final Path file, final QueueDefinition definition,
+        final List<String> allNotes, final CommandSpec spec)
+    {
+        final ProgressLine progress = new ProgressLine(spec.commandLine().getErr());
+        final Notes notes = new Notes();
+        final List<RecordedTicket> tickets = TicketFile.read(file, Runtime.getRuntime().maxMemory(), notes,
+            (done) -> progress.update(() -> done + " tickets read"));
+        progress.clear();
+        final AttributeUsage usage = new AttributeUsage(definition.rules.attributesRead);
+        tickets.forEach((ticket) -> ticket.players().forEach((player) -> usage.count(player.attributes())));
+        final List<String> lines = Stream.concat(notes.lines().stream(), usage.notes().stream()).toList();
+        note(lines, spec);
+        allNotes.addAll(lines);
+        return tickets;
     }
 
     /** Reads the capture of a match node, or those in the subdirectories {@code match-*}. */

@@ -5,11 +5,9 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.console.command.JsonFileOption;
 import io.muster.console.command.MusterCommand;
 import io.muster.console.command.OptionRange;
-import io.muster.match.json.JsonDocument;
 import io.muster.match.language.QueueDefinition;
 import io.muster.match.offline.OfflineRun;
 import io.muster.match.offline.RecordedTicket;
-import io.muster.match.offline.TicketFile;
 import io.muster.match.report.Explainer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -20,6 +18,7 @@ import picocli.CommandLine.Spec;
 
 import java.io.PrintWriter;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -46,7 +45,8 @@ public final class TryRulesCommand implements MusterCommand
         description = "a queue or a rule set, in any language of match import")
     private Path rules;
 
-    @Parameters(index = "1", paramLabel = "TICKETS", description = "a JSON list of tickets")
+    @Parameters(index = "1", paramLabel = "TICKETS",
+        description = "tickets in JSON, also as FlexMatch or PlayFab has them")
     private Path ticketFile;
 
     @Option(names = "--explain", paramLabel = "N", defaultValue = "20",
@@ -62,9 +62,8 @@ public final class TryRulesCommand implements MusterCommand
     {
         final PrintWriter out = spec.commandLine().getOut();
         final QueueDefinition definition = RuleFiles.read(rules, spec);
-        final JsonDocument document = JsonDocument.of(ticketFile);
-        final List<RecordedTicket> tickets = TicketFile.read(document);
-        RuleFiles.note(document.notes(), spec);
+        final List<String> notes = new ArrayList<>(definition.notes);
+        final List<RecordedTicket> tickets = RuleFiles.readTickets(ticketFile, definition, notes, spec);
         final OfflineRun run = RuleFiles.run(definition, tickets, explainedMax, spec);
         final String indent = System.lineSeparator() + "  ";
         run.matches.stream().limit(explainedMax).forEach((match) -> out.println(
@@ -78,7 +77,7 @@ public final class TryRulesCommand implements MusterCommand
         out.println("Tickets: " + tickets.size() + ", matches: " + run.matches.size() + ", timed out: " + summary.get(
             "timedOut") + ", cancelled: " + summary.get("cancelled") + ", refused: " + summary.get("refused") + ".");
         json.write(new ObjectMapper().valueToTree(new TreeMap<>(Map.of("summary", summary, "matches", run.matches,
-            "unmatched", run.unmatched, "notes", definition.notes))));
+            "unmatched", run.unmatched, "notes", notes))));
         return 0;
     }
 }

@@ -1,45 +1,158 @@
 package io.muster.match.json;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
+import io.muster.node.settings.SpellingSuggestion;
+import io.muster.node.text.TextFile;
 
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
- * A value of a {@link JsonDocument}, which may be absent. Each method throws a {@link CodedException} with its place if
- * it has another type.
+ * A JSON value with its place, which may be absent. Each method throws a {@link CodedException} with that place if the
+ * value has another type.
  */
-public record JsonValue(JsonDocument document, String path, JsonNode node)
+public final class JsonValue
 {
+    private final Origin origin;
+    private final JsonValue parent;
+    /** The name or the index in the parent. */
+    private final Object key;
+    private final JsonNode node;
+    /** 0 if the value is not in the text. */
+    private final int line;
+    private final int column;
+    /** The parsed properties or elements by their keys. */
+    private Map<Object, JsonValue> children = Map.of();
+
+    /** A text: its name in messages, and the notes about it. */
+    record Origin(String name, Notes notes)
+    {
+    }
+
+    JsonValue(final Origin origin, final JsonValue parent, final Object key, final JsonNode node, final int line,
+        final int column)
+    {
+        this.origin = origin;
+        this.parent = parent;
+        this.key = key;
+        this.node = node;
+        this.line = line;
+        this.column = column;
+    }
+
+    /** Adds a property or an element while the text is parsed. */
+    void add(final JsonValue child)
+    {
+        children = children.isEmpty() ? new HashMap<>() : children;
+        if (children.put(child.key, child) != null)
+        {
+            child.note("duplicate key; the last value counts, and the earlier one is lost");
+        }
+        if (node instanceof ObjectNode object)
+        {
+            object.set((String)child.key, child.node);
+        }
+        else
+        {
+            ((ArrayNode)node).add(child.node);
+        }
+    }
+
+    /** Returns a value that was made from this one. Messages call it by a name, and have no line for it. */
+    public JsonValue derived(final String name, final JsonNode result)
+    {
+        return new JsonValue(origin, null, name, result, 0, 0);
+    }
+
+    /** Returns the JSON in a string that has an object or a list, as APIs embed it. Returns this for other values. */
+    public JsonValue unquoted()
+    {
+        final String text = node.isTextual() ? TextFile.strip(text()) : "";
+        return text.startsWith("{") || text.startsWith("[") ?
+            JsonReader.read(new Origin(place(), origin.notes), text) : this;
+    }
+
+    public JsonNode node()
+    {
+        return node;
+    }
+
     public boolean isPresent()
     {
         return !node.isMissingNode() && !node.isNull();
     }
 
+    /** True if {@link #get} finds a property that is not null. */
     public boolean has(final String name)
     {
-        return node.hasNonNull(name);
+        return node.hasNonNull(spellingOf(name));
     }
 
-    /** Returns a property of an object. */
+    /**
+     * Returns a property of an object. The clients of one API write {@code TicketId}, {@code ticketId} or
+     * {@code ticket_id}. So if no property has exactly this name, case and underscores do not matter.
+     */
     public JsonValue get(final String name)
     {
         expect(!isPresent() || node.isObject(), "an object");
-        return new JsonValue(document, JsonDocument.pathOf(path, name), node.path(name));
+        final String spelling = spellingOf(name);
+        return child(spelling, node.path(spelling));
+    }
+
+    /** Returns the first of some properties that is present, or else an absent value. */
+    public JsonValue firstOf(final List<String> names)
+    {
+        for (final String name : names)
+        {
+            if (has(name))
+            {
+                return get(name);
+            }
+        }
+        return get(names.get(0));
+    }
+
+    private JsonValue child(final Object childKey, final JsonNode childNode)
+    {
+        final JsonValue parsed = children.get(childKey);
+        return parsed != null ? parsed : new JsonValue(origin, this, childKey, childNode, line, column);
+    }
+
+    private String spellingOf(final String name)
+    {
+        final String found = node.has(name) ? name : find(name, node::fieldNames);
+        return found == null ? name : found;
+    }
+
+    /** Returns the candidate that differs from a name only in case and underscores, or null. */
+    static String find(final String name, final Iterable<String> candidates)
+    {
+        final String letters = name.replace("_", "");
+        for (final String candidate : candidates)
+        {
+            if (letters.equalsIgnoreCase(candidate.replace("_", "")))
+            {
+                return candidate;
+            }
+        }
+        return null;
     }
 
     /** Returns the names of the properties; none if the object is absent. */
     public List<String> names()
     {
         expect(!isPresent() || node.isObject(), "an object");
-        return node.properties().stream().map(Map.Entry::getKey).toList();
+        final List<String> names = new ArrayList<>();
+        node.fieldNames().forEachRemaining(names::add);
+        return names;
     }
 
     /**
@@ -52,31 +165,46 @@ public record JsonValue(JsonDocument document, String path, JsonNode node)
         final List<String> allowed = List.of(known.split(" "));
         for (final String name : names())
         {
-            get(name).require(allowed.contains(name),
-                "unknown property; here are allowed: " + String.join(", ", allowed));
+            if (!allowed.contains(name))
+            {
+                throw unknown(name, allowed);
+            }
         }
         return this;
     }
 
-    /** Returns a field of a Protocol Buffers message, whose name may be in camelCase or in snake_case. */
-    public JsonValue field(final String camelCase)
-    {
-        final String snakeCase = snakeCaseOf(camelCase);
-        require(!has(camelCase) || !has(snakeCase) || camelCase.equals(snakeCase),
-            "has both " + camelCase + " and " + snakeCase);
-        return get(has(snakeCase) ? snakeCase : camelCase);
-    }
-
-    /** Rejects other properties as {@link #allow} does, but accepts both spellings of {@link #field}. */
+    /** Rejects other properties as {@link #allow} does, but accepts each in one of the spellings of {@link #get}. */
     public JsonValue allowFields(final String known)
     {
-        return allow(Stream.of((known + " " + snakeCaseOf(known)).split(" ")).distinct()
-            .collect(Collectors.joining(" ")));
+        final List<String> allowed = List.of(known.split(" "));
+        final List<String> names = names();
+        for (final String name : names)
+        {
+            if (find(name, allowed) == null)
+            {
+                throw unknown(name, allowed);
+            }
+            if (!name.equals(find(name, names)))
+            {
+                throw error("has both " + find(name, names) + " and " + name);
+            }
+        }
+        return this;
     }
 
-    private static String snakeCaseOf(final String camelCase)
+    private CodedException unknown(final String name, final List<String> allowed)
     {
-        return camelCase.replaceAll("[A-Z]", "_$0").toLowerCase(Locale.ROOT);
+        final String similar = SpellingSuggestion.find(name, allowed);
+        return get(name).error("unknown property; " +
+            (similar == null ? "here are allowed: " + String.join(", ", allowed) : "did you mean " + similar + "?"));
+    }
+
+    /** Notes all other properties. This suits the reply of an API, which gets new properties over time. */
+    public JsonValue noteOthers(final String known)
+    {
+        final List<String> expected = List.of(known.split(" "));
+        names().stream().filter((name) -> find(name, expected) == null).forEach((name) -> get(name).note("not used"));
+        return this;
     }
 
     /** Returns the elements of a list; none if it is absent. A single value counts as a list of one. */
@@ -86,8 +214,7 @@ public record JsonValue(JsonDocument document, String path, JsonNode node)
         {
             return isPresent() ? List.of(this) : List.of();
         }
-        return IntStream.range(0, node.size())
-            .mapToObj((i) -> new JsonValue(document, path + "[" + i + "]", node.get(i))).toList();
+        return IntStream.range(0, node.size()).mapToObj((i) -> child(i, node.get(i))).toList();
     }
 
     public String text()
@@ -99,6 +226,12 @@ public record JsonValue(JsonDocument document, String path, JsonNode node)
     public String text(final String absent)
     {
         return isPresent() ? text() : absent;
+    }
+
+    /** Returns a string, or the digits of a whole number, since ids are written in both ways. */
+    public String id()
+    {
+        return node.isIntegralNumber() ? node.asText() : text();
     }
 
     /**
@@ -168,7 +301,10 @@ public record JsonValue(JsonDocument document, String path, JsonNode node)
 
     private void expect(final boolean holds, final String expected)
     {
-        require(holds, (isPresent() ? "must be " : "is missing; it must be ") + expected);
+        if (!holds)
+        {
+            throw error((isPresent() ? "must be " : "is missing; it must be ") + expected);
+        }
     }
 
     public void require(final boolean holds, final String sentence)
@@ -181,7 +317,7 @@ public record JsonValue(JsonDocument document, String path, JsonNode node)
 
     public CodedException error(final String sentence)
     {
-        return ErrorCode.RULES_INVALID.exception(document.describe(path, sentence));
+        return ErrorCode.RULES_INVALID.exception(place() + ": " + sentence);
     }
 
     /** Rejects a rule set that is well formed but can never make a match. */
@@ -189,12 +325,25 @@ public record JsonValue(JsonDocument document, String path, JsonNode node)
     {
         if (!holds)
         {
-            throw ErrorCode.RULES_UNSATISFIABLE.exception(document.describe(path, "no match is possible: " + reason));
+            throw ErrorCode.RULES_UNSATISFIABLE.exception(place() + ": no match is possible: " + reason);
         }
     }
 
     public void note(final String sentence)
     {
-        document.notes().add(document.describe(path, sentence));
+        origin.notes.add(this, sentence);
+    }
+
+    /** Returns the name of the text, the line, the column and the path. */
+    public String place()
+    {
+        final String path = path();
+        return origin.name + (line == 0 ? "" : ":" + line + ":" + column) + (path.isEmpty() ? "" : ": " + path);
+    }
+
+    private String path()
+    {
+        final String above = parent == null ? "" : parent.path();
+        return key instanceof Integer ? above + "[" + key + "]" : above.isEmpty() ? (String)key : above + "." + key;
     }
 }

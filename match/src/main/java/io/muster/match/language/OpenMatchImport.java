@@ -26,9 +26,14 @@ final class OpenMatchImport
         " EXCLUDE_MAX EXCLUDE_END INCLUDE_MIN_ONLY EXCLUDE_BOTH INCLUDE_NONE";
     private static final Pattern RANGE = Pattern.compile("(-?[0-9]+(?:\\.[0-9]+)?)-(-?[0-9]+(?:\\.[0-9]+)?)");
 
-    private final RuleSetWriter out = new RuleSetWriter();
+    private final RuleSetWriter out;
     /** The teams that take players from each pool. */
     private final Map<String, String> teamsByPool = new LinkedHashMap<>();
+
+    OpenMatchImport(final JsonValue source)
+    {
+        out = new RuleSetWriter(source);
+    }
 
     static boolean reads(final JsonValue json)
     {
@@ -39,20 +44,24 @@ final class OpenMatchImport
     {
         if (source.has("profile"))
         {
-            source.allow("profile config mmfs").note("only the profile is used; no match function is called");
+            source.allowFields("profile config mmfs").note("only the profile is used; no match function is called");
             return translate(source.get("profile"));
         }
-        source.allow("name properties pools rosters imagename " + FUNCTION);
+        source.allowFields("name properties pools rosters imagename " + FUNCTION);
         out.json.put("name", source.get("name").text(""));
         Stream.of((FUNCTION + " imagename").split(" ")).filter(source::has)
             .forEach((name) -> source.get(name).note("not used; no match function is called"));
         final JsonValue profile = source.has("properties") ?
-            source.get("properties").allowFields("playerPool roster playerPools pools rosters") : source;
-        if (profile.field("playerPool").isPresent())
+            source.get("properties").unquoted().allowFields("playerPool roster playerPools pools rosters") : source;
+        noteUnused(source, source == profile ? "" : "pools rosters", "properties");
+        if (profile.has("playerPool"))
         {
+            noteUnused(profile, "playerPools pools rosters", "playerPool");
             return translateRanges(profile);
         }
-        final JsonValue all = profile.field(profile.has("pools") ? "pools" : "playerPools");
+        final String property = profile.has("pools") ? "pools" : "playerPools";
+        noteUnused(profile, profile.has("pools") ? "roster playerPools" : "roster", property);
+        final JsonValue all = profile.get(property);
         // Open Match 2 has a map of pools by name.
         final boolean isMap = all.node().isObject() && !all.node().path("name").isTextual();
         final List<JsonValue> pools = isMap ? all.names().stream().map(all::get).toList() : all.list();
@@ -68,15 +77,21 @@ final class OpenMatchImport
         return out.json;
     }
 
+    /** Versions of Open Match have different forms, and a profile that mixes them is read in one. */
+    private static void noteUnused(final JsonValue json, final String names, final String used)
+    {
+        Stream.of(names.split(" ")).filter(json::has).forEach((name) -> json.get(name).note("not used beside " + used));
+    }
+
     private JsonNode translateRanges(final JsonValue profile)
     {
         for (final String team : profile.get("roster").names())
         {
             addTeam(team, "", profile.get("roster").get(team).integer(1, MatchShape.PLAYERS_MAX));
         }
-        for (final String attribute : profile.field("playerPool").names())
+        for (final String attribute : profile.get("playerPool").names())
         {
-            final JsonValue filter = profile.field("playerPool").get(attribute);
+            final JsonValue filter = profile.get("playerPool").get(attribute);
             final Matcher range = RANGE.matcher(filter.text());
             filter.require(range.matches(), "must be a range such as 0-150");
             bound(filter, "*", attribute, ">=", Double.parseDouble(range.group(1)));
@@ -87,10 +102,14 @@ final class OpenMatchImport
 
     private void addRoster(final JsonValue roster)
     {
-        final String name = roster.allow("name players").get("name").text();
+        final String name = roster.allowFields("name players").get("name").text();
         final Map<String, Integer> slots = new LinkedHashMap<>();
         roster.get("players").list()
-            .forEach((slot) -> slots.merge(slot.allow("pool").get("pool").text(), 1, Integer::sum));
+            .forEach((slot) -> slots.merge(slot.allowFields("pool").get("pool").text(), 1, Integer::sum));
+        if (slots.isEmpty())
+        {
+            roster.note("not used; it has no players");
+        }
         slots.forEach((pool, size) -> addTeam(slots.size() == 1 ? name : name + "-" + pool, pool, size)
             .put("partOf", name));
     }
@@ -112,26 +131,27 @@ final class OpenMatchImport
         }
         for (final JsonValue filter : pool.get("filters").list())
         {
-            final String attribute = filter.allow("name attribute minv maxv").get("attribute").text();
+            final String attribute = filter.allowFields("name attribute minv maxv").get("attribute").text();
             bound(filter, teams, attribute, ">=", int64(filter.get("minv")));
             if (int64(filter.get("maxv")) != 0)
             {
                 bound(filter, teams, attribute, "<=", int64(filter.get("maxv")));
             }
         }
-        pool.field("doubleRangeFilters").list().forEach((filter) -> addRange(filter, teams));
-        for (final JsonValue filter : pool.field("stringEqualsFilters").list())
+        pool.get("doubleRangeFilters").list().forEach((filter) -> addRange(filter, teams));
+        for (final JsonValue filter : pool.get("stringEqualsFilters").list())
         {
-            final String attribute = filter.allowFields("stringArg value").field("stringArg").text();
+            final String attribute = filter.allowFields("stringArg value").get("stringArg").text();
             out.attribute(filter, attribute, "string").put("default", "");
             out.comparison(nameOf(attribute), RuleSetWriter.valuesOf(teams, attribute), "=").put("referenceValue",
                 filter.get("value").text());
         }
-        for (final JsonValue filter : pool.field("tagPresentFilters").list())
+        for (final JsonValue filter : pool.get("tagPresentFilters").list())
         {
             out.attribute(filter, "tags", "string_list").putArray("default");
             out.rule(nameOf("tag"), "collection").put("operation", "reference_intersection_count").put("measurements",
-                RuleSetWriter.valuesOf(teams, "tags")).put("referenceValue", filter.allow("tag").get("tag").text())
+                RuleSetWriter.valuesOf(teams, "tags"))
+                .put("referenceValue", filter.allowFields("tag").get("tag").text())
                 .put("minCount", 1).put("partyAggregation", "none");
         }
     }
@@ -146,7 +166,7 @@ final class OpenMatchImport
     {
         final boolean isVersion2 = filter.has("minimum") || filter.has("maximum") || filter.has("bounds");
         filter.allowFields(isVersion2 ? "doubleArg minimum maximum bounds" : "doubleArg min max exclude");
-        final String attribute = filter.field("doubleArg").text();
+        final String attribute = filter.get("doubleArg").text();
         final String exclude = isVersion2 ? filter.get("bounds").wordOrFirst(BOUNDS) :
             filter.get("exclude").wordOrFirst("NONE MIN MAX BOTH");
         final boolean excludesBoth = exclude.matches("(EXCLUDE_)?BOTH|INCLUDE_NONE");

@@ -31,24 +31,31 @@ final class PlayFabImport
         "Attribute AttributeNotSpecifiedBehavior DefaultAttributeValue ";
     private static final String HOSTING =
         "ServerAllocationEnabled BuildId BuildAliasParams StatisticsVisibilityToPlayers";
+    private static final List<String> EXPANSIONS = List.of("LinearExpansion", "CustomExpansion", "Expansion");
     private static final int SECONDS_MAX = 86_400;
     private static final int STEPS_MAX = 254;
+    private static final int OVERRIDES_MAX = 256;
 
-    private final RuleSetWriter out = new RuleSetWriter();
     private final List<JsonValue> differences = new ArrayList<>();
+    private final JsonValue queue;
+    private final RuleSetWriter out;
+
+    PlayFabImport(final JsonValue queue)
+    {
+        this.queue = queue;
+        out = new RuleSetWriter(queue);
+    }
 
     static boolean reads(final JsonValue json)
     {
-        return json.has("MatchmakingQueue") || json.has("MinMatchSize");
+        return json.has("MinMatchSize") || json.has("MaxMatchSize");
     }
 
-    JsonNode translate(final JsonValue source)
+    JsonNode translate()
     {
-        final JsonValue queue = source.has("MatchmakingQueue") ?
-            source.allow("MatchmakingQueue").get("MatchmakingQueue") : source;
-        queue.allow("Name MinMatchSize MaxMatchSize MaxTicketSize Teams Rules " + HOSTING + " " + TYPES + " " +
+        queue.allowFields("Name MinMatchSize MaxMatchSize MaxTicketSize Teams Rules " + HOSTING + " " + TYPES + " " +
             TYPES.replace("Rule", "Rules"));
-        Stream.of(HOSTING.split(" ")).filter((name) -> queue.has(name) && queue.node().get(name).asBoolean(true))
+        Stream.of(HOSTING.split(" ")).filter((name) -> queue.has(name) && queue.get(name).node().asBoolean(true))
             .forEach((name) -> queue.get(name).note("not used; matches run on the game nodes of the cluster"));
         final int min = queue.get("MinMatchSize").integer(1, MatchShape.PLAYERS_MAX);
         final int max = queue.get("MaxMatchSize").integer(1, MatchShape.PLAYERS_MAX);
@@ -60,7 +67,7 @@ final class PlayFabImport
         }
         for (final JsonValue team : queue.get("Teams").list())
         {
-            out.team(team.allow("Name MinTeamSize MaxTeamSize").get("Name").text(),
+            out.team(team.allowFields("Name MinTeamSize MaxTeamSize").get("Name").text(),
                 team.get("MinTeamSize").integer(0, max), team.get("MaxTeamSize").integer(1, max));
         }
         if (!out.json.has("teams"))
@@ -80,6 +87,7 @@ final class PlayFabImport
     private void add(final JsonValue rule, final String type)
     {
         final String name = rule.get("Name").text();
+        rule.get("Type").wordOrFirst(type);
         if (rule.get("Weight").number(1) != 1)
         {
             rule.get("Weight")
@@ -87,18 +95,18 @@ final class PlayFabImport
         }
         switch (type)
         {
-            case "StringEqualityRule" -> expand(rule.allow(WITH_ATTRIBUTE),
+            case "StringEqualityRule" -> expand(rule.allowFields(WITH_ATTRIBUTE),
                 out.comparison(name, allValues(rule, "string"), "="), "Enabled", "enabled");
-            case "DifferenceRule" -> difference(rule.allow(WITH_ATTRIBUTE + "Difference MergeFunction"), name);
-            case "SetIntersectionRule" -> expand(rule.allow(WITH_ATTRIBUTE + "MinIntersectionSize"),
+            case "DifferenceRule" -> difference(rule.allowFields(WITH_ATTRIBUTE + "Difference MergeFunction"), name);
+            case "SetIntersectionRule" -> expand(rule.allowFields(WITH_ATTRIBUTE + "MinIntersectionSize"),
                 out.rule(name, "collection").put("operation", "intersection").put("measurements",
                 allValues(rule, "string_list")).put("partyAggregation", "none"), "MinIntersectionSize", "minCount");
-            case "MatchTotalRule" -> total(rule.allow(WITH_ATTRIBUTE + "Min Max"), name);
-            case "RegionSelectionRule" -> region(rule.allow(COMMON + "Path MaxLatency"), name);
-            case "TeamDifferenceRule" -> spread(rule.allow(WITH_ATTRIBUTE + "Difference"),
+            case "MatchTotalRule" -> total(rule.allowFields(WITH_ATTRIBUTE + "Min Max"), name);
+            case "RegionSelectionRule" -> region(rule.allowFields(COMMON + "Path MaxLatency"), name);
+            case "TeamDifferenceRule" -> spread(rule.allowFields(WITH_ATTRIBUTE + "Difference"),
                 "avg(" + RuleSetWriter.valuesOf("*", attribute(rule, "number")) + ")");
-            case "TeamSizeBalanceRule" -> spread(rule.allow(COMMON + "Difference"), "count(teams[*].players)");
-            default -> expand(rule.allow(COMMON), out.rule(name, "similarParties"), "Enabled", "enabled");
+            case "TeamSizeBalanceRule" -> spread(rule.allowFields(COMMON + "Difference"), "count(teams[*].players)");
+            default -> expand(rule.allowFields(COMMON), out.rule(name, "similarParties"), "Enabled", "enabled");
         }
     }
 
@@ -148,7 +156,7 @@ final class PlayFabImport
 
     private String attribute(final JsonValue rule, final String type)
     {
-        final JsonValue source = rule.get("Attribute").allow("Path Source");
+        final JsonValue source = rule.get("Attribute").allowFields("Path Source");
         final String name = source.get("Path").text();
         if (source.get("Source").wordOrFirst("User PlayerEntity").equals("PlayerEntity"))
         {
@@ -199,25 +207,49 @@ final class PlayFabImport
     private static TreeMap<Integer, Double> stepsOf(final JsonValue rule, final String limit, final double initial)
     {
         final TreeMap<Integer, Double> steps = new TreeMap<>(Map.of(0, initial));
-        final JsonValue expansion =
-            rule.get(Stream.of("LinearExpansion", "CustomExpansion").filter(rule::has).findFirst().orElse("Expansion"));
-        expansion.allow("Type SecondsBetweenExpansions Delta Limit " + (rule.has("Min") ? "MinOverrides MaxOverrides" :
-            limit + "Overrides"));
+        final JsonValue expansion = expansionOf(rule, limit);
         final int interval = expansion.isPresent() ? expansion.get("SecondsBetweenExpansions").integer(1, SECONDS_MAX) :
             0;
         final List<JsonValue> overrides = expansion.get(limit + "Overrides").list();
+        expansion.require(overrides.size() <= OVERRIDES_MAX, "has more than " + OVERRIDES_MAX + " overrides");
         for (int i = 0; i < overrides.size(); i++)
         {
-            final JsonValue value = overrides.get(i).node().isObject() ? overrides.get(i).allow("Value").get("Value") :
-                overrides.get(i);
+            final JsonValue value = overrides.get(i).node().isObject() ?
+                overrides.get(i).allowFields("Value").get("Value") : overrides.get(i);
             steps.put(i * interval, value.node().isBoolean() ? value.flag() ? 1 : Double.NaN :
                 value.number(Double.NaN));
         }
-        if (expansion.has("Delta"))
+        if (expansion.has("Delta") && !limit.equals("Enabled"))
         {
             addLinearSteps(steps, rule, expansion, limit.startsWith("Min"));
         }
         return steps;
+    }
+
+    private static JsonValue expansionOf(final JsonValue rule, final String limit)
+    {
+        final JsonValue expansion = rule.firstOf(EXPANSIONS);
+        EXPANSIONS.stream().filter(rule::has).skip(1)
+            .forEach((name) -> rule.get(name).note("not used; a rule has one expansion"));
+        final String overrides = rule.has("Min") ? "MinOverrides MaxOverrides" : limit + "Overrides";
+        expansion.allowFields("Type SecondsBetweenExpansions Delta Limit " + overrides);
+        final boolean isLinear = expansion.has("Delta");
+        final boolean isCustom =
+            Stream.of(overrides.split(" ")).anyMatch((name) -> !expansion.get(name).list().isEmpty());
+        if (expansion.isPresent() && isLinear == isCustom)
+        {
+            expansion.note(isLinear ? "has Delta and overrides; where both have a step, Delta counts" :
+                "not used; it has neither Delta nor overrides");
+        }
+        else if (isCustom && expansion.has("Limit"))
+        {
+            expansion.get("Limit").note("not used without Delta");
+        }
+        else if (isLinear && limit.equals("Enabled"))
+        {
+            expansion.note("not used; this type of rule has no limit to expand");
+        }
+        return expansion;
     }
 
     /** A queue has room for a limited number of steps. Several small ones are joined, so that the end is reached. */

@@ -38,17 +38,26 @@ public final class QueueDefinition
     public final List<String> notes;
 
     /**
-     * Reads a definition, or a bare rule set, PlayFab queue or Open Match profile.
+     * Reads a definition, or a bare rule set, PlayFab queue or Open Match profile. The reply of an API may surround it.
      *
      * @throws CodedException with the place of the first error.
      */
     public QueueDefinition(final JsonDocument document)
     {
+        this(document, null);
+    }
+
+    /** @param name selects one of several rule sets in the document; null if there must be only one. */
+    public QueueDefinition(final JsonDocument document, final String name)
+    {
         final JsonValue root = document.root();
-        final boolean isBare = !root.has("ruleSet");
-        final JsonValue queue = isBare ? root.get("ruleSet") :
+        final boolean isBare = !RuleSetEnvelope.isQueue(root);
+        final JsonValue queue = isBare ? root.derived("", JsonNodeFactory.instance.objectNode()) :
             root.allow("game parameters timeoutSeconds acceptanceSeconds backfill seats requireAccount ruleSet");
-        final JsonValue ruleSet = translated(isBare ? root : root.get("ruleSet"));
+        final JsonValue ruleSet = translated(RuleSetEnvelope.open(isBare ? root : root.get("ruleSet"), name));
+        json = queue.node().deepCopy();
+        json.set("ruleSet", ruleSet.node());
+        root.require(bytes().length <= BYTES_MAX, "a queue has at most " + BYTES_MAX + " bytes without spaces");
         final int givenTimeoutMs = queue.has("timeoutSeconds") ? queue.get("timeoutSeconds").secondsAsMs() :
             Integer.MAX_VALUE;
         queue.get("timeoutSeconds").require(givenTimeoutMs > 0, "must be above 0");
@@ -64,18 +73,18 @@ public final class QueueDefinition
         requiresAccount = queue.get("requireAccount").flag();
         seats = queue.get("seats").integer(isBackfilled ? rules.playersMax() : 0, rules.playersMax(),
             MatchShape.PLAYERS_MAX);
-        json = isBare ? JsonNodeFactory.instance.objectNode() : root.node().deepCopy();
-        json.set("ruleSet", ruleSet.node());
-        root.require(bytes().length <= BYTES_MAX, "a queue has at most " + BYTES_MAX + " bytes without spaces");
-        notes = document.notes().stream().distinct().toList();
+        if (!isBare && !isBackfilled && ruleSet.get("algorithm").has("backfillPriority"))
+        {
+            ruleSet.get("algorithm").get("backfillPriority").note("not used, since the queue has no backfill");
+        }
+        notes = document.notes();
     }
 
     private static JsonValue translated(final JsonValue source)
     {
-        source.require(source.node().isObject(), "a rule set is a JSON object");
-        final JsonNode result = PlayFabImport.reads(source) ? new PlayFabImport().translate(source) :
-            OpenMatchImport.reads(source) ? new OpenMatchImport().translate(source) : null;
-        return result == null ? source : new JsonValue(source.document(), "translation", result);
+        final JsonNode result = PlayFabImport.reads(source) ? new PlayFabImport(source).translate() :
+            OpenMatchImport.reads(source) ? new OpenMatchImport(source).translate(source) : null;
+        return result == null ? source : source.derived("translation", result);
     }
 
     /** Returns the reason why a game with a range of seats cannot start every match of this queue, or null. */

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.match.json.JsonValue;
+import io.muster.match.rule.MatchShape;
 
 import java.util.HashMap;
 import java.util.Map;
@@ -15,6 +16,13 @@ final class RuleSetWriter
     final ObjectNode json = JsonNodeFactory.instance.objectNode().put("name", "").put("ruleLanguageVersion", "1.0");
     private final Map<String, ObjectNode> attributes = new HashMap<>();
     private final Map<String, ArrayNode> steps = new HashMap<>();
+    private final JsonValue original;
+
+    /** @param original the place of errors about the size of the result. */
+    RuleSetWriter(final JsonValue original)
+    {
+        this.original = original;
+    }
 
     /** Declares an attribute at its first use. */
     ObjectNode attribute(final JsonValue source, final String name, final String type)
@@ -46,12 +54,15 @@ final class RuleSetWriter
 
     ObjectNode team(final String name, final int playersMin, final int playersMax)
     {
+        original.require(json.path("teams").size() < MatchShape.PLAYERS_MAX, "a match has at most 200 players");
         return json.withArray("teams").addObject().put("name", name).put("minPlayers", playersMin).put("maxPlayers",
             playersMax);
     }
 
     ObjectNode rule(final String name, final String type)
     {
+        original.require(json.path("rules").size() < RuleSetReader.RULES_MAX,
+            "its translation has more than " + RuleSetReader.RULES_MAX + " rules");
         return json.withArray("rules").addObject().put("name", name).put("type", type);
     }
 

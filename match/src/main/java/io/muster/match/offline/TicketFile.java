@@ -2,187 +2,239 @@ package io.muster.match.offline;
 
 import io.muster.codecs.match.PlayerAttributes;
 import io.muster.match.json.JsonDocument;
+import io.muster.match.json.JsonReader;
 import io.muster.match.json.JsonValue;
+import io.muster.match.json.Notes;
 import io.muster.match.offline.RecordedTicket.RecordedPlayer;
 import io.muster.match.rating.Rating;
 import io.muster.match.rule.MatchShape;
 import io.muster.node.error.CodedException;
+import org.agrona.DirectBuffer;
 
+import java.nio.file.Path;
+import java.time.LocalDateTime;
+import java.time.OffsetDateTime;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeParseException;
+import java.time.temporal.TemporalAccessor;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Random;
-import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.function.IntConsumer;
 import java.util.stream.Stream;
 
 /**
- * Reads a file of tickets. Besides its own form it reads FlexMatch requests and Open Match tickets, and draws players
- * from the configuration of the FlexMatch simulator.
+ * Reads a file of tickets. Besides its own form it reads the tickets of FlexMatch, PlayFab and Open Match, also inside
+ * the replies and events of their APIs.
  */
 public final class TicketFile
 {
-    private static final int PLAYERS_MAX = 1_000_000;
-    private static final String PLAYER = "id attributes latencies blocked rating ";
-    private static final String OPEN_MATCH_UNUSED = "extensions persistentField assignment createTime expirationTime";
+    /** The properties that have tickets, or further wrappers: of replies first, then of events and their carriers. */
+    private static final List<String> WRAPPERS = List.of(("tickets TicketList MatchmakingTicket ticket data result" +
+        " detail Records Sns Message Messages Body events").split(" "));
+    private static final String WRAPPER_METADATA = " ResponseMetadata $metadata NextToken code status version id" +
+        " detail-type source account time region resources type matchId gameSessionInfo estimatedWaitMillis reason" +
+        " message ruleEvaluationMetrics acceptanceRequired acceptanceTimeout acceptance customEventData";
+    private static final String TICKET = "id at cancelAt count TicketId ConfigurationName StartTime EndTime Status" +
+        " ConfigurationArn StatusReason StatusMessage EstimatedWaitTime GameSessionConnectionInfo QueueName Created" +
+        " GiveUpAfterSeconds MatchId CancellationReason CancellationReasonString ChangeNumber CustomTags createTime" +
+        " expirationTime extensions persistentField assignment ";
+    private static final List<String> PLAYER_LISTS = List.of("players", "Members", "Creator");
+    private static final List<String> IDS = List.of("TicketId", "id", "PlayerId");
+    private static final List<String> PLAYER_IDS = List.of("PlayerId", "id");
+    private static final List<String> STARTS = List.of("StartTime", "Created", "createTime");
+    private static final List<String> QUEUES = List.of("ConfigurationName", "QueueName");
+    private static final List<String> UNUSED = List.of("extensions", "persistentField", "expirationTime");
+    private static final List<String> RUNNING_GAME = List.of("GameSessionArn", "ServerDetails");
+    /** A larger number of seconds would be after the year 5000, so it is one of milliseconds. */
+    private static final double EPOCH_SECONDS_MAX = 1e11;
 
-    private final List<RecordedTicket> tickets = new ArrayList<>();
-    private final Set<String> playerIds = new HashSet<>();
+    private final TicketList tickets;
+    private String queue = "";
 
-    private TicketFile()
+    private TicketFile(final long heapBytes)
     {
+        tickets = new TicketList(heapBytes);
+    }
+
+    /**
+     * Reads a file ticket by ticket.
+     *
+     * @param heapBytes the memory for the tickets and their run.
+     * @param progress receives the number of tickets so far.
+     * @throws CodedException with the place of the first error, or of the first player that the memory does not hold.
+     */
+    public static List<RecordedTicket> read(final Path path, final long heapBytes, final Notes notes,
+        final IntConsumer progress)
+    {
+        final TicketFile file = new TicketFile(heapBytes);
+        JsonReader.stream(path, WRAPPERS, notes, (json) ->
+        {
+            file.add(json);
+            progress.accept(file.tickets.size());
+        });
+        return file.tickets.finish();
     }
 
     /** @throws CodedException with the place of the first error. */
     public static List<RecordedTicket> read(final JsonDocument document)
     {
-        final TicketFile file = new TicketFile();
-        final JsonValue root = document.root();
-        if (root.has("sample") && root.has("benchmark"))
+        final TicketFile file = new TicketFile(Runtime.getRuntime().maxMemory());
+        file.add(document.root());
+        return file.tickets.finish();
+    }
+
+    private void add(final JsonValue given)
+    {
+        final JsonValue json = given.unquoted();
+        if (json.node().isArray())
         {
-            file.draw(root);
+            json.list().forEach(this::add);
+            return;
+        }
+        json.require(json.node().isObject(), "a ticket is a JSON object");
+        final String wrapper = WRAPPERS.stream().filter(json::has).findFirst().orElse(null);
+        if (SimulatorPlayers.reads(json))
+        {
+            SimulatorPlayers.draw(json, tickets);
+        }
+        else if (json.has("matchId") && json.has("teams"))
+        {
+            json.note("the matchmaker data of a game session has no parties, so each player is a ticket");
+            json.get("teams").list().forEach((team) -> team.get("players").list().forEach(this::addTickets));
+        }
+        else if (wrapper != null && !json.firstOf(PLAYER_LISTS).isPresent())
+        {
+            // SNS, SQS and CloudWatch surround an event with many properties of their own.
+            final boolean isCarrier = WRAPPERS.indexOf(wrapper) > WRAPPERS.indexOf("detail");
+            add((isCarrier ? json : json.noteOthers(wrapper + WRAPPER_METADATA)).get(wrapper));
+        }
+        else if (json.firstOf(RUNNING_GAME).isPresent())
+        {
+            json.note("this backfill request is skipped, since a run has no running instances");
         }
         else
         {
-            (root.has("tickets") ? root.allow("tickets").get("tickets") : root).list().forEach(file::add);
-        }
-        return file.tickets;
-    }
-
-    private void add(final JsonValue json)
-    {
-        final String number = "t" + (tickets.size() + 1);
-        if (json.has("ticket") || json.field("searchFields").isPresent() || Stream.of("doubleArgs", "stringArgs")
-            .anyMatch((name) -> json.get("attributes").field(name).isPresent()))
-        {
-            addOpenMatch(json.has("ticket") ? json.allow("ticket").get("ticket") : json, number);
-            return;
-        }
-        json.allow("at cancelAt count " + (json.has("Players") ? "TicketId ConfigurationName Players" :
-            json.has("players") ? "id players" : PLAYER));
-        for (int i = 1; i <= json.get("count").integer(1, 1, PLAYERS_MAX); i++)
-        {
-            final String name = json.get(json.has("TicketId") ? "TicketId" : "id").text(number) +
-                (json.has("count") ? i : "");
-            tickets.add(new RecordedTicket(name, json.has("at") ? json.get("at").secondsAsMs() : 0, json.has(
-                "cancelAt") ? json.get("cancelAt").secondsAsMs() : RecordedTicket.NEVER, playersOf(json, name)));
+            addTickets(json);
         }
     }
 
-    private List<RecordedPlayer> playersOf(final JsonValue ticket, final String name)
+    private void addTickets(final JsonValue json)
     {
-        if (!ticket.has("players") && !ticket.has("Players"))
+        final boolean isSolo = !json.firstOf(PLAYER_LISTS).isPresent();
+        json.allowFields(isSolo ? TICKET + PlayerFields.NAMES : TICKET + "players Members Creator MembersToMatchWith");
+        noteUnused(json);
+        final JsonValue id = entityOf(json).firstOf(IDS);
+        final String prefix = id.isPresent() && !id.id().isEmpty() ? id.id() : "t" + (tickets.size() + 1);
+        final long createdMs = createdMsOf(json);
+        final long cancelledMs = cancelledMsOf(json, createdMs);
+        final DirectBuffer attributes = isSolo ? PlayerFields.encode(json) : null;
+        final int count = json.get("count").integer(1, 1, TicketList.PLAYERS_MAX);
+        for (int i = 1; i <= count; i++)
         {
-            return List.of(player(ticket, name, attributesOf(ticket)));
+            final String name = json.has("count") ? prefix + i : prefix;
+            final String soloId = json.has("PlayerId") && count == 1 ? json.get("PlayerId").id() : name;
+            tickets.add(new RecordedTicket(name, createdMs, cancelledMs,
+                isSolo ? List.of(player(json, soloId, attributes)) : playersOf(json, name, count > 1)));
         }
+    }
+
+    private void noteUnused(final JsonValue ticket)
+    {
+        UNUSED.stream().filter(ticket::has).forEach((name) -> ticket.get(name).note("not used"));
+        final String named = ticket.firstOf(QUEUES).text(queue);
+        queue = queue.isEmpty() ? named : queue;
+        if (!named.equals(queue))
+        {
+            ticket.firstOf(QUEUES).note("the tickets of all queues run in one pool with those of " + queue);
+        }
+    }
+
+    private List<RecordedPlayer> playersOf(final JsonValue ticket, final String name, final boolean isRepeated)
+    {
         final List<RecordedPlayer> players = new ArrayList<>();
-        for (final JsonValue json : ticket.get(ticket.has("players") ? "players" : "Players").list())
+        for (final JsonValue json : ticket.firstOf(PLAYER_LISTS).list())
         {
-            json.allow(PLAYER + "count PlayerId PlayerAttributes LatencyInMs");
+            final DirectBuffer attributes = PlayerFields.encode(json.allowFields(PlayerFields.NAMES));
+            final JsonValue id = entityOf(json).firstOf(PLAYER_IDS);
             for (int i = 0; i < json.get("count").integer(1, 1, MatchShape.PLAYERS_MAX); i++)
             {
-                players.add(player(json, json.get(json.has("PlayerId") ? "PlayerId" : "id")
-                    .text(name + "." + (players.size() + 1)), attributesOf(json)));
+                final String playerId = id.isPresent() ? id.id() : name + "." + (players.size() + 1);
+                json.require(!has(players, playerId) && !(isRepeated && id.isPresent()),
+                    "the player " + playerId + " occurs twice");
+                players.add(player(json, playerId, attributes));
+                ticket.require(players.size() <= MatchShape.PLAYERS_MAX, "a ticket has at most 200 players");
+            }
+        }
+        for (final JsonValue entity : ticket.get("MembersToMatchWith").list())
+        {
+            if (!has(players, entity.get("Id").id()))
+            {
+                entity.note("this member has not joined the ticket yet, so it has no attributes");
+                players.add(player(entity, entity.get("Id").id(), new PlayerAttributes().encode()));
             }
         }
         ticket.require(!players.isEmpty(), "a ticket needs a player");
-        return players;
+        return List.copyOf(players);
     }
 
-    private RecordedPlayer player(final JsonValue json, final String playerId, final PlayerAttributes attributes)
+    /** Returns the object that has the id of a player, which PlayFab keeps apart. */
+    private static JsonValue entityOf(final JsonValue player)
     {
-        json.require(playerIds.add(playerId), "the player " + playerId + " occurs twice");
-        json.require(playerIds.size() <= PLAYERS_MAX, "a file has at most a million players");
+        return player.has("Entity") ? player.get("Entity") : player;
+    }
+
+    private static boolean has(final List<RecordedPlayer> players, final String playerId)
+    {
+        return players.stream().anyMatch((player) -> player.playerId().equals(playerId));
+    }
+
+    private RecordedPlayer player(final JsonValue json, final String playerId, final DirectBuffer attributes)
+    {
+        return tickets.player(json, playerId, attributes, json.get("rating").number(Rating.NEW_PLAYER.mean()));
+    }
+
+    private static long createdMsOf(final JsonValue ticket)
+    {
+        return ticket.has("at") ? ticket.get("at").secondsAsMs() :
+            Stream.of(ticket.firstOf(STARTS), PlayerFields.searchFieldsOf(ticket).get("creationTime"))
+            .filter(JsonValue::isPresent).mapToLong(TicketFile::epochMsOf).findFirst().orElse(0);
+    }
+
+    private static long cancelledMsOf(final JsonValue ticket, final long createdMs)
+    {
+        if (ticket.has("cancelAt"))
+        {
+            return ticket.get("cancelAt").secondsAsMs();
+        }
+        if (ticket.has("EndTime") && ticket.firstOf(STARTS).isPresent() &&
+            ticket.get("Status").text("").equalsIgnoreCase("CANCELLED"))
+        {
+            return createdMs + Math.max(0, epochMsOf(ticket.get("EndTime")) - epochMsOf(ticket.firstOf(STARTS)));
+        }
+        return ticket.has("GiveUpAfterSeconds") ? createdMs + ticket.get("GiveUpAfterSeconds").secondsAsMs() :
+            RecordedTicket.NEVER;
+    }
+
+    /** Reads a date of ISO 8601, which is in UTC unless it says otherwise, or a number since 1970. */
+    private static long epochMsOf(final JsonValue date)
+    {
+        if (date.isNumeric() || date.has("seconds"))
+        {
+            final double number = (date.isNumeric() ? date : date.get("seconds")).node().asDouble();
+            date.require(number >= 0 && number < EPOCH_SECONDS_MAX * 1_000, "must be a date");
+            return Math.round(number < EPOCH_SECONDS_MAX ? number * 1_000 : number);
+        }
         try
         {
-            return new RecordedPlayer(playerIds.size(), playerId, attributes.encode(),
-                json.get("rating").number(Rating.NEW_PLAYER.mean()), 0);
+            final TemporalAccessor time = DateTimeFormatter.ISO_DATE_TIME
+                .parseBest(date.text().replace(' ', 'T'), OffsetDateTime::from, LocalDateTime::from);
+            return Math.max(0, OffsetDateTime.from(time instanceof LocalDateTime local ?
+                local.atOffset(ZoneOffset.UTC) : time).toInstant().toEpochMilli());
         }
-        catch (final IllegalArgumentException ex)
+        catch (final DateTimeParseException | ArithmeticException ex)
         {
-            throw json.error(ex.getMessage());
-        }
-    }
-
-    private static PlayerAttributes attributesOf(final JsonValue json)
-    {
-        final PlayerAttributes attributes = new PlayerAttributes();
-        putAll(attributes, json.get("attributes"));
-        for (final String name : json.get("PlayerAttributes").names())
-        {
-            final JsonValue typed = json.get("PlayerAttributes").get(name).allow("N S SL SDM");
-            typed.names().forEach((type) -> put(attributes, name, typed.get(type)));
-        }
-        final JsonValue latencies = json.get(json.has("LatencyInMs") ? "LatencyInMs" : "latencies");
-        latencies.names().forEach((region) -> attributes.latency(region, latencies.get(region).number()));
-        json.get("blocked").list().forEach((it) -> attributes.block(it.text()));
-        return attributes;
-    }
-
-    private void addOpenMatch(final JsonValue ticket, final String number)
-    {
-        ticket.allowFields("id searchFields attributes " + OPEN_MATCH_UNUSED);
-        ticket.require(!ticket.has("attributes") || !ticket.field("searchFields").isPresent(),
-            "has attributes or searchFields, not both");
-        final JsonValue fields = ticket.field(ticket.has("attributes") ? "attributes" : "searchFields")
-            .allowFields("tags stringArgs doubleArgs creationTime");
-        Stream.concat(Stream.of(OPEN_MATCH_UNUSED.split(" ")).map(ticket::field),
-            Stream.of(fields.field("creationTime"))).filter(JsonValue::isPresent)
-            .forEach((it) -> it.note("not used; the ticket is created at second 0 with its arguments and tags"));
-        final PlayerAttributes attributes = new PlayerAttributes();
-        putAll(attributes, fields.field("stringArgs"));
-        final JsonValue numbers = fields.field("doubleArgs");
-        numbers.names().forEach((name) -> attributes.number(name, numbers.get(name).number()));
-        attributes.strings("tags", fields.get("tags").list().stream().map(JsonValue::text).toList());
-        final String name = ticket.get("id").text("").isEmpty() ? number : ticket.get("id").text();
-        tickets.add(new RecordedTicket(name, 0, RecordedTicket.NEVER, List.of(player(ticket, name, attributes))));
-    }
-
-    private static void putAll(final PlayerAttributes attributes, final JsonValue values)
-    {
-        values.names().forEach((name) -> put(attributes, name, values.get(name)));
-    }
-
-    private static void put(final PlayerAttributes attributes, final String name, final JsonValue value)
-    {
-        switch (value.node().getNodeType())
-        {
-            case STRING -> attributes.string(name, value.text());
-            case ARRAY -> attributes.strings(name, value.list().stream().map(JsonValue::text).toList());
-            case OBJECT -> attributes.numbers(name,
-                value.names().stream().collect(Collectors.toMap((key) -> key, (key) -> value.get(key).number())));
-            default -> attributes.number(name, value.number());
-        }
-    }
-
-    private void draw(final JsonValue config)
-    {
-        final Random random = new Random(1);
-        final JsonValue numbers = config.get("sample").get("playerData");
-        config.note("solo players are drawn from playerData and accept all gameModes; nothing else is used");
-        for (int i = 1; i <= config.get("benchmark").get("totalPlayers").integer(1, PLAYERS_MAX); i++)
-        {
-            final PlayerAttributes attributes = new PlayerAttributes();
-            for (final String name : numbers.names())
-            {
-                final JsonValue normal = numbers.get(name);
-                final double value = Math.max(0, Math.rint(
-                    normal.get("median").number(0) + random.nextGaussian() * normal.get("std_dev").number(0)));
-                if (name.equals("latency"))
-                {
-                    attributes.latency(config.get("aws").get("region").text(), value);
-                }
-                else if (normal.has("median"))
-                {
-                    attributes.number(name, value);
-                }
-                else
-                {
-                    put(attributes, name, config.get("sample").get("gameModes"));
-                }
-            }
-            tickets.add(
-                new RecordedTicket("p" + i, 0, RecordedTicket.NEVER, List.of(player(config, "p" + i, attributes))));
+            throw date.error("must be a date such as 2025-01-31T18:00:00Z, or seconds since 1970");
         }
     }
 }
