@@ -77,6 +77,26 @@
             <outputDirectory>systemd/muster-admin.service.d</outputDirectory>
             <fileMode>0644</fileMode>
         </file>
+        <file>
+            <source>${project.basedir}/systemd/10-shared.conf</source>
+            <outputDirectory>systemd/muster-backup.service.d</outputDirectory>
+            <fileMode>0644</fileMode>
+        </file>
+        <file>
+            <source>${project.basedir}/systemd/20-oneshot.conf</source>
+            <outputDirectory>systemd/muster-backup.service.d</outputDirectory>
+            <fileMode>0644</fileMode>
+        </file>
+        <file>
+            <source>${project.basedir}/systemd/10-muster-drain.conf</source>
+            <outputDirectory>systemd/reboot.target.d</outputDirectory>
+            <fileMode>0644</fileMode>
+        </file>
+        <file>
+            <source>${project.basedir}/systemd/10-muster-drain.conf</source>
+            <outputDirectory>systemd/poweroff.target.d</outputDirectory>
+            <fileMode>0644</fileMode>
+        </file>
     </files>
     <fileSets>
         <fileSet>

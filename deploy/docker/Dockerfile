@@ -15,7 +15,7 @@ RUN groupadd --gid 10001 muster \
     && install -d -o muster -g muster -m 0700 /var/lib/muster /etc/muster/secrets
 
 COPY lib /opt/muster/lib/
-COPY muster muster-service muster-secrets LICENSE sbom.cdx.json /opt/muster/
+COPY muster muster-service muster-backup muster-secrets LICENSE sbom.cdx.json /opt/muster/
 COPY conf /etc/muster/
 
 ENV MUSTER_CONF=/etc/muster

@@ -2,6 +2,8 @@
 # Players connect without TLS, so all ports are published on loopback only.
 x-environment: &environment
   MUSTER_MEMBERS: 0=master-0:20000,1=master-1:20000,2=master-2:20000
+  # Each container sees all processors, and polling threads of all nodes would compete for them.
+  MUSTER_THREADS: compact
 
 x-health: &health
   interval: 5s
@@ -53,6 +55,18 @@ services:
     healthcheck: { <<: *health, test: [CMD, bash, -c, 'true < /dev/tcp/127.0.0.1/20090'] }
     <<: *after-masters
     mem_limit: 1280m
+
+  backup:
+    volumes:
+      - secrets:/etc/muster/secrets:ro
+      - data:/var/lib/muster
+    environment: *environment
+    command: [--state, /var/lib/muster, --to, /var/lib/muster/backups, --keep, '48', --every, '3600']
+    entrypoint: [/opt/muster/muster-backup]
+    <<: *after-worlds
+    # As process 1 the script would ignore SIGTERM.
+    init: true
+    mem_limit: 2048m
 
   game-0:
     volumes:

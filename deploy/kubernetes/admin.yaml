@@ -28,6 +28,13 @@ spec:
         fsGroup: 10001
         fsGroupChangePolicy: OnRootMismatch
         seccompProfile: { type: RuntimeDefault }
+      # The volume of the backups can be mounted on one machine only, and the backup runs beside world-0.
+      affinity:
+        podAffinity:
+          requiredDuringSchedulingIgnoredDuringExecution:
+            - topologyKey: kubernetes.io/hostname
+              labelSelector:
+                matchLabels: { statefulset.kubernetes.io/pod-name: world-0 }
       containers:
         - name: admin
           image: muster
@@ -49,6 +56,7 @@ spec:
           volumeMounts:
             - { name: secrets, mountPath: /etc/muster/secrets, readOnly: true }
             - { name: state, mountPath: /var/lib/muster }
+            - { name: backups, mountPath: /var/lib/muster/backups, readOnly: true }
             - { name: tmp, mountPath: /tmp }
       volumes:
         - name: secrets
@@ -60,6 +68,7 @@ spec:
               - { key: admin.token, path: admin.token }
               - { key: admin.pem, path: admin.pem }
               - { key: admin.key, path: admin.key }
+        - { name: backups, persistentVolumeClaim: { claimName: backups } }
         - { name: tmp, emptyDir: {} }
   volumeClaimTemplates:
     - metadata: { name: state }

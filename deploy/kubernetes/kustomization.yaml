@@ -10,6 +10,7 @@ resources:
   - match.yaml
   - world.yaml
   - admin.yaml
+  - backup.yaml
   - network.yaml
 images:
   - { name: muster, newName: registry.example.com/muster, newTag: local }

@@ -12,7 +12,8 @@ spec:
         - namespaceSelector: { matchLabels: { kubernetes.io/metadata.name: monitoring } }
       ports: [{ port: status }]
 ---
-# Nodes reach only the ports for commands and queries. Replies of archives arrive on any free port.
+# Nodes reach only the ports for commands and queries, and a backup only those of the consensus and the archive.
+# Replies of archives arrive on any free port.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata: { name: masters }
@@ -27,6 +28,22 @@ spec:
     - from:
         - podSelector: { matchExpressions: [{ key: role, operator: In, values: [session, game, match, world] }] }
       ports: [{ protocol: UDP, port: 20000 }, { protocol: UDP, port: 20005 }]
+    - from:
+        - podSelector: { matchLabels: { role: backup } }
+      ports: [{ protocol: UDP, port: 20001 }, { protocol: UDP, port: 20004 }]
+---
+# Replies, the snapshot and the log arrive on any free port.
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata: { name: backup }
+spec:
+  podSelector:
+    matchLabels: { role: backup }
+  policyTypes: [Ingress]
+  ingress:
+    - from:
+        - podSelector: { matchLabels: { role: master } }
+      ports: [{ protocol: UDP }]
 ---
 # Events, replies and play packets arrive on any free port.
 apiVersion: networking.k8s.io/v1
@@ -53,7 +70,8 @@ spec:
   ingress:
     - ports: [{ port: 7000 }, { port: 7001 }]
 ---
-# For an ingress controller or for scripts. kubectl port-forward needs no policy.
+# For an ingress controller, scripts and Prometheus: /metrics is at the port of the API.
+# kubectl port-forward needs no policy.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata: { name: operators }
@@ -64,4 +82,5 @@ spec:
   ingress:
     - from:
         - namespaceSelector: { matchLabels: { muster-operators: "true" } }
+        - namespaceSelector: { matchLabels: { kubernetes.io/metadata.name: monitoring } }
       ports: [{ port: 20090 }]

@@ -355,3 +355,81 @@ tests:
       - expr: count by (cluster) (ALERTS{alertname="MusterGameCrashed",alertstate="firing",severity="ticket"})
         eval_time: 45m
         exp_samples: [{labels: '{cluster="bad"}', value: 1}]
+  # The newest backup is damaged or missing. A second admin process without backups changes nothing.
+  - interval: 1m
+    input_series:
+      - {series: 'muster_backup_last_success_timestamp_seconds{cluster="good"}', values: 0+60x200}
+      - {series: 'muster_backup_verified_timestamp_seconds{cluster="good"}', values: 0+60x200}
+      - {series: 'muster_backup_last_success_timestamp_seconds{cluster="good",node="other"}', values: 0x200}
+      - {series: 'muster_backup_verified_timestamp_seconds{cluster="good",node="other"}', values: 0x200}
+      - {series: 'muster_backup_last_success_timestamp_seconds{cluster="bad"}', values: 0x200}
+      - {series: 'muster_backup_verified_timestamp_seconds{cluster="bad"}', values: 0x200}
+    promql_expr_test:
+      - expr: count by (cluster) (ALERTS{alertname="MusterBackupOld",alertstate="firing",severity="page"})
+        eval_time: 150m
+        exp_samples: [{labels: '{cluster="bad"}', value: 1}]
+  # The series of backups vanish. A restart of the admin process is too short for the alert.
+  - interval: 1m
+    input_series:
+      - {series: 'up{cluster="good",job="muster"}', values: 1x200}
+      - {series: 'up{cluster="bad",job="muster"}', values: 1x200}
+      - {series: 'muster_backup_last_success_timestamp_seconds{cluster="good"}', values: 0x38 stale _x7 0x15}
+      - {series: 'muster_backup_verified_timestamp_seconds{cluster="good"}', values: 0x38 stale _x7 0x15}
+      - {series: 'muster_backup_last_success_timestamp_seconds{cluster="bad"}', values: 0x10 stale}
+      - {series: 'muster_backup_verified_timestamp_seconds{cluster="bad"}', values: 0x10 stale}
+    promql_expr_test:
+      - expr: count by (cluster) (ALERTS{alertname="MusterBackupOld",alertstate="firing",severity="page"})
+        eval_time: 45m
+        exp_samples: [{labels: '{cluster="bad"}', value: 1}]
+  # A cluster never had series of backups.
+  - interval: 1m
+    input_series:
+      - {series: 'up{cluster="good",job="muster"}', values: 1x200}
+      - {series: 'up{cluster="bad",job="muster"}', values: 1x200}
+      - {series: 'muster_backup_last_success_timestamp_seconds{cluster="good"}', values: 0x60}
+      - {series: 'muster_backup_verified_timestamp_seconds{cluster="good"}', values: 0x60}
+    promql_expr_test:
+      - expr: count by (cluster) (ALERTS{alertname="MusterBackupOld",alertstate="firing",severity="page"})
+        eval_time: 45m
+        exp_samples: [{labels: '{cluster="bad"}', value: 1}]
+  # The series of backups vanish, and nothing else is scraped.
+  - interval: 1m
+    input_series:
+      - {series: 'muster_backup_last_success_timestamp_seconds{cluster="bad"}', values: 0x10 stale}
+      - {series: 'muster_backup_verified_timestamp_seconds{cluster="bad"}', values: 0x10 stale}
+    promql_expr_test:
+      - expr: count by (cluster) (ALERTS{alertname="MusterBackupOld",alertstate="firing",severity="page"})
+        eval_time: 45m
+        exp_samples: [{labels: '{}', value: 1}]
+  - interval: 1m
+    input_series:
+      - {series: 'muster_capture_suspended{cluster="good"}', values: 0x60}
+      - {series: 'muster_capture_suspended{cluster="bad"}', values: 1x60}
+    promql_expr_test:
+      - expr: count by (cluster) (ALERTS{alertname="MusterCaptureLost",alertstate="firing",severity="ticket"})
+        eval_time: 45m
+        exp_samples: [{labels: '{cluster="bad"}', value: 1}]
+  - interval: 1m
+    input_series:
+      - {series: 'muster_capture_dropped_total{cluster="good"}', values: 0x10 5x50}
+      - {series: 'muster_capture_dropped_total{cluster="bad"}', values: 0x40 5x20}
+    promql_expr_test:
+      - expr: count by (cluster) (ALERTS{alertname="MusterCaptureLost",alertstate="firing",severity="ticket"})
+        eval_time: 45m
+        exp_samples: [{labels: '{cluster="bad"}', value: 1}]
+  - interval: 1m
+    input_series:
+      - {series: 'muster_capture_failures_total{cluster="good"}', values: 0x10 5x50}
+      - {series: 'muster_capture_failures_total{cluster="bad"}', values: 0x40 5x20}
+    promql_expr_test:
+      - expr: count by (cluster) (ALERTS{alertname="MusterCaptureLost",alertstate="firing",severity="ticket"})
+        eval_time: 45m
+        exp_samples: [{labels: '{cluster="bad"}', value: 1}]
+  - interval: 1m
+    input_series:
+      - {series: 'muster_match_results_missed_total{cluster="good"}', values: 0x60}
+      - {series: 'muster_match_results_missed_total{cluster="bad"}', values: 900x60}
+    promql_expr_test:
+      - expr: count by (cluster) (ALERTS{alertname="MusterResultsMissed",alertstate="firing",severity="ticket"})
+        eval_time: 45m
+        exp_samples: [{labels: '{cluster="bad"}', value: 1}]

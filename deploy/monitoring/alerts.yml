@@ -99,12 +99,16 @@ groups:
           summary: A master has missed three snapshots
           runbook: docs/monitoring.md#mustersnapshotold
       - alert: MusterBackupOld
+        # Each cluster must show a recent backup, so the alert also fires if the series are gone.
         expr: >-
-          time() - muster_backup_last_success_timestamp_seconds > 2 * 3600
-          or time() - muster_backup_verified_timestamp_seconds > 26 * 3600
+          count by (cluster) (up{job="muster"} or muster_backup_verified_timestamp_seconds)
+          unless (time() - max by (cluster) (muster_backup_last_success_timestamp_seconds) <= 2 * 3600
+          and time() - max by (cluster) (muster_backup_verified_timestamp_seconds) <= 26 * 3600)
+          or on () absent(muster_backup_verified_timestamp_seconds)
+        for: 15m
         labels: {severity: page}
         annotations:
-          summary: There is no recent verified backup
+          summary: The newest backup is old, damaged or missing
           runbook: docs/monitoring.md#musterbackupold
       - alert: MusterControlSlow
         expr: >-
@@ -137,6 +141,22 @@ groups:
         annotations:
           summary: A game has crashed in the last 15 minutes
           runbook: docs/monitoring.md#mustergamecrashed
+      - alert: MusterCaptureLost
+        expr: >-
+          muster_capture_suspended == 1
+          or increase(muster_capture_dropped_total[15m]) > 0
+          or increase(muster_capture_failures_total[15m]) > 0
+        labels: {severity: ticket}
+        annotations:
+          summary: A node does not capture, or has lost captured messages in the last 15 minutes
+          runbook: docs/monitoring.md#mustercapturelost
+      - alert: MusterResultsMissed
+        # A node misses results at its start, before the first scrape, so increase() would not show them.
+        expr: muster_match_results_missed_total > 0
+        labels: {severity: ticket}
+        annotations:
+          summary: A match node has missed results, so its ratings differ from those of the others
+          runbook: docs/monitoring.md#musterresultsmissed
       - alert: MusterFull
         expr: muster_session_connections / muster_session_connections_limit > 0.85
         for: 5m
@@ -258,7 +278,7 @@ groups:
         expr: (muster_certificate_expiry_timestamp_seconds > 0) - time() < 14 * 86400
         labels: {severity: ticket}
         annotations:
-          summary: The certificate for players expires within 14 days
+          summary: The certificate of a session node or of the admin process expires within 14 days
           runbook: docs/monitoring.md#mustercertificate
       - alert: MusterLogins
         expr: increase(muster_logins_failed_total[5m]) > 20

@@ -81,8 +81,10 @@ final class AdminServer implements AutoCloseable
                 new ApiHandlers(cluster, tokens, settings, monitor, clock), new EventStreams(vertx, cluster, monitor))
                 .router(contract);
             final ConsoleFiles files = new ConsoleFiles();
+            final BackupWatch backups =
+                new BackupWatch(Path.of(settings.backupDir()), clock, BackupWatch::inBackground);
             final MetricsPage metrics = new MetricsPage(vertx, settings.statusTokenFile(), credentials, audit,
-                List.of(monitor::writeTo, certificate::writeTo));
+                List.of(monitor::writeTo, certificate::writeTo, backups::writeTo));
             final HttpServer server = vertx.createHttpServer(options(certificate.context())).requestHandler((request) ->
             {
                 if (!files.serve(request) && !metrics.serve(request))

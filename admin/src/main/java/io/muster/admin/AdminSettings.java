@@ -48,7 +48,7 @@ record AdminSettings(
             settings.flag("admin.drillsAllowed", false, "admins may kill nodes in drills; for test clusters"),
             settings.text("admin.dataDir", "",
                 "has logs and captures for the web console, in master-0, session-1, game-1 and so on; empty: none"),
-            settings.text("admin.backupDir", "backups", "has the backups that the web console lists"),
+            settings.text("admin.backupDir", "backups", "has the backups for the web console and for /metrics"),
             settings.text("admin.timelineFile", "", "keeps the timeline across restarts; empty: only in memory"));
         settings.require(read.tlsCertFile.isEmpty() == read.tlsKeyFile.isEmpty(),
             "admin.tlsCertFile and admin.tlsKeyFile are given together or not at all");

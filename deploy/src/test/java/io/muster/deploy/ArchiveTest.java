@@ -132,6 +132,17 @@ class ArchiveTest
     }
 
     @Test
+    void shouldRejectInvalidOptionsOfABackup() throws IOException
+    {
+        for (final String options : List.of("--to b --keep 1", "--state . --to b --keep 0", "--state . --to b --keep",
+            "--state . --to b --keep 1 --every 1h", "--state nowhere --to b --keep 1", "--kepe 1"))
+        {
+            Execution.of("sh", "-c", "exec \"$0\" " + options, Archive.path("muster-backup"))
+                .requireFailure(2, "M0201");
+        }
+    }
+
+    @Test
     void shouldNameAMissingLibrary() throws IOException
     {
         final String copy = folder.resolve("copy").toString();

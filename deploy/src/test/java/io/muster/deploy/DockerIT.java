@@ -59,7 +59,7 @@ class DockerIT
     @Test
     void shouldHaveServicesThatTheProgramsAccept() throws IOException
     {
-        final JsonNode compose = new ObjectMapper().valueToTree(new Yaml().load(Archive.text("compose.yaml")));
+        final JsonNode compose = compose();
         final Set<Integer> ids = new HashSet<>();
         final PackagedProcess admin = processOf(compose.at("/services/admin"));
         for (final Map.Entry<String, JsonNode> entry : compose.get("services").properties())
@@ -74,12 +74,40 @@ class DockerIT
                 {
                     ids.add(process.number(process.isMaster() ? "master.memberId" : "node.id"));
                     process.checkKnownTo(admin, entry.getValue().at("/environment/MUSTER_NUMBER").asText());
+                    assertEquals("compact", process.settings().get("node.threads"));
                 }
             }
         }
 
         assertEquals(Set.of(0, 1, 2, 10, 11, 20, 21, 30, 40, 41), ids);
         assertEquals(ids.size(), admin.hosts().size());
+    }
+
+    @Test
+    void shouldBackUpTheVolumeOfTheNodesForTheWebConsole() throws IOException
+    {
+        final JsonNode services = compose().get("services");
+        final JsonNode service = services.get("backup");
+
+        backup().checkInImage();
+        backup().checkDirectories(processOf(services.get("world-0")), processOf(services.get("admin")));
+        backup().checkRatings(processOf(services.get("match-0")));
+        checkResources(processOf(services.get("master-0")), service);
+        assertEquals(services.at("/master-0/environment/MUSTER_MEMBERS"), service.at("/environment/MUSTER_MEMBERS"));
+        assertEquals(services.at("/world-0/volumes"), service.get("volumes"));
+        assertEquals("3600", backup().option("--every"));
+    }
+
+    static PackagedBackup backup() throws IOException
+    {
+        final JsonNode service = compose().at("/services/backup");
+        return new PackagedBackup(
+            Stream.of("entrypoint", "command").flatMap((key) -> texts(service.get(key)).stream()).toList());
+    }
+
+    private static JsonNode compose() throws IOException
+    {
+        return new ObjectMapper().valueToTree(new Yaml().load(Archive.text("compose.yaml")));
     }
 
     private static PackagedProcess processOf(final JsonNode service) throws IOException

@@ -2,11 +2,16 @@ package io.muster.deploy;
 
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.PodAffinityTerm;
 import io.fabric8.kubernetes.api.model.PodSpec;
+import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.Probe;
 import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.api.model.VolumeMount;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.api.model.batch.v1.CronJob;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import io.muster.console.local.ProcessKind;
@@ -28,6 +33,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -36,6 +42,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 class KubernetesIT
 {
     private static final String POD_ADDRESS = "10.1.2.3";
+    private static final int ANY_PORT = 41_234;
     private static final Map<String, String> POD_FIELDS =
         Map.of("status.podIP", POD_ADDRESS, "metadata.labels['apps.kubernetes.io/pod-index']", "1");
 
@@ -70,9 +77,7 @@ class KubernetesIT
 
         assertEquals(kind, process.kind());
         assertEquals(process.httpPort(), container.getPorts().get(0).getContainerPort());
-        process.checkMemory(container.getResources().getLimits().get("memory").getNumericalAmount().longValue(),
-            pod.getVolumes().stream().filter((volume) -> volume.getName().equals("shm"))
-                .mapToLong((volume) -> volume.getEmptyDir().getSizeLimit().getNumericalAmount().longValue()).sum());
+        checkMemory(process, pod);
         process.mountedPaths().forEach((path) -> assertTrue(
             container.getVolumeMounts().stream().flatMap((mount) -> provided(set, mount)).anyMatch(path::startsWith),
             "no volume for " + path));
@@ -82,6 +87,116 @@ class KubernetesIT
                 pod.getTerminationGracePeriodSeconds());
             assertEquals(process.isMaster() ? podName(set, 1) : POD_ADDRESS, process.settings().get("node.statusHost"));
         }
+    }
+
+    private static void checkMemory(final PackagedProcess process, final PodSpec pod) throws IOException
+    {
+        process.checkMemory(
+            pod.getContainers().get(0).getResources().getLimits().get("memory").getNumericalAmount().longValue(),
+            pod.getVolumes().stream().filter((volume) -> volume.getName().equals("shm"))
+                .mapToLong((volume) -> volume.getEmptyDir().getSizeLimit().getNumericalAmount().longValue()).sum());
+    }
+
+    @Test
+    void shouldGiveTheBackupTheSecretsAndTheMemoryOfAMaster() throws IOException
+    {
+        final PodSpec pod = podOf("backup").getSpec();
+        final PodSpec master = podOf("master").getSpec();
+
+        backup().checkInImage();
+        checkMemory(processOf("master"), pod);
+        assertEquals(volumeAt(master, "/etc/muster/secrets"), volumeAt(pod, "/etc/muster/secrets"));
+        assertEquals(volumeAt(master, "/dev/shm"), volumeAt(pod, "/dev/shm"));
+        assertEquals(master.getSecurityContext(), pod.getSecurityContext());
+        assertEquals(master.getContainers().get(0).getEnvFrom(), pod.getContainers().get(0).getEnvFrom());
+        assertEquals(master.getContainers().get(0).getImage(), pod.getContainers().get(0).getImage());
+    }
+
+    @Test
+    void shouldBackUpTheVolumeOfTheWorldNodeOntoAVolumeOfTheWebConsole() throws IOException
+    {
+        final PodSpec pod = podOf("backup").getSpec();
+        final PodSpec admin = podOf("admin").getSpec();
+        final Volume backups = volumeAt(pod, backup().option("--to"));
+        final String state = manifests.get(StatefulSet.class, "world").getSpec().getVolumeClaimTemplates().get(0)
+            .getMetadata().getName();
+
+        backup().checkDirectories(processOf("world"), processOf("admin"));
+        assertEquals(state + "-world-0",
+            volumeAt(pod, backup().option("--state")).getPersistentVolumeClaim().getClaimName());
+        assertEquals(backups, volumeAt(admin, backup().option("--to")));
+        assertEquals(List.of("ReadWriteOnce"), manifests.get(
+            PersistentVolumeClaim.class, backups.getPersistentVolumeClaim().getClaimName()).getSpec().getAccessModes());
+        for (final PodSpec sharing : List.of(pod, admin))
+        {
+            final PodAffinityTerm beside =
+                sharing.getAffinity().getPodAffinity().getRequiredDuringSchedulingIgnoredDuringExecution().get(0);
+            assertEquals("kubernetes.io/hostname", beside.getTopologyKey());
+            assertEquals(
+                Map.of("statefulset.kubernetes.io/pod-name", "world-0"), beside.getLabelSelector().getMatchLabels());
+        }
+    }
+
+    @Test
+    void shouldLetTheTrafficOfABackupThroughInBothDirections()
+    {
+        final MasterMembers.Member master =
+            MasterMembers.parse(manifests.get(ConfigMap.class, "muster").getData().get("MUSTER_MEMBERS")).member(0);
+
+        assertEquals(List.of(ReplicaPort.CONSENSUS, ReplicaPort.ARCHIVE),
+            Stream.of(ReplicaPort.values()).filter((port) -> passes("backup", "master", "UDP", master.port(port)))
+                .toList());
+        assertTrue(passes("backup", "master", "TCP", master.port(ReplicaPort.STATUS)));
+        assertTrue(passes("master", "backup", "UDP", ANY_PORT));
+        assertFalse(passes("game", "backup", "UDP", ANY_PORT));
+        assertFalse(passes("game", "master", "UDP", master.port(ReplicaPort.ARCHIVE)));
+    }
+
+    @ParameterizedTest
+    @MethodSource("kinds")
+    @ValueSource(strings = "admin")
+    void shouldLetOnlyTheNamespaceOfPrometheusScrape(final String kind)
+    {
+        final int port = podOf(kind).getSpec().getContainers().get(0).getPorts().get(0).getContainerPort();
+        final List<NetworkPolicy> policies = manifests.all(NetworkPolicy.class);
+
+        assertTrue(new PodTraffic("monitoring", Map.of(), podOf(kind), "TCP", port).passes(policies));
+        assertFalse(new PodTraffic("default", Map.of(), podOf(kind), "TCP", port).passes(policies));
+    }
+
+    /** Reads the file itself, so that {@link BackupIT} needs no kubectl. */
+    static PackagedBackup backup() throws IOException
+    {
+        final Container container = new Manifests(Archive.text("kubernetes/backup.yaml")).get(CronJob.class, "backup")
+            .getSpec().getJobTemplate().getSpec().getTemplate().getSpec().getContainers().get(0);
+        return new PackagedBackup(
+            Stream.of(container.getCommand(), container.getArgs()).flatMap(List::stream).toList());
+    }
+
+    private static boolean passes(final String from, final String to, final String protocol, final int port)
+    {
+        return new PodTraffic("muster", podOf(from).getMetadata().getLabels(), podOf(to), protocol, port)
+            .passes(manifests.all(NetworkPolicy.class));
+    }
+
+    private static PodTemplateSpec podOf(final String role)
+    {
+        return role.equals("backup") ?
+            manifests.get(CronJob.class, role).getSpec().getJobTemplate().getSpec().getTemplate() :
+            manifests.get(StatefulSet.class, role).getSpec().getTemplate();
+    }
+
+    private static PackagedProcess processOf(final String kind) throws IOException
+    {
+        final Container container = podOf(kind).getSpec().getContainers().get(0);
+        return PackagedProcess.of(environment(container), container.getArgs());
+    }
+
+    private static Volume volumeAt(final PodSpec pod, final String path)
+    {
+        final String name = pod.getContainers().get(0).getVolumeMounts().stream()
+            .filter((mount) -> mount.getMountPath().equals(path)).findFirst().orElseThrow().getName();
+        return pod.getVolumes().stream().filter((volume) -> volume.getName().equals(name)).findFirst().orElseThrow();
     }
 
     @Test

@@ -6,8 +6,10 @@ import com.fasterxml.jackson.databind.introspect.JacksonAnnotationIntrospector;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Namespace;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.api.model.batch.v1.CronJob;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import io.fabric8.kubernetes.api.model.scheduling.v1.PriorityClass;
@@ -21,7 +23,8 @@ import java.util.Map;
 final class Manifests
 {
     private static final List<Class<? extends HasMetadata>> TYPES = List.of(Namespace.class, ConfigMap.class,
-        PriorityClass.class, Service.class, StatefulSet.class, PodDisruptionBudget.class, NetworkPolicy.class);
+        PriorityClass.class, Service.class, StatefulSet.class, PodDisruptionBudget.class, NetworkPolicy.class,
+        CronJob.class, PersistentVolumeClaim.class);
     private static final ObjectMapper MAPPER = new ObjectMapper().setAnnotationIntrospector(new KnownFieldsOnly());
 
     private final List<HasMetadata> objects = new ArrayList<>();
@@ -52,8 +55,12 @@ final class Manifests
 
     <T extends HasMetadata> T get(final Class<T> type, final String name)
     {
-        return objects.stream().filter(type::isInstance).map(type::cast)
-            .filter((object) -> object.getMetadata().getName().equals(name))
+        return all(type).stream().filter((object) -> object.getMetadata().getName().equals(name))
             .findFirst().orElseThrow(() -> new AssertionError("no " + type.getSimpleName() + " " + name));
+    }
+
+    <T extends HasMetadata> List<T> all(final Class<T> type)
+    {
+        return objects.stream().filter(type::isInstance).map(type::cast).toList();
     }
 }

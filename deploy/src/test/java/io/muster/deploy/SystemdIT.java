@@ -2,9 +2,11 @@ package io.muster.deploy;
 
 import io.muster.console.local.ProcessKind;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -23,6 +25,7 @@ class SystemdIT
 {
     private static final String INSTALLED = "/opt/muster/current/";
     private static final String SHARED = ".d/10-shared.conf";
+    private static final String BACKUP = "systemd/muster-backup.service";
     /** Tenths, on the scale of systemd from 0 (fully restricted) to 10. */
     private static final int EXPOSURE_MAX = 20;
 
@@ -31,17 +34,19 @@ class SystemdIT
 
     @ParameterizedTest
     @MethodSource("units")
+    @ValueSource(strings = "backup")
     void shouldHaveAValidAndRestrictedUnit(final String name) throws IOException
     {
         Execution.assumeInstalled("systemd-analyze");
         final Path current = Files.createSymbolicLink(folder.resolve("current"), Archive.ROOT);
         final String file = "muster-" + name + ".service";
-        Files.createDirectory(folder.resolve(file + SHARED).getParent());
-        Files.writeString(folder.resolve(file + SHARED), Archive.text("systemd/" + file + SHARED));
+        Execution.of("cp", "-R", Archive.path("systemd/" + file + ".d"), folder.toString()).requireSuccess();
         final String unit = Files.writeString(
             folder.resolve(file), Archive.text("systemd/" + file).replace(INSTALLED, current + "/")).toString();
 
-        final Execution verify = Execution.of("systemd-analyze", "verify", unit);
+        final Execution verify = name.equals("backup") ?
+            Execution.of("systemd-analyze", "verify", unit, copyOf("muster-backup.timer")) :
+            Execution.of("systemd-analyze", "verify", unit);
         Files.delete(current);
 
         verify.requireSuccess();
@@ -49,6 +54,11 @@ class SystemdIT
         assertFalse(verify.err().contains("muster-"), verify.err());
         Execution.of("systemd-analyze", "security", "--offline=true", "--threshold=" + EXPOSURE_MAX, unit)
             .requireSuccess();
+    }
+
+    private String copyOf(final String file) throws IOException
+    {
+        return Files.writeString(folder.resolve(file), Archive.text("systemd/" + file)).toString();
     }
 
     @ParameterizedTest
@@ -71,11 +81,49 @@ class SystemdIT
             process.checkStopHook(words(unit, "ExecStop"), "-" + INSTALLED + "muster",
                 Long.parseLong(words(unit, "TimeoutStopSec").get(0)));
             process.checkKnownTo(PackagedProcess.of(Map.of(), List.of("admin")), "1");
+            assertEquals("compact", process.settings().get("node.threads"));
         }
         Execution.of(Archive.path("muster-secrets"), folder.toString()).requireSuccess();
         final Path state = Path.of("/var/lib", words(unit, "StateDirectory").get(0));
         process.mountedPaths().stream().filter((path) -> !path.startsWith(state))
             .forEach((path) -> assertTrue(Files.exists(folder.resolve(path.getFileName())), "no secret " + path));
+    }
+
+    @Test
+    void shouldBackUpTheNodesOfTheMachineForTheWebConsole() throws IOException
+    {
+        final Map<String, String> number = Map.of("MUSTER_NUMBER", "1");
+        final String dropIns = Archive.text(BACKUP + SHARED) + Archive.text(BACKUP + ".d/20-oneshot.conf");
+        final Path state = Path.of("/var/lib", words(dropIns, "StateDirectory").get(0));
+
+        backup().checkDirectories(
+            PackagedProcess.of(number, List.of("world")), PackagedProcess.of(Map.of(), List.of("admin")));
+        backup().checkRatings(PackagedProcess.of(number, List.of("match")));
+        assertEquals(INSTALLED + "muster-backup", backup().command().get(0));
+        assertTrue(Path.of(backup().option("--to")).startsWith(state), "the only directory that a unit may write");
+        assertEquals(List.of("exec", "oneshot"), words(dropIns, "Type"));
+        assertEquals(List.of("hourly"), words(Archive.text("systemd/muster-backup.timer"), "OnCalendar"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = { "reboot", "poweroff" })
+    void shouldGiveAShutdownTheTimeToStopAllUnitsInTurn(final String target) throws IOException
+    {
+        long stopS = 0;
+        for (final String name : units().toList())
+        {
+            final String unit = Archive.text("systemd/muster-" + name + ".service");
+            stopS += Long.parseLong(words(unit, "TimeoutStopSec").get(0));
+        }
+
+        final String dropIn = Archive.text("systemd/" + target + ".target.d/10-muster-drain.conf");
+
+        assertTrue(Long.parseLong(words(dropIn, "JobTimeoutSec").get(0)) > stopS, "the units need " + stopS + " s");
+    }
+
+    static PackagedBackup backup() throws IOException
+    {
+        return new PackagedBackup(words(Archive.text(BACKUP), "ExecStart"));
     }
 
     private static List<String> words(final String unit, final String key)

@@ -66,7 +66,7 @@ class MonitoringIT
     {
         MusterProcess.assumeInstalled("prometheus");
         final ClusterPlan plan =
-            ClusterPlan.temporary().withAllKinds().with(ProcessKind.SESSION, "node.log", "json");
+            ClusterPlan.temporary().withAllKinds().capturing().with(ProcessKind.SESSION, "node.log", "json");
         try (LocalCluster cluster = new LocalCluster(plan, true))
         {
             cluster.start();
@@ -94,6 +94,12 @@ class MonitoringIT
             // The page names histograms without the suffixes of their samples.
             prometheus.await(selector.endsWith("_seconds") ? selector + " or " + selector + "_count" : selector);
         }
+        // The admin process has found no backup.
+        for (final String selector : MonitoringFiles.selectors(true))
+        {
+            prometheus.await(selector + " == 0");
+        }
+        prometheus.await("ALERTS{alertname='MusterBackupOld',cluster='local'}");
         for (final String query : MonitoringFiles.boardQueries())
         {
             prometheus.query(query);
