@@ -132,6 +132,10 @@ class RuleMeaningTest
         "2|'collection','measurements':'ALL(l)','operation':'intersection','minCount':0|every possible count",
         "2|'collection','measurements':'EACH(l)','operation':'contains','referenceValue':'a','maxCount':2|never fail",
         "1|'collection','measurements':'EACH(l)','operation':'intersection'|intersected only with itself",
+        "2|'collection','measurements':['EACH(l)','ALL(l)'],'operation':'intersection'|intersected within each team",
+        "2|'collection','measurements':'ALL(l)','operation':'contains','referenceValue':['a','b']|has any of them",
+        "1|'comparison','measurements':'count(set_intersection(EACH(l)))','operation':'>','referenceValue':0|" +
+            "each team's only player",
         "2|'latency','maxLatency':9,'distanceReference':'avg'|not used without maxDistance",
         "2|'batchDistance','batchAttribute':'s','partyAggregation':'min'|partyAggregation: not used",
         "1|'similarParties'|r can never fail",
@@ -139,6 +143,34 @@ class RuleMeaningTest
     void shouldNoteARuleThatDoesNotTestWhatItSeemsTo(final int size, final String rule, final String note)
     {
         expect(note, rule(size, rule).notes);
+    }
+
+    @Test
+    void shouldNoteThatTwoOfThreeTeamsMayShareAClan()
+    {
+        expect("only if all 3 teams have it", new QueueDefinition(json("{'ruleLanguageVersion':'1.0','teams':[{" +
+            "'name':'t','quantity':3,'minPlayers':2,'maxPlayers':2}],'playerAttributes':[{'name':'s','type':" +
+            "'string'}],'rules':[{'name':'r','type':'comparison','operation':'=','referenceValue':0,'measurements':" +
+            "'count(set_intersection(teams[*].players.attributes[s]))'}]}")).notes);
+    }
+
+    @Test
+    void shouldApplyNoRematchToPlayersThatQueueAgain()
+    {
+        final OfflineRun run = run(rule(1, "'noRematch'"),
+            "[{'id':'a'},{'id':'b'},{'id':'a','at':9},{'id':'b','at':9},{'id':'c','at':12}]");
+        assertEquals(List.of(0L, 12_000L), run.matches.stream().map(OfflineRun.MadeMatch::timeMs).toList());
+    }
+
+    @Test
+    void shouldNameABlockListThatCannotBlockAUser()
+    {
+        final AttributeUsage usage = new AttributeUsage(List.of());
+        assertEquals(0, usage.count(new PlayerAttributes().block("7").encode()));
+        assertEquals(List.of(), usage.notesForUsers());
+        assertEquals(1, usage.count(new PlayerAttributes().block("7").block("Bo").encode()));
+        expect("1 of 2 players blocked a text that is no user id", usage.notesForUsers());
+        assertEquals(List.of(), usage.notes());
     }
 
     @ParameterizedTest

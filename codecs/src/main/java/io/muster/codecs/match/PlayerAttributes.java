@@ -83,7 +83,8 @@ public final class PlayerAttributes
     /**
      * Adds a player that must not be in the same match. There is room for about 50.
      *
-     * @param playerId its user id in decimal digits.
+     * @param playerId its user id in decimal digits. To block by ids of your own, such as UUIDs, send them with
+     * {@link #strings} and give the queue a collection rule.
      */
     public PlayerAttributes block(final String playerId)
     {

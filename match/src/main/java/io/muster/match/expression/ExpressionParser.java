@@ -71,7 +71,7 @@ public final class ExpressionParser
         {
             source.require(argument.type() == ItemType.STRING || argument.type() == ItemType.STRING_LIST,
                 call.group(1) + " needs strings or lists of strings");
-            return intersection(argument);
+            return intersection(source, argument);
         }
         if (function == AggregateFunction.COUNT && argument.type() == ItemType.STRING_LIST)
         {
@@ -96,9 +96,22 @@ public final class ExpressionParser
     }
 
     /** Returns {@code set_intersection} of strings or of lists. */
-    public Expression intersection(final Expression argument)
+    public Expression intersection(final JsonValue source, final Expression given)
     {
-        return new Aggregate(AggregateFunction.SET_INTERSECTION, ListContents.separated(argument), hasNegativeNumbers);
+        final Expression argument = ListContents.separated(given);
+        if (argument instanceof PlayerPath players && players.depth() == 2)
+        {
+            if (players.type() == ItemType.STRING && players.groups() > 2)
+            {
+                source.note("a string counts only if all " + players.groups() + " teams have it; two may share it");
+            }
+            else if (players.type() == ItemType.STRING_LIST && players.hasSingleItems())
+            {
+                source.note("set_intersection gives the list of each team's only player; use flatten(...) inside it" +
+                    " to intersect the lists of all teams");
+            }
+        }
+        return new Aggregate(AggregateFunction.SET_INTERSECTION, argument, hasNegativeNumbers);
     }
 
     private Expression path(final JsonValue source, final String text, final PartyFold fold)

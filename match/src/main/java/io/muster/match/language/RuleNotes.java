@@ -4,8 +4,10 @@ import io.muster.match.expression.Aggregate;
 import io.muster.match.expression.Aggregate.AggregateFunction;
 import io.muster.match.expression.Expression;
 import io.muster.match.expression.ListContents;
+import io.muster.match.expression.PlayerPath;
 import io.muster.match.json.JsonValue;
 import io.muster.match.rule.CollectionCount;
+import io.muster.match.rule.CollectionCount.CollectionOperation;
 import io.muster.match.rule.Comparison;
 import io.muster.match.rule.Compound;
 import io.muster.match.rule.Condition;
@@ -34,6 +36,11 @@ record RuleNotes(int stages)
         else
         {
             noteMeaning(rule.condition(), json);
+        }
+        // A collection rule with several measurements is compiled into a compound.
+        if (reason == null && json.has("measurements") && rule.condition() instanceof Compound compound)
+        {
+            compound.parts().forEach((part) -> noteMeaning(part.condition(), json));
         }
     }
 
@@ -138,14 +145,30 @@ record RuleNotes(int stages)
         {
             noteReference(distance.measurements(), distance.reference(), json);
         }
-        else if (condition instanceof CollectionCount count && count.intersectsSingleLists())
+        else if (condition instanceof CollectionCount count)
         {
-            json.get("measurements").note("each list is intersected only with itself" + USE_FLATTEN);
+            noteCollection(count, json);
         }
         else if (condition instanceof Latency latency && json.has("distanceReference") &&
             always((stage) -> Double.isInfinite(latency.distanceMax().at(stage))))
         {
             json.get("distanceReference").note("not used without maxDistance");
+        }
+    }
+
+    private static void noteCollection(final CollectionCount count, final JsonValue json)
+    {
+        final Expression measurement = count.measurement();
+        if (count.operation() == CollectionOperation.INTERSECTION && measurement instanceof PlayerPath &&
+            (measurement.depth() == 2 || measurement.hasSingleItems()))
+        {
+            json.get("measurements").note((measurement.hasSingleItems() ? "each list is intersected only with itself" :
+                "the lists are intersected within each team") + USE_FLATTEN);
+        }
+        if (count.operation() == CollectionOperation.CONTAINS && !isSingle(count.reference()) &&
+            count.reference().path() == null)
+        {
+            json.get("referenceValue").note("has several values; a player counts if it has any of them");
         }
     }
 

@@ -217,7 +217,7 @@ final class RuleReader
             return measurement;
         }
         json.get("measurements").note("counts the strings that occur in every team");
-        return declared.expressions.intersection(measurement);
+        return declared.expressions.intersection(json.get("measurements"), measurement);
     }
 
     /** @param kind the attributes to which the aggregations of this rule type apply. */

@@ -8,6 +8,7 @@ import io.muster.match.report.Explainer;
 import io.muster.match.report.QueueStatistics;
 import io.muster.match.ticket.Member;
 import io.muster.match.ticket.Ticket;
+import org.agrona.collections.Long2LongHashMap;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -35,6 +36,8 @@ public final class OfflineRun
     private final PriorityQueue<Deadline> deadlines =
         new PriorityQueue<>(Comparator.comparingLong(Deadline::timeMs).thenComparingLong((it) -> it.first.userId));
     private final Map<Long, String> names = new HashMap<>();
+    /** The number of each user's last match, for the rule {@code noRematch}. */
+    private final Long2LongHashMap lastMatches = new Long2LongHashMap(0);
     private final QueueDefinition definition;
     private final TicketPool pool;
     private final Explainer explainer;
@@ -100,7 +103,7 @@ public final class OfflineRun
         {
             if (problem == null)
             {
-                final Ticket ticket = pool.add(source.membersFor(definition.rules), 0);
+                final Ticket ticket = pool.add(source.membersFor(definition.rules, lastMatches::get), 0);
                 statistics.predict(ticket);
                 deadlines.add(new Deadline(Math.min(source.cancelledMs(), source.createdMs() + definition.timeoutMs),
                     source, ticket.first));
@@ -148,6 +151,7 @@ public final class OfflineRun
                 {
                     teams.computeIfAbsent(definition.rules.shape.teams().get(team).name(), (key) -> new ArrayList<>())
                         .add(names.get(match.member(team, i).userId));
+                    lastMatches.put(match.member(team, i).userId, matches.size() + 1);
                 }
             }
             matches.add(new MadeMatch(nowMs, teams, matches.size() < explainedMax ? explainer.ofMatch(match, nowMs) :

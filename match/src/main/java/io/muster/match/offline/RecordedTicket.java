@@ -7,6 +7,7 @@ import io.muster.match.ticket.Member;
 import org.agrona.DirectBuffer;
 
 import java.util.List;
+import java.util.function.LongUnaryOperator;
 
 /**
  * A ticket from a file or a capture.
@@ -33,6 +34,12 @@ public record RecordedTicket(String name, long createdMs, long cancelledMs, List
      */
     public Member membersFor(final RuleSet rules)
     {
+        return membersFor(rules, (userId) -> 0);
+    }
+
+    /** @param lastMatches gives the last match of a user, or 0, for players that have no recorded match. */
+    Member membersFor(final RuleSet rules, final LongUnaryOperator lastMatches)
+    {
         Member first = null;
         for (int i = players.size() - 1; i >= 0; i--)
         {
@@ -42,7 +49,8 @@ public record RecordedTicket(String name, long createdMs, long cancelledMs, List
             member.createdMs = createdMs;
             member.next = first;
             first = member;
-            final String problem = rules.reader.read(member, player.attributes, player.rating, player.lastMatchId);
+            final String problem = rules.reader.read(member, player.attributes, player.rating,
+                player.lastMatchId != 0 ? player.lastMatchId : lastMatches.applyAsLong(player.userId));
             if (problem != null)
             {
                 throw new IllegalArgumentException(problem);

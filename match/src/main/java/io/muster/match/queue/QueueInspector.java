@@ -34,7 +34,7 @@ public record QueueInspector(MatchQueue queue)
             obstacle());
         write(table.current(), json.putArray("ranges"));
         write(table.previous(), json.putArray("previous"));
-        queue.usage.notes().forEach(json.putArray("notes")::add);
+        queue.usage.notesForUsers().forEach(json.putArray("notes")::add);
         json.set("definition", queue.definition.json);
         final ArrayNode recent = json.putArray("recentMatches");
         queue.proposals.history().skip(Math.max(0, queue.proposals.history().count() - RECENT_MAX))

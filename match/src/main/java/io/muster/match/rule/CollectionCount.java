@@ -218,10 +218,20 @@ public final class CollectionCount implements Condition
         return min.at(stage) <= 0 && max.at(stage) >= largest;
     }
 
-    /** True if it intersects the lists of each team, and the teams have one player. */
-    public boolean intersectsSingleLists()
+    public CollectionOperation operation()
     {
-        return operation == CollectionOperation.INTERSECTION && measurement.hasSingleItems();
+        return operation;
+    }
+
+    public Expression measurement()
+    {
+        return measurement;
+    }
+
+    /** Returns null for an intersection. */
+    public Expression reference()
+    {
+        return reference;
     }
 
     @Override

@@ -79,7 +79,8 @@ public final class Uniformity implements Condition
     {
         return measurements.stream().map((it) -> it.evaluate(lineup, stage)).map((values) -> values.distinct() +
             " different among " + values.count() + " values").collect(Collectors.joining("; ")) +
-            (isEqual ? ", all must be equal" : ", all must differ");
+            (isEqual ? ", all must be equal" : ", all must differ") +
+            (measurements.stream().anyMatch((it) -> it.depth() == 2) ? " within each team" : "");
     }
 
     public List<Expression> measurements()

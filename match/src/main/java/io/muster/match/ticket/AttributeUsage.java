@@ -5,6 +5,7 @@ import io.muster.codecs.TicketAttributesDecoder;
 import io.muster.codecs.ValueKind;
 import io.muster.codecs.match.TextHash;
 import io.muster.node.settings.SpellingSuggestion;
+import org.agrona.AsciiEncoding;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.Long2ObjectHashMap;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -25,11 +26,14 @@ public final class AttributeUsage
 
     private final TicketAttributesDecoder decoder = new TicketAttributesDecoder();
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
+    private final UnsafeBuffer text = new UnsafeBuffer(0, 0);
     private final UnsafeBuffer name = new UnsafeBuffer(0, 0);
     private final Long2ObjectHashMap<SentAttribute> byName = new Long2ObjectHashMap<>();
     private final List<SentAttribute> read = new ArrayList<>();
     private final List<SentAttribute> unread = new ArrayList<>();
     private long players;
+    /** The players whose block list has a text that is no user id. */
+    private long blockingTexts;
 
     private static final class SentAttribute
     {
@@ -64,7 +68,7 @@ public final class AttributeUsage
      * Counts the attributes of a player.
      *
      * @param message a well-formed {@code TicketAttributes}.
-     * @return the number of its attributes that no rule reads.
+     * @return the number of its attributes that no rule reads, including a block list with other texts than user ids.
      */
     public int count(final DirectBuffer message)
     {
@@ -77,13 +81,20 @@ public final class AttributeUsage
             final boolean isBlockList = group.next().kind() == ValueKind.BLOCKED_PLAYERS;
             final TicketAttributesDecoder.AttributesDecoder.ValuesDecoder values = group.values();
             final boolean isEmpty = values.count() == 0;
+            boolean blocksText = false;
             while (values.hasNext())
             {
-                values.next().skipText();
+                values.next().wrapText(text);
+                blocksText |= isBlockList && !isUserId(text);
             }
             group.wrapName(name);
             final SentAttribute known = byName.get(TextHash.of(name));
-            if (!isBlockList && known != null && known.declared != null)
+            if (blocksText)
+            {
+                blockingTexts++;
+                unreadCount++;
+            }
+            else if (!isBlockList && known != null && known.declared != null)
             {
                 known.players++;
             }
@@ -94,6 +105,16 @@ public final class AttributeUsage
             }
         }
         return unreadCount;
+    }
+
+    private static boolean isUserId(final DirectBuffer text)
+    {
+        boolean isDecimal = text.capacity() > 0;
+        for (int i = 0; isDecimal && i < text.capacity(); i++)
+        {
+            isDecimal = AsciiEncoding.isDigit(text.getByte(i));
+        }
+        return isDecimal;
     }
 
     private void countUnread(final SentAttribute known)
@@ -126,6 +147,18 @@ public final class AttributeUsage
         read.stream().filter((it) -> it.players < players && it.declared.absent() != null).forEach((it) ->
             notes.add(players - it.players + " of " + players + " players lacked " + describe(it) + ", so they " +
             (it.declared.isOptional() ? "were left out of the rules on it" : "got its default")));
+        return notes;
+    }
+
+    /** Returns the notes for a cluster, where a player is named by its user id. In a file any text names a player. */
+    public List<String> notesForUsers()
+    {
+        final List<String> notes = notes();
+        if (blockingTexts > 0)
+        {
+            notes.add(blockingTexts + " of " + players + " players blocked a text that is no user id, which blocks" +
+                " nobody; other ids need a collection rule");
+        }
         return notes;
     }
 
