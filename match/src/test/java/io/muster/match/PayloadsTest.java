@@ -9,6 +9,7 @@ import io.muster.match.language.QueueDefinition;
 import io.muster.match.offline.OfflineRun;
 import io.muster.match.offline.RecordedTicket;
 import io.muster.match.offline.TicketFile;
+import io.muster.match.rule.RuleSet;
 import io.muster.node.error.CodedException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -46,6 +47,7 @@ class PayloadsTest
     private static final String PLAY_FAB = "{'Entity':{'Id':'ola','Type':'title_player_account'},'Attributes':" +
         "{'DataObject':{'n':21,'Pings':[{'region':'eu','latency':9}]}}}";
     private static final long HEAP_BYTES = 128 << 20;
+    private static final RuleSet PLAIN = teams(1, 1, "", "").rules;
 
     private final Notes notes = new Notes();
 
@@ -61,7 +63,7 @@ class PayloadsTest
     {
         final Path file = Files.writeString(directory.resolve("tickets.json"), "\uFEFF" + text.replace('\'', '"'),
             StandardCharsets.UTF_16LE);
-        return TicketFile.read(file, HEAP_BYTES, notes, (done) -> {});
+        return TicketFile.read(file, PLAIN, HEAP_BYTES, notes, (done) -> {});
     }
 
     private static String attributesOf(final RecordedTicket ticket)
@@ -101,6 +103,8 @@ class PayloadsTest
         assertEquals(9, new QueueDefinition(json(reply), "sea").rules.playersMax());
         expect("M0911 the file has 2 rule sets; add #NAME to its path to select one of: pond, sea",
             assertThrows(CodedException.class, () -> new QueueDefinition(json(reply))));
+        expect("has 2 objects without names",
+            assertThrows(CodedException.class, () -> new QueueDefinition(json("[{'id':'a'},{'id':'b'}]"))));
     }
 
     @Test
@@ -113,7 +117,8 @@ class PayloadsTest
 
     @ParameterizedTest
     @ValueSource(strings = {"FLEX", "{'TicketList':[FLEX],'ResponseMetadata':{}}", "{'MatchmakingTicket':FLEX}",
-        "[{'ticketList':[FLEX]}]", "{'Records':[{'EventSource':'aws:sns','Sns':{'Message':EVENT}}]}",
+        "'tickets':[FLEX]", "[{'ticketList':[FLEX]}]",
+        "{'Records':[{'EventSource':'aws:sns','Sns':{'Message':EVENT}}]}",
         "{'ticket_id':1,'players':[{'player_id':'ola','latency_in_ms':{'eu':9},'player_attributes':{'n':{'n':21}}}]}",
         "{'PlayerId':'ola','LatencyInMs':{'eu':9},'PlayerAttributes':{'n':{'N':21,'S':null,'SL':[],'SDM':{}}}}",
         "{'id':'ola','latencies':{'eu':9},'attributes':{'n':{'attributeType':'DOUBLE','valueAttribute':21}}}",
@@ -138,6 +143,27 @@ class PayloadsTest
             timesOf(read(event.replace("ID", "7") + event.replace("ID", "2") + event.replace("ID", "7"))));
         expect("tickets.json:1:", notes.lines());
         expect("team: not used; the rules assign the teams", notes.lines());
+    }
+
+    @Test
+    void shouldReadTheDatesAndConstantsOfPowerShell() throws IOException
+    {
+        assertEquals("t@0-4000", timesOf(read("{'TicketId':'t','Status':{'Value':'CANCELLED'},'Players':[{}]," +
+            "'StartTime':'/Date(1738346400000)/','EndTime':'/Date(1738346404000)/'}")));
+    }
+
+    @Test
+    void shouldReadEachMemberOfAPlayFabMatchAsATicket() throws IOException
+    {
+        assertEquals("ola@0 pia@0", timesOf(read("{'code':200,'data':{'MatchId':'m','RegionPreferences':[]," +
+            "'ServerDetails':{},'Members':[" + PLAY_FAB + "," + PLAY_FAB.replace("ola", "pia") + "]}}")));
+    }
+
+    @Test
+    void shouldKeepAnAttributeThatIsNamedLikeAFieldOfOpenMatch() throws IOException
+    {
+        assertEquals("creation_time[=5.0] n[=1.0]",
+            attributesOf(read("{'attributes':{'creation_time':5,'n':1}}").get(0)));
     }
 
     @Test
@@ -219,9 +245,20 @@ class PayloadsTest
     {
         final Path file = Files.writeString(directory.resolve("many.json"), "{\"count\":1000000}");
         final CodedException error =
-            assertThrows(CodedException.class, () -> TicketFile.read(file, 17 << 20, notes, (done) -> {}));
+            assertThrows(CodedException.class, () -> TicketFile.read(file, PLAIN, 17 << 20, notes, (done) -> {}));
         expect("M0910", error);
         expect("a heap of 17 MiB holds at most", error);
+    }
+
+    @Test
+    void shouldCountTheDefaultsOfEachPlayerTowardsTheHeap() throws IOException
+    {
+        final RuleSet rules = new QueueDefinition(json(RULES.replace("'teams'", "'playerAttributes':[{'name':'l'," +
+            "'type':'string_list','default':[" + "'a',".repeat(1_000) + "]}],'teams'"))).rules;
+        final Path file = Files.writeString(directory.resolve("some.json"), "{\"count\":200}");
+        assertEquals(200, TicketFile.read(file, PLAIN, 17 << 20, notes, (done) -> {}).size());
+        expect("M0910",
+            assertThrows(CodedException.class, () -> TicketFile.read(file, rules, 17 << 20, notes, (done) -> {})));
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.muster.console.command;
 
+import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -9,6 +10,9 @@ import io.muster.node.error.ErrorCode;
 import picocli.CommandLine.Option;
 
 import java.io.IOException;
+import java.io.OutputStreamWriter;
+import java.io.Writer;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -64,8 +68,8 @@ public final class JsonFileOption
         }
     }
 
-    /** Writes the result, if the option is given. */
-    public void write(final JsonNode result)
+    /** Writes the result, if the option is given. It may consist of JSON nodes, maps, lists and records. */
+    public void write(final Object result)
     {
         if (file != null)
         {
@@ -73,12 +77,18 @@ public final class JsonFileOption
         }
     }
 
-    /** Writes a result to a file. */
-    public static void write(final Path file, final JsonNode result)
+    /** Writes a result to a file, without a copy in memory. */
+    public static void write(final Path file, final Object result)
     {
         try
         {
-            DurableFiles.write(file, pretty(result) + "\n");
+            DurableFiles.write(file, (out) ->
+            {
+                final Writer text = new OutputStreamWriter(out, StandardCharsets.UTF_8);
+                MAPPER.writerWithDefaultPrettyPrinter().without(JsonGenerator.Feature.AUTO_CLOSE_TARGET)
+                    .writeValue(text, result);
+                text.append('\n').flush();
+            });
         }
         catch (final IOException ex)
         {

@@ -22,6 +22,9 @@ import java.util.stream.Stream;
 /** Reads the inputs of commands, and prints their notes to standard error. */
 public final class RuleFiles
 {
+    /** A smaller file is read without a line of progress. */
+    private static final int QUIET_TICKETS_MAX = 1_000;
+
     private RuleFiles()
     {
     }
@@ -43,8 +46,14 @@ public final class RuleFiles
     {
         final ProgressLine progress = new ProgressLine(spec.commandLine().getErr());
         final Notes notes = new Notes();
-        final List<RecordedTicket> tickets = TicketFile.read(file, Runtime.getRuntime().maxMemory(), notes,
-            (done) -> progress.update(() -> done + " tickets read"));
+        final List<RecordedTicket> tickets = TicketFile.read(file, definition.rules, Runtime.getRuntime().maxMemory(),
+            notes, (done) ->
+            {
+                if (done >= QUIET_TICKETS_MAX)
+                {
+                    progress.update(() -> done + " tickets read");
+                }
+            });
         progress.clear();
         final AttributeUsage usage = new AttributeUsage(definition.rules.attributesRead);
         tickets.forEach((ticket) -> ticket.players().forEach((player) -> usage.count(player.attributes())));

@@ -1,6 +1,5 @@
 package io.muster.console.rules;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.console.command.JsonFileOption;
 import io.muster.console.command.MusterCommand;
@@ -76,8 +75,8 @@ public final class TryRulesCommand implements MusterCommand
         final ObjectNode summary = run.summary();
         out.println("Tickets: " + tickets.size() + ", matches: " + run.matches.size() + ", timed out: " + summary.get(
             "timedOut") + ", cancelled: " + summary.get("cancelled") + ", refused: " + summary.get("refused") + ".");
-        json.write(new ObjectMapper().valueToTree(new TreeMap<>(Map.of("summary", summary, "matches", run.matches,
-            "unmatched", run.unmatched, "notes", notes))));
+        json.write(new TreeMap<>(
+            Map.of("summary", summary, "matches", run.matches, "unmatched", run.unmatched, "notes", notes)));
         return 0;
     }
 }

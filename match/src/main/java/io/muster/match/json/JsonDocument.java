@@ -10,7 +10,6 @@ import io.muster.node.text.TextFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.regex.Pattern;
 
 /**
  * A parsed JSON text, and the notes that its readers make. Comments, trailing commas and repeated keys occur in
@@ -18,7 +17,6 @@ import java.util.regex.Pattern;
  */
 public final class JsonDocument
 {
-    private static final Pattern PROPERTY = Pattern.compile("\\s*\"\\w+\"\\s*:");
     private static final JsonFactory STRICT = new JsonFactory();
 
     private final Notes notes = new Notes();
@@ -35,8 +33,7 @@ public final class JsonDocument
 
     private JsonDocument(final String source, final String given)
     {
-        // PlayFab's documentation prints its queues without the outer braces.
-        final boolean lacksBraces = PROPERTY.matcher(given).lookingAt();
+        final boolean lacksBraces = JsonReader.lacksBraces(given);
         final String text = lacksBraces ? "{" + given + "\n}" : given;
         root = JsonReader.read(new Origin(source, notes), text);
         if (lacksBraces)

@@ -14,12 +14,15 @@ import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.text.TextFile;
 
+import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.Reader;
 import java.io.StringReader;
+import java.nio.CharBuffer;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 
 /**
  * Parses JSON into values that know their place. It limits what is in memory at once: a whole document, or one element
@@ -30,6 +33,8 @@ public final class JsonReader
     static final int CHARS_MAX = 8 << 20;
     private static final int VALUES_MAX = 100_000;
     private static final int DEPTH_MAX = 32;
+    private static final int START_CHARS = 256;
+    private static final Pattern PROPERTY = Pattern.compile("\\s*\"\\w+\"\\s*:");
     private static final JsonFactory LENIENT = JsonFactory.builder()
         .enable(JsonReadFeature.ALLOW_JAVA_COMMENTS, JsonReadFeature.ALLOW_TRAILING_COMMA)
         .streamReadConstraints(StreamReadConstraints.builder().maxStringLength(CHARS_MAX).build()).build();
@@ -66,8 +71,26 @@ public final class JsonReader
     public static void stream(final Path file, final List<String> wrappers, final Notes notes,
         final Consumer<JsonValue> consumer)
     {
-        new JsonReader(new Origin(file.toString(), notes), wrappers, consumer)
-            .parse(TextFile.open(file, Long.MAX_VALUE, ErrorCode.JSON_MALFORMED));
+        final JsonReader reader = new JsonReader(new Origin(file.toString(), notes), wrappers, consumer);
+        try (Reader text = new BufferedReader(TextFile.open(file, Long.MAX_VALUE, ErrorCode.JSON_MALFORMED)))
+        {
+            final CharBuffer start = CharBuffer.allocate(START_CHARS);
+            text.mark(START_CHARS);
+            text.read(start);
+            text.reset();
+            reader.parse(!lacksBraces(start.flip()) ? text :
+                new StringReader("{" + TextFile.read(file, CHARS_MAX, ErrorCode.JSON_MALFORMED) + "\n}"));
+        }
+        catch (final IOException ex)
+        {
+            throw ErrorCode.JSON_MALFORMED.exception(file + ": " + ex.getMessage());
+        }
+    }
+
+    /** True if a text starts with a property. PlayFab's documentation prints objects without their outer braces. */
+    static boolean lacksBraces(final CharSequence text)
+    {
+        return PROPERTY.matcher(text).lookingAt();
     }
 
     /** Returns the last value of a text, and closes it. */

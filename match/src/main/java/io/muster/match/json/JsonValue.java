@@ -10,6 +10,7 @@ import io.muster.node.text.TextFile;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -195,8 +196,8 @@ public final class JsonValue
     private CodedException unknown(final String name, final List<String> allowed)
     {
         final String similar = SpellingSuggestion.find(name, allowed);
-        return get(name).error("unknown property; " +
-            (similar == null ? "here are allowed: " + String.join(", ", allowed) : "did you mean " + similar + "?"));
+        return get(name).error("unknown property; " + (similar == null ?
+            "here are allowed: " + String.join(", ", new LinkedHashSet<>(allowed)) : "did you mean " + similar + "?"));
     }
 
     /** Notes all other properties. This suits the reply of an API, which gets new properties over time. */

@@ -62,6 +62,8 @@ public final class Notes
         {
             lines.add(omitted + " more notes are left out");
         }
+        // A note may quote a text of the file, which must not control a terminal.
+        lines.replaceAll((line) -> line.replaceAll("\\p{Cc}", "?"));
         return lines;
     }
 }

@@ -16,15 +16,17 @@ final class RuleSetEnvelope
     private static final List<String> NAMES = List.of("RuleSetName", "Name");
     private static final String METADATA =
         " RuleSetName Name RuleSetArn CreationTime Tags NextToken ResponseMetadata $metadata code status CustomTags";
+    private static final int NAMES_SHOWN_MAX = 40;
 
-    private final List<NamedRuleSet> found = new ArrayList<>();
+    private final List<String> names = new ArrayList<>();
+    private final String wanted;
+    private int selectedCount;
+    /** Only one rule set is kept, since each embedded text may have as many values as a whole document. */
+    private JsonValue selected;
 
-    private record NamedRuleSet(String name, JsonValue json)
+    private RuleSetEnvelope(final String wanted)
     {
-    }
-
-    private RuleSetEnvelope()
-    {
+        this.wanted = wanted;
     }
 
     /** True if a value is the definition of a queue. The reply of CreateMatchmakingRuleSet differs in one capital. */
@@ -41,18 +43,19 @@ final class RuleSetEnvelope
      */
     static JsonValue open(final JsonValue json, final String name)
     {
-        final RuleSetEnvelope envelope = new RuleSetEnvelope();
+        final RuleSetEnvelope envelope = new RuleSetEnvelope(name);
         envelope.collect(json, "");
-        json.require(!envelope.found.isEmpty(), "contains no rule set");
-        final List<NamedRuleSet> selected =
-            envelope.found.stream().filter((it) -> name == null || it.name.equals(name)).toList();
-        if (selected.size() != 1)
+        json.require(!envelope.names.isEmpty(), "contains no rule set");
+        json.require(envelope.names.size() == 1 || !envelope.names.stream().allMatch(String::isEmpty),
+            "has " + envelope.names.size() + " objects without names; it must have one rule set, or named ones");
+        if (envelope.selectedCount != 1)
         {
-            throw ErrorCode.RULE_SET_AMBIGUOUS.exception("the file has " + selected.size() + " rule sets" +
+            throw ErrorCode.RULE_SET_AMBIGUOUS.exception("the file has " + envelope.selectedCount + " rule sets" +
                 (name == null ? "" : " named " + name) + "; add #NAME to its path to select one of: " +
-                envelope.found.stream().map(NamedRuleSet::name).collect(Collectors.joining(", ")));
+                envelope.names.stream().limit(NAMES_SHOWN_MAX).collect(Collectors.joining(", ")) +
+                (envelope.names.size() > NAMES_SHOWN_MAX ? ", ..." : ""));
         }
-        return selected.get(0).json;
+        return envelope.selected;
     }
 
     private void collect(final JsonValue given, final String outerName)
@@ -78,7 +81,12 @@ final class RuleSetEnvelope
         }
         else
         {
-            found.add(new NamedRuleSet(name, json));
+            names.add(name);
+            if (wanted == null || wanted.equals(name))
+            {
+                selectedCount++;
+                selected = json;
+            }
         }
     }
 }

@@ -44,8 +44,8 @@ final class PlayerFields
     static JsonValue searchFieldsOf(final JsonValue ticket)
     {
         final JsonValue own = ticket.get("attributes");
-        return own.has("doubleArgs") || own.has("stringArgs") || own.has("creationTime") ? own :
-            ticket.get("searchFields");
+        final boolean hasOnlyTime = own.has("creationTime") && own.node().size() == (own.has("tags") ? 2 : 1);
+        return own.has("doubleArgs") || own.has("stringArgs") || hasOnlyTime ? own : ticket.get("searchFields");
     }
 
     private PlayerAttributes read(final JsonValue player)

@@ -8,6 +8,7 @@ import io.muster.match.json.Notes;
 import io.muster.match.offline.RecordedTicket.RecordedPlayer;
 import io.muster.match.rating.Rating;
 import io.muster.match.rule.MatchShape;
+import io.muster.match.rule.RuleSet;
 import io.muster.node.error.CodedException;
 import org.agrona.DirectBuffer;
 
@@ -21,6 +22,8 @@ import java.time.temporal.TemporalAccessor;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntConsumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -48,26 +51,27 @@ public final class TicketFile
     private static final List<String> RUNNING_GAME = List.of("GameSessionArn", "ServerDetails");
     /** A larger number of seconds would be after the year 5000, so it is one of milliseconds. */
     private static final double EPOCH_SECONDS_MAX = 1e11;
+    private static final Pattern POWERSHELL_DATE = Pattern.compile("/Date\\((-?[0-9]{1,14})\\)/");
 
     private final TicketList tickets;
     private String queue = "";
 
-    private TicketFile(final long heapBytes)
+    private TicketFile(final long heapBytes, final int valueBytes)
     {
-        tickets = new TicketList(heapBytes);
+        tickets = new TicketList(heapBytes, valueBytes);
     }
 
     /**
      * Reads a file ticket by ticket.
      *
-     * @param heapBytes the memory for the tickets and their run.
+     * @param heapBytes the memory for the tickets and their run with the rules.
      * @param progress receives the number of tickets so far.
      * @throws CodedException with the place of the first error, or of the first player that the memory does not hold.
      */
-    public static List<RecordedTicket> read(final Path path, final long heapBytes, final Notes notes,
-        final IntConsumer progress)
+    public static List<RecordedTicket> read(final Path path, final RuleSet rules, final long heapBytes,
+        final Notes notes, final IntConsumer progress)
     {
-        final TicketFile file = new TicketFile(heapBytes);
+        final TicketFile file = new TicketFile(heapBytes, rules.reader.declaredBytes());
         JsonReader.stream(path, WRAPPERS, notes, (json) ->
         {
             file.add(json);
@@ -79,7 +83,7 @@ public final class TicketFile
     /** @throws CodedException with the place of the first error. */
     public static List<RecordedTicket> read(final JsonDocument document)
     {
-        final TicketFile file = new TicketFile(Runtime.getRuntime().maxMemory());
+        final TicketFile file = new TicketFile(Runtime.getRuntime().maxMemory(), 0);
         file.add(document.root());
         return file.tickets.finish();
     }
@@ -102,6 +106,11 @@ public final class TicketFile
         {
             json.note("the matchmaker data of a game session has no parties, so each player is a ticket");
             json.get("teams").list().forEach((team) -> team.get("players").list().forEach(this::addTickets));
+        }
+        else if (json.has("MatchId") && json.has("Members") && !json.has("TicketId"))
+        {
+            json.note("a match of PlayFab has no parties, so each member is a ticket");
+            json.get("Members").list().forEach(this::addTickets);
         }
         else if (wrapper != null && !json.firstOf(PLAYER_LISTS).isPresent())
         {
@@ -207,8 +216,10 @@ public final class TicketFile
         {
             return ticket.get("cancelAt").secondsAsMs();
         }
+        // The client for .NET writes a constant as an object.
+        final JsonValue status = ticket.get("Status");
         if (ticket.has("EndTime") && ticket.firstOf(STARTS).isPresent() &&
-            ticket.get("Status").text("").equalsIgnoreCase("CANCELLED"))
+            (status.has("Value") ? status.get("Value") : status).text("").equalsIgnoreCase("CANCELLED"))
         {
             return createdMs + Math.max(0, epochMsOf(ticket.get("EndTime")) - epochMsOf(ticket.firstOf(STARTS)));
         }
@@ -224,6 +235,11 @@ public final class TicketFile
             final double number = (date.isNumeric() ? date : date.get("seconds")).node().asDouble();
             date.require(number >= 0 && number < EPOCH_SECONDS_MAX * 1_000, "must be a date");
             return Math.round(number < EPOCH_SECONDS_MAX ? number * 1_000 : number);
+        }
+        final Matcher windowsDate = POWERSHELL_DATE.matcher(date.text());
+        if (windowsDate.matches())
+        {
+            return Math.max(0, Long.parseLong(windowsDate.group(1)));
         }
         try
         {

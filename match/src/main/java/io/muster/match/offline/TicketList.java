@@ -26,11 +26,14 @@ final class TicketList
     private final List<RecordedTicket> tickets = new ArrayList<>();
     private final Object2IntHashMap<String> userIds = new Object2IntHashMap<>(0);
     private final long heapBytes;
+    private final int valueBytes;
     private long neededBytes = RUN_BYTES;
     private int players;
 
-    TicketList(final long heapBytes)
+    /** @param valueBytes the memory that the declarations of the rules add to each player. */
+    TicketList(final long heapBytes, final int valueBytes)
     {
+        this.valueBytes = valueBytes;
         this.heapBytes = heapBytes;
     }
 
@@ -43,7 +46,7 @@ final class TicketList
     RecordedPlayer player(final JsonValue place, final String playerId, final DirectBuffer attributes,
         final double rating)
     {
-        neededBytes += PLAYER_BYTES + 2L * (attributes.capacity() + playerId.length());
+        neededBytes += PLAYER_BYTES + valueBytes + 2L * (attributes.capacity() + playerId.length());
         if (++players > PLAYERS_MAX || neededBytes > heapBytes)
         {
             throw ErrorCode.TICKETS_TOO_MANY.exception(place.place() + ": " + (players > PLAYERS_MAX ?

@@ -233,6 +233,13 @@ public final class AttributeReader
         return regions.getOrDefault((long)hash, NO_REGION);
     }
 
+    /** Returns the memory for the slots and the defaults of one player. */
+    public int declaredBytes()
+    {
+        return Double.BYTES * Arrays.stream(attributes)
+            .mapToInt((it) -> 1 + (it.absent() == null || it.isScalar() ? 0 : 1 + it.absent().length)).sum();
+    }
+
     /** True if any player had a negative number. Until then a sum can only rise with more players. */
     public boolean hasNegativeNumbers()
     {
