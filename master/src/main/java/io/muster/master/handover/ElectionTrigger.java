@@ -1,10 +1,10 @@
 package io.muster.master.handover;
 
 import io.aeron.Aeron;
-import io.aeron.ExclusivePublication;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.codecs.MessageHeaderEncoder;
 import io.aeron.cluster.codecs.RequestVoteEncoder;
+import io.muster.node.peer.RetriedPublication;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -26,8 +26,7 @@ public final class ElectionTrigger implements ElectionStarter
         new UnsafeBuffer(new byte[MessageHeaderEncoder.ENCODED_LENGTH + RequestVoteEncoder.BLOCK_LENGTH]);
     private final Aeron aeron;
     private final String channel;
-    private long registrationId = Aeron.NULL_VALUE;
-    private ExclusivePublication publication;
+    private RetriedPublication publication;
 
     /** @param consensusEndpoint of this replica. */
     public ElectionTrigger(final Aeron aeron, final String consensusEndpoint)
@@ -36,20 +35,16 @@ public final class ElectionTrigger implements ElectionStarter
         channel = "aeron:udp?term-length=64k|endpoint=" + consensusEndpoint;
     }
 
-    /** Sends the request, as soon as there is a connection. */
+    /** Sends the request, as soon as there is a connection. A stream that the driver refuses is added again later. */
     @Override
     public boolean fire(final long termId)
     {
-        if (registrationId == Aeron.NULL_VALUE)
-        {
-            registrationId = aeron.asyncAddExclusivePublication(
-                channel, ConsensusModule.Configuration.CONSENSUS_STREAM_ID_DEFAULT);
-        }
         if (publication == null)
         {
-            publication = aeron.getExclusivePublication(registrationId);
+            publication =
+                RetriedPublication.addAsync(aeron, channel, ConsensusModule.Configuration.CONSENSUS_STREAM_ID_DEFAULT);
         }
-        return publication != null && publication.isConnected() && offer(termId);
+        return publication.poll() && offer(termId);
     }
 
     private boolean offer(final long termId)
@@ -60,7 +55,7 @@ public final class ElectionTrigger implements ElectionStarter
             .candidateTermId(termId + 1)
             .candidateMemberId(NO_MEMBER)
             .protocolVersion(ConsensusModule.Configuration.PROTOCOL_SEMANTIC_VERSION);
-        return publication.offer(buffer) > 0;
+        return publication.offer(buffer, 0, buffer.capacity());
     }
 
     /** Closes the connection; the next {@link #fire} opens another one. */
@@ -69,6 +64,5 @@ public final class ElectionTrigger implements ElectionStarter
     {
         CloseHelper.close(publication);
         publication = null;
-        registrationId = Aeron.NULL_VALUE;
     }
 }

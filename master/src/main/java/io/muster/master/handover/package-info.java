@@ -5,7 +5,6 @@
  * chosen one at the same position. Then the leader starts an election, in which the chosen replica is the first
  * candidate. All rules of Raft apply to it, so a wrong choice costs time and never data.
  * <p>
- * If an upgrade of Aeron breaks this, the leader stops in order instead. The others then elect the chosen replica in
- * the same way.
+ * If no election begins, the leader requests it again until the operation times out. No replica stops for a handover.
  */
 package io.muster.master.handover;
