@@ -45,8 +45,17 @@ record ClusterReading(
     /** An isolated master may still claim to lead an earlier term. */
     Optional<ProcessReading> leader()
     {
-        return masters().stream().filter((master) -> master.state().equals("leader"))
+        return masters().stream().filter((master) -> master.state().equals("leader") || leadsWithErrors(master))
             .max(Comparator.comparingLong((master) -> master.number(NodeStatus.TERM)));
+    }
+
+    /** A master that keeps failing does not show whether it is in an election. It leads while a quorum is in none. */
+    private boolean leadsWithErrors(final ProcessReading master)
+    {
+        return master.state().equals("unhealthy") && master.status().path(NodeStatus.ROLE).asText().equals("leader") &&
+            masters().stream().filter((other) -> !other.isDown() && !other.state().equals("starting"))
+                .filter((other) -> other.number(NodeStatus.TERM) == master.number(NodeStatus.TERM))
+                .count() > masters().size() / 2;
     }
 
     /** Returns the master that has applied most of the log. */

@@ -32,6 +32,8 @@ final class Timeline
     /** The target of each raised alert, by its text. */
     private final Map<String, String> alerts = new LinkedHashMap<>();
     private JsonNode election;
+    /** The election before the latest one, while no operation is known as the cause of the latest. */
+    private JsonNode beforeUnexplained = MissingNode.getInstance();
     /** The age of the term at the previous reading. */
     private long termAgeMs = ELECTION_MS;
     /** A lower value shows that the process has restarted between two readings. Unknown until a leader is seen. */
@@ -73,6 +75,7 @@ final class Timeline
         if (isRestored(now))
         {
             election = MissingNode.getInstance();
+            beforeUnexplained = election;
             snapshotPosition = -1;
         }
         // An isolated master claims to lead an earlier term, and shows whenever the real leader misses a reading.
@@ -108,9 +111,17 @@ final class Timeline
         final boolean isNew = term > term();
         if (isNew)
         {
+            beforeUnexplained = election;
             election = add(now, "election", leader.name(), leader.name() + " leads in term " + term)
-                .put("term", term).put("timeMs", now.timeMs() - ageMs).put("detail", cause(now, now.timeMs() - ageMs));
+                .put("term", term).put("timeMs", now.timeMs() - ageMs)
+                .put("detail", failureOf(now, beforeUnexplained.path("target").asText()));
         }
+        // During an election the masters may not reply to queries, so its operation can appear in a later reading.
+        now.operations().stream().map(Operation::new).filter(this::hasCausedElection).findFirst().ifPresent((cause) ->
+        {
+            ((ObjectNode)election).put("detail", cause.toString());
+            beforeUnexplained = MissingNode.getInstance();
+        });
         // A command is measured when its wait ends, which may be just after a reading.
         if ((isNew || termAgeMs < ELECTION_MS) && longestWaitMs != null)
         {
@@ -126,25 +137,36 @@ final class Timeline
         snapshotPosition = Math.max(snapshotPosition, position);
     }
 
-    private String cause(final ClusterReading now, final long electedMs)
+    /** The times of elections are estimates, which are off by seconds if a busy machine delays a reading. */
+    private boolean hasCausedElection(final Operation operation)
     {
-        final String previous = election.path("target").asText();
-        if (previous.isEmpty())
+        if (beforeUnexplained.isMissingNode() || operation.state().equals("refused") ||
+            operation.toString().equals(beforeUnexplained.path("detail").asText()) ||
+            operation.number("position") > election.path("position").asLong())
         {
-            return UNSEEN;
+            return false;
         }
-        return now.operations().stream().map(Operation::new)
-            .filter((it) -> MOVE_THE_LEADER.contains(it.kind()) || it.text("target").equals(previous))
-            .filter((it) -> !it.state().equals("refused") && it.number("beganMs") > election.path("timeMs").asLong())
-            .filter((it) -> it.isActive() || Math.abs(it.number("endedMs") - electedMs) < ELECTION_MS)
-            .map(Operation::toString)
-            // The time of the previous election is an estimate, which may be before the operation that caused it.
-            .filter((it) -> !it.equals(election.path("detail").asText())).findFirst()
-            .orElse(leaderCpuMs < 0 ? UNSEEN : failureOf(now, previous));
+        final long previousMs = beforeUnexplained.path("timeMs").asLong();
+        final long electedMs = election.path("timeMs").asLong();
+        final long endedMs = operation.number("endedMs");
+        if (!operation.text("leader").isEmpty())
+        {
+            // An election has ended the operation, and the log has its winner.
+            return operation.text("leader").equals(election.path("target").asText()) &&
+                Math.abs(endedMs - electedMs) < Math.max(ELECTION_MS, Math.abs(endedMs - previousMs));
+        }
+        return (MOVE_THE_LEADER.contains(operation.kind()) ||
+            operation.text("target").equals(beforeUnexplained.path("target").asText())) &&
+            operation.number("beganMs") > previousMs &&
+            (operation.isActive() || Math.abs(endedMs - electedMs) < ELECTION_MS);
     }
 
     private String failureOf(final ClusterReading now, final String leader)
     {
+        if (leader.isEmpty() || leaderCpuMs < 0)
+        {
+            return UNSEEN;
+        }
         return now.process(leader).filter((it) -> it.isDown() || it.number(CPU_MS) < leaderCpuMs).isPresent() ?
             leader + " went down" : "the followers lost contact with " + leader;
     }

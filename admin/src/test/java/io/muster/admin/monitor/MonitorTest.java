@@ -215,6 +215,61 @@ class MonitorTest
             .filter((it) -> it.path("term").asLong() > 1).map((it) -> it.path("detail").asText()).toList());
     }
 
+    private static ClusterReading with(final ClusterReading reading, final ObjectNode operation)
+    {
+        return new ClusterReading(reading.timeMs(), reading.processes(), Map.of(), List.of(operation));
+    }
+
+    private static ObjectNode promotion(final long beganMs, final String leader)
+    {
+        return closing(beganMs, "done").put("kind", "promote").put("leader", leader);
+    }
+
+    /** Returns the causes of the elections after the first one, in which master-0 won. The newest is first. */
+    private List<String> causes(final ClusterReading... readings)
+    {
+        return timeline(Stream.concat(Stream.of(reading(0, 1, 0, "leader", "follower")), Stream.of(readings))
+            .toArray(ClusterReading[]::new)).events().stream().filter((it) -> it.path("term").asLong() > 1)
+            .map((it) -> it.path("detail").asText()).toList();
+    }
+
+    @Test
+    void shouldAttributeAnElectionToAPromotionThatIsReadLater()
+    {
+        assertEquals(List.of("promote op-59000"), causes(reading(60_000, 2, 0, "follower", "leader"),
+            with(reading(70_000, 2, 0, "follower", "leader"), promotion(59_000, "master-1"))));
+    }
+
+    @Test
+    void shouldAttributeAnElectionToAPromotionAfterASlowReading()
+    {
+        assertEquals(List.of("promote op-68000"),
+            causes(with(reading(60_000, 2, 0, "follower", "leader"), promotion(68_000, "master-1"))));
+    }
+
+    @Test
+    void shouldNotAttributeLostContactToAnEarlierOrALaterPromotion()
+    {
+        final ClusterReading lost = reading(60_000, 2, 0, "follower", "leader");
+
+        assertEquals(List.of("the followers lost contact with master-0"), causes(with(lost, promotion(1, "master-1")),
+            with(lost, closing(61_000, "running").put("kind", "promote").put("position", 64))));
+    }
+
+    @Test
+    void shouldKnowALeaderThatKeepsFailingWhileTheOthersFollowIt()
+    {
+        final ClusterReading reading = reading(0, 1, 0, "leader", "follower", "");
+        ((ObjectNode)reading.masters().get(0).status()).put("healthy", false).put("problem", "keeps failing");
+
+        assertEquals("master-0", reading.leader().orElseThrow().name());
+        assertEquals(List.of("master-0 is not healthy", "master-2 is down"),
+            alerts(reading).stream().filter((text) -> text.contains("master")).toList());
+
+        ((ObjectNode)reading.masters().get(1).status()).put("healthy", false);
+        assertEquals("No master leads", alerts(reading).get(0));
+    }
+
     @Test
     void shouldRecordNoElectionForAnIsolatedLeader()
     {
