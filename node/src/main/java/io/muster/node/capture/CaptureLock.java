@@ -1,6 +1,7 @@
 package io.muster.node.capture;
 
 import io.muster.node.Preflight;
+import io.muster.node.disk.FileIdentity;
 import io.muster.node.error.CodedException;
 
 import java.io.IOException;
@@ -19,21 +20,40 @@ import static io.muster.node.error.ErrorCode.DIRECTORY_UNWRITABLE;
 /** Locks a capture directory against other processes. The operating system releases the lock when the process ends. */
 final class CaptureLock implements AutoCloseable
 {
-    private final FileChannel channel;
+    private final Path dir;
+    private FileChannel channel;
+    private FileIdentity identity;
 
     CaptureLock(final Path dir)
     {
+        this.dir = dir;
+        acquire();
+    }
+
+    /** Locks the directory again if it was deleted, since the lock of a deleted file excludes no other process. */
+    void renew() throws IOException
+    {
+        if (!channel.isOpen() || identity == null || identity.loss().isPresent())
+        {
+            channel.close();
+            acquire();
+        }
+    }
+
+    private void acquire()
+    {
+        final Path path = dir.resolve("capture.lock");
         Preflight.checkWritable(dir);
         try
         {
             restrict(dir);
-            channel = FileChannel.open(
-                dir.resolve("capture.lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+            channel = FileChannel.open(path, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
             if (lock() == null)
             {
                 channel.close();
                 throw new CodedException(DIRECTORY_IN_USE, "another process captures into " + dir);
             }
+            identity = FileIdentity.of(path).orElse(null);
         }
         catch (final IOException ex)
         {

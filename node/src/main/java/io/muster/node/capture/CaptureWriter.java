@@ -113,6 +113,7 @@ public final class CaptureWriter implements Agent
 
     private void open() throws IOException
     {
+        lock.renew();
         queue = new CaptureQueue(settings, clock, counters);
     }
 

@@ -4,6 +4,7 @@ import com.sun.management.ThreadMXBean;
 import io.muster.codecs.CaptureWay;
 import io.muster.codecs.NodeKind;
 import io.muster.node.error.CodedException;
+import io.muster.node.error.ErrorCode;
 import net.openhft.chronicle.queue.ExcerptTailer;
 import net.openhft.chronicle.queue.impl.single.SingleChronicleQueue;
 import net.openhft.chronicle.queue.impl.single.SingleChronicleQueueBuilder;
@@ -387,6 +388,8 @@ class CaptureTest extends CaptureFixture
 
         nowMs += 5_000;
         fill(2);
+        assertEquals(ErrorCode.DIRECTORY_IN_USE,
+            assertThrows(CodedException.class, () -> new CaptureLock(dir)).error());
         finish();
 
         assertEquals(0, counters.value("capture_suspended"));
