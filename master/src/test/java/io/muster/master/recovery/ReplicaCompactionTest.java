@@ -70,9 +70,11 @@ class ReplicaCompactionTest
     }
 
     @Test
-    void shouldKeepOnlyTheStoredSnapshotsAndTheLatestTermsOfAYear()
+    void shouldKeepOnlyTheStoredSnapshotsAndTheLatestTermsOfAYear() throws IOException
     {
         writeRecordingLog();
+        assertEquals(7_064_064, Files.size(dir.resolve(RecordingLog.RECORDING_LOG_FILE_NAME)));
+        Files.writeString(dir.resolve(RecordingLog.RECORDING_LOG_FILE_NAME + ".partial"), "left by a crash");
         final ValidSnapshots before = ValidSnapshots.of(dir.toFile());
         final Map<Long, RecordingLayout> recordings = new HashMap<>();
         compaction().compactRecordingLog(recordings);
@@ -111,6 +113,9 @@ class ReplicaCompactionTest
         final long last = 2 * SNAPSHOTS;
         final List<Long> stored = List.of(LOG, last - 1, last);
         writeCatalog(last + 1, stored);
+        final Path interrupted = Files.createDirectory(dir.resolve("compacted"));
+        Files.writeString(interrupted.resolve(RecordingLayout.CATALOG), "left by a crash");
+        Files.writeString(interrupted.resolve(RecordingLayout.CATALOG + ".compact"), "left by a crash");
 
         compaction().compactCatalog();
 
