@@ -76,7 +76,7 @@ public final class MatchNode implements Node
         final NodeRegistration registration = new NodeRegistration(match.ticketsMax, eventEndpoint, playEndpoint,
             new NodeRegistration.MatchPart());
         final RatingBook ratings = new RatingBook(match.ratingFile.isEmpty() ? RatingStore.NONE :
-            resources.add(new RatingFile(Path.of(match.ratingFile), onFailure)), match.teamRating);
+            resources.add(new RatingFile(Path.of(match.ratingFile), MatchNode::warn, onFailure)), match.teamRating);
         final CaptureRing capture = resources.add(new CaptureThread(captureSettings, NodeKind.MATCH, node.nodeId,
             counters, onFailure)).capture().createRing();
         final NodeThreads threads = resources.add(NodeThreads.launch(node,

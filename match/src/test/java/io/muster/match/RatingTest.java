@@ -98,7 +98,7 @@ class RatingTest
         rows.next().queue(1).ratingKey(2).team((short)2).rank((short)2).playersLeft((short)1).players((short)3);
         rows.next().queue(1).ratingKey(3).team((short)1).rank((short)1).playersLeft((short)0).players((short)3);
 
-        try (RatingFile store = new RatingFile(folder.resolve("ratings.txt"), Assertions::fail))
+        try (RatingFile store = new RatingFile(folder.resolve("ratings.txt"), Assertions::fail, Assertions::fail))
         {
             final RatingBook book = new RatingBook(store, WengLin.RankingModel.PLACKETT_LUCE);
             book.on(new ResultsDecoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderDecoder()));
@@ -118,7 +118,7 @@ class RatingTest
         {
             rows.next().queue(1).ratingKey(i).team(i).rank(i).playersLeft((short)(2 - i)).players((short)2);
         }
-        try (RatingFile store = new RatingFile(file, Assertions::fail))
+        try (RatingFile store = new RatingFile(file, Assertions::fail, Assertions::fail))
         {
             final RatingBook book = new RatingBook(store, WengLin.RankingModel.PLACKETT_LUCE);
             book.on(new ResultsDecoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderDecoder()));

@@ -1,13 +1,18 @@
 package io.muster.match.rating;
 
 import io.muster.node.disk.DurableFiles;
+import io.muster.node.disk.FileIdentity;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
+import org.agrona.CloseHelper;
 import org.agrona.ErrorHandler;
 
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.io.Reader;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,11 +20,13 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.zip.CRC32C;
 
 /**
@@ -28,6 +35,8 @@ import java.util.zip.CRC32C;
  * <p>
  * The file is rewritten with one line for each visitor at each start, and whenever it has grown by a quarter, or by
  * {@link #GROWTH_BYTES_MIN} if that is more. So its size depends on the number of visitors, and not on their games.
+ * <p>
+ * The file also stays open for reading. If it is deleted or replaced, its content is still there, and is written again.
  */
 public final class RatingFile implements RatingStore, AutoCloseable
 {
@@ -46,9 +55,13 @@ public final class RatingFile implements RatingStore, AutoCloseable
         Executors.newSingleThreadScheduledExecutor((task) -> new Thread(task, "ratings"));
     private final BlockingQueue<SavedResult> pending = new LinkedBlockingQueue<>(PENDING_MAX);
     private final Path file;
+    private final Consumer<String> warnings;
     private final ErrorHandler onFailure;
     /** The ratings in the appended lines. A rewrite reads all others from the file, so no second table has them all. */
     private final Map<Long, Rating> appended = new HashMap<>();
+    private FileChannel content;
+    private FileIdentity identity;
+    private long writtenSeq;
     private long rewriteAtBytes;
     private boolean hasFailed;
 
@@ -61,9 +74,11 @@ public final class RatingFile implements RatingStore, AutoCloseable
         void visit(long key, Rating rating) throws IOException;
     }
 
-    public RatingFile(final Path file, final ErrorHandler onFailure)
+    /** @param warnings receives an error code and a sentence if the file was deleted or replaced. */
+    public RatingFile(final Path file, final Consumer<String> warnings, final ErrorHandler onFailure)
     {
         this.file = file.toAbsolutePath();
+        this.warnings = warnings;
         this.onFailure = onFailure;
     }
 
@@ -79,9 +94,9 @@ public final class RatingFile implements RatingStore, AutoCloseable
     {
         try
         {
-            DurableFiles.createDirectories(file.getParent());
             final long resultSeq = Files.exists(file) ? read(file, ratings::put) : 0;
-            rewrite(resultSeq, ratings, (out) -> {});
+            writtenSeq = resultSeq;
+            rewrite(ratings, (out) -> {});
             writer.scheduleWithFixedDelay(this::writePending, 0, WRITE_INTERVAL_MS, TimeUnit.MILLISECONDS);
             return resultSeq;
         }
@@ -91,28 +106,33 @@ public final class RatingFile implements RatingStore, AutoCloseable
         }
     }
 
-    /** Visits the ratings in the order of their lines, and returns the number of the last result. */
     private static long read(final Path file, final RatingVisitor visitor) throws IOException
     {
-        long resultSeq = 0;
         try (BufferedReader in = Files.newBufferedReader(file, StandardCharsets.ISO_8859_1))
         {
-            String line = in.readLine();
-            for (; line != null && line.equals(withChecksum(line.substring(line.indexOf(' ') + 1)));
-                line = in.readLine())
+            return read(in, visitor);
+        }
+    }
+
+    /** Visits the ratings in the order of their lines, and returns the number of the last result. */
+    private static long read(final BufferedReader in, final RatingVisitor visitor) throws IOException
+    {
+        long resultSeq = 0;
+        String line = in.readLine();
+        for (; line != null && line.equals(withChecksum(line.substring(line.indexOf(' ') + 1)));
+            line = in.readLine())
+        {
+            final String[] words = line.split(" ");
+            resultSeq = Long.parseLong(words[1]);
+            for (int i = 2; i < words.length; i += FIELDS)
             {
-                final String[] words = line.split(" ");
-                resultSeq = Long.parseLong(words[1]);
-                for (int i = 2; i < words.length; i += FIELDS)
-                {
-                    visitor.visit(Long.parseLong(words[i]), new Rating(Double.parseDouble(words[i + 1]),
-                        Double.parseDouble(words[i + 2]), Double.parseDouble(words[i + 3])));
-                }
+                visitor.visit(Long.parseLong(words[i]), new Rating(Double.parseDouble(words[i + 1]),
+                    Double.parseDouble(words[i + 2]), Double.parseDouble(words[i + 3])));
             }
-            if (line != null && (resultSeq == 0 && !line.matches("[-0-9.E \\x00]*") || in.readLine() != null))
-            {
-                throw new IOException("the line after result " + resultSeq + " is damaged");
-            }
+        }
+        if (line != null && (resultSeq == 0 && !line.matches("[-0-9.E \\x00]*") || in.readLine() != null))
+        {
+            throw new IOException("the line after result " + resultSeq + " is damaged");
         }
         return resultSeq;
     }
@@ -131,10 +151,14 @@ public final class RatingFile implements RatingStore, AutoCloseable
     {
         try
         {
-            while (!hasFailed && !pending.isEmpty())
+            while (!hasFailed)
             {
+                restoreIfLost();
                 final List<SavedResult> batch = new ArrayList<>();
-                pending.drainTo(batch, BATCH_MAX);
+                if (pending.drainTo(batch, BATCH_MAX) == 0)
+                {
+                    return;
+                }
                 write(batch);
             }
         }
@@ -145,58 +169,67 @@ public final class RatingFile implements RatingStore, AutoCloseable
         }
     }
 
+    /** A new file would have the latest number and only the latest ratings, and the next start would trust it. */
+    private void restoreIfLost() throws IOException
+    {
+        final Optional<CodedException> loss = identity.loss();
+        if (loss.isPresent())
+        {
+            compact();
+            warnings.accept(loss.get().getMessage() + "; it was written again with all ratings");
+        }
+    }
+
     private void write(final List<SavedResult> batch) throws IOException
     {
-        if (!Files.exists(file))
-        {
-            // A new file would have the latest number and only the latest ratings, and the next start would trust it.
-            throw new IOException("the file was deleted");
-        }
         DurableFiles.append(file, (out) ->
         {
             for (final SavedResult result : batch)
             {
                 writeLine(out, result.resultSeq, result.changed);
                 appended.putAll(result.changed);
+                writtenSeq = result.resultSeq;
             }
         });
-        if (Files.size(file) >= rewriteAtBytes)
+        if (content.size() >= rewriteAtBytes)
         {
-            final long resultSeq = batch.get(batch.size() - 1).resultSeq;
-            rewrite(resultSeq, appended, (out) -> copyUnchanged(out, resultSeq));
-            appended.clear();
+            compact();
         }
     }
 
-    private void copyUnchanged(final OutputStream out, final long resultSeq) throws IOException
+    private void compact() throws IOException
     {
-        read(file, (key, rating) ->
+        final Reader old = Channels.newReader(content.position(0), StandardCharsets.ISO_8859_1);
+        rewrite(appended, (out) -> read(new BufferedReader(old), (key, rating) ->
         {
             if (!appended.containsKey(key))
             {
-                writeLine(out, resultSeq, Map.of(key, rating));
+                writeLine(out, writtenSeq, Map.of(key, rating));
             }
-        });
+        }));
+        appended.clear();
     }
 
     /** Replaces the file by one with a line for each visitor. @param others writes the lines of further visitors. */
-    private void rewrite(final long resultSeq, final Map<Long, Rating> ratings, final DurableFiles.FileContent others)
-        throws IOException
+    private void rewrite(final Map<Long, Rating> ratings, final DurableFiles.FileContent others) throws IOException
     {
+        DurableFiles.createDirectories(file.getParent());
         DurableFiles.write(file, (out) ->
         {
             others.writeTo(out);
             for (final Map.Entry<Long, Rating> entry : ratings.entrySet())
             {
-                writeLine(out, resultSeq, Map.of(entry.getKey(), entry.getValue()));
+                writeLine(out, writtenSeq, Map.of(entry.getKey(), entry.getValue()));
             }
-            if (ratings.isEmpty() && resultSeq > 0)
+            if (ratings.isEmpty() && writtenSeq > 0)
             {
-                writeLine(out, resultSeq, Map.of());
+                writeLine(out, writtenSeq, Map.of());
             }
         });
-        final long bytes = Files.size(file);
-        rewriteAtBytes = bytes + Math.max(GROWTH_BYTES_MIN, bytes / 4);
+        CloseHelper.close(content);
+        content = FileChannel.open(file);
+        identity = FileIdentity.of(file).orElseThrow(() -> new IOException("the file was deleted"));
+        rewriteAtBytes = content.size() + Math.max(GROWTH_BYTES_MIN, content.size() / 4);
     }
 
     private static void writeLine(final OutputStream out, final long resultSeq, final Map<Long, Rating> ratings)
@@ -226,7 +259,14 @@ public final class RatingFile implements RatingStore, AutoCloseable
     {
         if (!writer.isShutdown())
         {
-            writer.execute(this::writePending);
+            writer.execute(() ->
+            {
+                if (content != null)
+                {
+                    writePending();
+                    CloseHelper.quietClose(content);
+                }
+            });
             writer.shutdown();
         }
         try

@@ -13,6 +13,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -40,7 +41,7 @@ class RatingFileTest
         final Random random = new Random(1);
         final Map<Long, Rating> expected = new HashMap<>(Map.of(-1L, ratingOf(random)));
         long resultSeq = 1;
-        try (RatingFile store = new RatingFile(file, Assertions::fail))
+        try (RatingFile store = new RatingFile(file, Assertions::fail, Assertions::fail))
         {
             store.load(new HashMap<>());
             store.save(resultSeq, Map.copyOf(expected));
@@ -57,7 +58,7 @@ class RatingFileTest
 
         assertTrue(Files.size(file) < RatingFile.GROWTH_BYTES_MIN + VISITORS * 100);
         final Map<Long, Rating> loaded = new HashMap<>();
-        try (RatingFile store = new RatingFile(file, Assertions::fail))
+        try (RatingFile store = new RatingFile(file, Assertions::fail, Assertions::fail))
         {
             assertEquals(resultSeq, store.load(loaded));
         }
@@ -83,13 +84,43 @@ class RatingFileTest
     }
 
     @Test
-    void shouldFailInsteadOfBeginningADeletedFileAgain() throws IOException
+    void shouldWriteAllRatingsAgainWhenTheFileIsDeletedOrReplaced() throws IOException
+    {
+        final Path file = dir.resolve("ratings").resolve("ratings.txt");
+        final Rating rating = ratingOf(new Random(1));
+        try (RatingFile store = new RatingFile(file, Assertions::fail, Assertions::fail))
+        {
+            store.load(new HashMap<>());
+            store.save(1, Map.of(1L, rating, 2L, rating));
+        }
+        final List<String> warnings = new CopyOnWriteArrayList<>();
+        try (RatingFile store = new RatingFile(file, warnings::add, Assertions::fail))
+        {
+            store.load(new HashMap<>());
+            Files.move(file.getParent(), dir.resolve("away"));
+            Await.until(60, () -> "a new file, without a new result", () -> warnings.size() == 1);
+            Files.move(Files.createFile(dir.resolve("empty")), file, StandardCopyOption.ATOMIC_MOVE);
+            store.save(2, Map.of(2L, Rating.NEW_PLAYER));
+        }
+
+        final Map<Long, Rating> loaded = new HashMap<>();
+        try (RatingFile store = new RatingFile(file, Assertions::fail, Assertions::fail))
+        {
+            assertEquals(2, store.load(loaded));
+        }
+        assertEquals(Map.of(1L, rating, 2L, Rating.NEW_PLAYER), loaded);
+        assertEquals(2, warnings.stream().filter((line) -> line.startsWith("M0880 " + file)).count());
+    }
+
+    @Test
+    void shouldFailIfADeletedFileCannotBeWrittenAgain() throws IOException
     {
         final Path file = dir.resolve("ratings.txt");
         final List<Throwable> failures = new CopyOnWriteArrayList<>();
-        try (RatingFile store = new RatingFile(file, failures::add))
+        try (RatingFile store = new RatingFile(file, Assertions::fail, failures::add))
         {
             store.load(new HashMap<>());
+            Files.createDirectories(dir.resolve("ratings.txt.partial").resolve("obstacle"));
             Files.delete(file);
             store.save(1, Map.of(1L, Rating.NEW_PLAYER));
         }

@@ -69,7 +69,7 @@ class BackupTest
         backup = make("2026-12-24T120000Z", COMMANDS, null);
         final StoreFiles store = StoreFiles.in(folder);
         setCoins(store.dir(), 5);
-        try (RatingFile ratings = new RatingFile(folder.resolve(RATINGS), Assertions::fail))
+        try (RatingFile ratings = new RatingFile(folder.resolve(RATINGS), Assertions::fail, Assertions::fail))
         {
             ratings.load(new HashMap<>());
             ratings.save(1, Map.of(7L, Rating.NEW_PLAYER));

@@ -79,7 +79,8 @@ class Release85d26faTest
     {
         final Map<Long, Rating> ratings = new TreeMap<>();
         final List<String> lines = new ArrayList<>();
-        try (RatingFile file = new RatingFile(release.path("data/ratings/match-1.txt"), Assertions::fail))
+        try (RatingFile file = new RatingFile(release.path("data/ratings/match-1.txt"),
+            Assertions::fail, Assertions::fail))
         {
             lines.add(Long.toString(file.load(ratings)));
         }

@@ -134,7 +134,7 @@ class PowerCutIT
         cutPower();
 
         final Map<Long, Rating> loaded = new HashMap<>();
-        try (RatingFile store = new RatingFile(file, Assertions::fail))
+        try (RatingFile store = new RatingFile(file, Assertions::fail, Assertions::fail))
         {
             assertEquals(results, store.load(loaded));
         }
@@ -144,7 +144,7 @@ class PowerCutIT
     private static Map<Long, Rating> saveRatings(final Path file, final int results)
     {
         final Map<Long, Rating> saved = new HashMap<>();
-        try (RatingFile store = new RatingFile(file, Assertions::fail))
+        try (RatingFile store = new RatingFile(file, Assertions::fail, Assertions::fail))
         {
             store.load(saved);
             for (long resultSeq = 1; resultSeq <= results; resultSeq++)
