@@ -4,12 +4,13 @@ import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.machine.SecretFile;
 
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * A file with secrets that several processes share: one a line, in hexadecimal. The first secret signs; the others are
@@ -21,6 +22,7 @@ public final class KeyFile
     static final int SECRET_BYTES_MIN = 32;
     private static final int SECRET_BYTES_MAX = 1024;
     private static final int SECRETS_MAX = 8;
+    private static final Pattern NOT_HEX = Pattern.compile("[^0-9a-fA-F]");
 
     private KeyFile()
     {
@@ -37,18 +39,10 @@ public final class KeyFile
     {
         if (!Files.isRegularFile(file))
         {
-            throw new CodedException(ErrorCode.CONFIG_MISSING, setting + ": there is no file " + file);
+            throw new CodedException(ErrorCode.CONFIG_MISSING,
+                setting + ": there is no file " + file + (Files.isDirectory(file) ? ", but a directory" : ""));
         }
-        try
-        {
-            SecretFile.checkPermissions(setting, file);
-            return secretsOf(setting, file, Files.readAllLines(file));
-        }
-        catch (final IOException ex)
-        {
-            throw new CodedException(
-                ErrorCode.CONFIG_MISSING, setting + ": cannot read " + file + ": " + ex.getMessage(), ex);
-        }
+        return secretsOf(setting, file, SecretFile.lines(setting, file));
     }
 
     private static List<byte[]> secretsOf(final String setting, final Path file, final List<String> lines)
@@ -56,7 +50,7 @@ public final class KeyFile
         final List<byte[]> secrets = new ArrayList<>();
         for (int i = 0; i < lines.size(); i++)
         {
-            final String line = lines.get(i).trim();
+            final String line = lines.get(i);
             if (!line.isEmpty())
             {
                 secrets.add(secretOf(setting, file.toString() + ':' + (i + 1), line));
@@ -73,12 +67,13 @@ public final class KeyFile
     /** The message never contains the line, since it is the secret. */
     private static byte[] secretOf(final String setting, final String place, final String line)
     {
-        final boolean isHex = line.length() % 2 == 0 && line.matches("[0-9a-fA-F]+");
+        final Optional<String> stray = SecretFile.strayCharacter(line, NOT_HEX);
         final int bytes = line.length() / 2;
-        if (!isHex || bytes < SECRET_BYTES_MIN || bytes > SECRET_BYTES_MAX)
+        if (stray.isPresent() || line.length() % 2 != 0 || bytes < SECRET_BYTES_MIN || bytes > SECRET_BYTES_MAX)
         {
             throw new CodedException(ErrorCode.CONFIG_MALFORMED, setting + ": " + place + ": a secret is " +
-                SECRET_BYTES_MIN + " to " + SECRET_BYTES_MAX + " bytes in hexadecimal");
+                SECRET_BYTES_MIN + " to " + SECRET_BYTES_MAX + " bytes in hexadecimal, two digits each, but " +
+                stray.orElse("the line has " + line.length() + " digits"));
         }
         return HexFormat.of().parseHex(line);
     }

@@ -2,15 +2,24 @@ package io.muster.node.machine;
 
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
+import io.muster.node.text.TextFile;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 
-/** Checks that a file with a secret is accessible only to those who need it. */
+/**
+ * Reads a file with secrets, and checks that it is accessible only to those who need it. Each method takes the name of
+ * the setting that names the file, for messages, and throws a {@link CodedException} that never contains a secret:
+ * CONFIG_MISSING if the file cannot be read, CONFIG_MALFORMED for its mode or its encoding.
+ */
 public final class SecretFile
 {
     /** A container gets its secrets as files of root with mode 0440, which it reads as a member of their group. */
@@ -24,6 +33,59 @@ public final class SecretFile
 
     private SecretFile()
     {
+    }
+
+    /** Returns all lines without the spaces around them. */
+    public static List<String> lines(final String setting, final Path file)
+    {
+        final byte[] bytes = bytes(setting, file);
+        // ASCII needs no decoding, and there zero bytes around a line are padding, not the sign of a binary file.
+        final List<String> ascii = new String(bytes, StandardCharsets.ISO_8859_1).lines().map(String::trim).toList();
+        return ascii.stream().flatMapToInt(String::chars).allMatch((c) -> c >= ' ' && c <= '~') ? ascii :
+            decode(setting, file, bytes).lines().map(TextFile::strip).toList();
+    }
+
+    /** Returns the first line with its spaces, which may belong to a password. */
+    public static String firstLine(final String setting, final Path file)
+    {
+        return decode(setting, file, bytes(setting, file)).lines().findFirst().orElse("");
+    }
+
+    private static String decode(final String setting, final Path file, final byte[] bytes)
+    {
+        return TextFile.decode(setting + ": " + file, bytes, ErrorCode.CONFIG_MALFORMED);
+    }
+
+    /** Returns the bytes of the file. */
+    public static byte[] bytes(final String setting, final Path file)
+    {
+        final byte[] bytes;
+        try
+        {
+            bytes = TextFile.bytes(file, TextFile.SMALL_BYTES_MAX, ErrorCode.CONFIG_MISSING);
+        }
+        catch (final CodedException ex)
+        {
+            throw ex.error().exception(setting + ":" + ex.getMessage().substring(ex.error().code().length()), ex);
+        }
+        try
+        {
+            checkPermissions(setting, file);
+            return bytes;
+        }
+        catch (final IOException ex)
+        {
+            throw ErrorCode.CONFIG_MISSING.exception(setting + ": cannot read the mode of " + file, ex);
+        }
+    }
+
+    /** Describes the first character of a line that is not allowed, by its column and kind, or returns empty. */
+    public static Optional<String> strayCharacter(final String line, final Pattern notAllowed)
+    {
+        return notAllowed.matcher(line).results().findFirst().map((stray) -> "character " + stray.end() + " is " +
+            (TextFile.strip(stray.group()).isEmpty() ? "a space or invisible" :
+            stray.group().matches("[\"'\\p{Pi}\\p{Pf}]") ? "a quotation mark" :
+            stray.group().equals("#") ? "#, and this file cannot have comments" : "not allowed there"));
     }
 
     /**

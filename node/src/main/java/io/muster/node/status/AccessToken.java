@@ -4,13 +4,13 @@ import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.machine.SecretFile;
 
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.SecureRandom;
 import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
@@ -21,7 +21,9 @@ public final class AccessToken
 {
     private static final String SCHEME = "Bearer ";
     private static final int RANDOM_BYTES = 32;
-    private static final Pattern FORM = Pattern.compile("[A-Za-z0-9._~+/=-]{32,256}");
+    private static final int LENGTH_MIN = 32;
+    private static final int LENGTH_MAX = 256;
+    private static final Pattern NOT_ALLOWED = Pattern.compile("[^A-Za-z0-9._~+/=-]");
 
     private final String value;
     private final byte[] header;
@@ -48,20 +50,20 @@ public final class AccessToken
      */
     public static AccessToken read(final String setting, final Path file)
     {
-        final String text;
-        try
+        final List<String> lines = SecretFile.lines(setting, file);
+        final List<String> filled = lines.stream().filter((line) -> !line.isEmpty()).toList();
+        final String rule = " must contain " + LENGTH_MIN + " to " + LENGTH_MAX + " letters and digits, but ";
+        if (filled.size() != 1)
         {
-            SecretFile.checkPermissions(setting, file);
-            text = Files.readString(file, StandardCharsets.ISO_8859_1).trim();
+            throw ErrorCode.CONFIG_MALFORMED.exception(
+                setting + ": " + file + rule + (filled.isEmpty() ? "is empty" : "has " + filled.size() + " lines"));
         }
-        catch (final IOException ex)
+        final String text = filled.get(0);
+        final Optional<String> stray = SecretFile.strayCharacter(text, NOT_ALLOWED);
+        if (stray.isPresent() || text.length() < LENGTH_MIN || text.length() > LENGTH_MAX)
         {
-            throw new CodedException(ErrorCode.CONFIG_MISSING, setting + ": cannot read " + file, ex);
-        }
-        if (!FORM.matcher(text).matches())
-        {
-            throw new CodedException(ErrorCode.CONFIG_MALFORMED,
-                setting + ": " + file + " must contain 32 to 256 letters and digits");
+            throw ErrorCode.CONFIG_MALFORMED.exception(setting + ": " + file + ":" + (lines.indexOf(text) + 1) +
+                rule + stray.orElse("has " + text.length()));
         }
         return new AccessToken(text);
     }

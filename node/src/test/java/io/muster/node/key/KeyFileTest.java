@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.HexFormat;
 import java.util.List;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -62,6 +63,27 @@ class KeyFileTest
         final String refusal = refusalOf(file);
         assertTrue(refusal.contains(file + ":2"), refusal);
         assertFalse(refusal.replace(file.toString(), "").contains(secret + " "), refusal);
+    }
+
+    @Test
+    void shouldGiveTheSameSecretsHoweverTheFileWasSaved() throws IOException
+    {
+        final Path file = file("", "rw-------");
+        final String text = SECRET + "\u00A0\r\n" + SECRET + "\r\n\u001A";
+        for (final byte[] bytes : List.of(("\uFEFF" + text).getBytes("UTF-8"), text.getBytes("UTF-16"),
+            text.getBytes("UTF-16LE"), text.getBytes("windows-1252"), (SECRET + "\0\r\t" + SECRET).getBytes("UTF-8")))
+        {
+            final List<byte[]> secrets = KeyFile.read("test.keyFile", Files.write(file, bytes));
+            assertEquals(List.of(SECRET, SECRET), secrets.stream().map(HexFormat.of()::formatHex).toList());
+        }
+    }
+
+    @Test
+    void shouldNameTheCauseOfARefusal() throws IOException
+    {
+        assertTrue(refusalOf(file('"' + SECRET + '"', "rw-------")).endsWith("character 1 is a quotation mark"));
+        assertTrue(refusalOf(file(SECRET + " # old", "rw-------")).endsWith("character 65 is a space or invisible"));
+        assertTrue(refusalOf(file(SECRET + "0", "rw-------")).endsWith("the line has 65 digits"));
     }
 
     private static String refusalOf(final Path file)

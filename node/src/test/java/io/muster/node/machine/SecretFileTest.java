@@ -1,6 +1,8 @@
 package io.muster.node.machine;
 
 import io.muster.node.error.CodedException;
+import io.muster.node.status.AccessToken;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -9,7 +11,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -37,6 +41,31 @@ class SecretFileTest
 
         assertTrue(ex.getMessage().startsWith("M0102 node.statusTokenFile: the mode of " + file + " is " + mode),
             ex::getMessage);
+    }
+
+    @Test
+    void shouldReadTokensAndPasswordsAsWindowsSavesThem() throws IOException
+    {
+        final String token = "a1".repeat(16);
+        for (final String charset : List.of("UTF-8", "UTF-16LE"))
+        {
+            final Path file = Files.write(file("rw-------"), ("\uFEFF" + token + " \r\n").getBytes(charset));
+
+            assertEquals(token, AccessToken.read("token", file).value());
+            assertEquals(token + " ", SecretFile.firstLine("password", file));
+        }
+    }
+
+    @Test
+    void shouldNameTheCauseIfATokenIsRefused() throws IOException
+    {
+        final Path file = Files.writeString(file("rw-------"), "\nBearer " + "a1".repeat(16));
+
+        assertEquals("M0102 token: " + file + ":2 must contain 32 to 256 letters and digits, but character 7 is a " +
+            "space or invisible",
+            assertThrows(CodedException.class, () -> AccessToken.read("token", file)).getMessage());
+        assertEquals("M0101 token: cannot read " + folder + ": it is a directory",
+            assertThrows(CodedException.class, () -> AccessToken.read("token", folder)).getMessage());
     }
 
     private Path file(final String mode) throws IOException

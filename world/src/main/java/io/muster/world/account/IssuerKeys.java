@@ -6,9 +6,10 @@ import com.nimbusds.jose.proc.JWSKeySelector;
 import com.nimbusds.jose.proc.JWSVerificationKeySelector;
 import com.nimbusds.jose.proc.SecurityContext;
 import com.nimbusds.jose.util.Resource;
+import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
+import io.muster.node.machine.SecretFile;
 import io.muster.node.tls.PemFile;
-import io.muster.world.sql.DatabasePassword;
 
 import java.io.IOException;
 import java.net.URI;
@@ -18,7 +19,10 @@ import java.security.GeneralSecurityException;
 import java.security.Key;
 import java.security.interfaces.ECPublicKey;
 import java.security.interfaces.RSAPublicKey;
+import java.util.Arrays;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import javax.crypto.spec.SecretKeySpec;
 
@@ -40,20 +44,45 @@ final class IssuerKeys
         {
             return published(issuer, requests);
         }
-        final List<Key> key = List.of(issuer.secretFile.isEmpty() ? publicKey(issuer) : secret(issuer));
+        final List<Key> key = issuer.secretFile.isEmpty() ? List.of(publicKey(issuer)) : secrets(issuer);
         return (header, context) -> issuer.algorithms.contains(header.getAlgorithm()) ? key : List.of();
     }
 
-    private static Key secret(final IssuerSettings issuer)
+    /**
+     * Returns the first line as text, and also as the bytes of the file where those differ. An issuer that reads the
+     * same file may take a byte order mark for a part of the secret, as earlier releases did.
+     */
+    private static List<Key> secrets(final IssuerSettings issuer)
     {
-        final byte[] secret =
-            DatabasePassword.read(issuer.prefix + "secretFile", issuer.secretFile).getBytes(StandardCharsets.UTF_8);
-        if (secret.length < SECRET_BYTES_MIN)
+        final String setting = issuer.prefix + "secretFile";
+        final Path file = Path.of(issuer.secretFile);
+        final byte[] bytes = SecretFile.bytes(setting, file);
+        final String asUtf8 = new String(bytes, StandardCharsets.UTF_8);
+        final Set<String> lines = new LinkedHashSet<>();
+        if (Arrays.equals(bytes, asUtf8.getBytes(StandardCharsets.UTF_8)))
         {
-            throw ErrorCode.ISSUER_KEY_UNUSABLE.exception(issuer.prefix + "secretFile: the first line of " +
-                issuer.secretFile + " has fewer than " + SECRET_BYTES_MIN + " bytes");
+            lines.add(asUtf8.lines().findFirst().orElse(""));
         }
-        return new SecretKeySpec(secret, "HMAC");
+        try
+        {
+            lines.add(SecretFile.firstLine(setting, file));
+        }
+        catch (final CodedException notText)
+        {
+            if (lines.isEmpty())
+            {
+                throw notText;
+            }
+        }
+        final List<Key> keys = lines.stream().map((line) -> line.getBytes(StandardCharsets.UTF_8))
+            .filter((secret) -> secret.length >= SECRET_BYTES_MIN)
+            .<Key>map((secret) -> new SecretKeySpec(secret, "HMAC")).toList();
+        if (keys.isEmpty())
+        {
+            throw ErrorCode.ISSUER_KEY_UNUSABLE.exception(
+                setting + ": the first line of " + file + " has fewer than " + SECRET_BYTES_MIN + " bytes");
+        }
+        return keys;
     }
 
     private static Key publicKey(final IssuerSettings issuer)

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.muster.codecs.CredentialKind;
 import io.muster.codecs.RefusalCode;
 import io.muster.node.error.ErrorCode;
+import io.muster.node.text.TextFile;
 import io.muster.world.sql.DatabasePassword;
 
 import java.io.IOException;
@@ -30,7 +31,7 @@ final class SteamTickets implements AutoCloseable
     SteamTickets(final SteamSettings settings, final Consumer<String> warnings)
     {
         requests = new ServiceRequests("Steam", warnings);
-        final String key = DatabasePassword.read("accounts.steam.keyFile", settings.keyFile).strip();
+        final String key = TextFile.strip(DatabasePassword.read("accounts.steam.keyFile", settings.keyFile));
         if (key.isEmpty())
         {
             throw ErrorCode.ISSUER_KEY_UNUSABLE.exception("accounts.steam.keyFile: " + settings.keyFile + " is empty");

@@ -1,10 +1,7 @@
 package io.muster.world.sql;
 
-import io.muster.node.error.ErrorCode;
 import io.muster.node.machine.SecretFile;
 
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 
 /** Reads the password of a database from its file. */
@@ -22,18 +19,6 @@ public final class DatabasePassword
      */
     public static String read(final String setting, final String file)
     {
-        if (file.isEmpty())
-        {
-            return "";
-        }
-        try
-        {
-            SecretFile.checkPermissions(setting, Path.of(file));
-            return Files.readString(Path.of(file)).lines().findFirst().orElse("");
-        }
-        catch (final IOException ex)
-        {
-            throw ErrorCode.CONFIG_MISSING.exception(setting + ": cannot read " + file);
-        }
+        return file.isEmpty() ? "" : SecretFile.firstLine(setting, Path.of(file));
     }
 }

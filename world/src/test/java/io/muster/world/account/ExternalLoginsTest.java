@@ -155,6 +155,16 @@ class ExternalLoginsTest
     }
 
     @Test
+    void shouldAcceptASecretWithAndWithoutTheByteOrderMarkOfItsFile() throws Exception
+    {
+        startWithIssuer("studio", "issuer", url, "secretFile", file("\uFEFF" + SECRET + "\r\n"));
+
+        expect(NONE, mac(claims()));
+        expect(NONE, sign(JWSAlgorithm.HS256, null, new MACSigner("\uFEFF" + SECRET), claims()));
+        expect(TOKEN_FOREIGN, sign(JWSAlgorithm.HS256, null, new MACSigner(SECRET + "\r"), claims()));
+    }
+
+    @Test
     void shouldNeverUseAPublicKeyAsASecret() throws Exception
     {
         for (final JWK key : List.of(rsa, ec))
