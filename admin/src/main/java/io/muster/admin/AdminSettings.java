@@ -42,7 +42,7 @@ record AdminSettings(
             settings.text("admin.tlsKeyFile", "", "PEM file with its key, without a password"),
             settings.count("admin.changesPerMinute", CHANGES, 1, CHANGES_MAX,
                 "changes that each token may request; more are refused with the time to wait"),
-            MasterMembers.parse(settings.text("master.members", MasterMembers.DEFAULT, MasterMembers.SENTENCE)),
+            MasterMembers.of(settings),
             StatusSettings.tokenFileOf(settings),
             settings.text("admin.hostsFile", "", "lists the nodes and their host agents; empty: none"),
             settings.flag("admin.drillsAllowed", false, "admins may kill nodes in drills; for test clusters"),

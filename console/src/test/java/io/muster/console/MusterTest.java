@@ -113,6 +113,7 @@ class MusterTest
     @CsvSource({
         "demo --players 1,           '--players is from 2 to 10000, not 1'",
         "demo --players many,        'Invalid value for option ''--players'': ''many'' is not a whole number'",
+        "'demo --players 20,000',    '--players is from 2 to 10000, not 20000'",
         "demo --seconds 4,           '--seconds is from 5 to 3600, not 4'",
         "demo --kill-leader-at 30,   '--kill-leader-at is 0 (never) or a second of the run, 1 to 29, not 30'",
         "demo --kill-leader-at -1,   '--kill-leader-at is 0 (never) or a second of the run, 1 to 29, not -1'",
@@ -135,6 +136,15 @@ class MusterTest
         assertEquals(2, run(line.split(" ")));
 
         assertEquals("muster: M0201 " + message, err.toString().lines().findFirst().orElseThrow());
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', value = {"demo | --players | 1,5", "demo | --players | 1.000", "bots | --rate | 1,5"})
+    void shouldRejectAnAmbiguousNumber(final String command, final String option, final String value)
+    {
+        assertEquals(2, run(command, option, value));
+
+        assertTrue(err.toString().contains("'" + value + "' is ambiguous: "), err.toString());
     }
 
     @Test

@@ -52,7 +52,7 @@ public final class MasterSettings
     public MasterSettings(final Settings settings)
     {
         node = new NodeSettings(settings, "master");
-        members = MasterMembers.parse(settings.text("master.members", MasterMembers.DEFAULT, MasterMembers.SENTENCE));
+        members = MasterMembers.of(settings);
         member = memberOf(settings);
         dir = Path.of(settings.text("master.dir", "data/master-" + member.memberId(), "log, snapshots and votes"));
         aeronDir = Path.of(settings.text("node.aeronDir", defaultAeronDir(), "of the media driver, emptied at start"));

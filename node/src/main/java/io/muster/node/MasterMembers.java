@@ -3,6 +3,7 @@ package io.muster.node;
 import io.muster.node.error.CodedException;
 import io.muster.node.machine.Endpoint;
 import io.muster.node.name.HostAddresses;
+import io.muster.node.settings.Settings;
 
 import java.io.IOException;
 import java.net.URI;
@@ -63,6 +64,12 @@ public final class MasterMembers
     private MasterMembers(final List<Member> members)
     {
         this.members = members;
+    }
+
+    /** Reads the setting {@code master.members}. */
+    public static MasterMembers of(final Settings settings)
+    {
+        return parse(settings.commaSeparated("master.members", DEFAULT, SENTENCE));
     }
 
     /**

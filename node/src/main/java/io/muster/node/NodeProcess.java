@@ -10,6 +10,8 @@ import io.muster.node.settings.Settings;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.security.Security;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
@@ -60,9 +62,7 @@ public final class NodeProcess
         try
         {
             final NodeArguments arguments = NodeArguments.parse(args);
-            final Settings settings = Settings.of(arguments.config(), arguments.overrides());
-            final LogFormat format = LogFormat.of(settings);
-            log.start(arguments.printsSettings() ? LogFormat.PLAIN : format);
+            final Settings settings = startLog(arguments);
             final Node node = nodeOf.apply(settings);
             settings.rejectUnknown();
             if (arguments.printsSettings())
@@ -91,6 +91,23 @@ public final class NodeProcess
         closed.countDown();
         log.stop();
         System.exit(exitStatus());
+    }
+
+    /** Reads the settings and starts the log. Warnings have the format of the log, and may explain a failure. */
+    private Settings startLog(final NodeArguments arguments)
+    {
+        final List<String> warnings = new ArrayList<>();
+        try
+        {
+            final Settings settings = Settings.of(arguments.config(), arguments.overrides(), warnings::add);
+            final LogFormat format = LogFormat.of(settings);
+            log.start(arguments.printsSettings() ? LogFormat.PLAIN : format);
+            return settings;
+        }
+        finally
+        {
+            warnings.forEach(Settings::printWarning);
+        }
     }
 
     private void runUntilStopped(final Node node) throws InterruptedException

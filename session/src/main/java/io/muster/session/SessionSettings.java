@@ -46,7 +46,7 @@ public final class SessionSettings
         playerQueriesMax = settings.count(
             "session.playerQueriesMax", 8, 1, 100, "limit of pending queries for each player");
         lists = new ListSettings(settings);
-        reservedNames = Stream.of(settings.text("session.reservedNames",
+        reservedNames = Stream.of(settings.commaSeparated("session.reservedNames",
             "admin,administrator,moderator,muster,server,staff,support,system",
             "names that no player may have, and that no name may look like; separated by commas").split(","))
             .map(String::trim).filter((name) -> !name.isEmpty()).toList();

@@ -1,6 +1,6 @@
 package io.muster.console.command;
 
-import io.muster.node.settings.UnitParser;
+import io.muster.node.text.UnitParser;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
@@ -14,9 +14,9 @@ public final class DurationConverter implements ITypeConverter<Long>
         {
             return UnitParser.durationNs(text);
         }
-        catch (final IllegalArgumentException | ArithmeticException ex)
+        catch (final IllegalArgumentException ex)
         {
-            throw new TypeConversionException("'" + text + "' is not a duration such as 500ms, 10s or 5m");
+            throw new TypeConversionException("'" + text + "' " + ex.getMessage());
         }
     }
 }

@@ -1,5 +1,7 @@
 package io.muster.console.command;
 
+import io.muster.node.text.TextFile;
+import io.muster.node.text.UnitParser;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
@@ -8,7 +10,6 @@ import picocli.CommandLine.TypeConversionException;
 
 import java.lang.reflect.Field;
 import java.util.List;
-import java.util.Locale;
 
 /** Applies the {@link OptionRange} of each option: documents it on the help page, and checks the given value. */
 final class OptionRangeValidator
@@ -61,29 +62,46 @@ final class OptionRangeValidator
         return number == Math.rint(number) ? Long.toString((long)number) : Double.toString(number);
     }
 
-    /** Accepts digit separators: 1,000,000 and 1_000_000. */
+    /** Accepts whole numbers as a settings file does, such as 1,000,000 and 1_000_000. */
     static void acceptSeparators(final CommandLine command)
     {
         command.registerConverter(int.class, (text) -> (int)number(text, Integer.MIN_VALUE, Integer.MAX_VALUE));
         command.registerConverter(Integer.class, (text) -> (int)number(text, Integer.MIN_VALUE, Integer.MAX_VALUE));
         command.registerConverter(long.class, (text) -> number(text, Long.MIN_VALUE, Long.MAX_VALUE));
         command.registerConverter(Long.class, (text) -> number(text, Long.MIN_VALUE, Long.MAX_VALUE));
+        command.registerConverter(double.class, OptionRangeValidator::decimal);
+        command.registerConverter(Double.class, OptionRangeValidator::decimal);
     }
 
     private static long number(final String text, final long min, final long max)
     {
+        final long number;
         try
         {
-            final long number = Long.parseLong(text.replaceAll("(?<=\\d)[,_](?=\\d)", ""));
-            if (number >= min && number <= max)
-            {
-                return number;
-            }
+            number = UnitParser.wholeNumber(text);
+        }
+        catch (final IllegalArgumentException ex)
+        {
+            throw new TypeConversionException("'" + text + "' " + ex.getMessage());
+        }
+        if (number < min || number > max)
+        {
+            throw new TypeConversionException("'" + text + "' is not a whole number from " + min + " to " + max);
+        }
+        return number;
+    }
+
+    /** An option with decimals has always read a point as the decimal point, and scripts rely on that. */
+    private static double decimal(final String text)
+    {
+        try
+        {
+            return Double.parseDouble(TextFile.strip(text).replaceAll("(?<=\\d)_(?=\\d)", ""));
         }
         catch (final NumberFormatException ex)
         {
-            // Reported below, like a number that is too large.
+            throw new TypeConversionException("'" + text + "' " + (text.contains(",") ?
+                "is ambiguous: write decimals with a point, and thousands without a comma" : "is not a number"));
         }
-        throw new TypeConversionException(String.format(Locale.ROOT, "'%s' is not a whole number", text));
     }
 }

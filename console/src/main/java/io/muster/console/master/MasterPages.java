@@ -33,7 +33,7 @@ public final class MasterPages
     {
         final Settings settings = Settings.of(settingsFile, Map.of());
         return of(
-            MasterMembers.parse(settings.text("master.members", MasterMembers.DEFAULT, MasterMembers.SENTENCE)),
+            MasterMembers.of(settings),
             StatusSettings.tokenFileOf(settings));
     }
 

@@ -5,6 +5,7 @@ import io.aeron.exceptions.StorageSpaceException;
 import org.agrona.concurrent.AgentTerminationException;
 
 import java.net.BindException;
+import java.nio.file.InvalidPathException;
 
 /** An error with a code: a process or a command cannot start or continue. The message is the code and one sentence. */
 public final class CodedException extends RuntimeException
@@ -40,6 +41,11 @@ public final class CodedException extends RuntimeException
             if (cause instanceof BindException || contains(cause, "Address already in use"))
             {
                 return new CodedException(ErrorCode.PORT_IN_USE, "a port is in use: " + cause, thrown);
+            }
+            if (cause instanceof InvalidPathException path)
+            {
+                return new CodedException(ErrorCode.SETTING_MALFORMED, "'" + path.getInput() + "' is not a path " +
+                    "here; letters beyond ASCII need a locale such as LC_ALL=C.UTF-8", thrown);
             }
             if (cause instanceof DriverTimeoutException)
             {

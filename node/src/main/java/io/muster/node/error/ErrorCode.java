@@ -12,8 +12,8 @@ public enum ErrorCode
 {
     ARGUMENT_UNKNOWN(100, ErrorCode.REQUEST, "a node has an invalid command line",
         "see ./muster node --help"),
-    CONFIG_MISSING(101, ErrorCode.REQUEST, "the settings file does not exist or cannot be read", ""),
-    CONFIG_MALFORMED(102, ErrorCode.REQUEST, "the settings file is not valid HOCON", ""),
+    CONFIG_MISSING(101, ErrorCode.REQUEST, "a file of settings, hosts or secrets does not exist or cannot be read", ""),
+    CONFIG_MALFORMED(102, ErrorCode.REQUEST, "a file of settings, hosts or secrets is malformed", ""),
     SETTING_UNKNOWN(103, ErrorCode.REQUEST, "a setting does not exist; most often its name is misspelt",
         "--print-settings lists every setting"),
     SETTING_OUT_OF_RANGE(104, ErrorCode.REQUEST, "a setting is below its minimum or above its maximum", ""),
@@ -332,6 +332,15 @@ public enum ErrorCode
     FILE_LOST(880, ErrorCode.SYSTEM,
         "a file that the process has open was deleted or replaced, so writes to it would be lost",
         "find what removes the files, such as a cleaner of /tmp or RemoveIPC of systemd; then restart the process"),
+    INCLUDE_SKIPPED(930, ErrorCode.REQUEST,
+        "a settings file includes a file that cannot be read; the process continues without its settings",
+        "correct the name; with include required(...) the process does not start without the file"),
+    SETTING_REPEATED(931, ErrorCode.REQUEST,
+        "a settings file gives a setting twice; the process continues with the later value", "delete one of the lines"),
+    VALUE_DOUBTFUL(932, ErrorCode.REQUEST,
+        "a value may be read otherwise than meant, because of a comment sign, a backslash or a variable;" +
+        " the process continues",
+        "--print-settings shows the value"),
     COMMAND_BUG(299, ErrorCode.DEFECT, "an unexpected error occurred in the muster command; this is a bug of Muster",
         "please report it with the stack trace");
 

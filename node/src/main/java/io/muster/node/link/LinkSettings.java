@@ -37,7 +37,7 @@ public final class LinkSettings
         mtuBytes = node.mtuBytes;
         smallMtuBytes = Math.min(mtuBytes, SMALL_MTU_BYTES);
         termBytes = node.termBytes;
-        members = MasterMembers.parse(settings.text("master.members", MasterMembers.DEFAULT, MasterMembers.SENTENCE));
+        members = MasterMembers.of(settings);
         windowBytes = (int)settings.bytes("link.window", "1m", "16k", "256m", "buffer for commands not yet applied");
         commandsMax = settings.count("link.commandsMax", 16_384, 16, 1 << 20, "limit of commands not yet applied");
         heartbeatNs = settings.durationNs("link.heartbeat", "500ms", "1ms", "10s", "longest interval between batches");

@@ -3,26 +3,28 @@ package io.muster.node.settings;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
-import com.typesafe.config.ConfigOrigin;
-import com.typesafe.config.ConfigParseOptions;
 import com.typesafe.config.ConfigUtil;
 import com.typesafe.config.ConfigValue;
 import com.typesafe.config.ConfigValueFactory;
 import com.typesafe.config.ConfigValueType;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
+import io.muster.node.text.TextFile;
+import io.muster.node.text.UnitParser;
 
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import static io.muster.node.error.ErrorCode.CONFIG_MALFORMED;
-import static io.muster.node.error.ErrorCode.CONFIG_MISSING;
 import static io.muster.node.error.ErrorCode.SETTINGS_CONTRADICT;
 import static io.muster.node.error.ErrorCode.SETTING_MALFORMED;
 import static io.muster.node.error.ErrorCode.SETTING_MISSING;
@@ -37,52 +39,83 @@ import static io.muster.node.error.ErrorCode.SETTING_UNKNOWN;
  */
 public final class Settings
 {
+    static final String TYPOGRAPHIC_QUOTES = "\u2018\u2019\u201A\u201C\u201D\u201E\u00AB\u00BB";
+
     private static final String MASKED = "********";
+    private static final Pattern IN_QUOTES = Pattern.compile("([\"'])(.*)\\1");
+    /** A duration or size in this form is shown as it was given, and any other is converted to this form. */
+    private static final Pattern SHORT_FORM = Pattern.compile("\\d+([kmghs]|[num]s)?");
 
     private final Config config;
+    private final SettingsFile source;
     private final Map<String, Setting> declared = new TreeMap<>();
     private final List<String> missing = new ArrayList<>();
 
-    private Settings(final Config config)
+    private Settings(final Config config, final SettingsFile source)
     {
         this.config = config;
+        this.source = source;
+    }
+
+    /** Reads settings, and prints the warnings about the file on standard error. */
+    public static Settings of(final Path fileOrNull, final Map<String, String> overrides)
+    {
+        return of(fileOrNull, overrides, Settings::printWarning);
     }
 
     /**
-     * @param fileOrNull HOCON, which may contain {@code include} and {@code ${ENVIRONMENT}}.
+     * @param fileOrNull HOCON, which may contain {@code include} and {@code ${ENVIRONMENT}}; or JSON or properties.
      * @param overrides  names and values that take precedence over the file.
+     * @param warnings   receives a code and a sentence for each part of the file that has no effect.
      */
-    public static Settings of(final Path fileOrNull, final Map<String, String> overrides)
+    public static Settings of(
+        final Path fileOrNull, final Map<String, String> overrides, final Consumer<String> warnings)
     {
         try
         {
             Config config = ConfigFactory.empty();
             for (final Map.Entry<String, String> override : overrides.entrySet())
             {
-                config = config.withValue(
-                    override.getKey(), ConfigValueFactory.fromAnyRef(override.getValue(), "command line"));
+                config = config.withValue(TextFile.strip(override.getKey()),
+                    ConfigValueFactory.fromAnyRef(override.getValue(), "command line"));
             }
-            return new Settings(config.withFallback(fileOrNull == null ? ConfigFactory.empty() : parse(fileOrNull)));
+            final SettingsFile source = new SettingsFile(warnings);
+            return new Settings(fileOrNull == null ? config : config.withFallback(source.read(fileOrNull)), source);
         }
         catch (final ConfigException ex)
         {
-            throw new CodedException(CONFIG_MALFORMED, ex.getMessage(), ex);
+            throw new CodedException(CONFIG_MALFORMED, HoconErrors.sentenceOf(ex), ex);
         }
     }
 
-    private static Config parse(final Path file)
+    /** Prints a warning about a settings file on standard error. */
+    public static void printWarning(final String warning)
     {
-        if (!Files.isReadable(file) || Files.isDirectory(file))
-        {
-            throw new CodedException(CONFIG_MISSING, "there is no readable settings file " + file.toAbsolutePath());
-        }
-        return ConfigFactory.parseFile(file.toFile(), ConfigParseOptions.defaults().setAllowMissing(false)).resolve();
+        System.err.println("muster: " + warning);
     }
 
     /** Reads text. A setting without a default must be given; it is empty until {@link #validate} reports it. */
     public String text(final String name, final String defaultValue, final String sentence)
     {
-        final String value = valueOf(name, defaultValue);
+        return declareText(name, valueOf(name, defaultValue), defaultValue, sentence);
+    }
+
+    /** Reads text whose parts are separated by commas. The file may also give the parts as a list. */
+    public String commaSeparated(final String name, final String defaultValue, final String sentence)
+    {
+        final boolean isList = config.hasPath(name) && config.getValue(name).valueType() == ConfigValueType.LIST;
+        final String value = !isList ? valueOf(name, defaultValue) :
+            config.getList(name).stream().map((part) -> textOf(name, part)).collect(Collectors.joining(","));
+        return declareText(name, value, defaultValue, sentence);
+    }
+
+    private String declareText(final String name, final String value, final String defaultValue, final String sentence)
+    {
+        if (IN_QUOTES.matcher(value).matches() || !value.isEmpty() && TYPOGRAPHIC_QUOTES.indexOf(value.charAt(0)) >= 0)
+        {
+            throw error(SETTING_MALFORMED, name,
+                "the quotes would be part of the value; only \" encloses a text, and only in .conf and .json files");
+        }
         declare(name, value, defaultValue == null ? "required" : quoted(defaultValue), sentence);
         return value;
     }
@@ -97,54 +130,57 @@ public final class Settings
 
     public int count(final String name, final int defaultValue, final int min, final int max, final String sentence)
     {
-        final String text = valueOf(name, Integer.toString(defaultValue));
-        final long value = parsed(name, text, "a whole number", Long::parseLong);
+        final String text = unquotedValueOf(name, Integer.toString(defaultValue));
+        final long value = parsed(name, text, UnitParser::wholeNumber);
         inRange(name, text, value, new Range(min, max, Integer.toString(min), Integer.toString(max)));
-        declare(name, text, defaultValue + ", " + min + " to " + max, sentence);
+        declare(name, Long.toString(value), defaultValue + ", " + min + " to " + max, sentence);
         return (int)value;
     }
 
-    /** Reads a number with one of the units ns, us, ms, s, m and h. */
+    /** Reads a duration in a form of {@link UnitParser#durationNs}. */
     public long durationNs(
         final String name, final String defaultValue, final String min, final String max, final String sentence)
     {
-        final String text = valueOf(name, defaultValue);
-        final long value = parsed(name, text, "a duration such as 500ms or 10s", UnitParser::durationNs);
+        final String text = unquotedValueOf(name, defaultValue);
+        final long value = parsed(name, text, UnitParser::durationNs);
         inRange(name, text, value, new Range(UnitParser.durationNs(min), UnitParser.durationNs(max), min, max));
-        declare(name, text, defaultValue + ", " + min + " to " + max, sentence);
+        final String shown = SHORT_FORM.matcher(text).matches() ? text : UnitParser.durationText(value);
+        declare(name, shown, defaultValue + ", " + min + " to " + max, sentence);
         return value;
     }
 
-    /** Reads a number of bytes, optionally with one of the units k, m and g (factors of 1,024). */
+    /** Reads a size in a form of {@link UnitParser#bytes}. */
     public long bytes(
         final String name, final String defaultValue, final String min, final String max, final String sentence)
     {
-        final String text = valueOf(name, defaultValue);
-        final long value = parsed(name, text, "a size in bytes such as 1408, 64k or 2m", UnitParser::bytes);
+        final String text = unquotedValueOf(name, defaultValue);
+        final long value = parsed(name, text, UnitParser::bytes);
         inRange(name, text, value, new Range(UnitParser.bytes(min), UnitParser.bytes(max), min, max));
-        declare(name, text, defaultValue + ", " + min + " to " + max, sentence);
+        final String shown = SHORT_FORM.matcher(text).matches() ? text : UnitParser.bytesText(value);
+        declare(name, shown, defaultValue + ", " + min + " to " + max, sentence);
         return value;
     }
 
     public boolean flag(final String name, final boolean defaultValue, final String sentence)
     {
-        final String text = valueOf(name, Boolean.toString(defaultValue));
-        declare(name, text, Boolean.toString(defaultValue), sentence);
-        return switch (text)
+        final String text = unquotedValueOf(name, Boolean.toString(defaultValue));
+        final boolean value = switch (text.toLowerCase(Locale.ROOT))
         {
-            case "true", "yes", "on" -> true;
-            case "false", "no", "off" -> false;
+            case "true", "yes", "on", "1" -> true;
+            case "false", "no", "off", "0" -> false;
             default -> throw error(SETTING_MALFORMED, name, quoted(text) + " is not true or false");
         };
+        declare(name, Boolean.toString(value), Boolean.toString(defaultValue), sentence);
+        return value;
     }
 
-    /** Reads one of the constants of an enum, in lower case. */
+    /** Reads one of the constants of an enum, in either case. */
     public <E extends Enum<E>> E choice(final String name, final E defaultValue, final String sentence)
     {
         final List<String> words = Stream.of(defaultValue.getDeclaringClass().getEnumConstants())
             .map(Settings::wordOf)
             .toList();
-        final String text = valueOf(name, wordOf(defaultValue));
+        final String text = unquotedValueOf(name, wordOf(defaultValue)).toLowerCase(Locale.ROOT);
         declare(name, text, wordOf(defaultValue) + ", of " + String.join(" ", words), sentence);
         if (!words.contains(text))
         {
@@ -186,8 +222,8 @@ public final class Settings
             if (!declared.containsKey(name))
             {
                 final String nearest = SpellingSuggestion.find(name, declared.keySet());
-                throw error(SETTING_UNKNOWN, name, "there is no such setting" +
-                    (nearest == null ? "" : "; did you mean " + nearest + "?"));
+                throw SETTING_UNKNOWN.exception(SettingsFile.placeOf(given.getValue()) + ": " + name +
+                    ": there is no such setting" + (nearest == null ? "" : "; did you mean " + nearest + "?"));
             }
         }
     }
@@ -225,13 +261,34 @@ public final class Settings
             }
             return defaultValue;
         }
+        return textOf(name, config.getValue(name));
+    }
 
-        final ConfigValue value = config.getValue(name);
+    private String textOf(final String name, final ConfigValue value)
+    {
         if (value.valueType() == ConfigValueType.OBJECT || value.valueType() == ConfigValueType.LIST)
         {
             throw error(SETTING_MALFORMED, name, "expected a single value, not a group or a list");
         }
-        return value.unwrapped().toString().trim();
+        if (value.valueType() == ConfigValueType.NULL)
+        {
+            throw error(SETTING_MALFORMED, name, "a list must not contain null");
+        }
+        // Only getString returns a number as it was written. The number's value would turn 30.000 into 30.
+        final String text = TextFile.strip(value.atKey("value").getString("value"));
+        if (text.indexOf(TextFile.UNKNOWN) >= 0)
+        {
+            throw error(SETTING_MALFORMED, name, "the value has characters in an unknown encoding; use UTF-8");
+        }
+        return text;
+    }
+
+    /** Quotes remain in a value from a .properties file or a file of variables. Around a number they mean nothing. */
+    private String unquotedValueOf(final String name, final String defaultValue)
+    {
+        final String text = valueOf(name, defaultValue);
+        final Matcher inQuotes = IN_QUOTES.matcher(text);
+        return inQuotes.matches() ? TextFile.strip(inQuotes.group(2)) : text;
     }
 
     private void declare(final String name, final String value, final String range, final String sentence)
@@ -239,15 +296,15 @@ public final class Settings
         declared.put(name, new Setting(value, range, sentence));
     }
 
-    private long parsed(final String name, final String text, final String form, final NumberParser parser)
+    private long parsed(final String name, final String text, final NumberParser parser)
     {
         try
         {
             return parser.parse(text);
         }
-        catch (final IllegalArgumentException | ArithmeticException ex)
+        catch (final IllegalArgumentException ex)
         {
-            throw error(SETTING_MALFORMED, name, quoted(text) + " is not " + form);
+            throw error(SETTING_MALFORMED, name, quoted(text) + " " + ex.getMessage());
         }
     }
 
@@ -262,21 +319,14 @@ public final class Settings
 
     private CodedException error(final ErrorCode error, final String name, final String sentence)
     {
-        return new CodedException(error, placeOf(name) + name + ": " + sentence);
+        final String place = placeOf(name);
+        final String variable = place.contains("env variable") ? source.variablePlace(name) : null;
+        return new CodedException(error, (variable == null ? place : variable + ": ") + name + ": " + sentence);
     }
 
     private String placeOf(final String name)
     {
-        if (!config.hasPath(name))
-        {
-            return "";
-        }
-        final ConfigOrigin origin = config.getValue(name).origin();
-        if (origin.filename() == null)
-        {
-            return origin.description() + ": ";
-        }
-        return origin.filename() + ":" + origin.lineNumber() + ": ";
+        return config.hasPath(name) ? SettingsFile.placeOf(config.getValue(name)) + ": " : "";
     }
 
     private static String quoted(final String text)
@@ -297,8 +347,8 @@ public final class Settings
     {
         String line(final String name)
         {
-            final boolean plain = value.matches("[A-Za-z0-9_./-]+");
-            return name + " = " + (plain ? value : quoted(value)) + "  # (" + range + ") " + sentence;
+            final boolean plain = value.matches("[A-Za-z0-9_./-]+") && !value.contains("//");
+            return name + " = " + (plain ? value : ConfigUtil.quoteString(value)) + "  # (" + range + ") " + sentence;
         }
     }
 }

@@ -36,7 +36,7 @@ public final class TrustedProxies
     /** @throws io.muster.node.error.CodedException if a range is malformed, or contains every address. */
     public TrustedProxies(final Settings settings)
     {
-        final String text = settings.text("session.trustedProxies", "",
+        final String text = settings.commaSeparated("session.trustedProxies", "",
             "address ranges of load balancers, such as 10.0.0.0/8, separated by commas");
         final String form = settings.text("session.webSocketProxyHeader", "x-forwarded-for",
             "how trusted proxies name a player over WebSocket: x-forwarded-for, forwarded or proxy-protocol");

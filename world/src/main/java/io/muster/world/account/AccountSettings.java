@@ -45,7 +45,7 @@ public final class AccountSettings
             "wrong passwords and Steam tickets of an address or IPv6 network in ten minutes; 0 for no limit");
         networkAccountsMax = settings.count("accounts.networkAccountsMax", 300, 0, 100_000,
             "new accounts of an address or IPv6 network in ten minutes; 0 for no limit, as for loopback addresses");
-        issuers = Stream.of(settings.text("accounts.issuers", "",
+        issuers = Stream.of(settings.commaSeparated("accounts.issuers", "",
             "names of the issuers of JWTs, separated by commas; each has settings below accounts.issuer.NAME")
             .split("[,\\s]+")).filter((name) -> !name.isEmpty()).map((name) -> new IssuerSettings(settings, name))
             .toList();

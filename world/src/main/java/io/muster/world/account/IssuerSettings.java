@@ -37,13 +37,14 @@ final class IssuerSettings
         final IssuerPreset preset = PRESETS.getOrDefault(name, NO_PRESET);
         prefix = "accounts.issuer." + name + ".";
         issuer = settings.text(prefix + "issuer", preset.issuer, "the claim iss of its tokens");
-        audiences = wordsOf(settings.text(prefix + "audience", "", "accepted values of the claim aud"));
+        audiences = wordsOf(settings.commaSeparated(prefix + "audience", "", "accepted values of the claim aud"));
         secretFile = settings.text(prefix + "secretFile", "", "file with a shared secret of at least 32 bytes");
         publicKeyFile = settings.text(prefix + "publicKeyFile", "", "PEM file with a public key, RSA or EC");
         final boolean hasFile = !secretFile.isEmpty() || !publicKeyFile.isEmpty();
         jwksUrl = settings.text(prefix + "jwksUrl", hasFile ? "" : preset.jwksUrl,
             "URL of its public keys; without a URL or a file they are found by OIDC discovery");
-        algorithms = wordsOf(settings.text(prefix + "algorithms", secretFile.isEmpty() ? preset.algorithms : "HS256",
+        algorithms = wordsOf(settings.commaSeparated(prefix + "algorithms",
+            secretFile.isEmpty() ? preset.algorithms : "HS256",
             "accepted algorithms of signatures")).stream().map(JWSAlgorithm::parse).collect(Collectors.toSet());
 
         settings.require(issuer.matches("\\p{Graph}{1," + CredentialKey.SUBJECT_BYTES_MAX + "}"),

@@ -1,0 +1,10 @@
+package io.muster.node.settings;
+
+/**
+ * A name and its value in a settings file, as they are written.
+ *
+ * @param value a text; in JSON also a list of texts, or {@code null}.
+ */
+record Assignment(String name, Object value, int line)
+{
+}

@@ -1,0 +1,343 @@
+package io.muster.node.settings;
+
+import com.fasterxml.jackson.core.JsonToken;
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigException;
+import com.typesafe.config.ConfigFactory;
+import com.typesafe.config.ConfigIncludeContext;
+import com.typesafe.config.ConfigIncluder;
+import com.typesafe.config.ConfigIncluderClasspath;
+import com.typesafe.config.ConfigIncluderFile;
+import com.typesafe.config.ConfigIncluderURL;
+import com.typesafe.config.ConfigObject;
+import com.typesafe.config.ConfigOriginFactory;
+import com.typesafe.config.ConfigParseOptions;
+import com.typesafe.config.ConfigUtil;
+import com.typesafe.config.ConfigValue;
+import com.typesafe.config.ConfigValueFactory;
+import io.muster.node.error.ErrorCode;
+import io.muster.node.text.JsonFile;
+import io.muster.node.text.TextFile;
+
+import java.io.File;
+import java.net.MalformedURLException;
+import java.net.URI;
+import java.net.URL;
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Queue;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+
+/** Reads a settings file and the files that it includes. The extension selects JSON, Java properties or HOCON. */
+final class SettingsFile
+{
+    private static final int ASSIGNMENTS_MAX = 2_000;
+    private static final int NAME_LENGTH_MAX = 256;
+    private static final List<String> EXTENSIONS = List.of(".conf", ".json", ".properties");
+    private static final Pattern VARIABLE = Pattern.compile("\\$\\{\\??\\s*+([^}\\s]++)");
+
+    private final Consumer<String> warnings;
+    private final Deque<Path> including = new ArrayDeque<>();
+    private final Map<String, String> variablePlaces = new HashMap<>();
+
+    SettingsFile(final Consumer<String> warnings)
+    {
+        this.warnings = warnings;
+    }
+
+    /** Returns the settings, with substitutions resolved. @throws CodedException CONFIG_MISSING, CONFIG_MALFORMED. */
+    Config read(final Path file)
+    {
+        if (!isReadable(file))
+        {
+            throw ErrorCode.CONFIG_MISSING.exception(
+                "there is no readable settings file " + file.toAbsolutePath() + ": " + problemOf(file));
+        }
+        return withSplitKeys(parse(file).resolve());
+    }
+
+    /** Returns the file, line and environment variable from which a setting has its value, or {@code null}. */
+    String variablePlace(final String name)
+    {
+        return variablePlaces.get(name);
+    }
+
+    /** Returns the file and line of a value, as in {@code node.conf:3}. */
+    static String placeOf(final ConfigValue value)
+    {
+        return value.origin().description().replaceFirst(": (\\d+)(-\\d+)?$", ":$1");
+    }
+
+    private static boolean isReadable(final Path file)
+    {
+        return Files.isReadable(file) && !Files.isDirectory(file);
+    }
+
+    private static String problemOf(final Path file)
+    {
+        return Files.isDirectory(file) ? "it is a directory" :
+            Files.notExists(file) ? "it does not exist" : "this user has no permission to read it";
+    }
+
+    private Config parse(final Path file)
+    {
+        final String text = TextFile.readMarkingUnknown(file, TextFile.SMALL_BYTES_MAX, ErrorCode.CONFIG_MALFORMED);
+        final String name = file.toString().toLowerCase(Locale.ROOT);
+        if (name.endsWith(".json"))
+        {
+            return configOf(file, assignmentsOf(new JsonFile(file, text)));
+        }
+        if (name.endsWith(".properties"))
+        {
+            return configOf(file, PropertiesText.assignments(file, text, warnings));
+        }
+        final HoconText hocon = new HoconText(file, text, warnings);
+        check(file, hocon.assignments);
+        including.push(file.toAbsolutePath().normalize());
+        final Config config = ConfigFactory.parseString(hocon.repaired(), ConfigParseOptions.defaults()
+            .setOriginDescription(file.toString()).setIncluder(new Includer(file, hocon.includeLines)));
+        including.pop();
+        hocon.assignments.forEach((assignment) -> noteVariable(file, assignment));
+        return config;
+    }
+
+    private static List<Assignment> assignmentsOf(final JsonFile json)
+    {
+        final List<Assignment> assignments = new ArrayList<>();
+        String listPointer = null;
+        List<String> list = null;
+        for (final JsonFile.Value value : json.values())
+        {
+            final String name = value.pointer().replace('/', '.').replaceFirst("^\\.", "");
+            final String text = value.token() == JsonToken.VALUE_NULL ? null : value.text();
+            if (name.isEmpty() && value.token() != JsonToken.START_OBJECT)
+            {
+                throw json.malformed("", "expected an object in braces");
+            }
+            if (list != null && value.pointer().startsWith(listPointer))
+            {
+                if (!value.token().isScalarValue())
+                {
+                    throw json.malformed(value.pointer(), "expected a single value, not a group or a list");
+                }
+                list.add(text);
+            }
+            else if (value.token() == JsonToken.START_ARRAY)
+            {
+                listPointer = value.pointer() + "/";
+                list = new ArrayList<>();
+                assignments.add(new Assignment(name, list, value.line()));
+            }
+            else if (value.token().isScalarValue())
+            {
+                assignments.add(new Assignment(name, text, value.line()));
+            }
+        }
+        return assignments;
+    }
+
+    private Config configOf(final Path file, final List<Assignment> assignments)
+    {
+        check(file, assignments);
+        Config config = ConfigFactory.empty();
+        for (final Assignment assignment : assignments)
+        {
+            config = config.withValue(pathOf(assignment.name()), ConfigValueFactory.fromAnyRef(assignment.value())
+                .withOrigin(ConfigOriginFactory.newSimple(file.toString()).withLineNumber(assignment.line())));
+        }
+        return config;
+    }
+
+    private static String pathOf(final String name)
+    {
+        return ConfigUtil.joinPath(name.split("\\.", -1));
+    }
+
+    /**
+     * Warns of each value that a later one replaces. A value with a substitution is meant to do that. A value also
+     * replaces a group of the same name, and a group replaces a value.
+     */
+    private void check(final Path file, final List<Assignment> assignments)
+    {
+        if (assignments.size() > ASSIGNMENTS_MAX)
+        {
+            throw ErrorCode.CONFIG_MALFORMED.exception(file + " has more than " + ASSIGNMENTS_MAX + " settings");
+        }
+        final List<Assignment> inForce = new ArrayList<>();
+        for (final Assignment later : assignments)
+        {
+            final String place = file + ":" + later.line() + ": ";
+            if (later.name().length() > NAME_LENGTH_MAX)
+            {
+                throw ErrorCode.CONFIG_MALFORMED.exception(
+                    place + "a name has more than " + NAME_LENGTH_MAX + " characters");
+            }
+            if (!String.valueOf(later.value()).contains("${"))
+            {
+                final List<Assignment> replaced = inForce.stream()
+                    .filter((it) -> isWithin(it.name(), later.name()) || isWithin(later.name(), it.name())).toList();
+                replaced.forEach((earlier) -> warnings.accept(ErrorCode.SETTING_REPEATED.code() + " " + place +
+                    later.name() + " is given twice; this line replaces line " + earlier.line()));
+                inForce.removeAll(replaced);
+            }
+            inForce.add(later);
+        }
+    }
+
+    private static boolean isWithin(final String name, final String group)
+    {
+        return name.startsWith(group) && (name.length() == group.length() || name.charAt(group.length()) == '.');
+    }
+
+    private void noteVariable(final Path file, final Assignment assignment)
+    {
+        VARIABLE.matcher(assignment.value().toString()).results().map((match) -> match.group(1))
+            .filter((variable) -> System.getenv(variable) != null)
+            .forEach((variable) -> variablePlaces.put(
+                assignment.name(), file + ":" + assignment.line() + " (environment variable " + variable + ")"));
+    }
+
+    /** For the library, {@code "node.id"} in quotes is one key with a dot, which no setting would ever read. */
+    private static Config withSplitKeys(final Config parsed)
+    {
+        Config config = parsed;
+        for (final Map.Entry<String, ConfigValue> entry : parsed.entrySet())
+        {
+            final String path = pathOf(String.join(".", ConfigUtil.splitPath(entry.getKey())));
+            if (!path.equals(entry.getKey()))
+            {
+                if (config.hasPath(path))
+                {
+                    throw ErrorCode.CONFIG_MALFORMED.exception(placeOf(entry.getValue()) + ": " + path +
+                        " is given with and without quotes; see also " + placeOf(config.getValue(path)));
+                }
+                config = config.withoutPath(entry.getKey()).withValue(path, entry.getValue());
+            }
+        }
+        return config;
+    }
+
+    /** Reads the includes of one file. The library's own includer knows only UTF-8, and skips a file silently. */
+    private final class Includer
+        implements ConfigIncluder, ConfigIncluderFile, ConfigIncluderURL, ConfigIncluderClasspath
+    {
+        private final Path parent;
+        private final Queue<Integer> lines;
+
+        Includer(final Path parent, final Queue<Integer> lines)
+        {
+            this.parent = parent;
+            this.lines = lines;
+        }
+
+        @Override
+        public ConfigIncluder withFallback(final ConfigIncluder fallback)
+        {
+            return this;
+        }
+
+        @Override
+        public ConfigObject include(final ConfigIncludeContext context, final String name)
+        {
+            try
+            {
+                return includeURL(context, URI.create(name).toURL());
+            }
+            catch (final MalformedURLException | IllegalArgumentException notUrl)
+            {
+                final Path file = parent.resolveSibling(name);
+                return candidates(file).isEmpty() ? library(context, file + ": " + problemOf(file),
+                    (options) -> ConfigFactory.parseResourcesAnySyntax(name, options)) : files(context, file);
+            }
+        }
+
+        @Override
+        public ConfigObject includeFile(final ConfigIncludeContext context, final File file)
+        {
+            return files(context, file.toPath());
+        }
+
+        @Override
+        public ConfigObject includeURL(final ConfigIncludeContext context, final URL url)
+        {
+            return url.getProtocol().equals("file") ?
+                files(context, Path.of(URLDecoder.decode(url.getPath().replace("+", "%2B"), StandardCharsets.UTF_8))) :
+                library(context, url + ": it cannot be loaded", (options) -> ConfigFactory.parseURL(url, options));
+        }
+
+        @Override
+        public ConfigObject includeResources(final ConfigIncludeContext context, final String name)
+        {
+            return library(context, name + ": it is not on the class path",
+                (options) -> ConfigFactory.parseResourcesAnySyntax(name, options));
+        }
+
+        /** A name without a known extension stands for a file of each format. */
+        private List<Path> candidates(final Path file)
+        {
+            final List<Path> extended = EXTENSIONS.stream().anyMatch(file.toString()::endsWith) ? List.of() :
+                EXTENSIONS.stream().map((end) -> Path.of(file + end)).filter(SettingsFile::isReadable).toList();
+            return extended.isEmpty() && isReadable(file) ? List.of(file) : extended;
+        }
+
+        private ConfigObject files(final ConfigIncludeContext context, final Path named)
+        {
+            final String place = nextPlace();
+            final List<Path> files = candidates(named);
+            if (files.isEmpty())
+            {
+                return skip(context, place, named + ": " + problemOf(named));
+            }
+            Config config = ConfigFactory.empty();
+            for (final Path file : files)
+            {
+                if (including.contains(file.toAbsolutePath().normalize()))
+                {
+                    throw ErrorCode.CONFIG_MALFORMED.exception(place + file + " includes itself");
+                }
+                config = config.withFallback(parse(file));
+            }
+            return config.root();
+        }
+
+        private ConfigObject library(
+            final ConfigIncludeContext context, final String problem, final Function<ConfigParseOptions, Config> parser)
+        {
+            final String place = nextPlace();
+            try
+            {
+                return parser.apply(ConfigParseOptions.defaults().setAllowMissing(false)).root();
+            }
+            catch (final ConfigException.IO ex)
+            {
+                return skip(context, place, problem);
+            }
+        }
+
+        private ConfigObject skip(final ConfigIncludeContext context, final String place, final String problem)
+        {
+            if (!context.parseOptions().getAllowMissing())
+            {
+                throw ErrorCode.CONFIG_MALFORMED.exception(place + "cannot include " + problem);
+            }
+            warnings.accept(ErrorCode.INCLUDE_SKIPPED.code() + " " + place + "skipped the include " + problem);
+            return ConfigFactory.empty().root();
+        }
+
+        private String nextPlace()
+        {
+            return parent + (lines.isEmpty() ? "" : ":" + lines.remove()) + ": ";
+        }
+    }
+}
