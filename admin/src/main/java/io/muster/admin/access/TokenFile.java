@@ -1,11 +1,11 @@
 package io.muster.admin.access;
 
-import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.muster.node.disk.DurableFiles;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.machine.SecretFile;
 import io.muster.node.status.AccessToken;
+import io.muster.node.text.JsonFile;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
@@ -29,6 +30,7 @@ public final class TokenFile
     /** Revoked and expired tokens are removed when there are more. */
     static final int TOKENS_MAX = 1_000;
 
+    private static final int BYTES_MAX = 64 << 20;
     private static final Pattern FORM = Pattern.compile("mst_([1-9][0-9]{0,8})_[0-9a-f]{64}");
 
     private final ObjectMapper mapper = new ObjectMapper();
@@ -69,9 +71,7 @@ public final class TokenFile
                 return new ArrayList<>();
             }
             SecretFile.checkPermissions("admin.tokensFile", file);
-            return mapper.readValue(file.toFile(), new TypeReference<ArrayList<StoredToken>>()
-            {
-            });
+            return new ArrayList<>(Arrays.asList(JsonFile.read(file, BYTES_MAX).as(StoredToken[].class)));
         }
         catch (final IOException ex)
         {

@@ -1,10 +1,11 @@
 package io.muster.console.host;
 
-import com.fasterxml.jackson.core.json.JsonReadFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
 import io.muster.node.disk.DurableFiles;
 import io.muster.node.error.ErrorCode;
+import io.muster.node.text.JsonFile;
+import io.muster.node.text.TextFile;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -35,15 +36,15 @@ public record HostSettings(
     String tokenFile,
     String directory,
     String logs,
-    Long logBytesMax,
+    @JsonDeserialize(using = JsonFile.Sizes.class) Long logBytesMax,
     String builds,
     Map<String, List<String>> processes,
     Map<String, List<String>> ofBuilds)
 {
-    private static final ObjectMapper MAPPER =
-        JsonMapper.builder().enable(JsonReadFeature.ALLOW_JAVA_COMMENTS).build();
+    private static final ObjectMapper MAPPER = new ObjectMapper();
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,63}");
     private static final String BUILD = "{build}";
+    private static final int PORT_MAX = 65_535;
     private static final long LOG_BYTES_DEFAULT = 16 << 20;
     private static final long LOG_BYTES_MIN = 64 << 10;
 
@@ -59,38 +60,46 @@ public record HostSettings(
         {
             throw ErrorCode.CONFIG_MISSING.exception("there is no readable settings file " + file.toAbsolutePath());
         }
-        try
-        {
-            final HostSettings settings = MAPPER.readValue(file.toFile(), HostSettings.class);
-            settings.check(file);
-            return settings;
-        }
-        catch (final IOException ex)
-        {
-            throw ErrorCode.CONFIG_MALFORMED.exception(file + ": " + ex.getMessage().lines().findFirst().orElse(""));
-        }
+        final JsonFile json = JsonFile.read(file, TextFile.SMALL_BYTES_MAX);
+        final HostSettings settings = json.as(HostSettings.class);
+        settings.check(json);
+        return settings;
     }
 
-    private void check(final Path file)
+    private void check(final JsonFile json)
     {
-        if (host == null || port == 0 || tokenFile == null || directory == null || logs == null || processes == null)
+        require(json, "host", host != null);
+        require(json, "port", port != 0);
+        require(json, "tokenFile", tokenFile != null);
+        require(json, "directory", directory != null);
+        require(json, "logs", logs != null);
+        require(json, "processes", processes != null);
+        if (port < 0 || port > PORT_MAX)
         {
-            throw ErrorCode.SETTING_MISSING.exception(
-                file + " needs host, port, tokenFile, directory, logs and processes");
+            throw ErrorCode.SETTING_OUT_OF_RANGE.exception(
+                json.placeOf("/port") + port + " is not from 1 to " + PORT_MAX);
         }
         if (logBytesMax != 0 && logBytesMax < LOG_BYTES_MIN)
         {
             throw ErrorCode.SETTING_MALFORMED.exception(
-                file + ": logBytesMax is a number of bytes, at least " + LOG_BYTES_MIN + ", or 0 for no limit");
+                json.placeOf("/logBytesMax") + "expected at least " + LOG_BYTES_MIN + " bytes, or 0 for no limit");
         }
         processes.forEach((name, command) ->
         {
-            if (!NAME.matcher(name).matches() || command.isEmpty())
+            if (!NAME.matcher(name).matches() || command == null || command.isEmpty() || command.contains(null))
             {
-                throw ErrorCode.SETTING_MALFORMED.exception(file + ": the process '" + name +
-                    "' needs a name of letters, digits, dots and dashes, and a command");
+                throw ErrorCode.SETTING_MALFORMED.exception(json.placeOf("/processes/" + name) +
+                    "a process needs a name of letters, digits, dots and dashes, and a command");
             }
         });
+    }
+
+    private static void require(final JsonFile json, final String key, final boolean isGiven)
+    {
+        if (!isGiven)
+        {
+            throw ErrorCode.SETTING_MISSING.exception(json.placeOf("/" + key) + "this setting must be given");
+        }
     }
 
     /** Writes a file. Only its owner can read and change it, because it contains commands. */

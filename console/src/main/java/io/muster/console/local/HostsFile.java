@@ -1,13 +1,12 @@
 package io.muster.console.local;
 
-import com.fasterxml.jackson.core.json.JsonReadFeature;
-import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.muster.node.disk.DurableFiles;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.machine.Endpoint;
 import io.muster.node.status.AccessToken;
+import io.muster.node.text.JsonFile;
+import io.muster.node.text.TextFile;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -26,9 +25,7 @@ import java.util.regex.Pattern;
  */
 public record HostsFile(String statusTokenFile, String hostTokenFile, List<ListedNode> nodes)
 {
-    private static final ObjectMapper MAPPER = JsonMapper.builder().enable(JsonReadFeature.ALLOW_JAVA_COMMENTS)
-        .enable(DeserializationFeature.FAIL_ON_MISSING_CREATOR_PROPERTIES)
-        .enable(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES).build();
+    private static final ObjectMapper MAPPER = new ObjectMapper();
     private static final Pattern NAME = Pattern.compile("([a-z]+)-(0|[1-9]\\d{0,5})");
     private static final Pattern HOST = Pattern.compile("[A-Za-z0-9][A-Za-z0-9.-]*|[0-9A-Fa-f]*:[0-9A-Fa-f:]+");
     private static final int PORT_MAX = 65_535;
@@ -49,12 +46,25 @@ public record HostsFile(String statusTokenFile, String hostTokenFile, List<Liste
             return Endpoint.of(host, agentPort);
         }
 
-        private boolean isValid(final boolean hasAgent)
+        private void check(final JsonFile json, final String pointer, final boolean hasAgent)
         {
             final Matcher parts = NAME.matcher(name);
-            return parts.matches() && ProcessKind.ofWord(parts.group(1)).isPresent() && HOST.matcher(host).matches() &&
-                (name.startsWith("master") ? name.equals("master-" + id) : id > 0) &&
-                statusPort > 0 && agentPort >= (hasAgent ? 1 : 0) && Math.max(statusPort, agentPort) <= PORT_MAX;
+            if (!parts.matches() || ProcessKind.ofWord(parts.group(1)).isEmpty())
+            {
+                throw json.malformed(pointer, '"' + name + "\" is not a name such as master-0 or game-1");
+            }
+            if (!HOST.matcher(host).matches())
+            {
+                throw json.malformed(pointer, '"' + host + "\" is not a host name or an address");
+            }
+            if (name.startsWith("master") ? !name.equals("master-" + id) : id <= 0)
+            {
+                throw json.malformed(pointer, "the name of a master ends with its id, and other ids are above 0");
+            }
+            if (statusPort <= 0 || agentPort < (hasAgent ? 1 : 0) || Math.max(statusPort, agentPort) > PORT_MAX)
+            {
+                throw json.malformed(pointer, "ports are from 1 to 65535; without host agents, agentPort may be 0");
+            }
         }
 
         private NodeSpec spec()
@@ -86,40 +96,33 @@ public record HostsFile(String statusTokenFile, String hostTokenFile, List<Liste
         {
             throw ErrorCode.CONFIG_MISSING.exception("there is no hosts file " + file.toAbsolutePath());
         }
-        try
-        {
-            final HostsFile hosts = MAPPER.readValue(file.toFile(), HostsFile.class);
-            check(file, hosts == null ? List.of() : hosts.nodes, hosts != null && hosts.hasAgents());
-            return hosts;
-        }
-        catch (final IOException ex)
-        {
-            throw ErrorCode.CONFIG_MALFORMED.exception(file + ": " + ex.getMessage().lines().findFirst().orElse(""));
-        }
+        final JsonFile json = JsonFile.read(file, TextFile.SMALL_BYTES_MAX);
+        final HostsFile hosts = json.as(HostsFile.class);
+        json.requireAll("", HostsFile.class);
+        hosts.check(json);
+        return hosts;
     }
 
-    private static void check(final Path file, final List<ListedNode> nodes, final boolean hasAgents)
+    private void check(final JsonFile json)
     {
         final Set<String> names = new HashSet<>();
         final Set<String> addresses = new HashSet<>();
         final Set<Integer> ids = new HashSet<>();
-        for (final ListedNode node : nodes)
+        for (int i = 0; i < nodes.size(); i++)
         {
-            if (node == null || !node.isValid(hasAgents) || !names.add(node.name))
-            {
-                throw ErrorCode.CONFIG_MALFORMED.exception(file + ": " + node + " needs a unique name such as game-1," +
-                    " a host, and ports from 1 to 65535; the name of a master ends with its id");
-            }
-            if (!addresses.add(Endpoint.of(node.host, node.statusPort)) ||
+            final ListedNode node = nodes.get(i);
+            final String pointer = "/nodes/" + i;
+            json.requireAll(pointer, ListedNode.class);
+            node.check(json, pointer, hasAgents());
+            if (!names.add(node.name) || !addresses.add(Endpoint.of(node.host, node.statusPort)) ||
                 !node.name.startsWith("master") && !ids.add(node.id))
             {
-                throw ErrorCode.CONFIG_MALFORMED.exception(
-                    file + ": " + node.name + " has the id or the status page of another node");
+                throw json.malformed(pointer, node.name + " has the name, the id or the status page of another node");
             }
         }
         if (names.stream().noneMatch((name) -> name.startsWith("master")))
         {
-            throw ErrorCode.CONFIG_MALFORMED.exception(file + " lists no master");
+            throw json.malformed("/nodes", "the file lists no master");
         }
     }
 

@@ -15,6 +15,7 @@ import java.util.List;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 class HostsFileTest
 {
@@ -43,6 +44,53 @@ class HostsFileTest
     {
         assertEquals(ErrorCode.CONFIG_MALFORMED,
             assertThrows(CodedException.class, () -> read(VALID.replace(text, replacement))).error());
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', value = {
+        "8083, \"agentPort\": 8079} | 8083, \"agentPort\": 8079}]} | :3: text follows the end",
+        "\"id\": 501 | \"id\": 501, \"id\": 503 | :4: nodes[2].id is given twice",
+        "20007 | 20.007 | :2: nodes[0].statusPort: \"20.007\" is ambiguous",
+        "\"localhost\" | null | :4: nodes[2]: the key host is missing or null",
+        "\"id\": 0 | \"Id\": 0 | :2: nodes[0].Id: there is no such key",
+        "\"localhost\" | [] | :4: nodes[2].host: expected a text in quotes",
+        "\"localhost\" | \u201Clocalhost\u201D | :4: single and typographic quotes",
+        "]} | ] | :4: the file ends too early" })
+    void shouldNameTheLineAndTheCause(final String text, final String replacement, final String message)
+    {
+        final String refusal =
+            assertThrows(CodedException.class, () -> read(VALID.replace(text, replacement))).getMessage();
+
+        assertTrue(refusal.contains("hosts.json" + message), refusal);
+    }
+
+    @Test
+    void shouldRefuseNodesThatFollowTheEnd()
+    {
+        final String text = """
+            {"statusTokenFile": "status.token", "hostTokenFile": "", "nodes": [
+             {"name": "master-0", "id": 0, "host": "127.0.0.1", "statusPort": 4107, "agentPort": 0}]},
+             {"name": "game-1", "id": 21, "host": "127.0.0.1", "statusPort": 4152, "agentPort": 0}]}
+            """;
+
+        final String refusal = assertThrows(CodedException.class, () -> read(text)).getMessage();
+
+        assertTrue(refusal.matches("M0102 .*hosts.json:2: text follows the end .*"), refusal);
+    }
+
+    @Test
+    void shouldReadNullAsNoPort() throws IOException
+    {
+        final String withoutAgents = "{\"statusTokenFile\": \"t\", \"hostTokenFile\": \"\", \"nodes\": [{\"name\": " +
+            "\"master-0\", \"id\": 0, \"host\": \"localhost\", \"statusPort\": 4107, \"agentPort\": null}]}";
+
+        assertEquals(0, read(withoutAgents).nodes().get(0).agentPort());
+    }
+
+    @Test
+    void shouldReadCommentsAndTrailingCommas() throws IOException
+    {
+        assertEquals(read(VALID), read("\uFEFF// Ada's nodes\r\n" + VALID.replace("}]}", "},],}\r\n# end\u001A")));
     }
 
     @Test
