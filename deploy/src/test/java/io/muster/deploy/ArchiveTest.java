@@ -9,6 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
@@ -140,6 +141,18 @@ class ArchiveTest
             Execution.of("sh", "-c", "exec \"$0\" " + options, Archive.path("muster-backup"))
                 .requireFailure(2, "M0201");
         }
+    }
+
+    @Test
+    void shouldReadFlagsAndSettingsAsWindowsSavesThem() throws IOException
+    {
+        Files.writeString(folder.resolve("admin.jvm"), "# heap\r\n-Xmx128m\r\n", StandardCharsets.UTF_16);
+        Files.writeString(folder.resolve("admin.conf"), "admin.port = 8123\r\n", StandardCharsets.UTF_16);
+
+        final String printed = PackagedProcess.printSettings(Map.of("MUSTER_CONF", folder.toString()), List.of("admin"))
+            .requireSuccess();
+
+        assertTrue(printed.contains("admin.port = 8123 "), printed);
     }
 
     @Test
