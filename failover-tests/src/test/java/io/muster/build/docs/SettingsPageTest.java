@@ -55,8 +55,8 @@ class SettingsPageTest
 
         A process reads a file in [HOCON](decisions/0005-typesafe-config.md) (`--config FILE`), and `--set NAME=VALUE`
         overrides the file. It rejects an unknown or invalid setting at start. `--print-settings` prints the values that
-        result. Durations have one of the units `ns`, `us`, `ms`, `s`, `m` and `h`. Sizes are bytes, or have one of the
-        units `k`, `m` and `g` (factors of 1,024).
+        result. [files.md](files.md) has the formats, and the spellings of numbers, durations such as `500ms`, and sizes
+        such as `64k`.
 
         The limits and timeouts that `./muster settings list` shows belong to the cluster after its first start. Change
         them with `./muster settings set`. All other settings change with a restart of the process.
