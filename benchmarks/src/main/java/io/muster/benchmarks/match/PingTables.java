@@ -1,6 +1,7 @@
 package io.muster.benchmarks.match;
 
 import io.muster.node.error.ErrorCode;
+import io.muster.node.text.TextFile;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -44,10 +45,10 @@ final class PingTables
         }
     }
 
-    private static Stream<String[]> rows(final Path file, final String separator) throws IOException
+    private static Stream<String[]> rows(final Path file, final String separator)
     {
-        return Files.readString(file).replace("\uFEFF", "").lines().filter((line) -> !line.isBlank())
-            .map((line) -> line.strip().split(separator, 2));
+        return TextFile.read(file, TextFile.SMALL_BYTES_MAX, ErrorCode.OPTION_INVALID).lines().map(TextFile::strip)
+            .filter((line) -> !line.isEmpty()).map((line) -> line.split(separator, 2));
     }
 
     /** Returns the latencies of a random player by region. A table lacks the city of its own region. */
