@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -29,23 +30,30 @@ class SmallHeapIT
     @Test
     void shouldMatchSixtyThousandTickets() throws IOException
     {
-        expect("Tickets: 60000, matches: 30000,", RULES, IntStream.range(0, 60_000).mapToObj((i) -> """
-            {"TicketId": "ticket-%d", "Players": [{"PlayerId": "player-%<d", "PlayerAttributes": {"level": {"N": %d}},
-             "LatencyInMs": {"eu-west-1": 20, "us-east-1": 90}}]}""".formatted(i, i / 2 * 10))
-            .collect(Collectors.joining(",", "{\"TicketList\": [", "]}")));
+        expect("Tickets: 60000, matches: 30000,", RULES, tickets(60_000, 0));
     }
 
+    /** No two of these tickets match, so all of them wait at once. */
     @Test
     void shouldRunAsManyTicketsAsItsRefusalStates() throws IOException
     {
-        final Matcher limit = expect("M0910 .* holds at most (\\d+) ", RULES, "{\"count\": 1000000}");
-        expect("Tickets: " + limit.group(1) + ",", RULES, "{\"count\": " + limit.group(1) + "}");
+        final int limit =
+            Integer.parseInt(expect("M0910 .* holds at most (\\d+) ", RULES, tickets(150_000, 10)).group(1));
+        expect("Tickets: " + limit + ", matches: 0,", RULES, tickets(limit, 10));
     }
 
     @Test
     void shouldRefuseARuleSetOfFourMegabytes() throws IOException
     {
         expect("M0401 .* at most 100000 values", "{\"rules\": [" + "{},".repeat(1_400_000) + "]}", "[]");
+    }
+
+    private static String tickets(final int count, final int levelStep)
+    {
+        return IntStream.range(0, count).mapToObj((i) -> String.format(Locale.ROOT, """
+            {"TicketId": "ticket-%d", "Players": [{"PlayerId": "player-%<d", "PlayerAttributes": {"level": {"N": %d}},
+             "LatencyInMs": {"eu-west-1": 20, "us-east-1": 90}}]}""", i, i * levelStep))
+            .collect(Collectors.joining(",", "{\"TicketList\": [", "]}"));
     }
 
     private Matcher expect(final String pattern, final String rules, final String tickets) throws IOException

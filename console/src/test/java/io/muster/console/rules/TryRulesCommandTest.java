@@ -26,8 +26,8 @@ class TryRulesCommandTest
     void shouldSelectARuleSetAndNameTheAttributesThatItDoesNotRead(@TempDir final Path directory) throws IOException
     {
         final Path rules = Files.writeString(directory.resolve("rules.json"), """
-            {"RuleSets": [{"RuleSetName": "sea", "RuleSetBody": "{}"}, {"RuleSetName": "pond", "RuleSetBody": %s}]}"""
-            .formatted(RULES));
+            {"RuleSets": [{"RuleSetName": "sea", "RuleSetBody": "{}"}, {"RuleSetName": "pond", "RuleSetBody": BODY}]}"""
+            .replace("BODY", RULES));
         final Path tickets = Files.writeString(directory.resolve("tickets.json"), """
             [{"id": "ola", "attributes": {"Level": 1}}, {"id": "pia", "attributes": {"Level": 70}}]""");
         final Path json = directory.resolve("result.json");
