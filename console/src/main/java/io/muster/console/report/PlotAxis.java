@@ -35,7 +35,7 @@ public record PlotAxis(double low, double high, int steps, boolean isLogarithmic
     {
         final double least = (highest > 0 ? highest : 1) / STEPS;
         final double unit = Math.pow(10, Math.floor(Math.log10(least))) / 2;
-        return new PlotAxis(0, Math.ceil(least / unit) * unit * STEPS, STEPS, false, Values::format);
+        return new PlotAxis(0, Math.ceil(least / unit) * unit * STEPS, STEPS, false, (it) -> Values.format(it));
     }
 
     /** Returns the distance of a value from the low end. A value outside the range is at an end. */
