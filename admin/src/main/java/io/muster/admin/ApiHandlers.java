@@ -11,6 +11,7 @@ import io.muster.admin.recorded.Recordings;
 import io.muster.console.cluster.ClusterCall;
 import io.muster.console.cluster.DirectCluster;
 import io.muster.console.cluster.world.WorldCall;
+import io.muster.console.command.WaitNotice;
 import io.muster.console.local.LocalCluster;
 import io.muster.console.local.LocalNode;
 import io.muster.node.error.ErrorCode;
@@ -54,7 +55,7 @@ final class ApiHandlers
         this.clock = clock;
         recordings = new Recordings(settings.dataDir());
         changes = new ChangeLimit(settings.changesPerMinute());
-        cluster = new DirectCluster(masters, monitor::cluster);
+        cluster = new DirectCluster(masters, monitor::cluster, WaitNotice.NONE);
         records = new RecordReads(monitor);
         operations = new OperationCalls(masters, cluster, settings);
         tokens = new TokenCalls(tokenFile, cluster.operations());

@@ -148,7 +148,8 @@ final class OperationCalls
         final Operation begun = operations.begin(completion.apply(plan.request()));
         if (plan.stepsOrNull() == null)
         {
-            return begun;
+            // The processes are compared when the end is first read, and a client may ask much later.
+            return begun.isActive() ? runInBackground(begun, () -> operations.awaitEnd(begun)) : begun;
         }
         return plan.isLong() ? runInBackground(begun, () -> operations.run(begun, plan.stepsOrNull())) :
             operations.run(begun, plan.stepsOrNull());
@@ -165,7 +166,8 @@ final class OperationCalls
                 final long waitMs = body.path("timeoutMs").asLong(SNAPSHOT_MS);
                 yield new OperationPlan(OperationRequest.of(OperationKind.SNAPSHOT, OperationTarget.CLUSTER, reason)
                     .withTimeout(Duration.ofMillis(Math.max(waitMs, SNAPSHOT_MS))),
-                    (operation, progress) -> ClusterSnapshot.take(MasterPages.of(cluster), waitMs).result(), true);
+                    (operation, progress) ->
+                        ClusterSnapshot.take(MasterPages.of(cluster), waitMs, progress::phase).result(), true);
             }
             case "start", "stop", "restart", "replace", "roll", "drill" ->
             {

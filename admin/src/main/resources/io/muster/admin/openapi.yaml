@@ -271,6 +271,9 @@ paths:
     get:
       operationId: getOperation
       summary: An operation with its state and progress.
+      description: |
+        After the end of an operation that takes time, `restarted` lists the processes that restarted during it, and
+        `down` those that no longer reply.
       x-role: viewer
       x-hidden-from-viewer: [by, reason, parameters, cancelled-by, key]
       parameters: &operation

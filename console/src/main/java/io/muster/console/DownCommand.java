@@ -32,7 +32,9 @@ public final class DownCommand implements MusterCommand
     @Override
     public Integer call()
     {
-        spec.commandLine().getOut().println(BackgroundCluster.stop(options.requireData()) + " nodes stopped.");
+        final long stopped = options.notice()
+            .during(() -> "waiting for the nodes to stop", () -> BackgroundCluster.stop(options.requireData()));
+        spec.commandLine().getOut().println(stopped + " nodes stopped.");
         return 0;
     }
 }

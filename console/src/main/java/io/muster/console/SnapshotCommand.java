@@ -82,7 +82,7 @@ public final class SnapshotCommand implements MusterCommand
             final MasterPages masters = MasterPages.of(options.direct().processes());
             options.run(OperationKind.SNAPSHOT, (phase) ->
             {
-                final ClusterSnapshot snapshot = ClusterSnapshot.take(masters, waitMs);
+                final ClusterSnapshot snapshot = ClusterSnapshot.take(masters, waitMs, phase);
                 print(out, snapshot);
                 return snapshot.result();
             });
@@ -99,7 +99,7 @@ public final class SnapshotCommand implements MusterCommand
         {
             change.put("timeoutMs", waitMs);
         }
-        final Operation done = cluster.awaitEnd(cluster.begin(change).operation(), (running) -> {}).requireDone();
+        final Operation done = cluster.awaitEnd(cluster.begin(change).operation()).requireDone();
         out.println(isJson ? JsonFileOption.pretty(done.row()) :
             "All masters that are up have a snapshot: " + done.text("phase") + ".");
     }

@@ -2,6 +2,7 @@ package io.muster.console.cluster;
 
 import io.muster.codecs.OperationKind;
 import io.muster.console.DataFolderOption;
+import io.muster.console.command.WaitNotice;
 import io.muster.console.local.BackgroundCluster;
 import io.muster.console.local.HostsFile;
 import io.muster.console.local.LocalCluster;
@@ -59,7 +60,13 @@ public final class ClusterOption
     /** Returns the cluster as it is now. @throws CodedException NOT_UP, or an error in a file or an option. */
     public Cluster cluster()
     {
-        return isRemote() ? new RemoteCluster(api()) : direct();
+        return isRemote() ? new RemoteCluster(api(), notice()) : direct();
+    }
+
+    /** Returns a notice that prints to the standard error of the command. */
+    public WaitNotice notice()
+    {
+        return new WaitNotice(spec.commandLine().getErr());
     }
 
     /** True if the cluster is behind its admin API. */
@@ -101,10 +108,10 @@ public final class ClusterOption
         }
         if (hosts == null && config != null)
         {
-            return new DirectCluster(MasterPages.of(config).cluster(), () -> hostsFile().cluster());
+            return new DirectCluster(MasterPages.of(config).cluster(), () -> hostsFile().cluster(), notice());
         }
         final LocalCluster all = hosts == null ? BackgroundCluster.find(dataOption.data) : hostsFile().cluster();
-        return new DirectCluster(all, () -> all);
+        return new DirectCluster(all, () -> all, notice());
     }
 
     /** Returns the data directory of {@code up}, or empty if another way names the cluster. */

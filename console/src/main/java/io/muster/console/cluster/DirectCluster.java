@@ -10,6 +10,7 @@ import io.muster.console.cluster.world.Requester;
 import io.muster.console.cluster.world.ShardAddition;
 import io.muster.console.cluster.world.WorldCall;
 import io.muster.console.cluster.world.WorldCalls;
+import io.muster.console.command.WaitNotice;
 import io.muster.console.find.CrashReader;
 import io.muster.console.find.RecordFinder;
 import io.muster.console.find.Records;
@@ -54,11 +55,11 @@ public final class DirectCluster implements Cluster
      * @param cluster has at least the masters.
      * @param listed  returns the masters with the other nodes, or throws a CodedException that says why it cannot.
      */
-    public DirectCluster(final LocalCluster cluster, final Supplier<LocalCluster> listed)
+    public DirectCluster(final LocalCluster cluster, final Supplier<LocalCluster> listed, final WaitNotice notice)
     {
         this.cluster = cluster;
         this.listed = listed;
-        operations = new OperationClient(cluster);
+        operations = new OperationClient(cluster, this::processes, notice);
         world = new WorldCalls(listed, operations);
     }
 
@@ -250,6 +251,18 @@ public final class DirectCluster implements Cluster
     public List<Operation> find(final String where, final int rowsMax)
     {
         return operations.find(where, rowsMax);
+    }
+
+    @Override
+    public long position()
+    {
+        return operations.position();
+    }
+
+    @Override
+    public WaitNotice notice()
+    {
+        return operations.notice();
     }
 
     @Override

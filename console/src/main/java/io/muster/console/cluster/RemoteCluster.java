@@ -3,6 +3,7 @@ package io.muster.console.cluster;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.console.cluster.world.WorldCall;
+import io.muster.console.command.WaitNotice;
 import io.muster.console.operate.Operation;
 import io.muster.console.operate.OperationText;
 
@@ -17,7 +18,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** A cluster behind its admin API. The name of the token is recorded as the operator. */
-record RemoteCluster(AdminClient api) implements Cluster
+record RemoteCluster(AdminClient api, WaitNotice notice) implements Cluster
 {
     private static final int PAGE_MAX = 1_000;
     private static final Pattern PATH_PARAMETER = Pattern.compile("\\{(\\w+)}");
@@ -63,6 +64,12 @@ record RemoteCluster(AdminClient api) implements Cluster
         return new BegunOperation(begun, (listener) -> throwFailure(await(begun, listener)));
     }
 
+    @Override
+    public Operation run(final ObjectNode change)
+    {
+        return notice.during(() -> "waiting for the result from " + api, () -> Cluster.super.run(change));
+    }
+
     /** The last phase of a failed operation is the error that its steps would have thrown in this process. */
     private static Operation throwFailure(final Operation ended)
     {
@@ -99,6 +106,12 @@ record RemoteCluster(AdminClient api) implements Cluster
     }
 
     @Override
+    public long position()
+    {
+        return search(new RecordSearch("operations", "", "newest", 1)).position();
+    }
+
+    @Override
     public Operation cancel(final long id, final String by)
     {
         return operation("POST /v1/operations/" + id + "/cancel", Cluster.arguments());
@@ -106,7 +119,9 @@ record RemoteCluster(AdminClient api) implements Cluster
 
     private Operation operation(final String route, final ObjectNode arguments)
     {
-        return new Operation((ObjectNode)send(route, arguments));
+        final Operation operation = new Operation((ObjectNode)send(route, arguments));
+        OperationText.restarts(operation).forEach(notice::print);
+        return operation;
     }
 
     private JsonNode send(final String route, final ObjectNode arguments)

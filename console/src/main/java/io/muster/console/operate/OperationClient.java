@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.muster.console.command.WaitNotice;
 import io.muster.console.find.RecordFinder;
 import io.muster.console.find.RecordQuery;
 import io.muster.console.find.Replicas;
@@ -16,8 +17,10 @@ import io.muster.node.error.ErrorCode;
 
 import java.security.SecureRandom;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
 
 /**
  * Begins, finds and cancels the operations of a cluster. They are entries of the log, so they survive this process.
@@ -34,11 +37,24 @@ public final class OperationClient implements Operations
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private final LocalCluster cluster;
+    private final WaitNotice notice;
+    private final RestartWatch restarts;
     private final AtomicLong executor = new AtomicLong();
 
+    /** Creates a client for the steps of an operation and for tools. It prints nothing, and looks for no restarts. */
     public OperationClient(final LocalCluster cluster)
     {
         this.cluster = cluster;
+        notice = WaitNotice.NONE;
+        restarts = new RestartWatch(Map::of, notice);
+    }
+
+    /** Creates a client for an operator. @param processes returns the nodes whose restarts a result names. */
+    public OperationClient(final LocalCluster cluster, final Supplier<LocalCluster> processes, final WaitNotice notice)
+    {
+        this.cluster = cluster;
+        this.notice = notice;
+        restarts = new RestartWatch(() -> ProcessRun.readAll(processes.get()), notice);
     }
 
     /** The work of an operation. It throws a CodedException if it fails. */
@@ -62,6 +78,13 @@ public final class OperationClient implements Operations
 
     /** Carries out an operation that {@link #begin} has returned, and records its end. */
     public Operation run(final Operation begun, final OperationSteps steps)
+    {
+        final OperationExecutor execution = new OperationExecutor(this, begun);
+        return notice.during(execution::toString, () -> execution.run(steps));
+    }
+
+    /** Does the same as {@link #run} for steps that show their progress themselves. */
+    public Operation runWithoutNotice(final Operation begun, final OperationSteps steps)
     {
         return new OperationExecutor(this, begun).run(steps);
     }
@@ -93,6 +116,20 @@ public final class OperationClient implements Operations
      */
     public Operation begin(final OperationRequest request)
     {
+        final long id = restarts.watch(request, () -> submit(request));
+        // A replica that replies may not have applied the request yet.
+        Await.within(APPLIED_MS, () -> !find("id=" + id, 1).isEmpty());
+        final Operation operation = find(id);
+        if (operation.state().equals("refused"))
+        {
+            throw refusalOf(operation);
+        }
+        return operation;
+    }
+
+    /** Returns the id of the operation. */
+    private long submit(final OperationRequest request)
+    {
         final JsonNode reply = send("/operations?" + request.query() + switch (request.kind())
         {
             case PROMOTE, DEMOTE, DRAIN, KICK, CLOSE_INSTANCE -> "";
@@ -103,15 +140,7 @@ public final class OperationClient implements Operations
             throw new CodedException(ErrorCode.KEY_REUSED,
                 "the key " + request.key() + " belongs to another operation; nothing was changed");
         }
-        final long id = reply.path("id").asLong();
-        // A replica that replies may not have applied the request yet.
-        Await.within(APPLIED_MS, () -> !find("id=" + id, 1).isEmpty());
-        final Operation operation = find(id);
-        if (operation.state().equals("refused"))
-        {
-            throw refusalOf(operation);
-        }
-        return operation;
+        return reply.path("id").asLong();
     }
 
     private CodedException refusalOf(final Operation refused)
@@ -143,15 +172,31 @@ public final class OperationClient implements Operations
     @Override
     public Operation find(final long id)
     {
-        return find("id=" + id, 1).stream().findFirst().orElseThrow(() -> unknown(id));
+        return restarts.complete(find("id=" + id, 1).stream().findFirst().orElseThrow(() -> unknown(id)));
     }
 
     @Override
     public List<Operation> find(final String where, final int rowsMax)
     {
+        return query(where, rowsMax).rows().stream().map(this::named).toList();
+    }
+
+    @Override
+    public long position()
+    {
+        return query("", 1).position();
+    }
+
+    private RecordFinder query(final String where, final int rowsMax)
+    {
         return new RecordFinder(new Replicas(cluster, masters()))
-            .find(new RecordQuery("operations", where, "newest", false), rowsMax).rows().stream()
-            .map(this::named).toList();
+            .find(new RecordQuery("operations", where, "newest", false), rowsMax);
+    }
+
+    @Override
+    public WaitNotice notice()
+    {
+        return notice;
     }
 
     /** The log knows nodes by their ids, and operators by their names. */
@@ -198,7 +243,8 @@ public final class OperationClient implements Operations
 
     private JsonNode send(final String path)
     {
-        return trySend(path).orElseThrow(this::unconfirmed);
+        return notice.during(() -> "no master has confirmed the request yet", () -> trySend(path))
+            .orElseThrow(this::unconfirmed);
     }
 
     /** The leader may have written the request into the log, even if its reply was lost. */

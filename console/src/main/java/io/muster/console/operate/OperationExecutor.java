@@ -5,7 +5,6 @@ import io.muster.node.Await;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 
-import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -62,8 +61,27 @@ final class OperationExecutor implements OperationProgress
             stop(reports);
             phase(ex.getMessage() == null ? ex.toString() : ex.getMessage());
             end(isCancelled ? "cancelled" : "failed");
+            reportRestarts(ex);
             throw ex;
         }
+        return ended();
+    }
+
+    /** The client names the restarted processes when it first reads the end. They may be the cause of the failure. */
+    private void reportRestarts(final RuntimeException failure)
+    {
+        try
+        {
+            ended();
+        }
+        catch (final CodedException unread)
+        {
+            failure.addSuppressed(unread);
+        }
+    }
+
+    private Operation ended()
+    {
         // A replica that replies may not have applied the end yet.
         Await.within(OperationClient.APPLIED_MS, () -> !client.find(operation.id()).isActive());
         return client.find(operation.id());
@@ -159,8 +177,9 @@ final class OperationExecutor implements OperationProgress
     }
 
     @Override
-    public String toString()
+    public synchronized String toString()
     {
-        return String.format(Locale.ROOT, "%s: %s (%d of %d)", operation, phase, done, total);
+        return operation + (total == 0 ? "" : "  " + done + " of " + total) + "  " +
+            (phase.isEmpty() ? "running" : phase);
     }
 }

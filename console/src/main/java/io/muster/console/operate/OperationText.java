@@ -1,5 +1,6 @@
 package io.muster.console.operate;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.frame.RefusalSentences;
 
@@ -7,13 +8,17 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.regex.Pattern;
 
 /** Sentences about operations. */
 public final class OperationText
 {
     private static final Pattern UNPRINTABLE = Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}]");
+    private static final Set<String> CHANGE_ONE_PROCESS = Set.of("start", "stop", "restart", "replace", "drill");
     private static final DateTimeFormatter TIME =
         DateTimeFormatter.ofPattern("HH:mm", Locale.ROOT).withZone(ZoneId.systemDefault());
 
@@ -54,6 +59,27 @@ public final class OperationText
         final String phase = operation.text("phase");
         return operation.state() + (code.isEmpty() ? "" : ", " + RefusalSentences.of(RefusalCode.valueOf(code))) +
             (phase.isEmpty() ? "" : ", " + phase);
+    }
+
+    /** Returns sentences about the processes that have restarted or stopped, unless that was the operation's aim. */
+    public static List<String> restarts(final Operation ended)
+    {
+        final String aim = CHANGE_ONE_PROCESS.contains(ended.kind()) ? ended.text("target") : "";
+        final List<String> sentences = new ArrayList<>();
+        addNames(sentences, "Restarted during " + ended, ended.row().path("restarted"), aim);
+        addNames(sentences, "No reply since " + ended, ended.row().path("down"), aim);
+        return sentences;
+    }
+
+    private static void addNames(
+        final List<String> sentences, final String heading, final JsonNode names, final String omitted)
+    {
+        final List<String> others =
+            names.valueStream().map(JsonNode::asText).filter((it) -> !it.equals(omitted)).toList();
+        if (!others.isEmpty())
+        {
+            sentences.add(heading + ": " + String.join(", ", others) + ".");
+        }
     }
 
     /** Returns for example {@code 4 of 7}. */

@@ -1,11 +1,12 @@
 package io.muster.console.operate;
 
+import io.muster.console.command.WaitNotice;
 import io.muster.node.Await;
 import io.muster.node.error.CodedException;
-import io.muster.node.error.ErrorCode;
+import org.agrona.concurrent.SystemNanoClock;
 
 import java.util.List;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -31,6 +32,12 @@ public interface Operations
      */
     Operation cancel(long id, String by);
 
+    /** Returns the position of the log that a replica has applied. @throws CodedException REPLICAS_UNREACHABLE. */
+    long position();
+
+    /** Returns the receiver of sentences about long waits, and about processes that have restarted. */
+    WaitNotice notice();
+
     /** Returns the operations that have started and not ended. */
     default List<Operation> findActive()
     {
@@ -41,34 +48,17 @@ public interface Operations
      * Waits until an operation has ended. While the leader changes, no replica may reply, and the wait continues.
      *
      * @param listener receives the operation at an interval until then.
+     * @throws CodedException RESULT_UNKNOWN if no master replies or leads for two minutes.
      */
     default Operation awaitEnd(final Operation begun, final Consumer<Operation> listener)
     {
-        // A replica that is slightly behind may not know a new operation yet.
-        final long knownNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(OperationClient.APPLIED_MS);
-        Operation operation = begun;
-        while (operation.isActive())
-        {
-            listener.accept(operation);
-            Await.delay(POLL_MS);
-            operation = findAgain(operation, System.nanoTime() - knownNs < 0);
-        }
-        return operation;
+        return new OperationWait(this, SystemNanoClock.INSTANCE, Await::delay).awaitEnd(begun, listener);
     }
 
-    private Operation findAgain(final Operation last, final boolean isNew)
+    /** Waits for a command that shows no progress itself. The {@link #notice} receives the progress of a long wait. */
+    default Operation awaitEnd(final Operation begun)
     {
-        try
-        {
-            return find(last.id());
-        }
-        catch (final CodedException ex)
-        {
-            if (ex.error() != ErrorCode.REPLICAS_UNREACHABLE && !(isNew && ex.error() == ErrorCode.OPERATION_UNKNOWN))
-            {
-                throw ex;
-            }
-            return last;
-        }
+        final AtomicReference<Operation> latest = new AtomicReference<>(begun);
+        return notice().during(() -> OperationText.progress(latest.get()), () -> awaitEnd(begun, latest::set));
     }
 }

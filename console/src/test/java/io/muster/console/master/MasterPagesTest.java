@@ -2,11 +2,12 @@ package io.muster.console.master;
 
 import io.muster.console.local.PortBlock;
 import io.muster.node.MasterMembers;
+import io.muster.node.disk.DurableFiles;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.status.AccessToken;
-import io.muster.node.status.HttpPageServer.PageReply;
 import io.muster.node.status.HttpPageServer;
+import io.muster.node.status.HttpPageServer.PageReply;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -15,7 +16,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -59,6 +62,31 @@ class MasterPagesTest
             final CodedException refusal =
                 assertThrows(CodedException.class, () -> masters.command(leader, "/operations"));
             assertEquals("M0201 reason has 200 bytes, at most 160", refusal.getMessage());
+        }
+    }
+
+    @Test
+    void shouldNameTheMasterWhoseSnapshotIsMissing() throws IOException
+    {
+        final Path tokenFile = folder.resolve("token");
+        DurableFiles.writeSecret(tokenFile, AccessToken.random().value());
+        try (HttpPageServer leader = new HttpPageServer("127.0.0.1", 0, AccessToken.read("token", tokenFile));
+            HttpPageServer follower = new HttpPageServer("127.0.0.1", 0, AccessToken.read("token", tokenFile)))
+        {
+            final AtomicLong position = new AtomicLong();
+            leader.getPublic("/replica", (request) -> PageReply.of(200, "application/json",
+                "{\"is_leader\": 1, \"snapshot_position\": " + position.getAndSet(64) + "}"));
+            leader.command("/snapshot", (request) -> PageReply.of(200, "running\n"));
+            follower.getPublic("/replica", (request) -> PageReply.of(200, "application/json", "{}"));
+            List.of(leader, follower).forEach((page) -> page.start(() -> {}));
+            final MasterPages masters = MasterPages.of(MasterMembers.parse(
+                "0=127.0.0.1:" + (leader.port() - STATUS) + ",1=127.0.0.1:" + (follower.port() - STATUS)),
+                tokenFile.toString());
+            final List<String> phases = new ArrayList<>();
+
+            assertEquals("M0326 master-1 has no complete snapshot after 0 s",
+                assertThrows(CodedException.class, () -> ClusterSnapshot.take(masters, 0, phases::add)).getMessage());
+            assertEquals("master-1 has no complete snapshot", phases.get(phases.size() - 1));
         }
     }
 

@@ -56,6 +56,8 @@ public record Operator(Path folder)
     private static final Pattern LATE = Pattern.compile(String.join("|", ErrorCode.NODE_START_TIMEOUT.code(),
         ErrorCode.LEADER_MISSING.code(), ErrorCode.RESULT_UNKNOWN.code(), ErrorCode.REPLICAS_UNREACHABLE.code(),
         ErrorCode.NOBODY_LEADS.code(), "did not become the leader"));
+    private static final Pattern NOTICE =
+        Pattern.compile("(?m)^( *\\d+ s  |\\S+ op-\\d+ waits: |Restarted during |No reply since ).*\\R");
     /** The names of simulated players follow from their seed, so each group of them needs another seed. */
     private static final AtomicLong SEEDS = new AtomicLong(Long.getLong("seed", 1));
     private static final int PROMOTIONS_MAX = 5;
@@ -199,8 +201,8 @@ public record Operator(Path folder)
     String expectError(final int exitStatus, final String beginning, final String command)
     {
         final CommandOutput output = expect(exitStatus, command);
-        assertTrue(output.err().startsWith("muster: " + beginning), output::toString);
-        return output.err();
+        assertTrue(output.error().startsWith("muster: " + beginning), output::toString);
+        return output.error();
     }
 
     /** Runs a command as on another machine. */
@@ -225,7 +227,13 @@ public record Operator(Path folder)
     {
         public boolean hasError(final ErrorCode error)
         {
-            return err.startsWith("muster: " + error.code());
+            return error().startsWith("muster: " + error.code());
+        }
+
+        /** Returns standard error without the lines about long waits and restarts, which precede an error. */
+        String error()
+        {
+            return NOTICE.matcher(err).replaceAll("");
         }
     }
 
@@ -236,7 +244,7 @@ public record Operator(Path folder)
 
     private static CommandOutput require(final int exitStatus, final String command, final CommandOutput output)
     {
-        if (output.exitStatus() != exitStatus && LATE.matcher(output.err()).find())
+        if (output.exitStatus() != exitStatus && LATE.matcher(output.error()).find())
         {
             throw new WaitTimeoutException(command + ": " + output);
         }

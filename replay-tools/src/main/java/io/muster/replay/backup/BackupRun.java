@@ -113,6 +113,10 @@ public final class BackupRun
     {
         MasterPages.leaderOf(masters.readAll());
         // The newest snapshot of the source must be complete, because it is copied.
+        if (masters.readAll().stream().anyMatch(MasterPage::isWritingSnapshot))
+        {
+            progress.accept("waiting for a snapshot that is being written");
+        }
         if (!Await.within(SNAPSHOT_WAIT_MS, () -> masters.readAll().stream().noneMatch(MasterPage::isWritingSnapshot)))
         {
             throw ErrorCode.RESULT_UNKNOWN.exception("a master has been writing a snapshot for ten minutes");

@@ -117,7 +117,8 @@ public final class ShardAddition
      */
     public Operation run(final Consumer<String> listener)
     {
-        return !isExecutor ? operation : operations.run(operation, (begun, progress) -> addAndMove(progress, listener));
+        return !isExecutor ? operation :
+            operations.runWithoutNotice(operation, (begun, progress) -> addAndMove(progress, listener));
     }
 
     private String addAndMove(final OperationProgress progress, final Consumer<String> listener)

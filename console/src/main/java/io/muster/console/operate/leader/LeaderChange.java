@@ -2,6 +2,7 @@ package io.muster.console.operate.leader;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.console.cluster.Cluster;
+import io.muster.console.cluster.DirectCluster;
 import io.muster.console.command.JsonFileOption;
 import io.muster.console.local.LocalCluster;
 import io.muster.console.local.LocalNode;
@@ -32,13 +33,16 @@ final class LeaderChange
     private final LeaderChangeOptions options;
     private final PrintWriter out;
     private final LocalCluster cluster;
+    private final OperationClient operations;
     private final LeaderChangeChecks checks;
 
     private LeaderChange(final LeaderChangeOptions options, final PrintWriter out)
     {
         this.options = options;
         this.out = out;
-        cluster = options.cluster.direct().processes();
+        final DirectCluster direct = options.cluster.direct();
+        cluster = direct.processes();
+        operations = direct.operations();
         checks = new LeaderChangeChecks(options, () -> MasterStates.read(cluster), this::runningOperation);
     }
 
@@ -73,7 +77,7 @@ final class LeaderChange
         }
         final Operation begun = remote.begin(request).operation();
         return options.isDetached ? begun(options, begun.id()) :
-            ended(options, remote.awaitEnd(begun, (running) -> {}).requireDone());
+            ended(options, remote.awaitEnd(begun).requireDone());
     }
 
     private static String ended(final LeaderChangeOptions options, final Operation change)
@@ -89,7 +93,7 @@ final class LeaderChange
 
     private void run(final String target)
     {
-        final MasterStates states = checks.await(target);
+        final MasterStates states = awaitPossible(target);
         final String leader = states.leader().name();
         if (options.isDryRun)
         {
@@ -107,14 +111,14 @@ final class LeaderChange
         final LeaderChangeRequest request = request(target);
         if (options.isDetached)
         {
-            checks.await(target);
+            awaitPossible(target);
             out.println(begun(options, request.begin()));
             return;
         }
         if (options.cluster.data().isEmpty())
         {
             // The probe needs the cluster's key, and an address of this machine that the masters reach.
-            checks.await(target);
+            awaitPossible(target);
             request.begin();
             request.awaitLeader();
             out.println(ended(options, request.operation()));
@@ -122,7 +126,7 @@ final class LeaderChange
         }
         try (ControlProbe probeOrNull = states.areProbesAnswered() ? probe() : null)
         {
-            checks.await(target);
+            awaitPossible(target);
             final long beginNs = System.nanoTime();
             final long id = request.begin();
             final String newLeader = request.awaitLeader();
@@ -130,8 +134,13 @@ final class LeaderChange
             final long gapMs = probeOrNull == null ? request.durationMs() : commands.longestMs();
             report(new LeaderChangeResult(id, leader, newLeader, states.term(),
                 MasterStates.read(cluster).term(), gapMs, commands.resent(), commands.unanswered(),
-                probeOrNull != null), System.nanoTime() - beginNs);
+                probeOrNull != null), request.operation(), System.nanoTime() - beginNs);
         }
+    }
+
+    private MasterStates awaitPossible(final String target)
+    {
+        return operations.notice().during(checks::obstacle, () -> checks.await(target));
     }
 
     private void reportCheck(final MasterStates states)
@@ -163,14 +172,14 @@ final class LeaderChange
         final String named = target == null ? options.expectedLeader : target;
         final LocalNode node = cluster.nodes(ProcessKind.MASTER).stream()
             .filter((master) -> master.name().equals(named)).findFirst().orElseThrow();
-        return target == null ? LeaderChangeRequest.demote(cluster, node, options.reason) :
-            LeaderChangeRequest.promote(cluster, node, options.reason);
+        return (target == null ? LeaderChangeRequest.demote(cluster, node, options.reason) :
+            LeaderChangeRequest.promote(cluster, node, options.reason)).through(operations);
     }
 
     /** Returns a description of an operation that prevents the change, if there is one. */
     private Optional<String> runningOperation()
     {
-        return new OperationClient(cluster).findActive().stream().filter((operation) ->
+        return operations.findActive().stream().filter((operation) ->
             LOCKING.contains(operation.kind()) || operation.text("target").startsWith("master-"))
             .findFirst().map(OperationText::describe);
     }
@@ -196,11 +205,11 @@ final class LeaderChange
         return Confirmation.ask("Make " + next + " the leader? Games continue; logins and joins wait for about 0.3 s.");
     }
 
-    private void report(final LeaderChangeResult result, final long durationNs)
+    private void report(final LeaderChangeResult result, final Operation ended, final long durationNs)
     {
         if (options.isJson)
         {
-            out.println(JsonFileOption.pretty(result.json()));
+            out.println(JsonFileOption.pretty(result.json().setAll(ended.row().deepCopy().retain("restarted", "down"))));
             return;
         }
         out.printf(Locale.ROOT, "%s leads (term %d), %.1f s after the request.%n",

@@ -27,6 +27,7 @@ final class LeaderChangeChecks
     private final LeaderChangeOptions options;
     private final Supplier<MasterStates> reader;
     private final Supplier<Optional<String>> runningOperation;
+    private volatile String obstacle = "the masters have not replied yet";
 
     /**
      * @param reader           reads the current states.
@@ -66,9 +67,16 @@ final class LeaderChangeChecks
                 {
                     throw refusal;
                 }
+                obstacle = refusal.getMessage();
             }
             Await.delay(RETRY_MS);
         }
+    }
+
+    /** Returns the reason for which {@link #await} waits. Any thread may call this. */
+    String obstacle()
+    {
+        return "waiting: " + obstacle;
     }
 
     private void check(final MasterStates states, final String target)
@@ -110,8 +118,7 @@ final class LeaderChangeChecks
     {
         if (!master.isInService() && !isOptional)
         {
-            throw new CodedException(ErrorCode.MASTER_DOWN, master.name() +
-                (master.statusOrNull() == null ? " does not reply" : " does not follow the leader yet") +
+            throw new CodedException(ErrorCode.MASTER_DOWN, master.name() + master.absence() +
                 "; a change of the leader would now take as long as a crash");
         }
     }

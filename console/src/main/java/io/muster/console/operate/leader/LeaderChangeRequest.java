@@ -28,9 +28,9 @@ public final class LeaderChangeRequest
     private final OperationRequest request;
     private Operation operation;
 
-    private LeaderChangeRequest(final LocalCluster cluster, final OperationRequest request)
+    private LeaderChangeRequest(final OperationClient client, final OperationRequest request)
     {
-        client = new OperationClient(cluster);
+        this.client = client;
         this.request = request.withTimeout(TIMEOUT);
     }
 
@@ -38,14 +38,20 @@ public final class LeaderChangeRequest
     public static LeaderChangeRequest promote(final LocalCluster cluster, final LocalNode target, final String reason)
     {
         return new LeaderChangeRequest(
-            cluster, OperationRequest.of(OperationKind.PROMOTE, OperationTarget.of(target), reason));
+            new OperationClient(cluster), OperationRequest.of(OperationKind.PROMOTE, OperationTarget.of(target), reason));
     }
 
     /** Returns a request to make any other master the leader. */
     public static LeaderChangeRequest demote(final LocalCluster cluster, final LocalNode leader, final String reason)
     {
         return new LeaderChangeRequest(
-            cluster, OperationRequest.of(OperationKind.DEMOTE, OperationTarget.of(leader), reason));
+            new OperationClient(cluster), OperationRequest.of(OperationKind.DEMOTE, OperationTarget.of(leader), reason));
+    }
+
+    /** Returns the same request, which another client sends. */
+    LeaderChangeRequest through(final OperationClient other)
+    {
+        return new LeaderChangeRequest(other, request);
     }
 
     /**
@@ -87,7 +93,9 @@ public final class LeaderChangeRequest
      */
     public String awaitLeader()
     {
-        if (!Await.within(RESULT_MS, () -> read(() -> client.find(operation.id())) && !operation.isActive()))
+        final Operation begun = operation;
+        if (!client.notice().during(() -> begun + "  waiting for the election",
+            () -> Await.within(RESULT_MS, () -> read(() -> client.find(begun.id())) && !operation.isActive())))
         {
             throw new CodedException(ErrorCode.RESULT_UNKNOWN, operation + " has no result yet");
         }

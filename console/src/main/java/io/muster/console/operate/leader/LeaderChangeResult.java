@@ -1,7 +1,7 @@
 package io.muster.console.operate.leader;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 
 /**
  * The result of a change of the leader. The names are the keys of its JSON form.
@@ -25,7 +25,7 @@ record LeaderChangeResult(
     int commandsLost,
     boolean isProbed)
 {
-    JsonNode json()
+    ObjectNode json()
     {
         return new ObjectMapper().valueToTree(this);
     }

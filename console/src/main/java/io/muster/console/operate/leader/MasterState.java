@@ -16,6 +16,13 @@ record MasterState(String name, NodeStatus statusOrNull, boolean isInService)
         return statusOrNull != null && statusOrNull.isLeader();
     }
 
+    /** Returns the end of a sentence about a master that is not in service. */
+    String absence()
+    {
+        return statusOrNull == null ? " does not reply" :
+            statusOrNull.values().has("problem") ? " keeps failing" : " does not follow the leader yet";
+    }
+
     /** Returns a value of the status page; 0 without a reply. */
     long number(final String name)
     {

@@ -92,11 +92,11 @@ public final class LeaveCommand implements MusterCommand
         });
         if (memberId.isEmpty())
         {
-            node.drain(nodeId);
+            options.notice().whileRunning(node::obstacle, () -> node.drain(nodeId));
         }
         else
         {
-            node.handOver(Integer.parseInt(memberId));
+            options.notice().whileRunning(node::obstacle, () -> node.handOver(Integer.parseInt(memberId)));
         }
         return 0;
     }

@@ -24,7 +24,7 @@ final class LeavingNode
 {
     /** The failures after which a drain can succeed a moment later. */
     private static final Set<ErrorCode> TEMPORARY = Set.of(ErrorCode.NOBODY_LEADS, ErrorCode.REPLICAS_UNREACHABLE,
-        ErrorCode.OPERATION_RUNNING, ErrorCode.OPERATIONS_FULL);
+        ErrorCode.OPERATION_RUNNING, ErrorCode.OPERATIONS_FULL, ErrorCode.RESULT_UNKNOWN);
     private static final long RETRY_MS = 250;
 
     private final LocalCluster cluster;
@@ -32,6 +32,7 @@ final class LeavingNode
     private final String reason;
     private final Consumer<String> out;
     private final long beginNs = System.nanoTime();
+    private volatile String obstacle = "the node cannot stop yet";
 
     /** @param out receives a line for each step. */
     LeavingNode(final LocalCluster cluster, final Duration grace, final String reason, final Consumer<String> out)
@@ -40,6 +41,12 @@ final class LeavingNode
         this.grace = grace;
         this.reason = reason;
         this.out = out;
+    }
+
+    /** Returns the reason for which the node waits. Any thread may call this. */
+    String obstacle()
+    {
+        return "waiting: " + obstacle;
     }
 
     private Duration left()
@@ -71,6 +78,7 @@ final class LeavingNode
                 {
                     throw ex;
                 }
+                obstacle = ex.getMessage();
             }
             Await.delay(RETRY_MS);
         }
@@ -88,6 +96,7 @@ final class LeavingNode
                 throw new CodedException(
                     ErrorCode.QUORUM_NEEDED, master + " cannot stop without harm: " + problem);
             }
+            obstacle = problem;
             Await.delay(RETRY_MS);
             problem = problemOf(master);
         }

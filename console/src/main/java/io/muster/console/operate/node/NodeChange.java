@@ -6,7 +6,6 @@ import io.muster.console.local.NodeStatus;
 import io.muster.console.local.ProcessKind;
 import io.muster.console.operate.DrainOptions;
 import io.muster.console.operate.Operation;
-import io.muster.console.operate.OperationClient;
 import io.muster.console.operate.OperationProgress;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
@@ -50,7 +49,8 @@ public final class NodeChange
         }
         if (control.cluster().leader().isEmpty())
         {
-            new NodeSteps(control, OperationProgress.NONE, NodeOperation.TIMEOUT).restart(node, build);
+            options.cluster.notice().whileRunning(() -> "wait until " + node + " is ready",
+                () -> new NodeSteps(control, OperationProgress.NONE, NodeOperation.TIMEOUT).restart(node, build));
         }
         else
         {
@@ -119,7 +119,7 @@ public final class NodeChange
 
     private void run(final NodeOperation change)
     {
-        final Operation ended = new OperationClient(control.cluster()).run(change.request(), change.steps());
+        final Operation ended = options.operations(control).run(change.request(), change.steps());
         options.onEnded(ended);
         if (!ended.isDone())
         {

@@ -9,6 +9,7 @@ import io.muster.console.command.ProgressLine;
 import io.muster.console.local.BackgroundCluster;
 import io.muster.console.operate.Confirmation;
 import io.muster.console.operate.Operation;
+import io.muster.console.operate.OperationClient;
 import io.muster.console.operate.OperationRequest;
 import io.muster.node.error.ErrorCode;
 import picocli.CommandLine.Mixin;
@@ -117,6 +118,12 @@ public final class NodeOptions
             throw ErrorCode.HOST_REFUSED.exception("no host agent runs; the cluster was started with --no-restart");
         }
         return new HostedNodes(cluster.hostsFile(), OperationRequest.operator(), reason);
+    }
+
+    /** Returns a client that shows long waits, and names the processes that have restarted. */
+    OperationClient operations(final HostedNodes control)
+    {
+        return new OperationClient(control.cluster(), control::cluster, cluster.notice());
     }
 
     /** Returns the reason of the operator, or an empty text. */

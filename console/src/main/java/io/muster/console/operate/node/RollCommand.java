@@ -157,7 +157,7 @@ public final class RollCommand implements MusterCommand
             return;
         }
         final NodeOperation roll = roll(plan);
-        report(client().run(roll.request(), roll.steps()));
+        report(options.operations(control).run(roll.request(), roll.steps()));
     }
 
     private OperationClient client()
@@ -193,7 +193,7 @@ public final class RollCommand implements MusterCommand
         final RollPlan plan = parsed.withTimes(settleOf(parsed.settle()), graceOf(parsed));
         if (earlier.isActive())
         {
-            report(client().resume(resumedId, roll(plan).steps()));
+            report(options.operations(control).resume(resumedId, roll(plan).steps()));
         }
         else
         {
