@@ -39,7 +39,9 @@ function progressOf({ data, problem }, isCancellation)
     const operation = isActive(data) && world.cluster && read('/v1/operations/' + data.id, CHECK_MS).data || data;
     return {
         kind: isActive(operation) ? 'busy' : ['done', 'cancelled'].includes(operation.state) ? 'ok' : 'bad',
-        text: [`${operation.name}: ${operation.state}`, operation.code, operation.phase].filter(Boolean).join(', ')
+        text: [`${operation.name}: ${operation.state}`, operation.code, operation.phase,
+            operation.restarted?.length && 'restarted: ' + operation.restarted.join(' '),
+            operation.down?.length && 'no reply: ' + operation.down.join(' ')].filter(Boolean).join(', ')
     };
 }
 
@@ -203,17 +205,24 @@ const closeInstance = id => askBefore(() =>
     };
 });
 
+/** The field of the cluster's summary that each limit bounds. */
+const COUNTED = { 'master.usersMax': 'users', 'master.instancesMax': 'instances', 'master.nodesMax': 'nodes' };
+
 const changeSetting = name => askBefore(({ value = '' }) =>
 {
     const setting = read('/v1/settings', Infinity).data?.items.find(row => row.name === name);
     const range = setting?.range.replace(/^.*?, /, '');
+    const used = COUNTED[name] && read('/v1/cluster', CHECK_MS).data?.[COUNTED[name]];
+    const isBelowUse = Number(value) > 0 && Number(value) < used;
     return {
         title: 'Change ' + name,
-        notice: setting && `${capitalized(setting.purpose)}. It is ${setting.value} now.`,
+        notice: isBelowUse ? `The cluster has ${used} ${COUNTED[name]}. They stay, but new ones are refused.` :
+            setting && `${capitalized(setting.purpose)}. It is ${setting.value} now.`,
         fields: html`<label class="field">New value<input name="value" maxlength="64" autocomplete="off"></label>`,
         checks: [leaderCheck(), [value ? true : undefined, 'There is a new value', range]],
         steps: ['All masters apply the value at the same position of the log.'],
         keeps: ['No process restarts.'],
+        typed: isBelowUse && name,
         command: `./muster settings set ${name} ${value || 'VALUE'}`,
         request: { kind: 'change-setting', target: name, value }
     };

@@ -13,6 +13,12 @@ public final class Confirmation
     {
     }
 
+    /** True if input and output are a terminal. */
+    public static boolean isPossible()
+    {
+        return System.console() != null;
+    }
+
     /** Returns true if the operator agrees. @throws CodedException CONFIRMATION_MISSING without a terminal. */
     public static boolean ask(final String question)
     {

@@ -1,9 +1,11 @@
 package io.muster.console.settings;
 
 import io.muster.console.cluster.Cluster;
+import io.muster.console.cluster.ClusterCall;
 import io.muster.console.cluster.ClusterOption;
 import io.muster.console.command.JsonFileOption;
 import io.muster.console.command.MusterCommand;
+import io.muster.console.operate.Confirmation;
 import io.muster.console.operate.Operation;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -18,7 +20,9 @@ import picocli.CommandLine.Spec;
     header = "Change a setting of the cluster.",
     description = {
         "All masters use the new value from the same entry of the log on, and no process restarts. The change is" +
-            " recorded: see `muster find operations`. For a setting of one process, the command names the file to edit."
+            " recorded: see `muster find operations`. For a setting of one process, the command names the file to edit.",
+        "",
+        "On a terminal the command asks before it sets a limit below the number in use. Elsewhere it prints a warning."
     },
     exitCodeList = {
         "0:the new value is in force",
@@ -48,17 +52,33 @@ public final class SetSettingCommand implements MusterCommand
         description = "recorded with the operation, at most 160 bytes")
     private String reason;
 
+    @Option(names = {"-y", "--yes"}, description = "do not ask for a confirmation")
+    private boolean isConfirmed;
+
     @Option(names = "--json", description = "print the operation as JSON")
     private boolean isJson;
 
     @Override
     public Integer call()
     {
-        final Operation change =
-            options.cluster().run(Cluster.change("change-setting", name, reason).put("value", value));
+        final Cluster cluster = options.cluster();
+        if (!LoweredLimit.warning(name, value, () -> cluster.call(ClusterCall.SUMMARY, Cluster.arguments()))
+            .map(this::confirm).orElse(true))
+        {
+            spec.commandLine().getOut().println(isJson ? "{}" : "Nothing was changed.");
+            return 0;
+        }
+        final Operation change = cluster.run(Cluster.change("change-setting", name, reason).put("value", value));
         final String before = options.isRemote() ? "" : "; it was " + change.text("phase").split(" -> ")[0];
         spec.commandLine().getOut()
             .println(isJson ? JsonFileOption.pretty(change.row()) : name + " is now " + value + before + ".");
         return 0;
+    }
+
+    /** Scripts of earlier releases have no --yes, so the change is made if nobody can be asked. */
+    private boolean confirm(final String warning)
+    {
+        options.notice().print(warning);
+        return isConfirmed || !Confirmation.isPossible() || Confirmation.ask("Set " + name + " to " + value + "?");
     }
 }

@@ -1,0 +1,2 @@
+/** Tests of the commands about settings. */
+package io.muster.console.settings;
