@@ -20,9 +20,10 @@ import picocli.CommandLine.Spec;
     header = "Change a setting of the cluster.",
     description = {
         "All masters use the new value from the same entry of the log on, and no process restarts. The change is" +
-            " recorded: see `muster find operations`. For a setting of one process, the command names the file to edit.",
+            " recorded: see `muster find operations`. For a setting of one process, the command names the file to" +
+            " edit.",
         "",
-        "On a terminal the command asks before it sets a limit below the number in use. Elsewhere it prints a warning."
+        "On a terminal the command asks before it sets a limit below the number in use. Elsewhere it only warns."
     },
     exitCodeList = {
         "0:the new value is in force",

@@ -182,6 +182,7 @@ class ClusterCommandsIT
         assertEquals(other, result.path("to").asText(), result::toString);
         assertTrue(result.path("termAfter").asLong() > result.path("termBefore").asLong(), result::toString);
         assertTrue(result.path("gapMs").asLong() > 0 && result.path("commandsLost").asInt(-1) == 0, result::toString);
+        assertEquals("[]", result.path("restarted").toString());
 
         expectRefusal("M0302 " + other + " leads already", 4, "promote", other);
         expectRefusal("M0309 ", 4, "promote", leader, "--expect-term", "0");

@@ -51,6 +51,7 @@ class NodeOperationsIT
     {
         final JsonNode stop = new ObjectMapper().readTree(operator.run("stop master-0 --yes --json"));
         assertEquals("stop done", stop.path("kind").asText() + " " + stop.path("state").asText());
+        assertTrue(stop.path("down").toString().contains("master-0"), stop::toString);
         assertFalse(cluster().node(ProcessKind.MASTER, 0).isAlive());
 
         operator.expectError(4, "M0322 master-0 is not ready, so master-1 must run", "stop master-1 --yes");

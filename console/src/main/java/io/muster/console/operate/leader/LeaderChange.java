@@ -209,7 +209,8 @@ final class LeaderChange
     {
         if (options.isJson)
         {
-            out.println(JsonFileOption.pretty(result.json().setAll(ended.row().deepCopy().retain("restarted", "down"))));
+            final ObjectNode restarts = ended.row().deepCopy().retain("restarted", "down");
+            out.println(JsonFileOption.pretty(result.json().setAll(restarts)));
             return;
         }
         out.printf(Locale.ROOT, "%s leads (term %d), %.1f s after the request.%n",

@@ -37,15 +37,15 @@ public final class LeaderChangeRequest
     /** Returns a request to make a master the leader. */
     public static LeaderChangeRequest promote(final LocalCluster cluster, final LocalNode target, final String reason)
     {
-        return new LeaderChangeRequest(
-            new OperationClient(cluster), OperationRequest.of(OperationKind.PROMOTE, OperationTarget.of(target), reason));
+        return new LeaderChangeRequest(new OperationClient(cluster),
+            OperationRequest.of(OperationKind.PROMOTE, OperationTarget.of(target), reason));
     }
 
     /** Returns a request to make any other master the leader. */
     public static LeaderChangeRequest demote(final LocalCluster cluster, final LocalNode leader, final String reason)
     {
-        return new LeaderChangeRequest(
-            new OperationClient(cluster), OperationRequest.of(OperationKind.DEMOTE, OperationTarget.of(leader), reason));
+        return new LeaderChangeRequest(new OperationClient(cluster),
+            OperationRequest.of(OperationKind.DEMOTE, OperationTarget.of(leader), reason));
     }
 
     /** Returns the same request, which another client sends. */
