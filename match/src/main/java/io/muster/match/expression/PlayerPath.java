@@ -147,6 +147,17 @@ public final class PlayerPath implements Expression
         return free;
     }
 
+    public int[] teams()
+    {
+        return teams.clone();
+    }
+
+    /** True if it reads an attribute, and the players of a party keep their own values of it. */
+    public boolean hasOwnValues()
+    {
+        return attribute != null && fold == PartyFold.NONE;
+    }
+
     public int groups()
     {
         return isByTeam ? teams.length : 1;

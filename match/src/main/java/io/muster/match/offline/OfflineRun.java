@@ -9,12 +9,12 @@ import io.muster.match.report.QueueStatistics;
 import io.muster.match.ticket.Member;
 import io.muster.match.ticket.Ticket;
 import org.agrona.collections.Long2LongHashMap;
+import org.agrona.collections.Long2ObjectHashMap;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Deque;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,9 +35,9 @@ public final class OfflineRun
     public final QueueStatistics statistics;
     private final PriorityQueue<Deadline> deadlines =
         new PriorityQueue<>(Comparator.comparingLong(Deadline::timeMs).thenComparingLong((it) -> it.first.userId));
-    private final Map<Long, String> names = new HashMap<>();
     /** The number of each user's last match, for the rule {@code noRematch}. */
     private final Long2LongHashMap lastMatches = new Long2LongHashMap(0);
+    private final Long2ObjectHashMap<String> names = new Long2ObjectHashMap<>();
     private final QueueDefinition definition;
     private final TicketPool pool;
     private final Explainer explainer;
@@ -76,7 +76,7 @@ public final class OfflineRun
         explainer = new Explainer(definition.rules, pool, names::get);
     }
 
-    /** @param progress receives the number of tickets that have arrived. */
+    /** @param progress receives the number of tickets that have an outcome. */
     public OfflineRun run(final List<RecordedTicket> tickets, final IntConsumer progress)
     {
         final Deque<RecordedTicket> arrivals =
@@ -90,9 +90,19 @@ public final class OfflineRun
             }
             expire();
             pass();
-            progress.accept(tickets.size() - arrivals.size());
+            progress.accept(tickets.size() - arrivals.size() - pool.waiting());
+            skipIdlePasses(arrivals.isEmpty() ? Long.MAX_VALUE : arrivals.peek().createdMs());
         }
         return this;
+    }
+
+    private void skipIdlePasses(final long arrivalMs)
+    {
+        if (pool.waiting() > 0)
+        {
+            final long dueMs = Math.min(Math.min(arrivalMs, deadlines.peek().timeMs), pool.idleUntilMs());
+            nowMs += dueMs > nowMs ? (dueMs - nowMs - 1) / PASS_MS * PASS_MS : 0;
+        }
     }
 
     private void add(final RecordedTicket source)
@@ -154,6 +164,7 @@ public final class OfflineRun
                     lastMatches.put(match.member(team, i).userId, matches.size() + 1);
                 }
             }
+            teams.replaceAll((team, players) -> List.copyOf(players));
             matches.add(new MadeMatch(nowMs, teams, matches.size() < explainedMax ? explainer.ofMatch(match, nowMs) :
                 List.of()));
             statistics.onMatch(match, nowMs);

@@ -1,133 +1,234 @@
 package io.muster.match.pool;
 
 import io.muster.match.rule.MatchShape;
-import io.muster.match.rule.Rule;
 import io.muster.match.rule.RuleSet;
 import io.muster.match.ticket.Lineup;
 import io.muster.match.ticket.Ticket;
+import io.muster.match.ticket.Ticket.NextSearch;
 
-import java.util.List;
 import java.util.function.Predicate;
 
 /**
  * Searches the fullest match that contains one ticket, the anchor. It adds candidates to teams depth first, and
  * abandons a lineup as soon as a rule can no longer hold.
  * <p>
- * The search is exhaustive in pools of up to eight tickets. In larger ones its steps are limited. A quick search sees
- * only nearby tickets. A deep one sees all, and restarts with shuffled candidates.
+ * The search is exhaustive in pools of up to eight tickets. In larger ones its {@link Effort} limits the steps. If the
+ * rules have roles and the preferred order of the candidates gives no match, it tries each region again with the scarce
+ * roles first.
  */
 final class MatchSearch
 {
+    /** The limits of a search. */
+    enum Effort
+    {
+        /** As {@code QUICK}, but any match will do, and it may be younger than the stage. */
+        PROBE,
+        /** Sees only the best candidates. */
+        QUICK,
+        /** Has a step for each ticket of the pool. */
+        WIDE,
+        /** Has many more steps, and restarts with shuffled candidates. */
+        DEEP
+    }
+
     private static final int EXHAUSTIVE_TICKETS_MAX = 8;
     private static final int EXHAUSTIVE_STEPS = 1_000_000;
     private static final int BATCH_STEPS = 4_000;
     private static final int STEPS_PER_PLAYER = 16;
+    /** The steps for each player before a search turns to the scarce roles. */
+    private static final int PREFERRED_STEPS_PER_PLAYER = 4;
+    /** Candidates that count as one step if their size, region or roles exclude them without a test of the rules. */
+    private static final int SKIPS_PER_STEP = 4;
+    private static final int SINGLES_PER_PLAYER = 2;
+    private static final int DEEP_SINGLES_PER_PLAYER = 16;
     private static final int RESTARTS = 4;
     private static final int REPAIRS_MAX = 4;
 
+    final RoleSupply supply = new RoleSupply();
+    final Candidates candidates;
     private final Predicate<Lineup> isMatch = this::isMatch;
-    private final Predicate<Lineup> mayBecomeMatch = this::mayBecomeMatch;
+    private final Predicate<Lineup> mayBecomeMatch = (partial) -> this.rules.mayHold(partial, this.stage);
     private final RuleSet ruleSet;
     private final MatchShape shape;
     private final KeyIndex index;
-    private final Candidates candidates;
     private final TeamBalancer balancer;
     private final Lineup lineup;
     private final Lineup trial;
     private final Lineup best;
+    private final int capacity;
     private final int visitsMax;
-    private List<Rule> rules;
+    private AppliedRules rules;
+    private Ticket anchor;
+    private Effort effort;
     private int stage;
     private int playersMax;
-    private int stepsLeft;
+    private long skipsLeft;
     private int repairsLeft;
     private long work;
     private long workEnd;
-    private boolean isCutOff;
+    private long searches;
+    private boolean isBatchThorough = true;
+    private boolean hasBrokenRule;
+    private NextSearch next;
 
     MatchSearch(final RuleSet ruleSet, final KeyIndex index)
     {
         this.ruleSet = ruleSet;
         this.index = index;
         shape = ruleSet.shape;
-        rules = ruleSet.rules;
         candidates = new Candidates(ruleSet, index);
         balancer = new TeamBalancer(ruleSet);
         lineup = ruleSet.newLineup();
         trial = ruleSet.newLineup();
         best = ruleSet.newLineup();
-        visitsMax = Candidates.BATCH_MAX + STEPS_PER_PLAYER * ruleSet.playersMax();
-    }
-
-    /** Returns the number of neighbours that a quick search sees. */
-    int visitsMax()
-    {
-        return visitsMax;
+        capacity = ruleSet.playersMax();
+        visitsMax = Candidates.BATCH_MAX + STEPS_PER_PLAYER * capacity;
     }
 
     /** Returns a measure of all work so far, which unlike time is the same in every run. */
     long work()
     {
-        return work + candidates.visits();
+        return work + candidates.work();
     }
 
-    /** True if the last search ended at a limit, so that a deep one may find more. */
-    boolean isCutOff()
+    long searches()
     {
-        return isCutOff;
+        return searches;
     }
 
-    /** Applies other rules from now on, for explanations. */
-    void use(final List<Rule> newRules)
+    /** Returns the search that may find what the last one has missed at its limits. */
+    NextSearch next()
     {
-        rules = newRules;
+        return next;
+    }
+
+    /** Sets whether a quick search in a pool of one batch has the steps of a deep one. */
+    void setBatchThorough(final boolean isThorough)
+    {
+        isBatchThorough = isThorough;
     }
 
     /**
      * Searches with the limits of a stage.
      *
-     * @param deepSeed 0 for a quick search.
      * @return the match, valid until the next search, or null.
      */
-    Lineup find(final Ticket anchor, final int newStage, final long deepSeed, final long workMax)
+    Lineup find(final AppliedRules applied, final Ticket newAnchor, final int newStage, final Effort newEffort,
+        final long workMax)
     {
+        rules = applied;
+        anchor = newAnchor;
         stage = newStage;
-        workEnd = work + workMax;
+        effort = newEffort;
+        workEnd = work() + workMax;
+        searches++;
+        next = NextSearch.NONE;
         best.clear();
         playersMax = Math.min(shape.playersMax(stage), anchor.isBackfill() ? anchor.players + anchor.seatsFree :
             Integer.MAX_VALUE);
-        candidates.begin(anchor, stage, deepSeed == 0 ? visitsMax : Integer.MAX_VALUE, rules == ruleSet.rules);
-        for (int run = 0; run == 0 || deepSeed != 0 && run <= RESTARTS && best.count() == 0 && stepsLeft <= 0; run++)
+        candidates.prepare(rules, anchor, stage, keepsOrder());
+        final int regions = candidates.suppliedRegions();
+        if (regions != 0)
         {
-            if (run > 0)
-            {
-                candidates.shuffle(deepSeed * RESTARTS + run);
-            }
-            stepsLeft = stepsFor(index.order.count, deepSeed != 0);
-            repairsLeft = REPAIRS_MAX;
-            lineup.clear();
-            place(anchor, 0);
+            searchIn(regions);
         }
-        isCutOff = stepsLeft <= 0 || candidates.isCutOff();
         if (best.count() == 0)
         {
             return null;
         }
-        balancer.balance(best, isMatch, false);
+        if (effort != Effort.PROBE)
+        {
+            balancer.balance(best, rules.roles, ruleSet.stageOf(best), isMatch, false);
+        }
         return best;
     }
 
-    private int stepsFor(final int tickets, final boolean isDeep)
+    /** A probe for roles asks only whether there is a match, and the nearest keys give one soonest. */
+    private boolean keepsOrder()
     {
-        if (tickets <= Candidates.BATCH_MAX)
-        {
-            return tickets <= EXHAUSTIVE_TICKETS_MAX ? EXHAUSTIVE_STEPS : visitsMax + BATCH_STEPS;
-        }
-        return isDeep ? visitsMax + BATCH_STEPS + tickets * lineup.teamCount() : visitsMax;
+        return effort != Effort.PROBE || rules.roles.count() == 0;
     }
 
-    /** Tries a ticket in each team, with the candidates from a position on. */
-    private void place(final Ticket ticket, final int position)
+    private void searchIn(final int regions)
+    {
+        final int tickets = index.order.count;
+        final long steps = stepsFor(tickets);
+        final boolean usesRoles = rules.roles.count() > 0 && tickets > EXHAUSTIVE_TICKETS_MAX;
+        final boolean isBrief =
+            usesRoles && effort != Effort.DEEP && (ruleSet.algorithm.orders().isEmpty() || !keepsOrder());
+        final boolean testsPairs = playersMax > 2 && rules.canTestPairs(anchor);
+        candidates.testPairs(testsPairs && !isBrief);
+        beginCandidates(regions);
+        run(regions, isBrief ? PREFERRED_STEPS_PER_PLAYER * capacity : steps);
+        for (int restart = 1; effort == Effort.DEEP && restart <= RESTARTS && best.count() == 0 && skipsLeft <= 0;
+            restart++)
+        {
+            candidates.shuffle(searches * RESTARTS + restart);
+            run(regions, steps);
+        }
+        next = limitOfRun(Integer.bitCount(regions) > 1 && regions != TicketBits.ANY);
+        if (usesRoles && next != NextSearch.NONE)
+        {
+            candidates.testPairs(testsPairs);
+            next = NextSearch.NONE;
+            for (int left = regions; left != 0 && !isFound(); )
+            {
+                final int region = regions == TicketBits.ANY ? regions : left & -left;
+                left &= ~region;
+                beginCandidates(region);
+                supply.putScarceFirst(rules.roles, candidates, stage);
+                run(region, steps);
+                next = next.or(limitOfRun(false));
+            }
+        }
+    }
+
+    private long stepsFor(final int tickets)
+    {
+        if (tickets <= EXHAUSTIVE_TICKETS_MAX)
+        {
+            return EXHAUSTIVE_STEPS;
+        }
+        final boolean isThorough = effort == Effort.DEEP || tickets <= Candidates.BATCH_MAX && isBatchThorough;
+        return visitsMax + (isThorough ? BATCH_STEPS : 0) + (seesAll() ? (long)tickets * lineup.teamCount() : 0);
+    }
+
+    private boolean seesAll()
+    {
+        return effort == Effort.WIDE || effort == Effort.DEEP;
+    }
+
+    private void beginCandidates(final int regions)
+    {
+        final int singlesMax = capacity * (effort == Effort.DEEP ? DEEP_SINGLES_PER_PLAYER : SINGLES_PER_PLAYER);
+        candidates.begin(regions, seesAll() ? Integer.MAX_VALUE : visitsMax,
+            index.order.count <= EXHAUSTIVE_TICKETS_MAX ? Integer.MAX_VALUE : singlesMax);
+        supply.assumePlenty();
+        hasBrokenRule = false;
+    }
+
+    private void run(final int regions, final long steps)
+    {
+        skipsLeft = steps * SKIPS_PER_STEP;
+        repairsLeft = REPAIRS_MAX;
+        lineup.clear();
+        place(anchor, 0, regions);
+    }
+
+    /** Players of one role in one region are alike, so more are needed only if another rule tells them apart. */
+    private NextSearch limitOfRun(final boolean hasSeveralRegions)
+    {
+        if (skipsLeft > 0 && !candidates.isCutOff() &&
+            !(candidates.hasSkippedRole() && (hasBrokenRule || hasSeveralRegions)))
+        {
+            return NextSearch.NONE;
+        }
+        return effort == Effort.DEEP ? NextSearch.GIVEN_UP :
+            effort == Effort.WIDE || candidates.isExhausted() ? NextSearch.DEEP : NextSearch.WIDE;
+    }
+
+    /** Tries a ticket in each team, with the candidates from a position on that have one of some regions. */
+    private void place(final Ticket ticket, final int position, final int regions)
     {
         final int teams = ticket.isBackfill() ? 1 : lineup.teamCount();
         final int first = teams == 1 ? 0 : neediestTeam();
@@ -140,16 +241,34 @@ final class MatchSearch
                 !(isEmpty && isEmptyTried))
             {
                 isEmptyTried |= isEmpty;
-                stepsLeft = work < workEnd ? stepsLeft - 1 : 0;
                 lineup.add(ticket, team);
-                work += lineup.players();
-                if (playersMax <= 2 || mayBecomeMatch(lineup))
+                if (mayExtend(position))
                 {
-                    extend(position);
+                    extend(position, regions);
                 }
                 lineup.removeLast();
             }
         }
+    }
+
+    private boolean mayExtend(final int position)
+    {
+        if (!supply.mayComplete(rules.roles, lineup, stage, position))
+        {
+            skip();
+            return false;
+        }
+        skipsLeft = work() < workEnd ? skipsLeft - SKIPS_PER_STEP : 0;
+        work += lineup.players();
+        final boolean mayHold = playersMax <= 2 || rules.mayHold(lineup, stage);
+        hasBrokenRule |= !mayHold;
+        return mayHold;
+    }
+
+    private void skip()
+    {
+        skipsLeft--;
+        work++;
     }
 
     /** Teams below their minimum come first, then the one with most free seats. */
@@ -167,21 +286,24 @@ final class MatchSearch
         return neediest;
     }
 
-    private void extend(final int position)
+    private void extend(final int position, final int regions)
     {
         final int missing = shape.missing(lineup, stage);
         final int free = playersMax - lineup.players();
         for (int i = position; free > 0 && missing <= free && !isDone() &&
-            candidates.havePlayers(i, Math.max(Math.max(1, missing), best.players() + 1 - lineup.players())); i++)
+            candidates.havePlayers(i, Math.max(Math.max(1, missing), best.players() + 1 - lineup.players())) &&
+            (i == position || !supply.isCounted() || supply.mayComplete(rules.roles, lineup, stage, i)); i++)
         {
             final Ticket candidate = candidates.get(i);
-            if (candidate.players <= free && !isBlocked(candidate))
+            final int common = !rules.areAll ? regions :
+                regions & (stage == 0 ? candidate.firstRegions : candidate.regions);
+            if (candidate.players <= free && common != 0 && !isBlocked(candidate))
             {
-                place(candidate, i + 1);
+                place(candidate, i + 1, common);
             }
             else
             {
-                stepsLeft--;
+                skip();
             }
         }
         if (missing == 0 && lineup.players() > best.players())
@@ -196,6 +318,7 @@ final class MatchSearch
         {
             if (candidate.conflictsWith(lineup.ticket(i)))
             {
+                hasBrokenRule = true;
                 return true;
             }
         }
@@ -208,10 +331,12 @@ final class MatchSearch
         if (isMatch(lineup))
         {
             best.copy(lineup);
+            return;
         }
-        else if (lineup.count() > 2 && repairsLeft-- > 0)
+        hasBrokenRule = true;
+        if (lineup.count() > 2 && repairsLeft-- > 0)
         {
-            balancer.balance(trial.copy(lineup), mayBecomeMatch, true);
+            balancer.balance(trial.copy(lineup), rules.roles, stage, mayBecomeMatch, true);
             if (isMatch(trial))
             {
                 best.copy(trial);
@@ -221,29 +346,17 @@ final class MatchSearch
 
     private boolean isDone()
     {
-        return stepsLeft <= 0 || best.players() == playersMax;
+        return skipsLeft <= 0 || isFound();
     }
 
-    private boolean mayBecomeMatch(final Lineup partial)
+    private boolean isFound()
     {
-        return test(partial, stage, false);
+        return best.players() == playersMax || effort == Effort.PROBE && best.count() > 0;
     }
 
     private boolean isMatch(final Lineup complete)
     {
         final int actual = ruleSet.stageOf(complete);
-        return shape.fits(complete, actual) && test(complete, actual, true);
-    }
-
-    private boolean test(final Lineup tested, final int testedStage, final boolean isComplete)
-    {
-        for (int i = 0; i < rules.size(); i++)
-        {
-            if (!rules.get(i).test(tested, testedStage, isComplete))
-            {
-                return false;
-            }
-        }
-        return true;
+        return rules.hold(complete, effort == Effort.PROBE ? Math.max(actual, stage) : actual);
     }
 }

@@ -5,12 +5,15 @@ import io.muster.match.ticket.Ticket;
 /**
  * Limits the work that one pass spends on tickets whose searches fail again.
  * <p>
- * Each new ticket makes its neighbours search, and a failed search for teams is expensive. Without a limit, a thousand
- * players of a surplus role would occupy the node, and new tickets would wait for their first search. With it they take
- * turns, oldest first. A round ends when each has had its turn, which is in every pass unless the limit is reached.
+ * A new ticket with a match makes the older ones around it search, and a failed search for teams is expensive. Without
+ * a limit, a thousand players of a surplus role would occupy the node, and new tickets would wait for their first
+ * search. With it they take turns, oldest first. A round ends when each has had its turn, which is in every pass unless
+ * the limit is reached.
  */
 final class RetryBudget
 {
+    /** The round of a ticket that has only been probed. Its next search is due, and counts. */
+    static final byte BEFORE_ANY_ROUND = -1;
     private static final long WORK_MAX = 100_000;
 
     private byte round = 1;

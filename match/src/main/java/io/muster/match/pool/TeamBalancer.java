@@ -25,10 +25,11 @@ final class TeamBalancer
     }
 
     /**
-     * @param isAllowed tests the lineup after each exchange.
+     * @param isAllowed tests the lineup after each exchange that its roles allow.
      * @param isExact true to go on even if the difference is negligible.
      */
-    void balance(final Lineup lineup, final Predicate<Lineup> isAllowed, final boolean isExact)
+    void balance(final Lineup lineup, final Roles roles, final int stage, final Predicate<Lineup> isAllowed,
+        final boolean isExact)
     {
         if (algorithm.key() == null || lineup.count() <= means.length || lineup.isBackfill())
         {
@@ -50,13 +51,14 @@ final class TeamBalancer
                 for (int other = 0; other < one; other++)
                 {
                     isImproved |= Math.abs(means[lineup.teamOf(one)] - means[lineup.teamOf(other)]) > negligible &&
-                        exchange(lineup, one, other, isAllowed);
+                        exchange(lineup, one, other, roles, stage, isAllowed);
                 }
             }
         }
     }
 
-    private boolean exchange(final Lineup lineup, final int one, final int other, final Predicate<Lineup> isAllowed)
+    private boolean exchange(final Lineup lineup, final int one, final int other, final Roles roles, final int stage,
+        final Predicate<Lineup> isAllowed)
     {
         final int team = lineup.teamOf(one);
         final int otherTeam = lineup.teamOf(other);
@@ -64,7 +66,8 @@ final class TeamBalancer
         final double mean = means[team] + gain / lineup.size(team);
         final double otherMean = means[otherTeam] - gain / lineup.size(otherTeam);
         if (lineup.ticket(one).players != lineup.ticket(other).players ||
-            Math.abs(mean - otherMean) >= Math.abs(means[team] - means[otherTeam]) - Condition.TOLERANCE)
+            Math.abs(mean - otherMean) >= Math.abs(means[team] - means[otherTeam]) - Condition.TOLERANCE ||
+            !roles.allowExchange(lineup, one, other, stage))
         {
             return false;
         }

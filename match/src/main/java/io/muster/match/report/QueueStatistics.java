@@ -120,7 +120,8 @@ public final class QueueStatistics
             Arrays.stream(waiting).sum()).put("matches", qualitiesPerMille.getTotalCount()).put("playersMatched",
             players), waitsMs, qualitiesPerMille.getMean() / PER_MILLE);
         final ArrayNode rows = json.put("expectedWaitErrorP50Ms", errorsMs.getValueAtPercentile(50))
-            .put("expectedWaitErrorP95Ms", errorsMs.getValueAtPercentile(95)).putArray("bands");
+            .put("expectedWaitErrorP95Ms", errorsMs.getValueAtPercentile(95)).put("searches", pool.searches())
+            .putArray("bands");
         for (int i = 0; i < BANDS; i++)
         {
             final long matched = bands[i].waitsMs.getTotalCount();

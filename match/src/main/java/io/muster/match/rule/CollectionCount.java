@@ -1,5 +1,6 @@
 package io.muster.match.rule;
 
+import io.muster.match.expression.Constant;
 import io.muster.match.expression.Expression;
 import io.muster.match.expression.Limit;
 import io.muster.match.expression.PlayerPath;
@@ -62,6 +63,19 @@ public final class CollectionCount implements Condition
         other.isRival = isRole() && other.isRole() && measurement.path().isSameAs(other.measurement) &&
             role != other.role && rivals.stream().noneMatch((it) -> it.role == other.role);
         return other.isRival && rivals.add(other);
+    }
+
+    /** Returns its limits if it counts the players that have one constant string themselves, or else null. */
+    public Quota quota()
+    {
+        if (operation != CollectionOperation.CONTAINS || !(measurement instanceof PlayerPath players) ||
+            !(reference instanceof Constant) || reference.depth() != 0 || !players.hasOwnValues())
+        {
+            return null;
+        }
+        final int[] teams = players.teams();
+        return new Quota(players.attribute(), reference.evaluate(null, 0).get(0), teams,
+            players.groups() == teams.length, min, max);
     }
 
     private boolean isRole()

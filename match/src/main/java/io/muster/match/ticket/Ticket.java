@@ -9,6 +9,25 @@ public final class Ticket
         WAITING, MATCHED, REMOVED
     }
 
+    /** The search that a ticket is due, because its last one failed at a limit. The last value is due first. */
+    public enum NextSearch
+    {
+        /** Its searches were complete. */
+        NONE,
+        /** Even a deep search failed at a limit. */
+        GIVEN_UP,
+        /** The search did not try all lineups. */
+        DEEP,
+        /** The search did not see all tickets. */
+        WIDE;
+
+        /** Returns the one that comes first. */
+        public NextSearch or(final NextSearch other)
+        {
+            return compareTo(other) >= 0 ? this : other;
+        }
+    }
+
     public Member first;
     /** The linked players that have left a running instance or were declined by its game; otherwise null. */
     public Member former;
@@ -23,18 +42,24 @@ public final class Ticket
     public TicketPhase phase;
     /** Its index among the sorted tickets of the pool. */
     public int index;
-    /** A bit for the hash of each region in which it can play at its stage. */
+    /** A bit for the hash of each region in which it can play at its stage; 0 if the rules refuse it alone. */
     public int regions;
+    /** Its regions before any expansion. */
+    public int firstRegions;
+    /** The number of its players in each role of the rules, one byte each. */
+    public long roles;
+    /** The lowest stage at which it has not searched; above its stage if it has searched at all of them. */
+    public short openStage;
+    /** The lowest stage for its next search. */
+    public short cutStage;
+    public NextSearch nextSearch;
     /** The round in which its last search failed; 0 if it has not searched at its stage. */
     public byte failedRound;
     public boolean isListed;
-    /** True if it is new or its rules have relaxed, so that its neighbours must search again. */
+    /** True if it is new or its rules have relaxed since the last update of the pool. */
     public boolean isChanged;
-    public boolean mustSearch;
     /** True if older tickets with its key have used up its quick search, so that it must search past them. */
     public boolean isHidden;
-    /** True if it needs no deep search out of turn, or has had it. */
-    public boolean isSearchedDeeply;
     public boolean hasBlocks;
 
     /** Makes this the ticket of linked members. It is as old as the newest of them. */
