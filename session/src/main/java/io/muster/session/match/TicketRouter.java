@@ -70,6 +70,7 @@ final class TicketRouter
         {
             final QueueEntry entry = ticket.entries[i];
             final QueueRoute route = routes.get(entry.queue);
+            RefusalCode withdrawal = ticket.endCode;
             targets.clear();
             if (route == null)
             {
@@ -78,13 +79,14 @@ final class TicketRouter
             else if (ageMs >= route.timeoutMs && ticket.proposal != entry)
             {
                 end = end == RefusalCode.NONE ? end : RefusalCode.TICKET_TIMED_OUT;
+                withdrawal = RefusalCode.TICKET_TIMED_OUT;
             }
             else
             {
                 end = RefusalCode.NONE;
                 selectTargets(ticket, entry, route, ageMs, nowNs);
             }
-            withdrawFromOthers(ticket, entry);
+            withdrawFromOthers(ticket, entry, withdrawal);
             offer(ticket, entry, nowNs);
         }
         return end;
@@ -158,18 +160,18 @@ final class TicketRouter
         targets.clear();
         for (int i = 0; i < ticket.entryCount; i++)
         {
-            withdrawFromOthers(ticket, ticket.entries[i]);
+            withdrawFromOthers(ticket, ticket.entries[i], ticket.endCode);
         }
     }
 
-    private void withdrawFromOthers(final OpenTicket ticket, final QueueEntry entry)
+    private void withdrawFromOthers(final OpenTicket ticket, final QueueEntry entry, final RefusalCode code)
     {
         for (int i = entry.holders.size() - 1; i >= 0; i--)
         {
             final int nodeId = entry.holders.getInt(i);
             if (!targets.containsInt(nodeId))
             {
-                publisher.withdraw(nodeId, ticket.userId, ticket.eventSeq, entry.queue, ticket.endCode);
+                publisher.withdraw(nodeId, ticket.userId, ticket.eventSeq, entry.queue, code);
                 forget(ticket, entry, nodeId);
             }
         }
