@@ -110,7 +110,12 @@ public final class MatchBenchCommand implements MusterCommand
     {
         final ObjectNode result = JsonNodeFactory.instance.objectNode();
         final TicketWorkload duels = new TicketWorkload("1v1", tickets, null);
-        final TicketWorkload teams = new TicketWorkload("5v5", tickets, pings == null ? null : new PingTables(pings));
+        final PingTables tables = pings == null ? null : new PingTables(pings);
+        if (tables != null)
+        {
+            tables.notes.forEach((note) -> System.err.println("note: " + note));
+        }
+        final TicketWorkload teams = new TicketWorkload("5v5", tickets, tables);
         final ObjectNode ofDuels = measure(duels);
         result.setAll(ofDuels);
         result.set("1v1", ofDuels);

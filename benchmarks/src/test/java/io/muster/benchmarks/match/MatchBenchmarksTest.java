@@ -5,8 +5,10 @@ import io.muster.console.command.ProgressLine;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Random;
@@ -55,5 +57,20 @@ class MatchBenchmarksTest
         final Random random = new Random(1);
         assertEquals(90_200, Stream.generate(() -> tables.draw(random)).limit(100_000)
             .filter((it) -> it.get("europe-west1") <= 150).count(), 400);
+    }
+
+    @Test
+    void shouldGiveNoLatencyForACityThatATableLacksUnlessItIsThatOfTheRegion(@TempDir final Path folder)
+        throws IOException
+    {
+        Files.writeString(folder.resolve("city.percent"), "0.25 Oslo\n0.5 Rome\n0.75 Lima\n1 Perth\n");
+        Files.writeString(folder.resolve("north.ping"), "Rome\t2000km\n");
+        Files.writeString(folder.resolve("south.ping"), "Oslo\t2000km\nLima\t11000km\n");
+        final PingTables tables = new PingTables(folder);
+        final Random random = new Random(1);
+        assertEquals(List.of("{north=35.0, south=5.0}", "{north=5.0, south=35.0}", "{south=170.0}"),
+            Stream.generate(() -> tables.draw(random).toString()).limit(100).distinct().sorted().toList());
+        assertTrue(tables.notes.get(0).startsWith("north.ping lacks Lima, Perth;"), tables.notes::toString);
+        assertEquals(List.of(), new PingTables(Path.of("../match/src/test/resources/samples/open-match")).notes);
     }
 }
