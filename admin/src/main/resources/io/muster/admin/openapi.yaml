@@ -530,13 +530,30 @@ paths:
       summary: Each queue on each match node, with its ranges and waiting times.
       x-role: viewer
       responses: *records
+  /v1/tickets:
+    get:
+      operationId: listTickets
+      summary: The waiting players with their attributes, oldest first, and their number as `total`.
+      x-role: operator
+      parameters:
+        - name: queue
+          in: query
+          description: By default all queues.
+          schema: {type: string, maxLength: 12}
+        - {$ref: "#/components/parameters/limit"}
+      responses: *records
   /v1/matches/{id}:
     get:
       operationId: explainMatch
-      summary: Explains the ticket of a user, or a recent match, by the id of either.
+      summary: Explains the waiting or recently ended ticket of a user, or a recent match.
       x-role: operator
       parameters:
-        - {$ref: "#/components/parameters/id"}
+        - name: id
+          in: path
+          required: true
+          description: The id of a match, or the id or the name of a user.
+          schema: {type: string, maxLength: 128}
+          example: "1"
       responses: *record
   /v1/users/{id}/messages:
     get:

@@ -13,6 +13,7 @@ import io.muster.match.language.QueueDefinition;
 import io.muster.match.queue.MatchQueue;
 import io.muster.match.queue.QueueInspector;
 import io.muster.match.queue.QueueRegistry;
+import io.muster.match.queue.TicketInspector;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.metrics.MetricsText;
@@ -58,7 +59,7 @@ final class MatchPages
         return page.metrics(this::metrics).command("/match/queues", page((request, reply) -> reply.accept(status())))
             .command("/match/explain", page(this::explain)).command("/match/put", QueueDefinition.BYTES_MAX,
             page(this::put)).command("/match/state", page(this::changeState)).command("/match/split", page(this::split))
-            .command("/match/replace", page(this::replace));
+            .command("/match/replace", page(this::replace)).command("/match/tickets", page(this::tickets));
     }
 
     private PageHandler page(final BiConsumer<PageRequest, Consumer<Object>> handler)
@@ -103,6 +104,15 @@ final class MatchPages
         final long id = Long.parseLong(parameter(request, "id", "[0-9]{1,18}"));
         reply.accept(agent.queues.all().stream().map((queue) -> new QueueInspector(queue).explain(id))
             .filter((lines) -> !lines.isEmpty()).toList());
+    }
+
+    /** Replies with a list for the named queue, or for each queue if the name is empty. */
+    private void tickets(final PageRequest request, final Consumer<Object> reply)
+    {
+        final int rowsMax = Integer.parseInt(parameter(request, "limit", "[1-9][0-9]{0,2}|1000"));
+        final QueueRoute named = parameter(request, "queue", ".*").isEmpty() ? null : routeOf(request);
+        reply.accept(agent.queues.all().stream().filter((queue) -> named == null || queue.route == named)
+            .map((queue) -> new TicketInspector(queue).list(rowsMax)).toList());
     }
 
     /** Replies with the version in force. An unchanged definition makes no new one, so a request can be repeated. */

@@ -14,6 +14,7 @@ public enum ClusterCall
     SETTINGS("listSettings", "GET /v1/settings"),
     CRASH("getCrash", "GET /v1/crashes/{id}"),
     QUEUES("listQueues", "GET /v1/queues"),
+    TICKETS("listTickets", "GET /v1/tickets"),
     EXPLAIN("explainMatch", "GET /v1/matches/{id}"),
     UPGRADE("getUpgrade", "GET /v1/upgrade"),
     CHECK_UPGRADE("checkUpgrade", "GET /v1/upgrade/{version}"),

@@ -34,7 +34,6 @@ import io.muster.node.error.ErrorCode;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -43,6 +42,8 @@ import java.util.function.Supplier;
 public final class DirectCluster implements Cluster
 {
     private static final ObjectMapper JSON = new ObjectMapper();
+    /** The length of a list whose caller gives no limit. */
+    private static final int ROWS = 100;
     private static final long DEADLINE_MS = TimeUnit.HOURS.toMillis(1);
     private static final long SPREAD_MS = TimeUnit.SECONDS.toMillis(30);
 
@@ -123,7 +124,8 @@ public final class DirectCluster implements Cluster
             case SETTINGS -> page(KnownSettings.read(processes()).rows(arguments.path("all").asBoolean()));
             case CRASH -> new CrashReader(cluster).of(id);
             case QUEUES -> page(new MatchNodes(listed.get()).queues());
-            case EXPLAIN -> JSON.valueToTree(Map.of("explanations", new MatchNodes(listed.get()).explain(id)));
+            case TICKETS -> tickets().list(arguments.path("queue").asText(), arguments.path("limit").asInt(ROWS));
+            case EXPLAIN -> tickets().explain(arguments.path("id").asText());
             case UPGRADE -> ProcessVersions.read(processes()).json();
             case CHECK_UPGRADE -> new UpgradeFinalizer(processes(), arguments.path("version").asText())
                 .check(arguments.path("withoutBackup").asBoolean());
@@ -131,6 +133,11 @@ public final class DirectCluster implements Cluster
                 arguments.path("clientId").asBoolean());
             case REVOKE_ALL_KEYS -> revokeKeys("all", false);
         };
+    }
+
+    private TicketReports tickets()
+    {
+        return new TicketReports(new MatchNodes(listed.get()), records());
     }
 
     private static JsonNode page(final List<ObjectNode> items)
@@ -238,7 +245,12 @@ public final class DirectCluster implements Cluster
 
     private TargetFinder targets()
     {
-        return new TargetFinder(new Records(new Replicas(cluster, cluster.nodes(ProcessKind.MASTER))));
+        return new TargetFinder(records());
+    }
+
+    private Records records()
+    {
+        return new Records(new Replicas(cluster, cluster.nodes(ProcessKind.MASTER)));
     }
 
     @Override

@@ -61,6 +61,28 @@ public record MatchNodes(LocalCluster cluster)
     }
 
     /**
+     * Returns the number of waiting players as {@code total}, and the oldest of them as {@code items}.
+     *
+     * @param queue empty for all queues.
+     */
+    public JsonNode tickets(final String queue, final int rowsMax)
+    {
+        final List<JsonNode> lists = new ArrayList<>();
+        final String name = queue.isEmpty() ? "" : Keyword.text(QueueRegistry.nameOf(queue));
+        askAll("/match/tickets?limit=" + rowsMax + "&queue=" + name).forEach((node, queues) -> queues.forEach((list) ->
+        {
+            Cluster.itemsOf(list).forEach((row) -> row.put("node", node));
+            lists.add(list);
+        }));
+        final ObjectNode reply =
+            Cluster.arguments().put("total", lists.stream().mapToLong((list) -> list.path("total").asLong()).sum());
+        lists.stream().flatMap((list) -> Cluster.itemsOf(list).stream())
+            .sorted(Comparator.comparingLong((row) -> -row.path("waitedMs").asLong())).limit(rowsMax)
+            .forEach(reply.putArray("items")::add);
+        return reply;
+    }
+
+    /**
      * Creates or changes a queue.
      *
      * @return its version.

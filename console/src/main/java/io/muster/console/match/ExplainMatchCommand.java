@@ -1,11 +1,13 @@
 package io.muster.console.match;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.console.cluster.Cluster;
 import io.muster.console.cluster.ClusterCall;
 import io.muster.console.cluster.ClusterOption;
 import io.muster.console.command.MusterCommand;
 import io.muster.console.rules.RuleFiles;
+import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -23,10 +25,11 @@ import java.util.List;
     header = "Explain a match, or why a ticket waits.",
     description = {
         "For a match it shows each rule with its value and limit, and why nearby tickets were left out. For a" +
-            " ticket it shows what would have to relax. A user has one ticket, so the user id names it."
+            " ticket it shows what would have to relax, also shortly after its end. A user has one ticket, so the" +
+            " id or the name of the user names it."
     },
     footer = {
-        "  ./muster match explain 17",
+        "  ./muster match explain ada",
         "  ./muster match explain 17 --capture data"
     })
 public final class ExplainMatchCommand implements MusterCommand
@@ -37,8 +40,8 @@ public final class ExplainMatchCommand implements MusterCommand
     @Mixin
     private ClusterOption options;
 
-    @Parameters(paramLabel = "ID", description = "a match, or the user of a ticket")
-    private long id;
+    @Parameters(paramLabel = "ID", description = "a match, or the id or name of the user of a ticket")
+    private String id;
 
     @Option(names = "--capture", paramLabel = "DIRECTORY",
         description = "the capture of a match node, or a directory with several")
@@ -48,7 +51,7 @@ public final class ExplainMatchCommand implements MusterCommand
     public Integer call()
     {
         final List<List<String>> explanations = capture == null ? explainLive() :
-            RuleFiles.readCaptures(capture, id, spec).explanations;
+            RuleFiles.readCaptures(capture, capturedId(), spec).explanations;
         if (explanations.isEmpty())
         {
             throw ErrorCode.MATCH_TARGET_UNKNOWN.exception("there is no ticket or match " + id +
@@ -57,6 +60,29 @@ public final class ExplainMatchCommand implements MusterCommand
         explanations.forEach(
             (lines) -> spec.commandLine().getOut().println(String.join(System.lineSeparator() + "  ", lines)));
         return 0;
+    }
+
+    /** The captures of match nodes have no names, so a name needs the running cluster. */
+    private long capturedId()
+    {
+        if (id.matches("\\d{1,18}"))
+        {
+            return Long.parseLong(id);
+        }
+        final String hint = "the captures of match nodes have only user ids, and ";
+        try
+        {
+            final List<ObjectNode> users = options.cluster().rows("users", "name=\"" + id + '"', null, 1);
+            if (!users.isEmpty())
+            {
+                return users.get(0).path("id").asLong();
+            }
+        }
+        catch (final CodedException ex)
+        {
+            throw ErrorCode.TARGET_UNKNOWN.exception(hint + "no cluster gives that of " + id + ": " + ex.getMessage());
+        }
+        throw ErrorCode.TARGET_UNKNOWN.exception(hint + "the cluster has no user " + id);
     }
 
     private List<List<String>> explainLive()

@@ -17,8 +17,9 @@ import picocli.CommandLine.Spec;
         "The commands try, import and rerun need no cluster. See docs/matchmaking.md."
     },
     subcommands = {
-        MatchStatusCommand.class, MatchRangesCommand.class, ExplainMatchCommand.class, SplitRangeCommand.class,
-        ReplaceMatchNodeCommand.class, TryRulesCommand.class, ImportRulesCommand.class, RerunCommand.class
+        MatchStatusCommand.class, ListTicketsCommand.class, MatchRangesCommand.class, ExplainMatchCommand.class,
+        SplitRangeCommand.class, ReplaceMatchNodeCommand.class, TryRulesCommand.class, ImportRulesCommand.class,
+        RerunCommand.class
     },
     footer = {
         "  ./muster match status",

@@ -8,6 +8,7 @@ import io.muster.codecs.match.PlayerAttributes;
 import io.muster.failover.node.TestCluster;
 import io.muster.failover.node.TestPlayer;
 import io.muster.failover.operate.Operator;
+import io.muster.node.Await;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -95,11 +96,25 @@ class TicketsTest implements TicketListener
         blocking.player().input(Puppet.bytesOf("whoami"), 0, "whoami".length());
         players.await(() -> blocking.outputs() > 0, blocking);
         final String status = operator.run("match status");
+        expectListedAndExplained(blocked);
         operator.run("queue delete avoiding");
 
         assertFalse(blocked.isSeated());
         assertTrue(blocking.shown().contains("avoid=" + uuids.subList(0, 20)), blocking.shown());
         assertTrue(status.contains("no rule reads the attribute Level, which 3 of 3 players sent"), status);
+    }
+
+    private void expectListedAndExplained(final TestPlayer walt)
+    {
+        operator.awaitApi();
+        final String list = operator.runRemote("match tickets avoiding");
+        assertTrue(list.matches("(?s).*avoiding +match-\\d +\\d+ +Walt +waiting .*Level=1.*"), list);
+        final String explanation = operator.runRemote("match explain Walt");
+        assertTrue(explanation.contains("(Walt) has waited"), explanation);
+        walt.player().tickets().cancel();
+        players.await(() -> !walt.player().tickets().isOpen(), walt);
+        Await.until(Operator.COMMAND_S, () -> "the end of the ticket",
+            () -> operator.run("match explain Walt").contains("ended with TICKET_CANCELLED"));
     }
 
     private TestPlayer submit(final String name, final String uuid, final List<String> avoided)

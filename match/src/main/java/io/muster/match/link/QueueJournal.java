@@ -1,5 +1,6 @@
 package io.muster.match.link;
 
+import io.muster.codecs.BackfillSeatDecoder;
 import io.muster.codecs.CaptureWay;
 import io.muster.codecs.MatchCommandAppliedDecoder;
 import io.muster.codecs.MatchMadeEncoder;
@@ -81,8 +82,19 @@ public final class QueueJournal
     /** Captures the result of a placement as it came from the master. */
     public void applied(final MatchCommandAppliedDecoder reply)
     {
-        final int length = MessageHeaderEncoder.ENCODED_LENGTH + reply.sbeDecodedLength();
-        buffer.putBytes(0, reply.buffer(), reply.offset() - MessageHeaderEncoder.ENCODED_LENGTH, length);
+        copy(reply.buffer(), reply.offset(), reply.sbeDecodedLength());
+    }
+
+    /** Captures a seat of a running instance as it came from the master. */
+    public void received(final BackfillSeatDecoder event)
+    {
+        copy(event.buffer(), event.offset(), event.sbeDecodedLength());
+    }
+
+    private void copy(final DirectBuffer source, final int bodyOffset, final int bodyLength)
+    {
+        final int length = MessageHeaderEncoder.ENCODED_LENGTH + bodyLength;
+        buffer.putBytes(0, source, bodyOffset - MessageHeaderEncoder.ENCODED_LENGTH, length);
         capture(length);
     }
 

@@ -1,5 +1,6 @@
 package io.muster.match.offline;
 
+import io.muster.codecs.BackfillSeatDecoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.match.json.JsonDocument;
 import io.muster.match.language.QueueDefinition;
@@ -14,6 +15,7 @@ import io.muster.node.error.ErrorCode;
 
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,8 +29,10 @@ public final class CapturedQueue
     public final String name;
     /** The players in the queue, by user. */
     final Map<Long, Arrival> present = new LinkedHashMap<>();
-    String text;
+    /** The running instances with free seats, by id. The captures of release 85d26fa lack them. */
+    final Map<Long, CapturedInstance> instances = new LinkedHashMap<>();
     long nowMs;
+    private String text;
     private final Map<Long, Arrival> seated = new HashMap<>();
     /** By first user and creation time, so that a ticket counts once on all nodes. */
     private final Map<String, RecordedTicket> tickets = new LinkedHashMap<>();
@@ -64,6 +68,28 @@ public final class CapturedQueue
         if (ticket != null)
         {
             tickets.putIfAbsent(ticket.name(), ticket);
+        }
+    }
+
+    /** Sets the rules. The players and instances of other rules are offered again, if they still fit. */
+    void onLoaded(final String definition)
+    {
+        if (!definition.equals(text) && text != null)
+        {
+            seated.clear();
+        }
+        text = definition;
+    }
+
+    void on(final BackfillSeatDecoder event)
+    {
+        final CapturedInstance known = instances.remove(event.instanceId());
+        if (event.players() > 0)
+        {
+            final CapturedInstance instance =
+                known != null && known.generation == event.generation() ? known : new CapturedInstance(event);
+            instance.on(event);
+            instances.put(event.instanceId(), instance);
         }
     }
 
@@ -108,8 +134,11 @@ public final class CapturedQueue
         final RuleSet rules = definition().rules;
         final TicketPool pool = new TicketPool(rules);
         final Ticket ticket = fill(pool, rules).get(userId);
+        final Map<Ticket, Long> instanceIds = new IdentityHashMap<>();
+        instances.forEach((id, instance) -> instanceIds.put(
+            instance.addTo(pool, rules, (user) -> seated.containsKey(user) ? seated.get(user).player : null), id));
         return ticket == null ? List.of("its party was not complete") :
-            new Explainer(rules, pool, (id) -> "user " + id).ofWaiting(ticket, nowMs);
+            new Explainer(rules, pool, (id) -> "user " + id).ofWaiting(ticket, nowMs, instanceIds::get);
     }
 
     /** @param teams of the users, in the order of the match. */

@@ -1,5 +1,6 @@
 package io.muster.match.offline;
 
+import io.muster.codecs.BackfillSeatDecoder;
 import io.muster.codecs.Keyword;
 import io.muster.codecs.MatchCommandAppliedDecoder;
 import io.muster.codecs.MatchMadeDecoder;
@@ -39,6 +40,8 @@ public final class CapturedQueues
     public final List<List<String>> explanations = new ArrayList<>();
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final Map<Long, List<String>> explainedMatches = new HashMap<>();
+    /** Removes the instance that a match fills, by the id of the match. */
+    private final Map<Long, Runnable> onceFilled = new HashMap<>();
     private final long explainedId;
     private long dropped;
 
@@ -83,6 +86,7 @@ public final class CapturedQueues
         {
             explainWaiting(queue, "was waiting when the capture ended");
             queue.present.clear();
+            queue.instances.clear();
         });
     }
 
@@ -99,6 +103,8 @@ public final class CapturedQueues
             case MatchMadeDecoder.TEMPLATE_ID -> on(new MatchMadeDecoder().wrapAndApplyHeader(buffer, offset, header));
             case MatchCommandAppliedDecoder.TEMPLATE_ID ->
                 on(new MatchCommandAppliedDecoder().wrapAndApplyHeader(buffer, offset, header));
+            case BackfillSeatDecoder.TEMPLATE_ID ->
+                on(new BackfillSeatDecoder().wrapAndApplyHeader(buffer, offset, header));
             default ->
             {
                 // Other events do not change a pool.
@@ -115,7 +121,7 @@ public final class CapturedQueues
 
     private void on(final QueueLoadedDecoder record)
     {
-        queueOf(record.queue(), record.nowMs()).text = record.definition();
+        queueOf(record.queue(), record.nowMs()).onLoaded(record.definition());
     }
 
     private void on(final TicketArrivedDecoder record)
@@ -126,6 +132,11 @@ public final class CapturedQueues
             new UnsafeBuffer(attributes), record.rating(), record.lastMatchId());
         queueOf(record.queue(), record.nowMs()).onArrival(new CapturedQueue.Arrival(player, record.createdMs(),
             record.partyKey(), record.players()), record.instanceId() != 0);
+    }
+
+    private void on(final BackfillSeatDecoder event)
+    {
+        queues.computeIfAbsent(Keyword.text(event.queue()), CapturedQueue::new).on(event);
     }
 
     private void on(final TicketLeftDecoder record)
@@ -153,6 +164,11 @@ public final class CapturedQueues
         final CapturedQueue queue = queueOf(record.queue(), record.nowMs());
         final Map<Long, Short> teams = new LinkedHashMap<>();
         record.players().forEach((player) -> teams.put(player.userId(), player.ruleTeam()));
+        if (record.instanceId() != 0)
+        {
+            final long instanceId = record.instanceId();
+            onceFilled.put(record.matchId(), () -> queue.instances.remove(instanceId));
+        }
         if (record.matchId() == explainedId || teams.containsKey(explainedId))
         {
             explainedMatches.put(record.matchId(), explain("match " + record.matchId() + " in " + queue.name + " at " +
@@ -162,6 +178,11 @@ public final class CapturedQueues
 
     private void on(final MatchCommandAppliedDecoder reply)
     {
+        final Runnable removal = onceFilled.remove(reply.commandId());
+        if (removal != null && (reply.code() == RefusalCode.NONE || reply.code() == RefusalCode.BACKFILL_STALE))
+        {
+            removal.run();
+        }
         if (explainedMatches.containsKey(reply.commandId()))
         {
             explainedMatches.remove(reply.commandId()).add(reply.code() == RefusalCode.NONE ? "the master placed it" :

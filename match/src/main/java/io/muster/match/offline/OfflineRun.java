@@ -143,8 +143,8 @@ public final class OfflineRun
                     statistics.onTimedOut(ticket, definition.timeoutMs);
                 }
                 unmatched.add(new UnmatchedTicket(nowMs, due.source.name(), due.timeMs == due.source.cancelledMs() ?
-                    "cancelled" : "timed out", unmatched.size() < explainedMax ? explainer.ofWaiting(ticket, nowMs) :
-                    List.of()));
+                    "cancelled" : "timed out", unmatched.size() < explainedMax ?
+                    explainer.ofWaiting(ticket, nowMs, (instance) -> 0) : List.of()));
             }
         }
         ended.forEach(pool::remove);

@@ -97,17 +97,9 @@ final class Backfills
         queue.journal.arrived(attributes);
         if (queue.rules.latency() != null && region.capacity() > 0)
         {
-            keepOnlyRegion(member, queue.rules.latency().slot());
+            member.keepOnly(queue.rules.latency().slot(), TextHash.of(region));
         }
         return true;
-    }
-
-    private void keepOnlyRegion(final Member member, final int slot)
-    {
-        for (int i = member.from(slot); i < member.to(slot); i += 2)
-        {
-            member.values[i + 1] = member.values[i] == TextHash.of(region) ? member.values[i + 1] : Double.NaN;
-        }
     }
 
     /** Returns the instance of a ticket, or 0. */

@@ -50,6 +50,7 @@ public final class MatchQueue
     final QueueJournal journal;
     final RangeLoad load;
     final Backfills backfills = new Backfills(this);
+    final EndedTickets ended = new EndedTickets();
     final Parties parties = new Parties();
     final Proposals proposals;
     final Long2ObjectHashMap<Member> members = new Long2ObjectHashMap<>(16, 0.8f);
@@ -139,9 +140,7 @@ public final class MatchQueue
         renew(member, offer);
         if (definition.requiresAccount && offer.accountId() <= 0)
         {
-            host.invalid.incrementRelease();
-            host.updates.refuse(
-                route.queue, member, RefusalCode.ACCOUNT_REQUIRED, Keyword.text(route.queue) + " needs an account");
+            refuse(member, RefusalCode.ACCOUNT_REQUIRED, Keyword.text(route.queue) + " needs an account");
             return false;
         }
         final int players = parties.add(member.userId, offer.party());
@@ -153,9 +152,8 @@ public final class MatchQueue
         // Guest copies leave half of the room to the tickets of this node's own ranges.
         if (problem != null || host.members >= host.settings.ticketsMax / (member.isGuest ? 2 : 1))
         {
-            host.invalid.incrementRelease();
-            host.updates.refuse(route.queue, member, problem == null ? RefusalCode.QUEUE_FULL :
-                RefusalCode.TICKET_INVALID, problem == null ? "" : Keyword.text(route.queue) + ": " + problem);
+            refuse(member, problem == null ? RefusalCode.QUEUE_FULL : RefusalCode.TICKET_INVALID,
+                problem == null ? "" : Keyword.text(route.queue) + ": " + problem);
             return false;
         }
         if (offer.isRouted() != BooleanType.TRUE && parties.of(member.userId) == null && redirect(member))
@@ -168,6 +166,13 @@ public final class MatchQueue
         keepAttributes(member);
         host.attributesUnread.getAndAddRelease(member.isGuest ? 0 : usage.count(attributes));
         return true;
+    }
+
+    private void refuse(final Member member, final RefusalCode code, final String detail)
+    {
+        host.invalid.incrementRelease();
+        host.updates.refuse(route.queue, member, code, detail);
+        ended.add(member, code, detail, host.nowMs);
     }
 
     /** Sends the point of a ticket whose session node has guessed the wrong range. */
@@ -261,6 +266,7 @@ public final class MatchQueue
             {
                 statistics.onTimedOut(member.ticket, definition.timeoutMs);
             }
+            ended.add(member, packet.code(), null, host.nowMs);
             remove(member, packet.code());
         }
     }
@@ -272,6 +278,7 @@ public final class MatchQueue
 
     public void on(final BackfillSeatDecoder event)
     {
+        journal.received(event);
         backfills.on(event);
     }
 
@@ -283,6 +290,7 @@ public final class MatchQueue
         {
             host.updates.begin(route.queue, member, TicketState.SENT).code(code);
             host.updates.send(member);
+            ended.add(member, code, null, host.nowMs);
             remove(member, RefusalCode.NONE);
         }
     }
@@ -293,6 +301,7 @@ public final class MatchQueue
         if (!member.hasAccepted)
         {
             host.updates.refuse(route.queue, member, RefusalCode.MATCH_NOT_ACCEPTED, "");
+            ended.add(member, RefusalCode.MATCH_NOT_ACCEPTED, null, host.nowMs);
             remove(member, RefusalCode.MATCH_NOT_ACCEPTED);
         }
     }

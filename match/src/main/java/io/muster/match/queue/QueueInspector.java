@@ -11,6 +11,7 @@ import io.muster.codecs.match.Ranges;
 import io.muster.codecs.match.TicketPoints;
 import io.muster.match.expression.Values;
 import io.muster.match.report.Explainer;
+import io.muster.match.report.MatchCopy;
 import io.muster.match.ticket.Attribute;
 import io.muster.match.ticket.Member;
 
@@ -63,9 +64,9 @@ public record QueueInspector(MatchQueue queue)
     }
 
     /**
-     * Explains the ticket of a user, or else a recent match with this id or user.
+     * Explains the ticket of a user, or else the end of its latest ticket, or a recent match with this id or user.
      *
-     * @return no lines if there is neither.
+     * @return no lines if there is none of these.
      */
     public List<String> explain(final long id)
     {
@@ -76,13 +77,19 @@ public record QueueInspector(MatchQueue queue)
         final List<String> lines = new ArrayList<>();
         if (member == null)
         {
-            queue.proposals.history().filter((match) -> match.has(id)).reduce((older, newer) -> newer)
-                .ifPresent((match) ->
-                {
-                    lines.add("match " + match.matchId + place + ", made " + Explainer.seconds(nowMs - match.madeMs) +
-                        " ago");
-                    lines.addAll(explainer.ofMatch(match.lineup, match.madeMs));
-                });
+            final MatchCopy match =
+                queue.proposals.history().filter((it) -> it.has(id)).reduce((older, newer) -> newer).orElse(null);
+            final EndedTickets.EndedTicket ended = queue.ended.latestOf(id).orElse(null);
+            if (ended != null && (match == null || match.madeMs < ended.createdMs))
+            {
+                lines.addAll(new TicketInspector(queue).explain(ended, place));
+            }
+            else if (match != null)
+            {
+                lines.add("match " + match.matchId + place + ", made " + Explainer.seconds(nowMs - match.madeMs) +
+                    " ago");
+                lines.addAll(explainer.ofMatch(match.lineup, match.madeMs));
+            }
         }
         else
         {
@@ -92,7 +99,7 @@ public record QueueInspector(MatchQueue queue)
                 List.of("user " + queue.parties.missingFor(id) + " of its party has no ticket with the same members") :
                 queue.proposals.of(member.ticket) != null ?
                 List.of("its match waits for players to accept, or for the master") :
-                explainer.ofWaiting(member.ticket, nowMs));
+                explainer.ofWaiting(member.ticket, nowMs, queue.backfills::instanceOf));
             if (!obstacle().isEmpty())
             {
                 lines.add(obstacle());

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.LongSummaryStatistics;
 import java.util.function.LongFunction;
+import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -23,6 +24,10 @@ public final class Explainer
 {
     private static final int OTHERS_MAX = 3;
     private static final int NAMES_MAX = 12;
+    /** The running instances with the nearest keys in which a ticket is tried. */
+    private static final int INSTANCES_MAX = 256;
+    private static final String ONE_RULE = "one rule prevents ";
+    private static final String SEVERAL_RULES = "several rules prevent ";
 
     private final RuleSet rules;
     private final TicketPool pool;
@@ -96,8 +101,59 @@ public final class Explainer
         return reason;
     }
 
-    /** Returns what keeps a ticket waiting, and what would have to relax. */
-    public List<String> ofWaiting(final Ticket ticket, final long nowMs)
+    /**
+     * Returns what keeps a ticket from the free seats of running instances and from a new match, and what would have to
+     * relax.
+     *
+     * @param instanceIds returns the instance of a ticket with free seats.
+     */
+    public List<String> ofWaiting(final Ticket ticket, final long nowMs, final ToLongFunction<Ticket> instanceIds)
+    {
+        pool.update(nowMs);
+        final List<Ticket> instances = new ArrayList<>();
+        pool.forEach((it) -> instances.addAll(it.isBackfill() ? List.of(it) : List.of()));
+        final List<String> lines = new ArrayList<>();
+        instances.stream().sorted(Comparator.comparingDouble((it) -> Math.abs(it.key - ticket.key)))
+            .limit(INSTANCES_MAX).map((it) -> ofFreeSeat(ticket, it, "instance " + instanceIds.applyAsLong(it)))
+            .sorted(Comparator.comparingInt(List::size)).limit(OTHERS_MAX).forEach(lines::addAll);
+        if (instances.size() > OTHERS_MAX)
+        {
+            lines.add("further instances with free seats: " + (instances.size() - OTHERS_MAX));
+        }
+        lines.addAll(ofNewMatch(ticket, nowMs, !instances.isEmpty()));
+        return lines;
+    }
+
+    private List<String> ofFreeSeat(final Ticket ticket, final Ticket instance, final String name)
+    {
+        final Lineup best = IntStream.range(0, rules.shape.teams().size())
+            .mapToObj((team) -> filled(instance, ticket, team))
+            .filter((it) -> ticket.players <= instance.seatsFree && rules.shape.fits(it, rules.stageOf(it)))
+            .min(Comparator.comparingInt((it) -> failedBy(it).size())).orElse(null);
+        if (ticket.conflictsWith(instance))
+        {
+            return List.of(name + " has a free seat, but", ticket.hasFormerPlayerOf(instance) ?
+                "  a player of the ticket has left that match, or its game has declined the player" :
+                "  a block list forbids it");
+        }
+        if (best == null)
+        {
+            return List.of(name + " has a free seat, but",
+                "  the sizes of its teams allow no ticket of " + ticket.players + " alone");
+        }
+        return failedBy(best).isEmpty() ? List.of("the rules allow a free seat of " + name + " now") :
+            obstacles(name + " has a free seat, but " + (failedBy(best).size() == 1 ? ONE_RULE : SEVERAL_RULES), best);
+    }
+
+    private Lineup filled(final Ticket instance, final Ticket ticket, final int team)
+    {
+        final Lineup lineup = new Lineup(rules.shape.teams().size(), instance.players + ticket.players);
+        lineup.add(instance, 0);
+        lineup.add(ticket, team);
+        return lineup;
+    }
+
+    private List<String> ofNewMatch(final Ticket ticket, final long nowMs, final boolean hasFreeSeats)
     {
         if (pool.tryRules(ticket, rules.rules, nowMs) != null)
         {
@@ -106,7 +162,7 @@ public final class Explainer
         final Lineup nearest = pool.tryRules(ticket, List.of(), nowMs);
         if (nearest == null)
         {
-            return List.of(tooFew(ticket));
+            return List.of(tooFew(ticket, hasFreeSeats));
         }
         final List<String> lines = new ArrayList<>();
         for (final Rule rule : rules.rules)
@@ -114,10 +170,10 @@ public final class Explainer
             final Lineup match = pool.tryRules(ticket, rules.rules.stream().filter((it) -> it != rule).toList(), nowMs);
             if (match != null)
             {
-                lines.addAll(obstacles("one rule prevents ", match));
+                lines.addAll(obstacles(ONE_RULE, match));
             }
         }
-        return lines.isEmpty() ? obstacles("several rules prevent ", nearest) : lines;
+        return lines.isEmpty() ? obstacles(SEVERAL_RULES, nearest) : lines;
     }
 
     private List<String> obstacles(final String heading, final Lineup match)
@@ -149,7 +205,7 @@ public final class Explainer
             seconds(rules.stageMs(stage));
     }
 
-    private String tooFew(final Ticket ticket)
+    private String tooFew(final Ticket ticket, final boolean hasFreeSeats)
     {
         final int[] players = { 0 };
         pool.forEach((it) -> players[0] += it.isBackfill() ? 0 : it.players);
@@ -158,7 +214,9 @@ public final class Explainer
         {
             return players[0] + " players wait, but their parties, block lists or ages do not fill the teams";
         }
-        return "too few players: " + players[0] + " of " + needed + IntStream.range(ticket.stage, rules.stages())
+        final String shortage = hasFreeSeats ? "a new match has " + players[0] + " of its " + needed + " players" :
+            "too few players: " + players[0] + " of " + needed;
+        return shortage + IntStream.range(ticket.stage, rules.stages())
             .filter((stage) -> rules.shape.playersMin(stage) <= players[0])
             .mapToObj((stage) -> "; they are enough after " + seconds(rules.stageMs(stage))).findFirst().orElse("");
     }

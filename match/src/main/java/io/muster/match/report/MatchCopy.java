@@ -45,14 +45,7 @@ public final class MatchCopy
 
     private Member copy(final Member source, final int index)
     {
-        final Member member = members.get(index);
-        member.userId = source.userId;
-        member.createdMs = source.createdMs;
-        member.team = source.team;
-        member.blocked = source.blocked;
-        member.expectedWait = source.expectedWait;
-        member.values = member.values.length < source.values.length ? new double[source.values.length] : member.values;
-        System.arraycopy(source.values, 0, member.values, 0, source.values.length);
+        final Member member = members.get(index).copy(source);
         member.next = source.next == null ? null : copy(source.next, index + 1);
         return member;
     }

@@ -45,6 +45,20 @@ public final class Member
         ownerId = accountId > 0 ? accountId : ratingKey;
     }
 
+    /** Takes the fields of another player that rules and explanations read. */
+    public Member copy(final Member source)
+    {
+        userId = source.userId;
+        ownerId = source.ownerId;
+        createdMs = source.createdMs;
+        team = source.team;
+        blocked = source.blocked;
+        expectedWait = source.expectedWait;
+        values = values.length < source.values.length ? new double[source.values.length] : values;
+        System.arraycopy(source.values, 0, values, 0, source.values.length);
+        return this;
+    }
+
     /** True if both are one player, which may have logged in anew under the same name or account. */
     public boolean isSamePlayer(final Member other)
     {
@@ -74,6 +88,15 @@ public final class Member
             }
         }
         return Double.NaN;
+    }
+
+    /** Removes the numbers of all other keys from a map. */
+    public void keepOnly(final int slot, final double key)
+    {
+        for (int i = from(slot); i < to(slot); i += 2)
+        {
+            values[i + 1] = values[i] == key ? values[i + 1] : Double.NaN;
+        }
     }
 
     /** True if this player has blocked another. */

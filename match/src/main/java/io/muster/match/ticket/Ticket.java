@@ -86,6 +86,17 @@ public final class Ticket
         return seatsFree > 0;
     }
 
+    /** True if a user is one of its players. */
+    public boolean has(final long userId)
+    {
+        Member member = first;
+        while (member != null && member.userId != userId)
+        {
+            member = member.next;
+        }
+        return member != null;
+    }
+
     /** True if a player of one ticket has blocked a player of the other, or is a former player of the other. */
     public boolean conflictsWith(final Ticket other)
     {
@@ -102,7 +113,8 @@ public final class Ticket
         return hasFormerPlayerOf(other) || other.hasFormerPlayerOf(this);
     }
 
-    private boolean hasFormerPlayerOf(final Ticket other)
+    /** True if one of its players has left the running instance of another ticket, or was declined by its game. */
+    public boolean hasFormerPlayerOf(final Ticket other)
     {
         for (Member one = other.former; one != null; one = one.next)
         {

@@ -17,7 +17,9 @@ export function view({ params: { id = '' } })
     const result = read('/v1/queues');
     const waiting = result.data?.items.reduce((sum, queue) => sum + queue.playersWaiting, 0);
     return html`${head(title, `${plural(waiting, 'player')} waiting for a match.`)}${box(loaded(result, queues))}
-        ${panel('Explanation', forOperators(() => explanation(id)), 'of a waiting ticket or a recent match')}`;
+        ${panel('Explanation', forOperators(() => explanation(id)), 'of a ticket or a recent match')}
+        ${panel('Waiting players', forOperators(() => loaded(read('/v1/tickets?limit=20'), tickets)),
+            'oldest first')}`;
 }
 
 const rangesOf = queue => queue.ranges.filter(range => range.nodeId === queue.nodeId)
@@ -36,8 +38,17 @@ const queues = ({ items }) => !items.length ?
         ['Last match', queue => queue.recentMatches.slice(-1).map(id => link(here({ id }), 'Explain', 'more')), 'num']
     ], items.filter(queue => queue.isOwner || queue.ticketsWaiting || !queue.ranges.some(range => range.nodeId)));
 
+const tickets = ({ items }) => !items.length ? emptyState('Nobody waits', 'No match node has a ticket.') :
+    table('Waiting players', [
+        ['Player', row => link(here({ id: row.userId }), row.name || String(row.userId))],
+        ['Queue', row => row.queue],
+        ['State', row => row.state],
+        ['Waited', row => span(row.waitedMs), 'num'],
+        ['Attributes', row => row.attributes || '–', 'text']
+    ], items);
+
 const explanation = id => html`<form class="query"><label class="query-field">${icon('search')}
-    <input name="id" value="${id}" pattern="[0-9]+" aria-label="Id" placeholder="id of a user or match" data-key="/">
+    <input name="id" value="${id}" aria-label="Id" placeholder="user name, user id or match id" data-key="/">
     </label><button class="btn primary">Explain</button></form>
     ${id && loaded(read('/v1/matches/' + encodeURIComponent(id)), ({ explanations }) => explanations.length ?
         explanations.map(lines => html`<pre class="lines">${lines.join('\n')}</pre>`) :
