@@ -175,6 +175,32 @@ class PowerCutIT
         assertEquals("a record\n", Files.readString(disk.resolve("audit")));
     }
 
+    /** One cut for each write, since a later sync would save an earlier write too. */
+    @Test
+    void shouldKeepTheTextOfEachKindOfWrite() throws IOException
+    {
+        final Path file = disk.resolve("file");
+
+        DurableFiles.write(file, "created");
+        expectAfterACut(file, "created");
+        DurableFiles.write(file, "replaced");
+        expectAfterACut(file, "replaced");
+        DurableFiles.writeSecret(file, "secret");
+        expectAfterACut(file, "secret");
+        DurableFiles.writePublic(file, "public");
+        expectAfterACut(file, "public");
+        DurableFiles.overwrite(file, "marker");
+        expectAfterACut(file, "marker");
+        DurableFiles.copy(file, disk.resolve("copy"));
+        expectAfterACut(disk.resolve("copy"), "marker");
+    }
+
+    private void expectAfterACut(final Path file, final String expected) throws IOException
+    {
+        cutPower();
+        assertEquals(expected, Files.readString(file));
+    }
+
     private void cutPower()
     {
         disks.shutDown(List.of(disk));
