@@ -97,6 +97,11 @@
             <outputDirectory>systemd/poweroff.target.d</outputDirectory>
             <fileMode>0644</fileMode>
         </file>
+        <file>
+            <source>${project.basedir}/systemd/10-muster-drain.conf</source>
+            <outputDirectory>systemd/soft-reboot.target.d</outputDirectory>
+            <fileMode>0644</fileMode>
+        </file>
     </files>
     <fileSets>
         <fileSet>

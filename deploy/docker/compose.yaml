@@ -24,6 +24,8 @@ x-process: &process
   shm_size: 512m
   ulimits: { nofile: 65536 }
   stop_grace_period: 15s
+  # By default Docker keeps all output of a container.
+  logging: { driver: json-file, options: { max-size: 16m, max-file: '5' } }
 
 x-process-after-masters: &after-masters
   <<: *process

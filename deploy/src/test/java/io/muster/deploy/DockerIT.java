@@ -98,6 +98,16 @@ class DockerIT
         assertEquals("3600", backup().option("--every"));
     }
 
+    @Test
+    void shouldLimitTheLogOfEachServiceThatKeepsRunning() throws IOException
+    {
+        final List<String> unlimited = compose().get("services").propertyStream()
+            .filter((service) -> service.getValue().at("/logging/options/max-size").isMissingNode())
+            .map(Map.Entry::getKey).toList();
+
+        assertEquals(List.of("secrets"), unlimited);
+    }
+
     static PackagedBackup backup() throws IOException
     {
         final JsonNode service = compose().at("/services/backup");

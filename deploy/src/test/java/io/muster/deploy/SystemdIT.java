@@ -106,7 +106,7 @@ class SystemdIT
     }
 
     @ParameterizedTest
-    @ValueSource(strings = { "reboot", "poweroff" })
+    @ValueSource(strings = { "reboot", "soft-reboot", "poweroff" })
     void shouldGiveAShutdownTheTimeToStopAllUnitsInTurn(final String target) throws IOException
     {
         long stopS = 0;
