@@ -61,7 +61,8 @@ class BackupIT
         final Settings master = Settings.of(masterConfig, Map.of());
         for (final String file : List.of("node.conf", "cluster.conf", "master.jvm"))
         {
-            Files.writeString(folder.resolve(file), Archive.text("conf/" + file)
+            // With the byte order mark that an editor of Windows may add.
+            Files.writeString(folder.resolve(file), '\uFEFF' + Archive.text("conf/" + file)
                 .replace("/etc/muster/secrets/cluster.key", master.text("node.clusterKeyFile", "", ""))
                 .replace("/etc/muster/secrets/status.token", master.text("node.statusTokenFile", "", "")));
         }
