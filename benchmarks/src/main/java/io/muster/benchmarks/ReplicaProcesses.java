@@ -8,19 +8,17 @@ import io.muster.console.local.PortBlock;
 import io.muster.master.MasterMemory;
 import io.muster.node.MasterMembers;
 import io.muster.node.MasterMembers.Member;
-import io.muster.node.MasterMembers.ReplicaPort;
 import io.muster.node.ProgressDeadline;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.status.AccessToken;
+import io.muster.node.status.HttpCaller;
+import io.muster.node.status.HttpCaller.HttpReply;
 import org.agrona.IoUtil;
 
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.lang.management.ManagementFactory;
-import java.net.HttpURLConnection;
-import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -141,29 +139,25 @@ public final class ReplicaProcesses implements AutoCloseable
     /** Sends a command to the status page of a replica. Returns false if it was not accepted. */
     public boolean command(final int memberId, final String path)
     {
-        return !request("POST", members.member(memberId), path).isMissingNode();
+        return !request(members.member(memberId), path, new byte[0]).isMissingNode();
     }
 
     private JsonNode read(final Member member, final String page)
     {
-        return request("GET", member, page);
+        return request(member, page, null);
     }
 
-    private JsonNode request(final String method, final Member member, final String page)
+    private JsonNode request(final Member member, final String page, final byte[] bodyOrNull)
     {
-        final URI uri = URI.create("http://" + member.endpoint(ReplicaPort.STATUS) + page);
         try
         {
-            final HttpURLConnection connection = (HttpURLConnection)uri.toURL().openConnection();
-            connection.setRequestMethod(method);
-            connection.setRequestProperty("Authorization", token.header());
-            connection.setConnectTimeout(REPLY_TIMEOUT_MS);
-            connection.setReadTimeout(REPLY_TIMEOUT_MS);
-            try (InputStream stream = connection.getInputStream())
+            final HttpReply reply = HttpCaller.of(REPLY_TIMEOUT_MS)
+                .send(member.statusPage(page), Map.of("Authorization", token.header()), bodyOrNull);
+            if (!reply.isOk())
             {
-                final byte[] body = stream.readAllBytes();
-                return page.equals("/status") ? JSON.readTree(body) : NullNode.instance;
+                return MissingNode.getInstance();
             }
+            return page.equals("/status") ? JSON.readTree(reply.body()) : NullNode.instance;
         }
         catch (final IOException ignored)
         {

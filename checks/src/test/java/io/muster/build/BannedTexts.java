@@ -50,6 +50,8 @@ final class BannedTexts
         ban(STORES, "\\bFiles\\s*(\\.|::)\\s*(write|writeString|move|copy|newOutputStream|newBufferedWriter)\\b|" +
             "\\b(FileOutputStream|FileWriter|renameTo)\\b|\\bwriteValue\\([^;]*\\btoFile\\(",
             "DurableFiles, so that the file survives a power cut"),
+        ban("(?!.*/HttpCaller\\.java)" + MAIN, "\\bopenConnection\\(|\\bjava\\.net\\.http\\b",
+            "HttpCaller, the one HTTP client"),
         ban(TEST + "(?<!Smoke.java)", "\\bThread\\s*(\\.|::)\\s*sleep\\b", "an awaited condition with a deadline"),
         ban(QUICK_TEST, "new (Splittable)?Random\\(\\s*(System\\b|\\))|\\bThreadLocalRandom\\b|Math\\.random\\b|" +
             "(?i:seed)\\s*=[^;]*\\b(nanoTime|currentTimeMillis)\\b", "a fixed seed, or a long test for new seeds"),

@@ -3,12 +3,13 @@ package io.muster.master;
 import io.muster.master.recovery.RestoredState;
 import io.muster.node.MasterMembers.Member;
 import io.muster.node.status.Counters;
+import io.muster.node.status.HttpCaller;
 import io.muster.node.status.Probes;
 import org.agrona.concurrent.status.AtomicCounter;
 
 import java.io.IOException;
-import java.net.HttpURLConnection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
@@ -19,7 +20,6 @@ final class MasterProbes implements Probes
     private static final long BEHIND_BYTES_MAX = 256 << 10;
     private static final long WITNESS_DELAY_MS_MAX = TimeUnit.SECONDS.toMillis(5);
     private static final int PEER_TIMEOUT_MS = 300;
-    private static final int OK = 200;
 
     private final MasterSettings settings;
     private final MasterCounters counters;
@@ -118,12 +118,7 @@ final class MasterProbes implements Probes
     {
         try
         {
-            final HttpURLConnection connection = (HttpURLConnection)member.statusPage("/readyz").openConnection();
-            connection.setConnectTimeout(PEER_TIMEOUT_MS);
-            connection.setReadTimeout(PEER_TIMEOUT_MS);
-            final boolean isReady = connection.getResponseCode() == OK;
-            connection.disconnect();
-            return isReady;
+            return HttpCaller.of(PEER_TIMEOUT_MS).send(member.statusPage("/readyz"), Map.of(), null).isOk();
         }
         catch (final IOException ex)
         {

@@ -5,9 +5,7 @@ import io.muster.node.machine.Endpoint;
 import io.muster.node.name.HostAddresses;
 import io.muster.node.settings.Settings;
 
-import java.io.IOException;
-import java.net.URI;
-import java.net.URL;
+import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -39,9 +37,9 @@ public final class MasterMembers
         }
 
         /** Returns the URL of a status page, with the last known address of the host. */
-        public URL statusPage(final String path) throws IOException
+        public String statusPage(final String path) throws UnknownHostException
         {
-            return URI.create("http://" + Endpoint.resolved(host, port(ReplicaPort.STATUS)) + path).toURL();
+            return "http://" + Endpoint.resolved(host, port(ReplicaPort.STATUS)) + path;
         }
 
         public int port(final ReplicaPort port)

@@ -5,6 +5,8 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
+import io.muster.node.machine.Endpoint;
+import io.muster.node.settings.Settings;
 import io.muster.node.status.AccessToken;
 import io.muster.node.status.HttpCaller;
 import io.muster.node.status.HttpCaller.HttpReply;
@@ -21,7 +23,12 @@ import java.util.Optional;
 /** Sends requests to an admin API, and converts its problems to exceptions with the same code. */
 public final class AdminClient
 {
+    /** The default of {@code admin.port}. */
+    public static final int PORT_DEFAULT = 20_090;
+
+    private static final int PORT_MAX = 65_535;
     private static final int TIMEOUT_MS = 30_000;
+    private static final String ANY_ADDRESS = "0\\.0\\.0\\.0|::";
     private static final String LOOPBACK = "http://(localhost|127\\.[0-9.]+|\\[::1])(:[0-9]+)?/?";
 
     private final ObjectMapper mapper = new ObjectMapper();
@@ -47,7 +54,28 @@ public final class AdminClient
         }
         this.server = server.endsWith("/") ? server.substring(0, server.length() - 1) : server;
         token = AccessToken.read("--token-file", tokenFile);
-        http = new HttpCaller(TIMEOUT_MS, TIMEOUT_MS, caFile == null ? null : PemFile.trusting("--ca-file", caFile));
+        http = HttpCaller.of(TIMEOUT_MS).withTrust(caFile == null ? null : PemFile.trusting("--ca-file", caFile));
+    }
+
+    /** True if the settings are those of an admin API with a first token. */
+    static boolean hasToken(final Settings admin)
+    {
+        return !tokenFileOf(admin).isEmpty();
+    }
+
+    private static String tokenFileOf(final Settings admin)
+    {
+        return admin.text("admin.tokenFile", "", "contains a token with the role admin");
+    }
+
+    /** Returns a client with the address and the first token of an admin API. @param caFile as in the constructor. */
+    static AdminClient of(final Settings admin, final Path caFile)
+    {
+        final String host = admin.text("admin.host", "127.0.0.1", "address of the admin API");
+        final int port = admin.count("admin.port", PORT_DEFAULT, 1, PORT_MAX, "port of the admin API");
+        final String scheme = admin.text("admin.tlsCertFile", "", "its certificate").isEmpty() ? "http" : "https";
+        return new AdminClient(scheme + "://" + Endpoint.of(host.matches(ANY_ADDRESS) ? "localhost" : host, port),
+            Path.of(tokenFileOf(admin)), caFile);
     }
 
     /** Returns the reply to a GET. @param path with its parameters. */

@@ -18,7 +18,7 @@ import java.util.Map;
 /** Sends requests to a host agent. */
 public final class HostClient
 {
-    private static final HttpCaller HTTP = new HttpCaller(5_000, 5_000, null);
+    private static final HttpCaller HTTP = HttpCaller.of(5_000);
     private static final ObjectMapper JSON = new ObjectMapper();
     private final String address;
     private final AccessToken token;

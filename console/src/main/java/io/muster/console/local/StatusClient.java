@@ -118,7 +118,7 @@ final class StatusClient
     {
         try
         {
-            return Optional.of(new HttpCaller(CONNECT_TIMEOUT_MS, timeoutMs, null)
+            return Optional.of(HttpCaller.of(CONNECT_TIMEOUT_MS).withReplyTimeout(timeoutMs)
                 .send("http://" + Endpoint.resolved(spec.host(), spec.statusPort()) + path, headers(), body));
         }
         catch (final IOException ex)

@@ -2,12 +2,13 @@ package io.muster.master.seed;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.muster.node.MasterMembers.Member;
+import io.muster.node.status.HttpCaller;
+import io.muster.node.status.HttpCaller.HttpReply;
 
 import java.io.IOException;
-import java.io.InputStream;
-import java.net.URLConnection;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 /** Reads the status pages of the other replicas, each at the last of the replica's eight ports. */
 final class PeerStatusReader
@@ -35,12 +36,10 @@ final class PeerStatusReader
         {
             try
             {
-                final URLConnection connection = member.statusPage("/replica").openConnection();
-                connection.setConnectTimeout(TIMEOUT_MS);
-                connection.setReadTimeout(TIMEOUT_MS);
-                try (InputStream body = connection.getInputStream())
+                final HttpReply reply = HttpCaller.of(TIMEOUT_MS).send(member.statusPage("/replica"), Map.of(), null);
+                if (reply.isOk())
                 {
-                    pages.add(PeerStatus.of(member, json.readTree(body)));
+                    pages.add(PeerStatus.of(member, json.readTree(reply.body())));
                 }
             }
             catch (final IOException ex)

@@ -14,15 +14,16 @@ import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLContext;
 
 /**
- * The HTTP client for status pages, host agents and the admin API. It follows no redirect, and never repeats a POST.
- * Any thread may use it.
+ * The HTTP client of all processes: for status pages, host agents, the admin API and the services that check logins. It
+ * follows no redirect, and never repeats a POST. Any thread may use it.
  * <p>
  * It uses {@link HttpURLConnection}. The client of {@code java.net.http} would make each command slower: it loads TLS,
  * and its selector thread delays the exit of the JVM.
  *
- * @param trustOrNull the authorities for {@code https}; null for those of the JVM.
+ * @param trustOrNull   the authorities for {@code https}; null for those of the JVM.
+ * @param replyBytesMax a longer body is not read to its end, and the request fails.
  */
-public record HttpCaller(int connectTimeoutMs, int replyTimeoutMs, SSLContext trustOrNull)
+public record HttpCaller(int connectTimeoutMs, int replyTimeoutMs, SSLContext trustOrNull, int replyBytesMax)
 {
     /** A whole reply. The JDK drops the body of the status 401 to a POST. */
     public record HttpReply(int status, byte[] body)
@@ -38,11 +39,32 @@ public record HttpCaller(int connectTimeoutMs, int replyTimeoutMs, SSLContext tr
         }
     }
 
+    /** Returns a client with one timeout, which trusts the authorities of the JVM. */
+    public static HttpCaller of(final int timeoutMs)
+    {
+        return new HttpCaller(timeoutMs, timeoutMs, null, Integer.MAX_VALUE);
+    }
+
+    public HttpCaller withReplyTimeout(final int timeoutMs)
+    {
+        return new HttpCaller(connectTimeoutMs, timeoutMs, trustOrNull, replyBytesMax);
+    }
+
+    public HttpCaller withTrust(final SSLContext trust)
+    {
+        return new HttpCaller(connectTimeoutMs, replyTimeoutMs, trust, replyBytesMax);
+    }
+
+    public HttpCaller withReplyBytesMax(final int bytesMax)
+    {
+        return new HttpCaller(connectTimeoutMs, replyTimeoutMs, trustOrNull, bytesMax);
+    }
+
     /**
      * Sends a request, and reads the reply of any status.
      *
      * @param bodyOrNull of a POST; null for a GET.
-     * @throws IOException if there is no reply in time, or only a part of one.
+     * @throws IOException if there is no reply in time, only a part of a reply, or too long a reply.
      */
     public HttpReply send(final String url, final Map<String, String> headers, final byte[] bodyOrNull)
         throws IOException
@@ -79,13 +101,17 @@ public record HttpCaller(int connectTimeoutMs, int replyTimeoutMs, SSLContext tr
         return connection;
     }
 
-    private static HttpReply read(final HttpURLConnection connection) throws IOException
+    private HttpReply read(final HttpURLConnection connection) throws IOException
     {
         final int status = connection.getResponseCode();
         try (InputStream in = status < HttpURLConnection.HTTP_BAD_REQUEST ?
             connection.getInputStream() : connection.getErrorStream())
         {
-            final byte[] body = in == null ? new byte[0] : in.readAllBytes();
+            final byte[] body = in == null ? new byte[0] : in.readNBytes(replyBytesMax);
+            if (body.length == replyBytesMax && in.read() >= 0)
+            {
+                throw new IOException("the reply is longer than " + replyBytesMax + " bytes");
+            }
             if (in != null && body.length < connection.getContentLengthLong())
             {
                 throw new EOFException("the reply is shorter than announced");

@@ -3,12 +3,13 @@ package io.muster.world.account;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.muster.node.error.ErrorCode;
+import io.muster.node.status.HttpCaller;
+import io.muster.node.status.HttpCaller.HttpReply;
 
 import java.io.IOException;
-import java.io.InputStream;
-import java.net.HttpURLConnection;
 import java.net.URI;
 import java.net.URISyntaxException;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
@@ -20,6 +21,7 @@ final class ServiceRequests
 
     private static final int TIMEOUT_MS = 3_000;
     private static final int REPLY_BYTES_MAX = 256 * 1024;
+    private static final HttpCaller HTTP = HttpCaller.of(TIMEOUT_MS).withReplyBytesMax(REPLY_BYTES_MAX);
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final Pattern LOOPBACK = Pattern.compile("localhost|127(\\.\\d{1,3}){3}|\\[::1]");
 
@@ -87,28 +89,19 @@ final class ServiceRequests
     /** The URL may contain a key, and the JDK's exceptions may quote the URL. So only their class is passed on. */
     static JsonNode fetch(final String url) throws IOException
     {
-        final int status;
+        final HttpReply reply;
         try
         {
-            final HttpURLConnection connection = (HttpURLConnection)URI.create(url).toURL().openConnection();
-            connection.setInstanceFollowRedirects(false);
-            connection.setConnectTimeout(TIMEOUT_MS);
-            connection.setReadTimeout(TIMEOUT_MS);
-            connection.setRequestProperty("Accept", "application/json");
-            status = connection.getResponseCode();
-            if (status == HttpURLConnection.HTTP_OK)
+            reply = HTTP.send(url, Map.of("Accept", "application/json"), null);
+            if (reply.isOk())
             {
-                try (InputStream body = connection.getInputStream())
-                {
-                    return JSON.readTree(body.readNBytes(REPLY_BYTES_MAX));
-                }
+                return JSON.readTree(reply.body());
             }
-            connection.disconnect();
         }
         catch (final IOException | IllegalArgumentException ex)
         {
             throw new IOException("no valid reply (" + ex.getClass().getSimpleName() + ")");
         }
-        throw new IOException("HTTP status " + status);
+        throw new IOException("HTTP status " + reply.status());
     }
 }

@@ -1,0 +1,68 @@
+package io.muster.node.status;
+
+import com.sun.net.httpserver.HttpServer;
+import io.muster.node.status.HttpCaller.HttpReply;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.util.Map;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+/** The server replies with the status that the path names, and with the body of the request. */
+class HttpCallerTest
+{
+    private static final HttpCaller HTTP = HttpCaller.of(60_000).withReplyBytesMax(4);
+
+    private final HttpServer server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+
+    HttpCallerTest() throws IOException
+    {
+        server.createContext("/", (exchange) ->
+        {
+            try (exchange)
+            {
+                final byte[] body = exchange.getRequestBody().readAllBytes();
+                exchange.getResponseHeaders().add("Location", "/200");
+                exchange.sendResponseHeaders(Integer.parseInt(exchange.getRequestURI().getPath().substring(1)), 0);
+                exchange.getResponseBody().write(body);
+            }
+        });
+        server.start();
+    }
+
+    @AfterEach
+    void stop()
+    {
+        server.stop(0);
+    }
+
+    @Test
+    void shouldReturnTheBodyOfARefusal() throws IOException
+    {
+        final HttpReply reply = send(409, new byte[]{'n', 'o'});
+
+        assertEquals("409 no", reply.status() + " " + reply.text());
+    }
+
+    @Test
+    void shouldNotFollowARedirect() throws IOException
+    {
+        assertEquals(302, send(302, null).status());
+    }
+
+    @Test
+    void shouldRefuseAReplyAboveTheLimit() throws IOException
+    {
+        assertEquals(4, send(200, new byte[4]).body().length);
+        assertThrows(IOException.class, () -> send(200, new byte[5]));
+    }
+
+    private HttpReply send(final int status, final byte[] bodyOrNull) throws IOException
+    {
+        return HTTP.send("http://127.0.0.1:" + server.getAddress().getPort() + "/" + status, Map.of(), bodyOrNull);
+    }
+}
