@@ -5,14 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.admin.access.RetryLaterException;
 import io.muster.node.error.CodedException;
 import io.muster.node.error.ErrorCode;
-import io.vertx.json.schema.OutputUnit;
-import io.vertx.openapi.validation.SchemaValidationException;
 import io.vertx.openapi.validation.ValidatorException;
-
-import java.net.URLDecoder;
-import java.nio.charset.StandardCharsets;
-import java.util.List;
-import java.util.function.Function;
 
 /** The description of a failed request, as in RFC 9457. @param retryAfterMs 0 if a repetition does not help. */
 record ApiProblem(int status, ErrorCode error, String detail, long retryAfterMs)
@@ -31,8 +24,6 @@ record ApiProblem(int status, ErrorCode error, String detail, long retryAfterMs)
     private static final int UNAVAILABLE = 503;
     private static final int RETRY_MS = 1_000;
     private static final int MS_PER_S = 1_000;
-    private static final String ROOT = "#/";
-    private static final String WITHOUT_CAUSE = "(?s)False boolean schema.*|Property .* does not match .*schema\\.?";
 
     /** @param status of the failure if it has no cause. */
     static ApiProblem of(final int status, final Throwable cause)
@@ -50,7 +41,7 @@ record ApiProblem(int status, ErrorCode error, String detail, long retryAfterMs)
         final Throwable origin = cause == null || cause.getCause() == null ? cause : cause.getCause();
         if (origin instanceof ValidatorException invalid)
         {
-            return new ApiProblem(BAD_REQUEST, ErrorCode.API_REQUEST_INVALID, detailOf(invalid), 0);
+            return new ApiProblem(BAD_REQUEST, ErrorCode.API_REQUEST_INVALID, ContractViolations.describe(invalid), 0);
         }
         return switch (status)
         {
@@ -62,28 +53,6 @@ record ApiProblem(int status, ErrorCode error, String detail, long retryAfterMs)
                 "an unexpected error occurred; the log of the admin API contains it", 0);
             default -> new ApiProblem(status, ErrorCode.API_REQUEST_INVALID, "the request is malformed", 0);
         };
-    }
-
-    /**
-     * Vert.x names a wrong parameter, but not a wrong field of a body. Its findings name the field: first that the
-     * field does not match, then why. A field that the schema does not allow has no finding with a cause.
-     */
-    private static String detailOf(final ValidatorException invalid)
-    {
-        if (!(invalid instanceof SchemaValidationException schema) || schema.getOutputUnit() == null ||
-            schema.getOutputUnit().getErrors() == null || !invalid.getMessage().contains("request body"))
-        {
-            return invalid.getMessage();
-        }
-        final List<OutputUnit> findings = schema.getOutputUnit().getErrors();
-        final Function<OutputUnit, String> fieldOf = (finding) -> "the field " +
-            URLDecoder.decode(finding.getInstanceLocation().substring(ROOT.length()), StandardCharsets.UTF_8);
-        final List<OutputUnit> ofFields =
-            findings.stream().filter((finding) -> finding.getInstanceLocation().startsWith(ROOT)).toList();
-        return ofFields.stream().filter((finding) -> !finding.getError().matches(WITHOUT_CAUSE)).findFirst()
-            .map((finding) -> fieldOf.apply(finding) + " is invalid: " + finding.getError())
-            .or(() -> ofFields.stream().findFirst().map((finding) -> fieldOf.apply(finding) + " is unknown"))
-            .orElse(invalid.getMessage());
     }
 
     private static int statusOf(final ErrorCode error)

@@ -224,8 +224,9 @@ class AdminServerTest
         "{'kind': 'change-queue', 'target': 'a'}                | exactly one of the fields definition, state, splitAt",
         "{'kind': 'snapshot', 'target': 'master-0'}             | snapshot has no target",
         "{'kind': 'promote', 'traget': 'master-0'}              | the field traget is unknown",
-        "{'kind': 'promote', 'target': 0}                       | the field target is invalid",
-        "{'kind': 'promotion'}                                  | the field kind is invalid" })
+        "{'kind': 'promote', 'target': 0}                       | target is invalid: its type is number, and must be",
+        "{'target': 'master-0'}                                 | the field kind is missing",
+        "{'kind': 'promotion'}                                  | the field kind is invalid: it must be one of" })
     void shouldNameTheFieldThatIsMissingOrWrong(final String body, final String detail) throws Exception
     {
         final HttpResponse<String> response = post(body.replace('\'', '"'), token);

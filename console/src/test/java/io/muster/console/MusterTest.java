@@ -85,6 +85,14 @@ class MusterTest
         assertTrue(err.toString().startsWith("note: " + file + ":1:"), err.toString());
     }
 
+    @ParameterizedTest
+    @CsvSource({"promote, MASTER", "stop, NODE", "roll, NODE", "kick, USER"})
+    void shouldRefuseAnEmptyName(final String command, final String label)
+    {
+        assertEquals(2, run(command, ""));
+        assertTrue(err.toString().startsWith("muster: M0201 " + label + " is empty"), err.toString());
+    }
+
     @Test
     void shouldNotSendATokenWithoutEncryption()
     {

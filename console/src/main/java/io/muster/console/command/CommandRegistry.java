@@ -77,10 +77,11 @@ public final class CommandRegistry
         command.getSubcommands().values().forEach(CommandRegistry::complete);
     }
 
-    /** Performs checks that picocli does not have: number ranges, and write access to the file of {@code --json}. */
+    /** Performs checks that picocli does not have: number ranges, empty names, and write access for {@code --json}. */
     public static void check(final CommandLine command)
     {
         OptionRangeValidator.check(command);
+        EmptyNames.check(command);
         command.getMixins().values().stream().filter(JsonFileOption.class::isInstance)
             .forEach((mixin) -> ((JsonFileOption)mixin).check());
     }

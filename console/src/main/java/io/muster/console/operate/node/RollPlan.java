@@ -90,7 +90,8 @@ record RollPlan(String nodes, String build, String previous, Duration settle, Du
                 .toList();
             if (named.isEmpty())
             {
-                throw new CodedException(ErrorCode.NODE_UNKNOWN, "there is no node " + name);
+                throw ErrorCode.NODE_UNKNOWN.exception(
+                    name.isBlank() ? "'" + nodes + "' contains an empty name" : "there is no node " + name);
             }
             named.stream().filter((node) -> !found.contains(node)).forEach(found::add);
         }
