@@ -1,5 +1,6 @@
 package io.muster.admin;
 
+import io.muster.console.cluster.AdminClient;
 import io.muster.node.MasterMembers;
 import io.muster.node.error.ErrorCode;
 import io.muster.node.settings.Settings;
@@ -23,7 +24,6 @@ record AdminSettings(
     int changesPerMinute, MasterMembers masters, String statusTokenFile, String hostsFile, boolean areDrillsAllowed,
     String dataDir, String backupDir, String timelineFile)
 {
-    private static final int PORT_DEFAULT = 20_090;
     private static final int PORT_MAX = 65_535;
     private static final int CHANGES = 120;
     private static final int CHANGES_MAX = 60_000;
@@ -33,7 +33,7 @@ record AdminSettings(
     {
         final AdminSettings read = new AdminSettings(
             settings.text("admin.host", "127.0.0.1", "address of this machine on which the admin API listens"),
-            settings.count("admin.port", PORT_DEFAULT, 0, PORT_MAX, "its port; 0: any free port"),
+            settings.count("admin.port", AdminClient.PORT_DEFAULT, 0, PORT_MAX, "its port; 0: any free port"),
             settings.text("admin.tokenFile", "",
                 "contains a token with the role admin, which also works without a leader; empty: none"),
             settings.text("admin.tokensFile", "admin.tokens",

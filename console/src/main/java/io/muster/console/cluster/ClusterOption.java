@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * The options that name a running cluster. Of several, {@code --server} counts first, then {@code --hosts}, then
@@ -52,7 +53,7 @@ public final class ClusterOption
     private Path tokenFile;
 
     @Option(names = "--ca-file", paramLabel = "FILE",
-        description = "PEM certificates of a private authority, for --server")
+        description = "PEM certificates of a private authority, for the admin API")
     private Path caFile;
 
     private AdminClient api;
@@ -81,12 +82,12 @@ public final class ClusterOption
         return data().isEmpty() || isMatched("--data");
     }
 
-    /** Returns the client of {@code --server}. */
+    /** Returns the client of {@code --server}, or of the admin API whose settings are on this machine. */
     public AdminClient api()
     {
         if (!isRemote())
         {
-            throw unfit("the admin API; use --server, or --data for the cluster of ./muster up");
+            return AdminClient.of(adminSettings(), caFile);
         }
         if (tokenFile == null)
         {
@@ -97,6 +98,17 @@ public final class ClusterOption
             api = new AdminClient(server, tokenFile, caFile);
         }
         return api;
+    }
+
+    /** The settings of the admin API are the given file, or {@code admin.conf} beside the given file. */
+    private Settings adminSettings()
+    {
+        final Path given = hosts != null ? hosts : settingsFile();
+        return Stream.concat(Stream.of(given).filter((file) -> hosts == null),
+            Stream.of(given.resolveSibling("admin.conf")).filter(Files::isRegularFile))
+            .map((file) -> Settings.of(file, Map.of())).filter(AdminClient::hasToken).findFirst()
+            .orElseThrow(() -> unfit("the admin API, but neither " + given + " nor an admin.conf beside it has" +
+                " admin.tokenFile; use --server"));
     }
 
     /** Returns the cluster, whose status pages this process must reach. */

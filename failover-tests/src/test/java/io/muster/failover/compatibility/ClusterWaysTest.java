@@ -35,7 +35,6 @@ class ClusterWaysTest
     private static final Map<String, Set<String>> UNFIT = Map.of(
         "down", Set.of("--hosts", "--config", "--server"),
         "leave", Set.of("--data", "--hosts", "--server"),
-        "token", Set.of("--hosts", "--config"),
         "backup run", Set.of("--hosts", "--server"));
 
     private final CommandLine muster = Muster.commandLine(true);

@@ -43,7 +43,7 @@ class FarClusterTest
     @Test
     void shouldReadTheSameInEachWay()
     {
-        for (final String command : List.of("upgrade status", "find rooms --explain", "settings list"))
+        for (final String command : List.of("upgrade status", "find rooms --explain", "settings list", "token list"))
         {
             final String near = operator.run(command);
             assertEquals(near, operator.run(command + " --hosts data/conf/hosts.json"));
