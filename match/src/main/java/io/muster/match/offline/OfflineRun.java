@@ -25,10 +25,15 @@ import java.util.stream.IntStream;
 /**
  * Runs tickets through one pool with a driven clock, until each is matched or has ended. Every match is accepted and
  * placed at once, and nothing is backfilled.
+ * <p>
+ * A pass reads every waiting ticket, which would be most of the work of a long run with a crowded pool. So such a pool
+ * gets fewer passes than in a match node, and each pass may do more work.
  */
 public final class OfflineRun
 {
     private static final long PASS_MS = 50;
+    private static final long CROWDED_PASS_MS = 250;
+    private static final int CROWDED_TICKETS = 500;
 
     public final List<MadeMatch> matches = new ArrayList<>();
     public final List<UnmatchedTicket> unmatched = new ArrayList<>();
@@ -89,7 +94,14 @@ public final class OfflineRun
                 add(arrivals.poll());
             }
             expire();
-            pass();
+            if (pool.waiting() <= CROWDED_TICKETS)
+            {
+                pass(TicketPool.PASS_WORK_MAX);
+            }
+            else if (nowMs % CROWDED_PASS_MS == 0)
+            {
+                pass(TicketPool.PASS_WORK_MAX * CROWDED_PASS_MS / PASS_MS);
+            }
             progress.accept(tickets.size() - arrivals.size() - pool.waiting());
             skipIdlePasses(arrivals.isEmpty() ? Long.MAX_VALUE : arrivals.peek().createdMs());
         }
@@ -150,9 +162,9 @@ public final class OfflineRun
         ended.forEach(pool::remove);
     }
 
-    private void pass()
+    private void pass(final long workMax)
     {
-        pool.pass(nowMs, TicketPool.PASS_WORK_MAX, (match) ->
+        pool.pass(nowMs, workMax, (match) ->
         {
             final Map<String, List<String>> teams = new LinkedHashMap<>();
             for (int team = 0; team < match.teamCount(); team++)

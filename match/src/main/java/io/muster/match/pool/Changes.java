@@ -41,6 +41,7 @@ final class Changes
     private int matches;
     private long openStages;
     private double window;
+    private boolean isListed;
 
     Changes(final RuleSet rules, final KeyIndex index, final Probe probe)
     {
@@ -58,13 +59,19 @@ final class Changes
     }
 
     /**
-     * Lists the changes of an index that has been updated.
+     * Forgets the changes, since the index has been updated. They are listed when a ticket asks for them.
      *
      * @param newWindow the largest difference between the keys of any two partners.
      */
     void update(final double newWindow)
     {
         window = newWindow;
+        isListed = false;
+    }
+
+    private void list()
+    {
+        isListed = true;
         count = 0;
         matches = 0;
         openStages = 0;
@@ -106,7 +113,12 @@ final class Changes
     /** Returns the bits of the stages at which a ticket has searched in vain, but a change may now give it a match. */
     long promisingStagesOf(final Ticket anchor)
     {
-        final long wanted = openStages & stagesBetween(usesOldest ? anchor.stage : 0, anchor.openStage - 1);
+        final long searched = stagesBetween(usesOldest ? anchor.stage : 0, anchor.openStage - 1);
+        if (searched != 0 && !isListed)
+        {
+            list();
+        }
+        final long wanted = searched & openStages;
         if (wanted == 0 || open.isEmpty() || anchor.regions == 0 || anchor.isBackfill())
         {
             return 0;
