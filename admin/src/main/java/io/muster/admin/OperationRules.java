@@ -46,10 +46,6 @@ record OperationRules(JsonObject kindRoles, JsonObject kindNeeds, JsonObject kin
             }
         });
         requireFields(kindNeeds, request.body());
-        if (kind.equals("snapshot") && isGiven(request.body().path("target")))
-        {
-            throw ErrorCode.API_REQUEST_INVALID.exception("snapshot has no target, since all masters take it");
-        }
     }
 
     /**

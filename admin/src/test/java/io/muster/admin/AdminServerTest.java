@@ -222,7 +222,6 @@ class AdminServerTest
         "{'kind': 'replace', 'target': 'game-1'}                | replace needs the field by",
         "{'kind': 'change-setting', 'target': 'master.grace'}   | change-setting needs the field value",
         "{'kind': 'change-queue', 'target': 'a'}                | exactly one of the fields definition, state, splitAt",
-        "{'kind': 'snapshot', 'target': 'master-0'}             | snapshot has no target",
         "{'kind': 'promote', 'traget': 'master-0'}              | the field traget is unknown",
         "{'kind': 'promote', 'target': 0}                       | target is invalid: its type is number, and must be",
         "{'target': 'master-0'}                                 | the field kind is missing",
@@ -232,6 +231,13 @@ class AdminServerTest
         final HttpResponse<String> response = post(body.replace('\'', '"'), token);
         assertProblem(400, "M0370", response);
         assertTrue(response.body().contains(detail), response::body);
+    }
+
+    /** The request gets as far as the masters, of which none runs. */
+    @Test
+    void shouldStillAcceptASnapshotWithATarget() throws Exception
+    {
+        assertEquals(503, post("{\"kind\": \"snapshot\", \"target\": \"master-0\"}", token).statusCode());
     }
 
     /** Each field of each example of the contract gets a wrong type, and is then left out. */
