@@ -15,6 +15,7 @@ import java.util.Optional;
  */
 public final class BackupMetrics
 {
+    private static final String PREFIX = "muster_backup_";
     private static final double MS_PER_S = 1_000;
 
     private int count;
@@ -62,15 +63,15 @@ public final class BackupMetrics
     public void writeTo(final MetricsText text)
     {
         final boolean isIntact = newest != null;
-        text.metric("muster_backup_directories", "backups in the directory, intact or not").add(count);
-        text.metric("muster_backup_intact", "1 if the newest backup matches its hashes; 0 if it is damaged or missing")
+        text.metric(PREFIX + "directories", "backups in the directory, intact or not").add(count);
+        text.metric(PREFIX + "intact", "1 if the newest backup matches its hashes; 0 if it is damaged or missing")
             .add(isIntact ? 1 : 0);
-        text.metric("muster_backup_position_bytes", "log position up to which the newest backup reaches")
+        text.metric(PREFIX + "position_bytes", "log position up to which the newest backup reaches")
             .add(isIntact ? newest.toPosition() : 0);
-        text.metric("muster_backup_size_bytes", "size of the newest backup").add(isIntact ? newest.bytes() : 0);
-        text.metric("muster_backup_last_success_timestamp_seconds", "end of the log in the newest backup")
+        text.metric(PREFIX + "size_bytes", "size of the newest backup").add(isIntact ? newest.bytes() : 0);
+        text.metric(PREFIX + "last_success_timestamp_seconds", "end of the log in the newest backup")
             .add(isIntact ? secondsOf(newest.toTime()) : 0);
-        text.metric("muster_backup_verified_timestamp_seconds",
+        text.metric(PREFIX + "verified_timestamp_seconds",
             "time of the log up to which its replay had the masters' state")
             .add(isIntact ? secondsOf(newest.digestTime()) : 0);
     }
