@@ -17,7 +17,7 @@ final class Candidates
     /** A pool up to this size is one batch, which is ordered by age. */
     static final int BATCH_MAX = 64;
     private static final int WINDOWS = 8;
-    private static final int VISITS_PER_MISSING_PLAYER = 8;
+    private static final int VISITS_PER_MISSING_PLAYER = 16;
 
     private final RuleSet ruleSet;
     private final KeyIndex index;
@@ -102,7 +102,8 @@ final class Candidates
             final int missing = rules.roles.demand(role, stage) - Roles.playersOf(anchor.roles, role);
             if (missing > 0)
             {
-                select(anyRegions);
+                regions = anyRegions;
+                select(regions);
                 index.bits.selectRoles(1 << role);
                 windows &= windowsWith(role, missing, windows);
             }
@@ -126,7 +127,7 @@ final class Candidates
             }
             visits++;
             final Ticket ticket = index.order.tickets[at];
-            final int players = ticket == anchor ? 0 : Roles.playersOf(ticket.roles, role);
+            final int players = ticket == anchor || !isInRegions(ticket) ? 0 : Roles.playersOf(ticket.roles, role);
             final double offset = WINDOWS * ((ticket.key - anchor.key) / reach);
             for (int window = 0; window < WINDOWS; window++)
             {
@@ -210,16 +211,21 @@ final class Candidates
         return false;
     }
 
-    /** The index has the regions of a ticket at the highest stage that it can play in, which may be above this one. */
     private boolean isPartner(final Ticket ticket)
     {
         if (testsPairs)
         {
             visits += anchor.players + ticket.players;
         }
+        return isInRegions(ticket) && (!testsPairs || rules.mayMeet(anchor, ticket, stage));
+    }
+
+    /** The index has the regions of a ticket at the highest stage that it can play in, which may be above this one. */
+    private boolean isInRegions(final Ticket ticket)
+    {
         final boolean isIndexExact = stage == 0 || !ruleSet.algorithm.usesOldest() && ticket.stage == stage;
-        return (regions == TicketBits.ANY || isIndexExact || (ruleSet.regionsOf(ticket, stage) & regions) != 0) &&
-            (!testsPairs || rules.mayMeet(anchor, ticket, stage));
+        return regions == TicketBits.ANY || isIndexExact || (ticket.firstRegions & regions) != 0 ||
+            (ruleSet.regionsOf(ticket, stage) & regions) != 0;
     }
 
     private void add(final Ticket ticket)

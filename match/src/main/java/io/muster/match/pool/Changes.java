@@ -32,6 +32,7 @@ final class Changes
     private final KeyIndex index;
     private final Probe probe;
     private final boolean usesOldest;
+    private final boolean hasTeams;
     /** For each change: its index, the stage of its last probe, and the number of matches when that succeeded. */
     private int[] indexes = {};
     private short[] probedStages = {};
@@ -49,6 +50,7 @@ final class Changes
         this.index = index;
         this.probe = probe;
         usesOldest = rules.algorithm.usesOldest();
+        hasTeams = rules.playersMax() > 2;
     }
 
     /** Returns the bits of the stages between two. Stages that are 64 apart share a bit. */
@@ -148,7 +150,7 @@ final class Changes
             }
             else if (usesOldest)
             {
-                left = mayMeet(anchor, ticket, anchor.stage) && hasMatch(change, ticket, anchor.stage) ? 0 : left;
+                left = mayMeet(anchor, ticket, anchor.stage) && claim(change, ticket, anchor.stage) ? 0 : left;
             }
             else if ((left & stagesBetween(ticket.openStage, ticket.stage)) != 0 &&
                 mayMeet(anchor, ticket, Math.min(anchor.stage, ticket.stage)))
@@ -167,6 +169,22 @@ final class Changes
             }
         }
         return wanted & ~left;
+    }
+
+    /**
+     * If the oldest ticket decides the age of a match, a change cannot take that match itself. So the claims are
+     * limited only for teams, whose searches may miss a match anyway, and each stage has its own claims.
+     */
+    private boolean claim(final int change, final Ticket ticket, final int stage)
+    {
+        claims[change] = probedStages[change] == stage ? claims[change] : 0;
+        final boolean isLimited = hasTeams && index.order.count > Candidates.BATCH_MAX;
+        if (isLimited && claims[change] >= CLAIMS_MAX || !hasMatch(change, ticket, stage))
+        {
+            return false;
+        }
+        claims[change]++;
+        return true;
     }
 
     private boolean mayMeet(final Ticket one, final Ticket other, final int highestStage)

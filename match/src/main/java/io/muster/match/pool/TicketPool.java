@@ -223,7 +223,8 @@ public final class TicketPool
         for (int stage = usesOldest ? anchor.stage : 0; match == null && stage <= lastStage; stage++)
         {
             final boolean isOpen = stage >= anchor.openStage;
-            if (isOpen || (promising >>> stage & 1) != 0)
+            if ((isOpen || (promising >>> stage & 1) != 0) &&
+                (!isProbedFirst(anchor) || find(anchor, stage, Effort.PROBE, isOpen) != null))
             {
                 match = find(anchor, stage, Effort.QUICK, isOpen);
             }
@@ -232,6 +233,13 @@ public final class TicketPool
         final boolean mayContinue = match == null || take(match, listener);
         retries.onSearched(anchor, search.work() - workBefore);
         return mayContinue;
+    }
+
+    /** A ticket that has failed usually fails again, and a probe for roles shows that without sorting the pool. */
+    private boolean isProbedFirst(final Ticket anchor)
+    {
+        return anchor.openStage > 0 && allRules.roles.count() > 0 && !rules.algorithm.orders().isEmpty() &&
+            byAge.count > Candidates.BATCH_MAX;
     }
 
     /** If the oldest ticket decides the age of a match, a new ticket cannot search in place of an old ticket. */
