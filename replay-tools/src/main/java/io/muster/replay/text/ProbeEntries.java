@@ -2,7 +2,6 @@ package io.muster.replay.text;
 
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.ProbeDecoder;
-import io.muster.codecs.RevokeKeysDecoder;
 import org.agrona.DirectBuffer;
 
 import static io.muster.codecs.frame.MusterFrames.FRAMES;
@@ -12,9 +11,6 @@ public final class ProbeEntries
 {
     /** The name of the message. */
     public static final String TYPE = "Probe";
-
-    /** Release 85d26fa probed with RevokeKeys for users from this id on, which no user reaches. */
-    private static final long FIRST_USER_ID = 1L << 60;
 
     private ProbeEntries()
     {
@@ -28,11 +24,6 @@ public final class ProbeEntries
             return 0;
         }
         final MessageHeaderDecoder header = new MessageHeaderDecoder().wrap(buffer, offset);
-        if (header.templateId() == RevokeKeysDecoder.TEMPLATE_ID)
-        {
-            final long userId = new RevokeKeysDecoder().wrapAndApplyHeader(buffer, offset, header).userId();
-            return userId < FIRST_USER_ID ? 0 : userId - FIRST_USER_ID + 1;
-        }
         return header.templateId() != ProbeDecoder.TEMPLATE_ID ? 0 :
             new ProbeDecoder().wrapAndApplyHeader(buffer, offset, header).probeId();
     }

@@ -24,9 +24,9 @@ class ProbeEntriesTest
     }
 
     @Test
-    void shouldTellTheProbesOfAReleaseFromRevocations()
+    void shouldTakeNoRevocationForAProbe()
     {
-        assertEquals(1_100, idOfRevocation((1L << 60) + 1_099));
+        assertEquals(0, idOfRevocation(1L << 60));
         assertEquals(0, idOfRevocation(42));
         assertEquals(0, idOfRevocation(0));
     }
