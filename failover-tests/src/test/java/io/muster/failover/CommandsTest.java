@@ -85,7 +85,7 @@ class CommandsTest
         "bench elections --set node.id=1,  '--set is a master''s setting and its value'",
         "drill,                            'no fault is selected: use --fault NAME or --all; --list prints all faults'",
         "drill --fault flood,              'unknown fault flood; the faults are: leader-kill, '",
-        "drill --all --minutes soon,       'Invalid value for option ''--minutes'': ''soon'' is not a double'",
+        "drill --all --minutes soon,       'Invalid value for option ''--minutes'': ''soon'' is not a number'",
         "drill --all --minutes -1,         '--minutes is from 0 to 1440, not -1'",
         "drill --all --players 2,          '--players is from 4 to 2000, not 2'",
         "drill --all --hard,               'Unknown option: ''--hard'''",
