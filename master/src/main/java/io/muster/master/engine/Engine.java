@@ -112,7 +112,7 @@ public final class Engine
     {
         clock = new LogClock(settings.silenceMaxMs());
         directories = new Directories(settings, supportedLevel);
-        operations = new OperationDirectory(directories.tables());
+        operations = new OperationDirectory(directories.tables(), directories.settings().level());
         events = new Events(directories);
 
         final Placement placement = new Placement(directories, operations);

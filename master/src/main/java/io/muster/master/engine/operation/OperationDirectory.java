@@ -10,6 +10,7 @@ import io.muster.master.engine.event.CauseText;
 import io.muster.master.engine.index.GroupIndex;
 import io.muster.master.engine.index.IndexDefinition;
 import io.muster.master.engine.index.UniqueIndex;
+import io.muster.master.engine.settings.FeatureLevel;
 import io.muster.master.engine.slab.Field;
 import io.muster.master.engine.slab.Slab;
 import io.muster.master.engine.table.ResultColumn;
@@ -106,14 +107,16 @@ public final class OperationDirectory
         OPERATIONS.internal("content-hash", OperationRecordDecoder.contentHashEncodingOffset(), Long.BYTES);
 
     private final UnsafeBuffer reason = new UnsafeBuffer(0, 0);
+    private final FeatureLevel level;
     private final Table table;
     private final Slab slab;
     private final UniqueIndex byKey;
     private final GroupIndex byState;
 
     /** @param tables receives the table of operations. */
-    public OperationDirectory(final Tables tables)
+    public OperationDirectory(final Tables tables, final FeatureLevel level)
     {
+        this.level = level;
         table = tables.add(OPERATIONS);
         slab = table.slab();
         byKey = (UniqueIndex)table.index(IndexDefinition.Kind.UNIQUE, KEY);
@@ -141,7 +144,8 @@ public final class OperationDirectory
             case USER -> "user-" + target;
             case INSTANCE -> "instance-" + target;
             case ACCOUNT -> "account-" + target;
-            case CLUSTER, SBE_UNKNOWN, NULL_VAL -> namedTargetOf(operation);
+            case CLUSTER, SBE_UNKNOWN, NULL_VAL ->
+                level.inForce() >= FeatureLevel.WORLD ? namedTargetOf(operation) : "";
         };
     }
 
