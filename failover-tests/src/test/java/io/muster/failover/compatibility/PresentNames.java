@@ -153,6 +153,7 @@ final class PresentNames
             "master.witness", "false", "master.usersMax", "1000", "master.instancesMax", "100",
             "session.keyFile", keys.toString(), "session.tcpPort", "0", "session.webSocketPort", "0",
             "capture.dir", dir.resolve("capture").toString(), "capture.diskMin", "0"));
+        settings.put("game.spoolDir", dir.resolve("spool").toString());
         settings.put("store.url", "sqlite:" + dir.resolve("store.db"));
         settings.put("accounts.url", "sqlite:" + dir.resolve("accounts.db"));
         if (kind != ProcessKind.MASTER)
