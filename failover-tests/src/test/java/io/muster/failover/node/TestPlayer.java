@@ -28,6 +28,7 @@ public final class TestPlayer implements PlayerListener
     private SeatReason closed;
     private List<FoundInstance> found;
     private RefusalCode refused;
+    private RefusalCode requestRefused;
 
     public TestPlayer(final Client client, final String name)
     {
@@ -131,6 +132,13 @@ public final class TestPlayer implements PlayerListener
     }
 
     @Override
+    public void onRequestRefused(
+        final Player ignored, final long requestSeq, final RefusalCode code, final String sentence)
+    {
+        requestRefused = code;
+    }
+
+    @Override
     public void onWelcome(final Player ignored, final boolean resumed)
     {
         isWelcome = true;
@@ -166,6 +174,7 @@ public final class TestPlayer implements PlayerListener
     @Override
     public String toString()
     {
-        return name + " in " + player.instanceId() + ", closed " + closed + ", " + outputs + " outputs, " + states;
+        return name + " " + player.state() + " in " + player.instanceId() + ", closed " + closed + ", refused " +
+            requestRefused + ", " + disconnections + " disconnections, " + outputs + " outputs, " + states;
     }
 }
