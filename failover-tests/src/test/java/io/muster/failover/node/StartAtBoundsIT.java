@@ -91,13 +91,20 @@ class StartAtBoundsIT
             {
                 started++;
             }
-            else if (!run.err().startsWith("muster: " + ErrorCode.MEMORY_SHORT.code()))
+            else if (!isShortOfMemory(run))
             {
                 failures.add(valuesOf(row) + "\n" + run.text());
             }
         }
         assertEquals(List.of(), failures);
         assertTrue(started > 0, "no process became ready");
+    }
+
+    /** The upper bound of connections needs more files than most machines allow, so a warning may come first. */
+    private static boolean isShortOfMemory(final MusterProcess run)
+    {
+        return run.err().replaceFirst("^muster: " + ErrorCode.OPEN_FILES_LOW.code() + " .*\nhint: .*\n", "")
+            .startsWith("muster: " + ErrorCode.MEMORY_SHORT.code());
     }
 
     private List<SettingBound> bounds()
