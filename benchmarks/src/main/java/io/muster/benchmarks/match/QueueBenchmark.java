@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.management.ThreadMXBean;
 import io.aeron.logbuffer.FragmentHandler;
 import io.muster.codecs.BooleanType;
+import io.muster.codecs.CommandPartDecoder;
 import io.muster.codecs.Keyword;
 import io.muster.codecs.MatchCommandAppliedDecoder;
 import io.muster.codecs.MatchCommandAppliedEncoder;
@@ -28,6 +29,7 @@ import io.muster.node.capture.Capture;
 import io.muster.node.settings.Settings;
 import io.muster.node.status.Counters;
 import org.agrona.DirectBuffer;
+import org.agrona.ExpandableArrayBuffer;
 import org.agrona.collections.LongArrayList;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -55,11 +57,15 @@ final class QueueBenchmark implements MatchBackend
     private final MatchCommandAppliedEncoder reply = new MatchCommandAppliedEncoder();
     private final MatchCommandAppliedDecoder replied = new MatchCommandAppliedDecoder();
     private final PlaceMatchDecoder command = new PlaceMatchDecoder();
+    private final CommandPartDecoder part = new CommandPartDecoder();
+    /** A match of ten players with their attributes is too long for one command. */
+    private final ExpandableArrayBuffer parts = new ExpandableArrayBuffer();
     private final LongArrayList placing = new LongArrayList();
     private final QueueRoute route = new QueueRoute();
     private final TicketWorkload workload;
     private final QueueHost host;
     private MatchQueue queue;
+    private int partsLength;
     private long userId;
     private long players;
     private double allocatedPerTicket;
@@ -118,7 +124,8 @@ final class QueueBenchmark implements MatchBackend
                     .retain("waitP50Ms", "waitP99Ms", "quality", "expectedWaitErrorP50Ms"));
     }
 
-    private double round()
+    /** Offers each ticket of the workload once. Returns the players matched a second. */
+    double round()
     {
         final long playersBefore = players;
         final long bytesBefore = THREADS.getCurrentThreadAllocatedBytes();
@@ -166,9 +173,25 @@ final class QueueBenchmark implements MatchBackend
     @Override
     public boolean sendCommand(final DirectBuffer message, final int offset, final int length)
     {
+        if (headerDecoder.wrap(message, offset).templateId() != CommandPartDecoder.TEMPLATE_ID)
+        {
+            place(message, offset);
+            return true;
+        }
+        part.wrapAndApplyHeader(message, offset, headerDecoder);
+        partsLength += part.getPart(parts, partsLength, part.partLength());
+        if (part.isLast() == BooleanType.TRUE)
+        {
+            partsLength = 0;
+            place(parts, 0);
+        }
+        return true;
+    }
+
+    private void place(final DirectBuffer message, final int offset)
+    {
         placing.addLong(command.wrapAndApplyHeader(message, offset, headerDecoder).matchId());
         players += command.players().count();
-        return true;
     }
 
     @Override

@@ -38,6 +38,13 @@ class MatchBenchmarksTest
     }
 
     @Test
+    void shouldPlaceMatchesThatFitOneCommandAndMatchesThatDoNot()
+    {
+        assertTrue(new QueueBenchmark(new TicketWorkload("1v1", 2_000, null)).round() > 0);
+        assertTrue(new QueueBenchmark(new TicketWorkload("5v5", 2_000, null)).round() > 0);
+    }
+
+    @Test
     void shouldCountATicketWithTwoOutcomesAndOneWithNone()
     {
         final BillionState state = new BillionState();
