@@ -22,6 +22,8 @@ public final class Player
     /** The name of a login until the master has replied; null if the user is proven. */
     public CheckedName name;
     public long clientId;
+    /** The party of the user, or 0. */
+    public long partyId;
     /** The cluster to which the user belongs, or 0 if the master has not replied yet. */
     public long clusterId;
     /** The random number in the keys of the user. */
@@ -129,6 +131,7 @@ public final class Player
         userId = 0;
         accountId = 0;
         clientId = 0;
+        partyId = 0;
         clusterId = 0;
         keyGeneration = 0;
         authenticatedUserId = 0;
