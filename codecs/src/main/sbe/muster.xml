@@ -193,13 +193,20 @@
             <validValue name="USERS_MAX" description="master.usersMax">2</validValue>
             <validValue name="INSTANCES_MAX" description="master.instancesMax">3</validValue>
             <validValue name="OUTBOX_BYTES_MAX" description="master.outboxMax, in bytes">4</validValue>
-            <validValue name="LEASE_MS" description="master.lease, in milliseconds, as are all that follow">5</validValue>
+            <validValue name="LEASE_MS" description="master.lease, in milliseconds, as are the next three">5</validValue>
             <validValue name="GRACE_MS" description="master.grace">6</validValue>
             <validValue name="START_TIMEOUT_MS" description="master.startTimeout">7</validValue>
             <validValue name="SILENCE_MAX_MS" description="master.silenceMax">8</validValue>
             <validValue name="CLUSTER_ID" description="A random number that the first leader draws. It is part of every key of a user">9</validValue>
             <validValue name="CREATE_INTERVAL_MS" description="master.createInterval, in milliseconds">10</validValue>
             <validValue name="FEATURE_LEVEL" description="The version of this schema whose messages and records the master writes, in a mixed cluster too. Only RaiseFeatureLevel changes it">11</validValue>
+            <validValue name="PARTIES_MAX" sinceVersion="5" description="master.partiesMax">12</validValue>
+            <validValue name="PARTY_SIZE_MAX" sinceVersion="5" description="master.partySizeMax">13</validValue>
+            <validValue name="GUILDS_MAX" sinceVersion="5" description="master.guildsMax">14</validValue>
+            <validValue name="GUILD_MEMBERS_MAX" sinceVersion="5" description="master.guildMembersMax">15</validValue>
+            <validValue name="GUILD_SIZE_MAX" sinceVersion="5" description="master.guildSizeMax">16</validValue>
+            <validValue name="SCORES_MAX" sinceVersion="5" description="master.scoresMax">17</validValue>
+            <validValue name="BLOCKS_MAX" sinceVersion="5" description="master.blocksMax">18</validValue>
         </enum>
         <enum name="OperationKind" encodingType="uint8" description="A change of the cluster that an operator requests">
             <validValue name="PROMOTE" description="A named master becomes the leader">1</validValue>

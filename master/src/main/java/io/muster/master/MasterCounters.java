@@ -6,6 +6,7 @@ import io.muster.master.engine.Engine;
 import io.muster.master.outbound.OutboundCounters;
 import io.muster.master.settings.SettingsInForce;
 import io.muster.master.snapshot.SnapshotCounters;
+import io.muster.node.metrics.RareRefusals;
 import io.muster.node.status.Counters;
 import org.agrona.concurrent.status.AtomicCounter;
 
@@ -101,16 +102,20 @@ final class MasterCounters
         serviceBytesAllocated = counters.counter("service_bytes_allocated_total", "bytes allocated by the service");
         serviceProcessorNs = counters.counter("service_processor_ns_total", "processor time of the service's thread");
         outbound = new OutboundCounters(counters);
-        addRefusals(counters);
+        addRefusals();
     }
 
-    private void addRefusals(final Counters counters)
+    private void addRefusals()
     {
         for (int i = 0; i < codes.length; i++)
         {
-            refusals[i] = isRefusal(codes[i]) ? counters.counter(
-                "refused_" + codes[i].name().toLowerCase(Locale.ROOT) + "_total", "refused with " + codes[i]) : null;
+            refusals[i] = isRefusal(codes[i]) && !RareRefusals.has(codes[i]) ? counterOf(codes[i]) : null;
         }
+    }
+
+    private AtomicCounter counterOf(final RefusalCode code)
+    {
+        return all.counter("refused_" + code.name().toLowerCase(Locale.ROOT) + "_total", "refused with " + code);
     }
 
     /** Copies the engine's count of refusals for each code. */
@@ -118,6 +123,10 @@ final class MasterCounters
     {
         for (int i = 0; i < codes.length; i++)
         {
+            if (refusals[i] == null && isRefusal(codes[i]) && engine.refusals(codes[i]) > 0)
+            {
+                refusals[i] = counterOf(codes[i]);
+            }
             if (refusals[i] != null)
             {
                 refusals[i].setRelease(engine.refusals(codes[i]));

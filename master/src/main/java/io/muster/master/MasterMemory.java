@@ -72,7 +72,9 @@ public final class MasterMemory
         final long neededMb = bytesMax(settings, featureLevel) >> 20;
         final long limitMb = limitBytes >> 20;
         return neededMb <= limitMb ? Optional.empty() : Optional.of(
-            "master.usersMax and master.instancesMax may take " + neededMb + " MiB outside the heap" +
+            (featureLevel == FeatureLevel.FIRST ? "master.usersMax and master.instancesMax" :
+            "master.usersMax, master.instancesMax and the limits of parties, guilds, scores and blocks") +
+            " may take " + neededMb + " MiB outside the heap" +
             (featureLevel == FeatureLevel.FIRST ? "" : " at feature level " + featureLevel) + ", and the JVM gives " +
             limitMb + "; start it with -XX:MaxDirectMemorySize=" + neededMb + "m, or lower them");
     }

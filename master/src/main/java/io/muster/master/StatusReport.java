@@ -112,7 +112,8 @@ final class StatusReport
         final SettingsInForce reported = counters.settings.get();
         if (settings.changes() != (reported == null ? 0 : reported.changes()))
         {
-            counters.settings.set(new SettingsInForce(settings.inForce(), settings.changes()));
+            counters.settings.set(
+                new SettingsInForce(settings.inForce(), settings.changes(), settings.level().inForce()));
         }
     }
 

@@ -46,6 +46,7 @@ final class SettingsCommands
     private boolean readValues(final ChangeSettingsDecoder command)
     {
         values = settings.values();
+        int highest = 0;
         for (final ChangeSettingsDecoder.SettingsDecoder change : command.settings())
         {
             final int setting = change.settingRaw();
@@ -54,10 +55,15 @@ final class SettingsCommands
                 return false;
             }
             values[setting] = change.value();
+            highest = Math.max(highest, setting);
         }
         // The first leader of a new log sets the newest level. Later only RaiseFeatureLevel changes it.
         final long level = values[ClusterSetting.FEATURE_LEVEL.value()];
         if (settings.changes() == 0 ? level < FeatureLevel.FIRST : level != settings.level().inForce())
+        {
+            return false;
+        }
+        if (highest >= ClusterSettings.endAt(level))
         {
             return false;
         }

@@ -41,6 +41,20 @@ public final class EngineSettingsParser
         final long[] values = base.values();
         values[ClusterSetting.NODES_MAX.value()] = nodesMax;
         values[ClusterSetting.OUTBOX_BYTES_MAX.value()] = outboxBytesMax;
+        values[ClusterSetting.PARTIES_MAX.value()] = settings.count(
+            "master.partiesMax", base.partiesMax(), 1, 1 << 22, "parties; more are refused");
+        values[ClusterSetting.PARTY_SIZE_MAX.value()] = settings.count(
+            "master.partySizeMax", base.partySizeMax(), 2, 16, "members of one party");
+        values[ClusterSetting.GUILDS_MAX.value()] = settings.count(
+            "master.guildsMax", base.guildsMax(), 1, 1 << 22, "guilds; more are refused");
+        values[ClusterSetting.GUILD_MEMBERS_MAX.value()] = settings.count(
+            "master.guildMembersMax", base.guildMembersMax(), 1, 1 << 26, "members of all guilds; more are refused");
+        values[ClusterSetting.GUILD_SIZE_MAX.value()] = settings.count(
+            "master.guildSizeMax", base.guildSizeMax(), 1, 1_000, "members of one guild");
+        values[ClusterSetting.SCORES_MAX.value()] = settings.count(
+            "master.scoresMax", base.scoresMax(), 1, 1 << 26, "entries of all leaderboards; more are refused");
+        values[ClusterSetting.BLOCKS_MAX.value()] = settings.count(
+            "master.blocksMax", base.blocksMax(), 1, 1 << 26, "blocks of the accounts that are online");
         return EngineSettings.of(values)
             .with(ClusterSetting.USERS_MAX, usersMax)
             .with(ClusterSetting.INSTANCES_MAX, instancesMax)

@@ -13,6 +13,7 @@ import io.muster.master.engine.settings.EngineSettings;
 import io.muster.master.engine.settings.FeatureLevel;
 import io.muster.master.operator.LogClient;
 import io.muster.node.error.CodedException;
+import io.muster.node.error.ErrorCode;
 import io.muster.node.status.HttpPageServer.PageReply;
 import io.muster.node.status.HttpPageServer.PageRequest;
 import org.agrona.DirectBuffer;
@@ -76,6 +77,18 @@ public final class SettingRequests
         final long[] after = ClusterSettings.valuesOf(changed, 0, 0);
         final int[] numbers = IntStream.range(0, after.length).filter((i) -> before[i] != after[i]).toArray();
 
+        if (IntStream.of(numbers).anyMatch((number) -> number >= ClusterSettings.endAt(present.featureLevel())))
+        {
+            return PageReply.of(200, ErrorCode.VALUE_REFUSED.code() + " the setting does not exist at feature level " +
+                present.featureLevel() + "; finalize the upgrade first\n");
+        }
+        final Optional<PageReply> shortage = IntStream.of(numbers)
+            .anyMatch((it) -> it >= ClusterSettings.endAt(FeatureLevel.FIRST) && after[it] > before[it]) ?
+            shortageOf(changed, present.featureLevel()) : Optional.empty();
+        if (shortage.isPresent())
+        {
+            return shortage.get();
+        }
         final ExpandableArrayBuffer message = new ExpandableArrayBuffer();
         final ChangeSettingsEncoder encoder =
             new ChangeSettingsEncoder().wrapAndApplyHeader(message, 0, new MessageHeaderEncoder());
@@ -124,9 +137,14 @@ public final class SettingRequests
         {
             return Optional.of(PageReply.of(503, "the log has no settings yet; retry\n"));
         }
+        return shortageOf(present.values(), Integer.parseInt(level));
+    }
+
+    private Optional<PageReply> shortageOf(final EngineSettings values, final int featureLevel)
+    {
         try
         {
-            memory.accept(present.values(), Integer.parseInt(level));
+            memory.accept(values, featureLevel);
             return Optional.empty();
         }
         catch (final CodedException shortage)

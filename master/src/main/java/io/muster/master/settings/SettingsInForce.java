@@ -7,6 +7,6 @@ import io.muster.master.engine.settings.EngineSettings;
  *
  * @param changes how many entries of the log have changed them.
  */
-public record SettingsInForce(EngineSettings values, long changes)
+public record SettingsInForce(EngineSettings values, long changes, int featureLevel)
 {
 }

@@ -15,6 +15,7 @@ import java.security.SecureRandom;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 
 /**
  * Writes the limits and times of this replica's settings file into a new log. The first leader sends them as a client
@@ -28,7 +29,7 @@ public final class SettingsPublisher
     private static final long RETRY_NS = TimeUnit.SECONDS.toNanos(1);
     /** An older entry is part of a replay, and later entries may change the settings again. */
     private static final long RECENT_MS = 2_000;
-    private static final int BUFFER_BYTES = 256;
+    private static final int BUFFER_BYTES = 512;
 
     private final long clusterId = new SecureRandom().nextLong();
     private final Settings own;
@@ -104,12 +105,16 @@ public final class SettingsPublisher
     private int encode(final UnsafeBuffer message)
     {
         final long[] values = ClusterSettings.valuesOf(configured, clusterId, FeatureLevel.NEWEST);
+        // A build of the first level must be able to read the entry, to stop with a clear error at its level.
+        final long[] defaults = EngineSettings.DEFAULT.values();
+        final int[] sent = IntStream.range(1, values.length)
+            .filter((it) -> it < ClusterSettings.endAt(FeatureLevel.FIRST) || values[it] != defaults[it]).toArray();
         final ChangeSettingsEncoder encoder = new ChangeSettingsEncoder();
         final ChangeSettingsEncoder.SettingsEncoder group =
             encoder.wrapAndApplyHeader(message, 0, new MessageHeaderEncoder())
                 .changesSeen(0)
-                .settingsCount(values.length - 1);
-        for (int setting = 1; setting < values.length; setting++)
+                .settingsCount(sent.length);
+        for (final int setting : sent)
         {
             group.next().value(values[setting]).setting(ClusterSetting.get((short)setting));
         }

@@ -26,7 +26,7 @@ import static org.agrona.concurrent.status.CountersReader.METADATA_LENGTH;
 public final class Counters
 {
     /** Maximum number of counters in a process. */
-    public static final int COUNTERS_MAX = 512;
+    public static final int COUNTERS_MAX = 768;
 
     private final CountersManager manager = new CountersManager(
         new UnsafeBuffer(ByteBuffer.allocateDirect(COUNTERS_MAX * METADATA_LENGTH)),

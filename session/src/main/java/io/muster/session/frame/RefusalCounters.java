@@ -2,41 +2,38 @@ package io.muster.session.frame;
 
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.frame.RefusalSentences;
+import io.muster.node.metrics.RareRefusals;
 import io.muster.node.status.Counters;
 import org.agrona.concurrent.status.AtomicCounter;
 
 import java.util.Locale;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReferenceArray;
 
 /**
  * Counts the refusals that players received, by code. Shared by the event loops and the agent; the counters are atomic.
  */
 public final class RefusalCounters
 {
-    /** Few of the codes from this code on ever close a connection, so their series begin with the first closing. */
-    private static final RefusalCode FIRST_RARE_CLOSING = RefusalCode.STORE_AWAY;
-
     private final Counters counters;
-    private final AtomicCounter[] byCode;
+    private final AtomicReferenceArray<AtomicCounter> byCode;
     private final AtomicLong[] closings;
 
     public RefusalCounters(final Counters counters)
     {
         this.counters = counters;
         final RefusalCode[] codes = RefusalCode.values();
-        byCode = new AtomicCounter[codes.length];
+        byCode = new AtomicReferenceArray<>(codes.length);
         closings = new AtomicLong[codes.length];
         for (final RefusalCode code : codes)
         {
-            if (code != RefusalCode.NONE && code != RefusalCode.NULL_VAL)
+            if (code != RefusalCode.NONE && code != RefusalCode.NULL_VAL && !RareRefusals.has(code))
             {
-                byCode[code.ordinal()] = counters.counter(
-                    nameOf(code), "refusals sent to players: " + RefusalSentences.of(code));
-                final boolean isRare = code.value() >= FIRST_RARE_CLOSING.value() && code != RefusalCode.SBE_UNKNOWN;
-                closings[code.ordinal()] = isRare ? null : closingsOf(code);
+                create(code);
+                closings[code.ordinal()] = closingsOf(code);
             }
         }
-        byCode[RefusalCode.NULL_VAL.ordinal()] = byCode[RefusalCode.SBE_UNKNOWN.ordinal()];
+        byCode.set(RefusalCode.NULL_VAL.ordinal(), byCode.get(RefusalCode.SBE_UNKNOWN.ordinal()));
         closings[RefusalCode.NULL_VAL.ordinal()] = closings[RefusalCode.SBE_UNKNOWN.ordinal()];
     }
 
@@ -49,12 +46,14 @@ public final class RefusalCounters
     /** Returns how many refusals with this code were sent since the start. */
     public long total(final RefusalCode code)
     {
-        return byCode[code.ordinal()].get();
+        final AtomicCounter counter = byCode.get(code.ordinal());
+        return counter == null ? 0 : counter.get();
     }
 
     void count(final RefusalCode code)
     {
-        byCode[code.ordinal()].increment();
+        final AtomicCounter counter = byCode.get(code.ordinal());
+        (counter == null ? create(code) : counter).increment();
     }
 
     void countClosing(final RefusalCode code)
@@ -62,6 +61,16 @@ public final class RefusalCounters
         count(code);
         final AtomicLong common = closings[code.ordinal()];
         (common == null ? closingsOf(code) : common).incrementAndGet();
+    }
+
+    private synchronized AtomicCounter create(final RefusalCode code)
+    {
+        if (byCode.get(code.ordinal()) == null)
+        {
+            byCode.set(code.ordinal(),
+                counters.counter(nameOf(code), "refusals sent to players: " + RefusalSentences.of(code)));
+        }
+        return byCode.get(code.ordinal());
     }
 
     private AtomicLong closingsOf(final RefusalCode code)

@@ -112,7 +112,8 @@ public final class ClusterSettings
     public void change(final long[] values)
     {
         table.takeId();
-        for (int setting = 1; setting < values.length; setting++)
+        final int end = endAt(values[ClusterSetting.FEATURE_LEVEL.value()]);
+        for (int setting = 1; setting < end; setting++)
         {
             int slot = table.find(setting);
             if (slot == Slab.NONE)
@@ -146,6 +147,12 @@ public final class ClusterSettings
         inForce = override.apply(EngineSettings.of(values));
         clusterId = values[ClusterSetting.CLUSTER_ID.value()];
         level.set((int)values[ClusterSetting.FEATURE_LEVEL.value()]);
+    }
+
+    /** Returns the number after that of the last {@link ClusterSetting} that exists at a feature level. */
+    public static int endAt(final long featureLevel)
+    {
+        return (featureLevel < 5 ? ClusterSetting.FEATURE_LEVEL : ClusterSetting.BLOCKS_MAX).value() + 1;
     }
 
     /** Returns the values by the number of their {@link ClusterSetting}. */

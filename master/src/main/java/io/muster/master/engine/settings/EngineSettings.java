@@ -18,6 +18,13 @@ import io.muster.codecs.ClusterSetting;
  *                       an outage of the master, and the rest of it expires no lease or grace time.
  * @param createIntervalMs mean time between two instances that one user creates; 0: no limit. Ten may be created at
  *                       once. More are refused with RATE_LIMITED.
+ * @param partiesMax     parties. This limit and those that follow exist from feature level 5 on.
+ * @param partySizeMax   members of one party.
+ * @param guildsMax      guilds.
+ * @param guildMembersMax members of all guilds.
+ * @param guildSizeMax   members of one guild.
+ * @param scoresMax      entries of all leaderboards.
+ * @param blocksMax      blocks of the accounts that are online.
  */
 public record EngineSettings(
     int nodesMax,
@@ -28,7 +35,14 @@ public record EngineSettings(
     long graceMs,
     long startTimeoutMs,
     long silenceMaxMs,
-    long createIntervalMs)
+    long createIntervalMs,
+    int partiesMax,
+    int partySizeMax,
+    int guildsMax,
+    int guildMembersMax,
+    int guildSizeMax,
+    int scoresMax,
+    int blocksMax)
 {
     /** Highest valid nodesMax. */
     public static final int NODES_MAX = 4_096;
@@ -43,8 +57,9 @@ public record EngineSettings(
     public static final int NODE_UP_BYTES_MAX = 600;
 
     /** The default values. */
-    public static final EngineSettings DEFAULT =
-        new EngineSettings(256, 1_000_000, 100_000, 1024 * 1024, 5_000, 15_000, 10_000, 1_000, 1_000);
+    public static final EngineSettings DEFAULT = new EngineSettings(
+        256, 1_000_000, 100_000, 1024 * 1024, 5_000, 15_000, 10_000, 1_000, 1_000,
+        2_000, 16, 1_000, 10_000, 500, 20_000, 10_000);
 
     /** @throws IllegalArgumentException if a value is out of range. */
     public EngineSettings
@@ -59,6 +74,13 @@ public record EngineSettings(
         check(startTimeoutMs > 0, "startTimeoutMs is positive");
         check(silenceMaxMs > 0, "silenceMaxMs is positive");
         check(createIntervalMs >= 0 && createIntervalMs <= CREATE_INTERVAL_MS_MAX, "createIntervalMs is 0 to an hour");
+        check(partiesMax >= 1 && partiesMax <= 1 << 22, "partiesMax is from 1 to 2^22");
+        check(partySizeMax >= 2 && partySizeMax <= 16, "partySizeMax is from 2 to 16");
+        check(guildsMax >= 1 && guildsMax <= 1 << 22, "guildsMax is from 1 to 2^22");
+        check(guildMembersMax >= 1 && guildMembersMax <= 1 << 26, "guildMembersMax is from 1 to 2^26");
+        check(guildSizeMax >= 1 && guildSizeMax <= 1_000, "guildSizeMax is from 1 to 1000");
+        check(scoresMax >= 1 && scoresMax <= 1 << 26, "scoresMax is from 1 to 2^26");
+        check(blocksMax >= 1 && blocksMax <= 1 << 26, "blocksMax is from 1 to 2^26");
     }
 
     /**
@@ -78,7 +100,14 @@ public record EngineSettings(
             values[ClusterSetting.GRACE_MS.value()],
             values[ClusterSetting.START_TIMEOUT_MS.value()],
             values[ClusterSetting.SILENCE_MAX_MS.value()],
-            values[ClusterSetting.CREATE_INTERVAL_MS.value()]);
+            values[ClusterSetting.CREATE_INTERVAL_MS.value()],
+            Math.toIntExact(values[ClusterSetting.PARTIES_MAX.value()]),
+            Math.toIntExact(values[ClusterSetting.PARTY_SIZE_MAX.value()]),
+            Math.toIntExact(values[ClusterSetting.GUILDS_MAX.value()]),
+            Math.toIntExact(values[ClusterSetting.GUILD_MEMBERS_MAX.value()]),
+            Math.toIntExact(values[ClusterSetting.GUILD_SIZE_MAX.value()]),
+            Math.toIntExact(values[ClusterSetting.SCORES_MAX.value()]),
+            Math.toIntExact(values[ClusterSetting.BLOCKS_MAX.value()]));
     }
 
     /** Returns the values by the number of their {@link ClusterSetting}. The cluster id and the feature level are 0. */
@@ -96,7 +125,14 @@ public record EngineSettings(
             silenceMaxMs,
             0,
             createIntervalMs,
-            0
+            0,
+            partiesMax,
+            partySizeMax,
+            guildsMax,
+            guildMembersMax,
+            guildSizeMax,
+            scoresMax,
+            blocksMax
         };
     }
 

@@ -79,6 +79,18 @@ class ClusterSettingsTest
         assertNull(restored.differenceFrom(engine));
     }
 
+    @Test
+    void shouldKnowASettingOnlyFromItsLevelOn()
+    {
+        assertEquals(ApplyResult.MALFORMED, change(0, ClusterSetting.SCORES_MAX, 7));
+        assertEquals(ApplyResult.APPLIED, change(0, ClusterSetting.FEATURE_LEVEL, 5));
+        assertEquals(ApplyResult.APPLIED, change(1, ClusterSetting.SCORES_MAX, 7));
+
+        final Engine restored = TestLog.restore(EngineSettings.DEFAULT, TestLog.snapshotOf(engine));
+
+        assertEquals(7, restored.settings().inForce().scoresMax());
+    }
+
     /** A replay can use another limit, but the state stays that of the log. */
     @Test
     void shouldBeOverriddenByAReplay()
