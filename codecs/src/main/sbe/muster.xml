@@ -536,6 +536,7 @@
             <validValue name="WATCHES_TOO_MANY" description="The limit of watched room lists is reached">208</validValue>
             <validValue name="TLS_MISMATCH" description="Only one of the client and the session node uses TLS">209</validValue>
             <validValue name="CERTIFICATE_UNTRUSTED" description="The certificate of the session node is not trusted, or is for another host">210</validValue>
+            <validValue name="MUTED" description="A moderator has muted the player">350</validValue>
         </enum>
     </types>
 
@@ -2525,5 +2526,13 @@
     <sbe:message name="GuessRecord" id="452" semanticType="master>master" sinceVersion="5" description="A user that has sent a wrong code of a room">
         <field name="userId" id="1" type="int64"/>
         <field name="untilMs" id="2" type="int64" description="The time up to which the user has used its rate of wrong codes"/>
+    </sbe:message>
+
+    <!-- Moderation and notifications -->
+    <sbe:message name="UserMuteChanged" id="720" semanticType="master>session" sinceVersion="5" description="A mute of a user begins, changes or is lifted. Each mute in force is also sent after UserEntered">
+        <field name="userId" id="1" type="int64"/>
+        <field name="channelId" id="2" type="int64" description="0 for all channels and private messages"/>
+        <field name="untilMs" id="3" type="int64" description="The epoch time at which the mute ends; the largest number if it has no end; 0 if it is lifted"/>
+        <data name="reason" id="4" type="reasonString"/>
     </sbe:message>
 </sbe:messageSchema>

@@ -27,6 +27,7 @@ import io.muster.codecs.UserFoundDecoder;
 import io.muster.codecs.UserLeftDecoder;
 import io.muster.codecs.UserMessageDecoder;
 import io.muster.codecs.UserMovedDecoder;
+import io.muster.codecs.UserMuteChangedDecoder;
 import io.muster.codecs.UserRefusedDecoder;
 import io.muster.codecs.UserSeatedDecoder;
 import io.muster.codecs.UserUnseatedDecoder;
@@ -74,6 +75,7 @@ final class BackendMessageDispatcher implements BackendListener
     private final AuthenticatedDecoder authenticated = new AuthenticatedDecoder();
     private final NameCheckedDecoder nameChecked = new NameCheckedDecoder();
     private final PlayerReplyDecoder playerReply = new PlayerReplyDecoder();
+    private final UserMuteChangedDecoder userMuteChanged = new UserMuteChangedDecoder();
 
     private final SessionFeatures features;
     private final AtomicCounter unknown;
@@ -123,6 +125,8 @@ final class BackendMessageDispatcher implements BackendListener
                 features.tickets.on(storedTicket.wrapAndApplyHeader(buffer, offset, header));
             case TicketChangedDecoder.TEMPLATE_ID ->
                 features.tickets.on(ticketChanged.wrapAndApplyHeader(buffer, offset, header));
+            case UserMuteChangedDecoder.TEMPLATE_ID ->
+                features.mutes.on(userMuteChanged.wrapAndApplyHeader(buffer, offset, header));
             case SlotsChangedDecoder.TEMPLATE_ID ->
                 features.world.on(slotsChanged.wrapAndApplyHeader(buffer, offset, header));
             default -> unknown.increment();

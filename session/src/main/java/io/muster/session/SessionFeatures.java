@@ -16,6 +16,7 @@ import io.muster.session.key.UserKeys;
 import io.muster.session.limit.WrongCodes;
 import io.muster.session.list.RoomWatches;
 import io.muster.session.match.TicketHandler;
+import io.muster.session.moderation.MutedPlayers;
 import io.muster.session.player.Player;
 import io.muster.session.player.PlayerPublisher;
 import io.muster.session.player.Players;
@@ -48,6 +49,7 @@ final class SessionFeatures
     final TicketHandler tickets;
 
     final RoomWatches watches;
+    final MutedPlayers mutes;
     private final Feature[] inOrder;
 
     SessionFeatures(
@@ -87,9 +89,13 @@ final class SessionFeatures
             (player) -> closer.close(player, RefusalCode.NODE_STOPPING)), commands, settings.drainSettleNs);
         tickets = new TicketHandler(clock, players, publisher, keys, backend, nodeId, counters.tickets);
         watches = new RoomWatches(settings.lists, clock, players, publisher, backend, nodeId, counters.roomWatches);
+        mutes = new MutedPlayers(clock, players, publisher);
 
         // A new feature goes last, so that it sees the user, its seat and its requests up to date.
-        inOrder = new Feature[]{ nodes, users, seats, logins, requests, acks, drain, tickets, world, barrier, watches };
+        inOrder = new Feature[]{
+            nodes, users, seats, logins, requests, acks, drain, tickets, world, barrier, watches,
+            mutes
+        };
     }
 
     void onRegistered()
