@@ -8,7 +8,6 @@ import io.muster.codecs.NodeUpEncoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.RegisterNodeDecoder;
 import io.muster.codecs.SeatReason;
-import io.muster.codecs.seat.Causes;
 import io.muster.failover.simulation.event.EventFields;
 
 import java.util.ArrayList;
@@ -92,8 +91,7 @@ final class ModelNodes
         new ArrayList<>(node.carried).forEach(users::detach);
         for (final ModelInstance instance : new ArrayList<>(node.instances.values()))
         {
-            final SeatReason reason = instance.endReason == null ? SeatReason.GAME_NODE_LOST : instance.endReason;
-            users.close(instance, reason, Causes.codeOf(reason));
+            users.close(instance, SeatReason.GAME_NODE_LOST, RefusalCode.GAME_NODE_LOST);
         }
         for (final ModelNode other : model.nodes.values())
         {

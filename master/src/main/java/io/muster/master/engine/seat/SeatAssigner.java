@@ -250,10 +250,10 @@ public final class SeatAssigner implements Feature
         close(instance, reason, Causes.codeOf(reason));
     }
 
-    /** Closes an instance whose node is down. A game that was over before keeps its reason. */
+    /** Closes an instance whose node is down. Even if its game was over, the remaining seats may lack outputs. */
     public void closeLost(final int instance)
     {
-        closeEnded(instance, rooms.isOver(instance) ? rooms.endReason(instance) : SeatReason.GAME_NODE_LOST);
+        closeEnded(instance, SeatReason.GAME_NODE_LOST);
     }
 
     /** Closes an instance. Seated users lose their seats for a reason, and pending requests are refused with a code. */

@@ -135,12 +135,13 @@ class SeatEndTest
         assertEquals(List.of("SeatClosed 3 request 0 event 2 in 1 ABANDONED"), told());
     }
 
+    /** Every other cause promises that the last outputs have arrived. */
     @Test
-    void shouldKeepTheCauseOfAGameThatWasOverWhenItsNodeIsLost()
+    void shouldNameTheLostNodeIfAGameWasOver()
     {
         game.send((it) -> it.over(1, SeatReason.INSTANCE_ENDED).deregister());
 
-        assertEquals("SeatClosed 1 request 0 event 2 in 1 INSTANCE_ENDED", told().get(0));
+        assertEquals("SeatClosed 1 request 0 event 2 in 1 GAME_NODE_LOST", told().get(0));
     }
 
     private void advance(final long milliseconds)
