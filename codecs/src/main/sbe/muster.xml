@@ -66,6 +66,10 @@
             <type name="length" primitiveType="uint16" maxValue="960"/>
             <type name="varData" length="0" primitiveType="uint8"/>
         </composite>
+        <composite name="feedMessage" description="A whole message for a world node, message header first; at most 960 bytes">
+            <type name="length" primitiveType="uint16" maxValue="960"/>
+            <type name="varData" length="0" primitiveType="uint8"/>
+        </composite>
         <composite name="varSecret" description="Opaque bytes that no tool prints">
             <type name="length" primitiveType="uint16"/>
             <type name="varData" length="0" primitiveType="uint8"/>
@@ -536,6 +540,7 @@
             <validValue name="WATCHES_TOO_MANY" description="The limit of watched room lists is reached">208</validValue>
             <validValue name="TLS_MISMATCH" description="Only one of the client and the session node uses TLS">209</validValue>
             <validValue name="CERTIFICATE_UNTRUSTED" description="The certificate of the session node is not trusted, or is for another host">210</validValue>
+            <validValue name="FEED_FULL" description="Too much waits for the world nodes or their store; retry later">330</validValue>
             <validValue name="MUTED" description="A moderator has muted the player">350</validValue>
         </enum>
     </types>
@@ -1980,6 +1985,28 @@
         <field name="untilMs" id="3" type="int64" description="The time at which the record is removed"/>
         <field name="keyEpoch" id="4" type="int32"/>
         <field name="code" id="5" type="RefusalCode"/>
+    </sbe:message>
+
+    <!-- The feed: messages of the master that a world node must apply -->
+    <sbe:message name="FeedAppended" id="690" semanticType="master>world" sinceVersion="5" description="An entry of the feed, for its reader. A new reader gets all entries that are not acknowledged">
+        <field name="number" id="1" type="int64" description="Rises with each entry, with gaps"/>
+        <field name="timeMs" id="2" type="int64" description="The epoch time of the log at which the entry was appended"/>
+        <data name="message" id="3" type="feedMessage"/>
+    </sbe:message>
+    <sbe:message name="AcknowledgeFeed" id="691" semanticType="world>master" sinceVersion="5" description="Removes the entries that have had their effect">
+        <field name="number" id="1" type="int64" description="The last of these entries"/>
+    </sbe:message>
+    <sbe:message name="FeedRecord" id="692" semanticType="master>master" sinceVersion="5" description="A part of an entry of the feed">
+        <field name="recordId" id="1" type="int64"/>
+        <field name="number" id="2" type="int64"/>
+        <field name="timeMs" id="3" type="int64"/>
+        <field name="messageBytes" id="4" type="int64" description="The length of the whole message"/>
+        <field name="part" id="5" type="MessagePart"/>
+    </sbe:message>
+    <sbe:message name="FeedReaderRecord" id="693" semanticType="master>master" sinceVersion="5" description="The world node that reads the feed. There is at most one such record">
+        <field name="recordId" id="1" type="int64"/>
+        <field name="nextId" id="2" type="int64" description="The first FeedRecord that was not sent to the node"/>
+        <field name="nodeId" id="3" type="int64"/>
     </sbe:message>
 
     <!-- Crashes: instances whose games have failed, for operators -->

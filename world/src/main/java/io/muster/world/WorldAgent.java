@@ -88,7 +88,8 @@ public final class WorldAgent implements Agent, LinkListener
     @Override
     public int doWork()
     {
-        return offerStore() + outbox.flush(backend) + backend.poll(clock.nanoTime(), packets);
+        final long nowNs = clock.nanoTime();
+        return offerStore() + features.poll(nowNs) + outbox.flush(backend) + backend.poll(nowNs, packets);
     }
 
     /** The ids change when a database is reached for the first time. */

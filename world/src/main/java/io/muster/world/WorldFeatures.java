@@ -5,11 +5,12 @@ import io.muster.codecs.AuthenticateDecoder;
 import io.muster.codecs.ChangePasswordDecoder;
 import io.muster.codecs.CheckNameDecoder;
 import io.muster.codecs.CollectionDeclaredDecoder;
-import io.muster.codecs.DeleteDocumentDecoder;
-import io.muster.codecs.ListDocumentsDecoder;
 import io.muster.codecs.DeleteAccountDecoder;
+import io.muster.codecs.DeleteDocumentDecoder;
 import io.muster.codecs.DescribeAccountDecoder;
+import io.muster.codecs.FeedAppendedDecoder;
 import io.muster.codecs.LinkCredentialDecoder;
+import io.muster.codecs.ListDocumentsDecoder;
 import io.muster.codecs.LogOutEverywhereDecoder;
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.PlayerCallDecoder;
@@ -17,8 +18,8 @@ import io.muster.codecs.ReadBalancesDecoder;
 import io.muster.codecs.ReadDocumentDecoder;
 import io.muster.codecs.ReadOwnerDecoder;
 import io.muster.codecs.RefusalCode;
-import io.muster.codecs.WriteDocumentDecoder;
 import io.muster.codecs.UnlinkCredentialDecoder;
+import io.muster.codecs.WriteDocumentDecoder;
 import io.muster.codecs.WriteOwnerDecoder;
 import io.muster.codecs.frame.Flow;
 import io.muster.codecs.frame.FrameSchema;
@@ -27,13 +28,17 @@ import io.muster.world.document.DeclaredCollections;
 import io.muster.world.document.NodeRequests;
 import io.muster.world.document.PlayerReads;
 import io.muster.world.document.PlayerWrites;
+import io.muster.world.feed.FeedEntry;
+import io.muster.world.feed.FeedReader;
 import io.muster.world.link.Caller;
 import io.muster.world.link.Outbox;
 import io.muster.world.store.Store;
+import io.muster.world.stream.EventPublisher;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 import java.nio.ByteOrder;
+import java.util.concurrent.CompletableFuture;
 
 import static io.muster.codecs.frame.MusterFrames.FRAMES;
 
@@ -49,6 +54,8 @@ public final class WorldFeatures
     private final DeclaredCollections collections = new DeclaredCollections();
     private final Outbox outbox;
     private final AccountMessages accounts;
+    private final EventPublisher events;
+    private final FeedReader feed;
     private final NodeRequests nodeRequests;
     private final PlayerReads playerReads;
     private final PlayerWrites playerWrites;
@@ -61,11 +68,35 @@ public final class WorldFeatures
 
     public WorldFeatures(final Outbox outbox, final Store store, final AccountMessages accounts)
     {
+        this(outbox, store, accounts, EventPublisher.OFF);
+    }
+
+    public WorldFeatures(
+        final Outbox outbox, final Store store, final AccountMessages accounts, final EventPublisher events)
+    {
         this.outbox = outbox;
         this.accounts = accounts;
+        this.events = events;
+        feed = new FeedReader(this::onFeed, events::stored, outbox);
         nodeRequests = new NodeRequests(store, outbox);
         playerReads = new PlayerReads(store, outbox, collections);
         playerWrites = new PlayerWrites(store, outbox, collections);
+    }
+
+    /** Continues what waits for a time or for another thread. @return work done. */
+    int poll(final long nowNs)
+    {
+        return feed.poll(nowNs) + events.poll(nowNs);
+    }
+
+    /** Applies an entry of the master's feed. {@link FeedReader} describes the future. */
+    private CompletableFuture<?> onFeed(final FeedEntry entry)
+    {
+        final DirectBuffer message = entry.message();
+        return switch (FrameSchema.templateId(message, 0))
+        {
+            default -> CompletableFuture.completedFuture(null);
+        };
     }
 
     /** Handles an event of the master. @return false if no feature knows it. */
@@ -73,6 +104,8 @@ public final class WorldFeatures
     {
         switch (FrameSchema.templateId(buffer, offset))
         {
+            case FeedAppendedDecoder.TEMPLATE_ID ->
+                feed.on(new FeedAppendedDecoder().wrapAndApplyHeader(buffer, offset, header));
             case AccountRevokedDecoder.TEMPLATE_ID ->
                 accounts.on(new AccountRevokedDecoder().wrapAndApplyHeader(buffer, offset, header));
             case CollectionDeclaredDecoder.TEMPLATE_ID ->

@@ -1,5 +1,6 @@
 package io.muster.master.engine;
 
+import io.muster.codecs.AcknowledgeFeedDecoder;
 import io.muster.codecs.ChangeCapacityDecoder;
 import io.muster.codecs.ChangeQueueDecoder;
 import io.muster.codecs.ChangeRangesDecoder;
@@ -42,6 +43,7 @@ import io.muster.master.engine.command.NodeCommands;
 import io.muster.master.engine.command.UserCommands;
 import io.muster.master.engine.crash.Crashes;
 import io.muster.master.engine.directory.Node;
+import io.muster.master.engine.feed.Feed;
 import io.muster.master.engine.match.Matchmaking;
 import io.muster.master.engine.world.World;
 import org.agrona.DirectBuffer;
@@ -80,6 +82,7 @@ final class CommandDispatcher
     private final OfferStoreDecoder offerStore = new OfferStoreDecoder();
     private final DeclareCollectionDecoder declareCollection = new DeclareCollectionDecoder();
     private final RevokeAccountDecoder revokeAccount = new RevokeAccountDecoder();
+    private final AcknowledgeFeedDecoder acknowledgeFeed = new AcknowledgeFeedDecoder();
     private final ReportCrashDecoder reportCrash = new ReportCrashDecoder();
     private final ReportTraceLineDecoder reportTraceLine = new ReportTraceLineDecoder();
     private final NodeCommands nodes;
@@ -90,6 +93,7 @@ final class CommandDispatcher
     private final Matchmaking matchmaking;
     private final World world;
     private final Crashes crashes;
+    private final Feed feed;
 
     CommandDispatcher(
         final NodeCommands nodes,
@@ -99,6 +103,7 @@ final class CommandDispatcher
         final DescriptionCommands descriptions,
         final Matchmaking matchmaking,
         final Crashes crashes,
+        final Feed feed,
         final World world)
     {
         this.nodes = nodes;
@@ -109,6 +114,7 @@ final class CommandDispatcher
         this.matchmaking = matchmaking;
         this.world = world;
         this.crashes = crashes;
+        this.feed = feed;
     }
 
     /** Applies a command that {@link CommandBatchReader} has checked, from a node that is up and may send it. */
@@ -172,6 +178,8 @@ final class CommandDispatcher
                 world.on(declareCollection.wrapAndApplyHeader(buffer, offset, header));
             case RevokeAccountDecoder.TEMPLATE_ID ->
                 world.on(from, revokeAccount.wrapAndApplyHeader(buffer, offset, header));
+            case AcknowledgeFeedDecoder.TEMPLATE_ID ->
+                feed.on(acknowledgeFeed.wrapAndApplyHeader(buffer, offset, header));
             case ReportCrashDecoder.TEMPLATE_ID ->
                 crashes.on(from, reportCrash.wrapAndApplyHeader(buffer, offset, header));
             case ReportTraceLineDecoder.TEMPLATE_ID ->

@@ -25,6 +25,7 @@ import io.muster.master.engine.directory.Directories;
 import io.muster.master.engine.event.EventObserver;
 import io.muster.master.engine.event.Events;
 import io.muster.master.engine.feature.Features;
+import io.muster.master.engine.feed.Feed;
 import io.muster.master.engine.log.LogClock;
 import io.muster.master.engine.match.Matchmaking;
 import io.muster.master.engine.operation.LeaderChange;
@@ -117,6 +118,7 @@ public final class Engine
 
         final Placement placement = new Placement(directories, operations);
         store = new StoreDirectory(directories.tables(), clock);
+        final Feed feed = new Feed(directories, store, events, clock);
         final SeatAssigner seats = new SeatAssigner(directories, operations, events, features, clock, store::nextFence);
         final RoomCodes codes = new RoomCodes(directories, clock);
         final Kicks kicks = new Kicks(directories, operations, events, clock);
@@ -139,7 +141,7 @@ public final class Engine
             directories, events, new SeatRequests(directories, events, placement, seats, codes, clock));
         final CommandDispatcher commands = new CommandDispatcher(nodeCommands, users, requests, games,
             new DescriptionCommands(directories, nodeCommands, features), matchmaking,
-            new Crashes(directories, clock), world);
+            new Crashes(directories, clock), feed, world);
         links = new LinkReceiver(
             directories, new Incarnations(clock, directories.settings()), roles, commands, nodeCommands, events);
         settingsCommands = new SettingsCommands(directories, clock);
@@ -161,7 +163,8 @@ public final class Engine
             world,
             seats,
             codes,
-            kicks);
+            kicks,
+            feed);
     }
 
     /**

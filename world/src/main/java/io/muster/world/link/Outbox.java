@@ -81,6 +81,12 @@ public final class Outbox
         wake.run();
     }
 
+    /** Wakes the agent's thread, so that it polls the features. */
+    public void wake()
+    {
+        wake.run();
+    }
+
     /** Sends what waits. Only the agent calls this method. @return work done. */
     public int flush(final WorldBackend backend)
     {

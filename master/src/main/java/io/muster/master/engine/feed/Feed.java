@@ -1,0 +1,207 @@
+package io.muster.master.engine.feed;
+
+import io.muster.codecs.AcknowledgeFeedDecoder;
+import io.muster.codecs.FeedReaderRecordDecoder;
+import io.muster.codecs.MessageHeaderEncoder;
+import io.muster.codecs.RefusalCode;
+import io.muster.master.engine.directory.Directories;
+import io.muster.master.engine.directory.Node;
+import io.muster.master.engine.directory.NodeDirectory;
+import io.muster.master.engine.event.Events;
+import io.muster.master.engine.event.OutboxWriter;
+import io.muster.master.engine.feature.Feature;
+import io.muster.master.engine.log.LogClock;
+import io.muster.master.engine.log.RefusalCounts;
+import io.muster.master.engine.settings.FeatureLevel;
+import io.muster.master.engine.slab.Field;
+import io.muster.master.engine.slab.Slab;
+import io.muster.master.engine.table.Table;
+import io.muster.master.engine.table.TableDefinition;
+import io.muster.master.engine.world.StoreDirectory;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/**
+ * The queue in which a feature leaves a {@code master>world} message that must have its effect, whichever world node
+ * crashes. One world node, the reader, receives the entries in their order. An entry stays until it is acknowledged,
+ * and a new reader starts with the oldest entry. Allocates nothing.
+ * <p>
+ * A cluster that has never had a store has nobody to read the feed. There the feed always has room, and keeps nothing.
+ */
+public final class Feed implements Feature
+{
+    /** Length of a message, header included. */
+    public static final int MESSAGE_BYTES_MAX = 960;
+
+    /** Records of 64 bytes. An entry takes as many as its message needs. */
+    public static final int RECORDS_MAX = 16_384;
+
+    /** Records that {@link #hasRoom} offers. The others are a reserve for what nobody can refuse, such as a result. */
+    private static final int OFFERED_MAX = RECORDS_MAX / 2;
+
+    /** Records that the reader has got and not acknowledged. Further entries wait. */
+    private static final int WINDOW_MAX = 1_024;
+
+    private static final long READER_ID = 1;
+    private static final TableDefinition READER =
+        new TableDefinition("feed-reader", FeedReaderRecordDecoder.TEMPLATE_ID, FeedReaderRecordDecoder.BLOCK_LENGTH)
+            .limit(1)
+            .recordBytes(64)
+            .firstLevel(FeatureLevel.WORLD);
+    private static final Field ID = READER.id("id", FeedReaderRecordDecoder.recordIdEncodingOffset(), Long.BYTES);
+    private static final Field NEXT_ID =
+        READER.number("next", FeedReaderRecordDecoder.nextIdEncodingOffset(), Long.BYTES);
+    private static final Field NODE = READER.number("node", FeedReaderRecordDecoder.nodeIdEncodingOffset(), Long.BYTES);
+
+    private final UnsafeBuffer scratch = new UnsafeBuffer(new byte[MESSAGE_BYTES_MAX]);
+    private final MessageHeaderEncoder header = new MessageHeaderEncoder();
+    private final FeedEntries entries;
+    private final Table readers;
+    private final NodeDirectory nodes;
+    private final OutboxWriter outboxes;
+    private final RefusalCounts refusals;
+    private final StoreDirectory store;
+    private final LogClock clock;
+
+    /** @param directories receives the tables of the feed. */
+    public Feed(final Directories directories, final StoreDirectory store, final Events events, final LogClock clock)
+    {
+        entries = new FeedEntries(directories.tables());
+        readers = directories.tables().add(READER);
+        nodes = directories.nodes();
+        outboxes = events.outboxes();
+        refusals = events.refusals();
+        this.store = store;
+        this.clock = clock;
+    }
+
+    /** True if the feed takes some messages of up to a length. If not, refuse with FEED_FULL, or wait for a tick. */
+    public boolean hasRoom(final int messages, final int length)
+    {
+        return entries.records() + (long)messages * FeedEntries.recordsOf(length) <= OFFERED_MAX;
+    }
+
+    /** Returns the number of records in use. */
+    public int records()
+    {
+        return entries.records();
+    }
+
+    /** Returns the buffer for the next message. */
+    public UnsafeBuffer scratch()
+    {
+        return scratch;
+    }
+
+    /** Returns the header encoder for the next message. */
+    public MessageHeaderEncoder header()
+    {
+        return header;
+    }
+
+    /**
+     * Appends the message in the scratch buffer. This overwrites the scratch buffer of the outboxes.
+     *
+     * @return false if the reserve is full too, which cannot happen after {@link #hasRoom}. The message is then dropped
+     *     and counted as a refusal.
+     */
+    public boolean append(final int length)
+    {
+        if (entries.records() + FeedEntries.recordsOf(length) > RECORDS_MAX)
+        {
+            refusals.count(RefusalCode.FEED_FULL);
+            return false;
+        }
+
+        if (store.storeId() != 0)
+        {
+            entries.add(store.nextFence(), clock.timestampMs(), scratch, length);
+            deliver();
+        }
+
+        return true;
+    }
+
+    /** An earlier reader may acknowledge too, because every reader has started with the oldest entry. */
+    public void on(final AcknowledgeFeedDecoder command)
+    {
+        entries.removeUpTo(command.number());
+        deliver();
+    }
+
+    @Override
+    public void tick()
+    {
+        deliver();
+    }
+
+    @Override
+    public void onNodeLost(final Node node)
+    {
+        final int reader = readers.find(READER_ID);
+        if (reader != Slab.NONE && readers.slab().get(reader, NODE) == node.nodeId())
+        {
+            readers.remove(reader);
+        }
+    }
+
+    private void deliver()
+    {
+        final Node node = entries.records() == 0 ? null : reader();
+        if (node == null)
+        {
+            return;
+        }
+
+        final int reader = readers.find(READER_ID);
+        long id = Math.max(readers.slab().get(reader, NEXT_ID), entries.firstId());
+        for (; id < Math.min(entries.endId(), entries.firstId() + WINDOW_MAX) && node.isResponsive();
+            id = entries.idAfter(id))
+        {
+            outboxes.send(node, entries.encode(id, outboxes));
+        }
+
+        readers.slab().put(reader, NEXT_ID, id);
+    }
+
+    /** Returns the reader, after replacing a reader that has lost its slots. @return null if no node has slots. */
+    private Node reader()
+    {
+        final int reader = readers.find(READER_ID);
+        if (reader != Slab.NONE)
+        {
+            final Node node = nodes.byId((int)readers.slab().get(reader, NODE));
+            if (mayRead(node))
+            {
+                return node;
+            }
+
+            readers.remove(reader);
+        }
+
+        return appointReader();
+    }
+
+    private Node appointReader()
+    {
+        Node node = nodes.first();
+        while (node != null && !mayRead(node))
+        {
+            node = nodes.next(node);
+        }
+
+        if (node != null)
+        {
+            final int reader = readers.allocate();
+            readers.slab().put(reader, ID, READER_ID);
+            readers.slab().put(reader, NODE, node.nodeId());
+            readers.link(reader);
+        }
+
+        return node;
+    }
+
+    private static boolean mayRead(final Node node)
+    {
+        return node.isUp() && node.hasSlots();
+    }
+}

@@ -1,0 +1,170 @@
+package io.muster.world.stream;
+
+import io.muster.world.feed.FeedEntry;
+import org.agrona.concurrent.EpochClock;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+
+/**
+ * Takes the events of a world node, and hands them to the store in batches and in their order. A batch is repeated
+ * until the store has it. Any thread may emit, and no method blocks.
+ */
+public final class EventPublisher
+{
+    /** The publisher of a node without sinks, which ignores all events. */
+    public static final EventPublisher OFF = new EventPublisher(null, "", () -> 0, () -> {});
+
+    /** Events that wait for the store. Beyond it the node's own events are dropped, counted and announced. */
+    static final int WAITING_MAX = 10_000;
+
+    private static final String MASTER = "/muster/master";
+    private static final long REPEAT_NS = TimeUnit.SECONDS.toNanos(1);
+    private static final CompletableFuture<Void> DONE = CompletableFuture.completedFuture(null);
+
+    private final Function<List<String>, CompletableFuture<Void>> store;
+    private final String source;
+    private final EpochClock clock;
+    private final Runnable wake;
+
+    private Batch open = new Batch();
+    private Batch closed = new Batch();
+    private CompletableFuture<Void> attempt;
+    private long attemptNs;
+    private long sequence;
+    private long dropped;
+
+    /** Events as lines of JSON, and a future that completes when the store has them. */
+    private record Batch(List<String> events, CompletableFuture<Void> stored)
+    {
+        Batch()
+        {
+            this(new ArrayList<>(), new CompletableFuture<>());
+        }
+    }
+
+    /**
+     * @param store  appends events to the queues of all sinks.
+     * @param source names this run of the node.
+     * @param wake   wakes the thread that polls.
+     */
+    public EventPublisher(
+        final Function<List<String>, CompletableFuture<Void>> store,
+        final String source,
+        final EpochClock clock,
+        final Runnable wake)
+    {
+        this.store = store;
+        this.source = source;
+        this.clock = clock;
+        this.wake = wake;
+    }
+
+    /** True if the node has a sink. */
+    public boolean isOn()
+    {
+        return store != null;
+    }
+
+    /**
+     * Emits an event of this node. It is lost if the node crashes before the store has it.
+     *
+     * @param key    such as {@code account/7}.
+     * @param values of the fields of the type, in their order; null leaves a field out.
+     */
+    public void emit(final EventType type, final String key, final Object... values)
+    {
+        if (isOn())
+        {
+            addOwn(type, key, type.data(values));
+        }
+    }
+
+    /**
+     * Emits the one event of an entry of the feed. The entry is not acknowledged before the store has the event.
+     *
+     * @return a completed future, because the next entry need not wait.
+     */
+    public CompletableFuture<Void> emit(
+        final FeedEntry entry, final EventType type, final String key, final Object... values)
+    {
+        if (isOn())
+        {
+            add(new CloudEvent(MASTER, entry.number(), entry.timeMs(), type, key, type.data(values)));
+        }
+
+        return DONE;
+    }
+
+    private synchronized void addOwn(final EventType type, final String key, final Map<String, Object> data)
+    {
+        sequence++;
+        if (dropped > 0 || open.events.size() >= WAITING_MAX)
+        {
+            dropped++;
+        }
+        else
+        {
+            add(new CloudEvent(source, sequence, clock.time(), type, key, data));
+        }
+    }
+
+    /** Adds an event whose source bounds the number of those that wait. */
+    synchronized void add(final CloudEvent event)
+    {
+        open.events.add(event.toJson());
+        wake.run();
+    }
+
+    /** Returns a future that completes when the store has all events that were emitted so far. It never fails. */
+    public synchronized CompletableFuture<Void> stored()
+    {
+        return !open.events.isEmpty() ? open.stored : !closed.events.isEmpty() ? closed.stored : DONE;
+    }
+
+    /** Starts or repeats a write to the store. Only the agent calls this method. @return work done. */
+    public int poll(final long nowNs)
+    {
+        if (!isOn() || attempt != null && !attempt.isDone())
+        {
+            return 0;
+        }
+
+        final boolean hasFailed = attempt != null && attempt.isCompletedExceptionally();
+        if (hasFailed ? nowNs - attemptNs < REPEAT_NS : !closeBatch())
+        {
+            return 0;
+        }
+
+        final Batch batch = closed;
+        attemptNs = nowNs;
+        attempt = store.apply(batch.events).thenRun(() -> batch.stored.complete(null));
+        attempt.whenComplete((result, error) -> wake.run());
+        return 1;
+    }
+
+    /** Makes the open batch the next to be stored. @return false if it is empty. */
+    private synchronized boolean closeBatch()
+    {
+        if (open.events.isEmpty())
+        {
+            return false;
+        }
+
+        if (dropped > 0)
+        {
+            add(new CloudEvent(source, sequence + 1, clock.time(), EventType.EVENTS_LOST, source,
+                EventType.EVENTS_LOST.data("buffer-full", dropped, sequence - dropped + 1, sequence, null)));
+            sequence++;
+            dropped = 0;
+        }
+
+        closed = open;
+        open = new Batch();
+        return true;
+    }
+}

@@ -1,0 +1,62 @@
+package io.muster.world.stream;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The catalogue of events, which {@code docs/events.md} lists. A version of a type may gain fields, and never loses
+ * one. Events name players by their ids, and never contain a name or an address.
+ */
+public enum EventType
+{
+    EVENTS_LOST("muster.events.lost.v1", "reason", "count", "from", "to", "nodeId"),
+    ACCOUNT_BANNED("muster.moderation.banned.v1", "accountId", "reason", "untilMs"),
+    ACCOUNT_UNBANNED("muster.moderation.unbanned.v1", "accountId");
+
+    private final String type;
+    private final List<String> fields;
+
+    EventType(final String type, final String... fields)
+    {
+        this.type = type;
+        this.fields = List.of(fields);
+    }
+
+    /** Returns the attribute {@code type} of the events. */
+    public String type()
+    {
+        return type;
+    }
+
+    /** Returns the names of the fields of {@code data}. */
+    public List<String> fields()
+    {
+        return fields;
+    }
+
+    /**
+     * Returns the data of an event.
+     *
+     * @param values one for each field, in their order: a number, text, boolean, list, map or JSON node. Null leaves
+     *               the field out.
+     */
+    Map<String, Object> data(final Object... values)
+    {
+        if (values.length != fields.size())
+        {
+            throw new IllegalArgumentException(type + " has the fields " + fields);
+        }
+
+        final Map<String, Object> data = new LinkedHashMap<>();
+        for (int i = 0; i < values.length; i++)
+        {
+            if (values[i] != null)
+            {
+                data.put(fields.get(i), values[i]);
+            }
+        }
+
+        return data;
+    }
+}
