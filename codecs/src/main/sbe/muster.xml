@@ -6,7 +6,7 @@
       session  a session node; `game` a game node; `match` a match node; `world` a world node; `node` any of them
       master   the replicated state machine, which receives commands through the log
       replica  one copy of the master, which answers queries outside the log
-      client   a process that sends queries to the replicas: a session node or the operator's console
+      client   a process that sends queries to the replicas: a session node, a world node or the operator's console
       capture  a file of captured messages, which no process receives
     A session node forwards `player>master` messages inside UserRequest and `master>player` messages inside UserMessage,
     without decoding them. Every `player>master` message begins with requestSeq.
@@ -1162,7 +1162,7 @@
         <field name="queryHash" id="6" type="int64"/>
         <field name="afterValue" id="7" type="int64"/>
         <field name="afterKey" id="8" type="int64"/>
-        <field name="nodeId" id="9" type="int32" description="The session node that sends the query, or 0 if the result returns on the same connection"/>
+        <field name="nodeId" id="9" type="int32" description="The node that sends the query, or 0 if the result returns on the same connection"/>
         <field name="gameType" id="10" type="GameType" description="Limits instances to one game type, or zeros for all. Conditions on attributes and tags need it"/>
         <field name="recordsMax" id="11" type="uint8" description="1 to 100. A page has fewer records if they do not fit into one message"/>
         <field name="isExplained" id="12" type="BooleanType" description="TRUE to return the query plan instead of records"/>
@@ -2561,5 +2561,27 @@
         <field name="channelId" id="2" type="int64" description="0 for all channels and private messages"/>
         <field name="untilMs" id="3" type="int64" description="The epoch time at which the mute ends; the largest number if it has no end; 0 if it is lifted"/>
         <data name="reason" id="4" type="reasonString"/>
+    </sbe:message>
+
+    <!-- Public profiles of accounts. Each call may be answered with CallRefused -->
+    <sbe:message name="ReadProfiles" id="710" semanticType="player>world" sinceVersion="5" description="Reads the public profiles of accounts. The reply is ProfilesRead">
+        <field name="callId" id="1" type="int64"/>
+        <field name="attempt" id="2" type="uint8"/>
+        <group name="accounts" id="3" dimensionType="seatGroup">
+            <field name="accountId" id="4" type="int64"/>
+        </group>
+    </sbe:message>
+    <sbe:message name="FindProfile" id="711" semanticType="player>world" sinceVersion="5" description="Reads the public profile of the account with a name, in any case. The reply is ProfilesRead">
+        <field name="callId" id="1" type="int64"/>
+        <field name="attempt" id="2" type="uint8"/>
+        <data name="name" id="3" type="nameString"/>
+    </sbe:message>
+    <sbe:message name="ProfilesRead" id="712" semanticType="world>player" sinceVersion="5" description="The profiles that exist. Unknown and deleted accounts are left out">
+        <field name="callId" id="1" type="int64"/>
+        <group name="profiles" id="2" dimensionType="seatGroup">
+            <field name="accountId" id="3" type="int64"/>
+            <field name="createdMs" id="4" type="int64" description="Epoch time"/>
+            <data name="name" id="5" type="nameString"/>
+        </group>
     </sbe:message>
 </sbe:messageSchema>

@@ -1,6 +1,7 @@
 package io.muster.client;
 
 import io.muster.client.account.PlayerAccount;
+import io.muster.client.profile.PlayerProfiles;
 import io.muster.client.request.InstanceOptions;
 import io.muster.client.request.RequestWriter;
 import io.muster.client.room.PlayerRooms;
@@ -200,6 +201,12 @@ public final class Player
     public PlayerAccount account()
     {
         return facets.account;
+    }
+
+    /** Returns the public profiles of all accounts. */
+    public PlayerProfiles profiles()
+    {
+        return facets.profiles;
     }
 
     /** Returns the documents, balances and ratings that this player can read and write. */

@@ -3,6 +3,7 @@ package io.muster.client;
 import io.muster.client.account.AccountCalls;
 import io.muster.client.call.PendingCalls;
 import io.muster.client.facet.Facet;
+import io.muster.client.profile.ProfileCalls;
 import io.muster.client.room.RoomSession;
 import io.muster.client.store.StoreCalls;
 import io.muster.client.ticket.TicketSession;
@@ -15,6 +16,7 @@ final class PlayerFacets
     final PendingCalls calls;
     final AccountCalls account;
     final StoreCalls store;
+    final ProfileCalls profiles;
     final RoomSession rooms;
 
     private final Facet[] inOrder;
@@ -25,6 +27,7 @@ final class PlayerFacets
         calls = new PendingCalls(channel);
         account = new AccountCalls(session.account(), session, calls);
         store = new StoreCalls(calls, writer);
+        profiles = new ProfileCalls(calls);
         rooms = new RoomSession(channel);
         inOrder = new Facet[]{ tickets, calls, rooms };
     }

@@ -17,6 +17,7 @@ import io.muster.codecs.MatchFoundDecoder;
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.MoveToNodeDecoder;
 import io.muster.codecs.OutputDecoder;
+import io.muster.codecs.ProfilesReadDecoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.RefusedDecoder;
 import io.muster.codecs.ResyncDecoder;
@@ -139,7 +140,7 @@ final class SessionAdapter
             case AccountAcceptedDecoder.TEMPLATE_ID -> session.on(accountAccepted.wrapAndApplyHeader(frame, 0, header));
             case CallRefusedDecoder.TEMPLATE_ID -> on(callRefused.wrapAndApplyHeader(frame, 0, header));
             case AccountDescribedDecoder.TEMPLATE_ID, DocumentReadDecoder.TEMPLATE_ID,
-                DocumentsListedDecoder.TEMPLATE_ID, BalancesReadDecoder.TEMPLATE_ID,
+                DocumentsListedDecoder.TEMPLATE_ID, BalancesReadDecoder.TEMPLATE_ID, ProfilesReadDecoder.TEMPLATE_ID,
                 DocumentWrittenDecoder.TEMPLATE_ID -> player.facets().calls.onReply(templateId, frame);
             default ->
             {

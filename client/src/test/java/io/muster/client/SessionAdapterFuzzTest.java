@@ -20,6 +20,7 @@ import io.muster.codecs.ListedRoomEncoder;
 import io.muster.codecs.MatchFoundEncoder;
 import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.codecs.OutputEncoder;
+import io.muster.codecs.ProfilesReadEncoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.RefusedEncoder;
 import io.muster.codecs.RoomsChangedEncoder;
@@ -212,7 +213,7 @@ class SessionAdapterFuzzTest implements PlayerListener
             case DocumentReadEncoder.TEMPLATE_ID -> new DocumentReadEncoder().wrapAndApplyHeader(buffer, 0, header)
                 .callId(seq).totalBytes(3 * (int)small).putPart(BYTES, 0, 3).limit();
             case AccountDescribedEncoder.TEMPLATE_ID, DocumentsListedEncoder.TEMPLATE_ID,
-                BalancesReadEncoder.TEMPLATE_ID -> encodeListOfCall(templateId, seq);
+                ProfilesReadEncoder.TEMPLATE_ID, BalancesReadEncoder.TEMPLATE_ID -> encodeListOfCall(templateId, seq);
             case ListedRoomEncoder.TEMPLATE_ID -> encodeRoom(buffer);
             case RoomsFoundEncoder.TEMPLATE_ID, RoomsChangedEncoder.TEMPLATE_ID -> encodeRooms(templateId, small);
             default -> encodeBlock(templateId, seq);
@@ -242,6 +243,12 @@ class SessionAdapterFuzzTest implements PlayerListener
         {
             final BalancesReadEncoder message = new BalancesReadEncoder().wrapAndApplyHeader(buffer, 0, header);
             message.callId(callId).balancesCount(1).next().amount(5).asset("coins");
+            return message.limit();
+        }
+        if (templateId == ProfilesReadEncoder.TEMPLATE_ID)
+        {
+            final ProfilesReadEncoder message = new ProfilesReadEncoder().wrapAndApplyHeader(buffer, 0, header);
+            message.callId(callId).profilesCount(1).next().accountId(7).name("ada");
             return message.limit();
         }
         if (templateId == DocumentsListedEncoder.TEMPLATE_ID)

@@ -41,7 +41,7 @@ final class MessageFlow
         "match", Set.of("match"),
         "world", Set.of("world"),
         "node", Set.of("node", "session", "game", "match", "world"),
-        "client", Set.of("node", "session", "console"));
+        "client", Set.of("node", "session", "world", "console"));
 
     private static final Set<String> EXEMPT = Set.of(
         "codecs", "benchmarks", "replay", "replay-tools", "failover", "failover-tests");

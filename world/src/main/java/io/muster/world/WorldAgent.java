@@ -89,7 +89,8 @@ public final class WorldAgent implements Agent, LinkListener
     public int doWork()
     {
         final long nowNs = clock.nanoTime();
-        return offerStore() + features.poll(nowNs) + outbox.flush(backend) + backend.poll(nowNs, packets);
+        return offerStore() + features.poll(nowNs) + outbox.flush(backend) +
+            outbox.queries().flush(backend, nodeId, nowNs) + backend.poll(nowNs, packets);
     }
 
     /** The ids change when a database is reached for the first time. */

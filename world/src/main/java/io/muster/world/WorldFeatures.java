@@ -9,6 +9,7 @@ import io.muster.codecs.DeleteAccountDecoder;
 import io.muster.codecs.DeleteDocumentDecoder;
 import io.muster.codecs.DescribeAccountDecoder;
 import io.muster.codecs.FeedAppendedDecoder;
+import io.muster.codecs.FindProfileDecoder;
 import io.muster.codecs.LinkCredentialDecoder;
 import io.muster.codecs.ListDocumentsDecoder;
 import io.muster.codecs.LogOutEverywhereDecoder;
@@ -17,6 +18,7 @@ import io.muster.codecs.PlayerCallDecoder;
 import io.muster.codecs.ReadBalancesDecoder;
 import io.muster.codecs.ReadDocumentDecoder;
 import io.muster.codecs.ReadOwnerDecoder;
+import io.muster.codecs.ReadProfilesDecoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.UnlinkCredentialDecoder;
 import io.muster.codecs.WriteDocumentDecoder;
@@ -32,6 +34,7 @@ import io.muster.world.feed.FeedEntry;
 import io.muster.world.feed.FeedReader;
 import io.muster.world.link.Caller;
 import io.muster.world.link.Outbox;
+import io.muster.world.profile.ProfileCalls;
 import io.muster.world.store.Store;
 import io.muster.world.stream.EventPublisher;
 import org.agrona.DirectBuffer;
@@ -59,6 +62,7 @@ public final class WorldFeatures
     private final NodeRequests nodeRequests;
     private final PlayerReads playerReads;
     private final PlayerWrites playerWrites;
+    private final ProfileCalls profiles;
 
     /** Creates the features without accounts, for a simulation. */
     public WorldFeatures(final Outbox outbox, final Store store)
@@ -81,6 +85,7 @@ public final class WorldFeatures
         nodeRequests = new NodeRequests(store, outbox);
         playerReads = new PlayerReads(store, outbox, collections);
         playerWrites = new PlayerWrites(store, outbox, collections);
+        profiles = new ProfileCalls(accounts.profiles(), outbox);
     }
 
     /** Continues what waits for a time or for another thread. @return work done. */
@@ -171,6 +176,10 @@ public final class WorldFeatures
                 playerWrites.on(caller, new WriteDocumentDecoder().wrapAndApplyHeader(call, 0, header));
             case DeleteDocumentDecoder.TEMPLATE_ID ->
                 playerWrites.on(caller, new DeleteDocumentDecoder().wrapAndApplyHeader(call, 0, header));
+            case ReadProfilesDecoder.TEMPLATE_ID ->
+                profiles.on(caller, new ReadProfilesDecoder().wrapAndApplyHeader(call, 0, header));
+            case FindProfileDecoder.TEMPLATE_ID ->
+                profiles.on(caller, new FindProfileDecoder().wrapAndApplyHeader(call, 0, header));
             case DescribeAccountDecoder.TEMPLATE_ID, LinkCredentialDecoder.TEMPLATE_ID,
                 UnlinkCredentialDecoder.TEMPLATE_ID, ChangePasswordDecoder.TEMPLATE_ID,
                 LogOutEverywhereDecoder.TEMPLATE_ID, DeleteAccountDecoder.TEMPLATE_ID -> accounts.onCall(caller, call);

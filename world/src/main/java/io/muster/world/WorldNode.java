@@ -12,6 +12,7 @@ import io.muster.node.capture.Capture;
 import io.muster.node.link.LinkSettings;
 import io.muster.node.link.MasterLink;
 import io.muster.node.link.NodeRegistration;
+import io.muster.node.link.QueryClient;
 import io.muster.node.machine.Endpoint;
 import io.muster.node.metrics.NodeMetrics;
 import io.muster.node.peer.PeerAuthentication;
@@ -79,7 +80,8 @@ public final class WorldNode implements Node
         final WorldAgent agent = new WorldAgent(node.nodeId, SystemNanoClock.INSTANCE,
             (listener) -> new AeronWorldBackend(
                 new MasterLink(link, aeron, registration, listener, counters, Capture.DISABLED.createRing()),
-                new PlayPeers(node, aeron, playEndpoint, counters)),
+                new PlayPeers(node, aeron, playEndpoint, counters),
+                new QueryClient(link, aeron, eventEndpoint, outbox.queries(), counters, Capture.DISABLED.createRing())),
             () -> new DatabaseIds(
                 store.storeId(), accounts.id(), store.locationId() ^ accounts.locationId(), world.replacedStoreId),
             outbox, features, counters);

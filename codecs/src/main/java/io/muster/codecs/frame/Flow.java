@@ -64,7 +64,7 @@ public record Flow(int senders, int receivers)
             case "match" -> MATCH;
             case "world" -> WORLD;
             case "node" -> SESSION | GAME | MATCH | WORLD;
-            case "client" -> SESSION | CONSOLE;
+            case "client" -> SESSION | CONSOLE | WORLD;
             default -> throw new IllegalArgumentException("unknown process '" + name + "'");
         };
     }

@@ -20,6 +20,7 @@ import io.muster.codecs.frame.FrameSchema;
 import io.muster.codecs.world.NameKey;
 import io.muster.world.link.Caller;
 import io.muster.world.link.Outbox;
+import io.muster.world.profile.Profiles;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -40,6 +41,7 @@ final class AccountAdapter implements AccountMessages
     private final Deletions deletions;
     private final Outbox outbox;
     private final AccountCounters counters;
+    private final Profiles profiles;
 
     AccountAdapter(
         final Logins logins,
@@ -47,14 +49,22 @@ final class AccountAdapter implements AccountMessages
         final Revocations revocations,
         final Deletions deletions,
         final Outbox outbox,
-        final AccountCounters counters)
+        final AccountCounters counters,
+        final Profiles profiles)
     {
+        this.profiles = profiles;
         this.logins = logins;
         this.calls = calls;
         this.revocations = revocations;
         this.deletions = deletions;
         this.outbox = outbox;
         this.counters = counters;
+    }
+
+    @Override
+    public Profiles profiles()
+    {
+        return profiles;
     }
 
     @Override

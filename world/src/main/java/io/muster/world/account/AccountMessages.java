@@ -4,6 +4,7 @@ import io.muster.codecs.AccountRevokedDecoder;
 import io.muster.codecs.AuthenticateDecoder;
 import io.muster.codecs.CheckNameDecoder;
 import io.muster.world.link.Caller;
+import io.muster.world.profile.Profiles;
 import org.agrona.DirectBuffer;
 
 /** The messages of accounts, as the agent's thread passes them on. They are well formed. */
@@ -24,6 +25,12 @@ public interface AccountMessages
 
     default void on(final AccountRevokedDecoder event)
     {
+    }
+
+    /** Returns the public profiles of these accounts. */
+    default Profiles profiles()
+    {
+        return Profiles.NONE;
     }
 
     /** Handles a player's call about its account. @param call a whole message at offset 0. */

@@ -56,7 +56,7 @@ public final class Accounts implements AutoCloseable
         deletions = new Deletions(database, store, counters);
         messages = new AccountAdapter(new Logins(settings, database, passwords, providers, clock),
             new AccountCalls(database, passwords, providers, clock), revocations, deletions, outbox,
-            new AccountCounters(counters, warnings));
+            new AccountCounters(counters, warnings), new StoredProfiles(database));
         operations = new AccountOperations(database, passwords, revocations, deletions, store, clock);
     }
 

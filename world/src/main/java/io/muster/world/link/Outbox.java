@@ -24,6 +24,7 @@ public final class Outbox
     private final MutableDirectBuffer inner = new ExpandableArrayBuffer();
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
     private final Runnable wake;
+    private final ReplicaQueries queries;
 
     /** A message that is written on the agent's thread. */
     @FunctionalInterface
@@ -41,6 +42,13 @@ public final class Outbox
     public Outbox(final Runnable wake)
     {
         this.wake = wake;
+        queries = new ReplicaQueries(wake);
+    }
+
+    /** Returns the way to the replicas for queries. */
+    public ReplicaQueries queries()
+    {
+        return queries;
     }
 
     /** Sends a packet to a node. The packet may be lost; then the node repeats its request. */

@@ -19,6 +19,22 @@ public interface WorldBackend extends AutoCloseable
     /** Sends a packet, or drops it. */
     void sendPacket(int nodeId, DirectBuffer buffer, int length);
 
+    /** Returns the highest log position seen in events. */
+    default long position()
+    {
+        return 0;
+    }
+
+    /**
+     * Sends a query to the replicas. {@link #poll} later passes its result or its timeout to {@link ReplicaQueries}.
+     *
+     * @return false if there is no room, as in a test without replicas.
+     */
+    default boolean sendQuery(final DirectBuffer buffer, final int length, final long queryId, final long nowNs)
+    {
+        return false;
+    }
+
     void onPeerUp(int nodeId, String playEndpoint);
 
     void onPeerGone(int nodeId);

@@ -29,6 +29,11 @@ final class SimulatedMasterPort implements MasterPort
         return link.send(buffer, offset, length);
     }
 
+    long position()
+    {
+        return link.position();
+    }
+
     @Override
     public void close()
     {

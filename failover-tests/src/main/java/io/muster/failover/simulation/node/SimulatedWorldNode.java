@@ -22,6 +22,7 @@ public final class SimulatedWorldNode extends SimulatedNode
 
     private final Function<Outbox, WorldFeatures> featuresOf;
     private SimulatedPlayPort packets;
+    private SimulatedQueryPort queries;
     private WorldAgent agent;
     private int faultsPerMille;
 
@@ -45,8 +46,9 @@ public final class SimulatedWorldNode extends SimulatedNode
     {
         final Outbox outbox = new Outbox(this::wakeUp);
         packets = new SimulatedPlayPort(this);
+        queries = new SimulatedQueryPort(this, outbox.queries());
         agent = new WorldAgent(nodeId(), schedule()::nowNs,
-            (listener) -> new SimulatedWorldBackend(new SimulatedMasterPort(this, listener), packets),
+            (listener) -> new SimulatedWorldBackend(new SimulatedMasterPort(this, listener), packets, queries),
             () -> DATABASES, outbox, featuresOf.apply(outbox), new Counters());
     }
 
@@ -71,7 +73,10 @@ public final class SimulatedWorldNode extends SimulatedNode
     @Override
     protected void onAnswer(final int memberId, final DirectBuffer answer, final int length)
     {
-        throw new IllegalStateException("a world node sends no queries");
+        if (!isStopping())
+        {
+            queries.onAnswer(answer, length);
+        }
     }
 
     @Override
@@ -84,12 +89,13 @@ public final class SimulatedWorldNode extends SimulatedNode
         }
     }
 
-    private record SimulatedWorldBackend(SimulatedMasterPort master, SimulatedPlayPort peers) implements WorldBackend
+    private record SimulatedWorldBackend(
+        SimulatedMasterPort master, SimulatedPlayPort peers, SimulatedQueryPort queries) implements WorldBackend
     {
         @Override
         public int poll(final long nowNs, final FragmentHandler handler)
         {
-            return master.poll(nowNs) + peers.poll(handler, Integer.MAX_VALUE);
+            return master.poll(nowNs) + peers.poll(handler, Integer.MAX_VALUE) + queries.poll(nowNs);
         }
 
         @Override
@@ -102,6 +108,18 @@ public final class SimulatedWorldNode extends SimulatedNode
         public void sendPacket(final int nodeId, final DirectBuffer buffer, final int length)
         {
             peers.offer(nodeId, buffer, 0, length);
+        }
+
+        @Override
+        public long position()
+        {
+            return master.position();
+        }
+
+        @Override
+        public boolean sendQuery(final DirectBuffer buffer, final int length, final long queryId, final long nowNs)
+        {
+            return queries.send(buffer, length, queryId, nowNs);
         }
 
         @Override

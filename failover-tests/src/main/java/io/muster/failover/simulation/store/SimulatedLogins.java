@@ -8,10 +8,40 @@ import io.muster.codecs.NameCheckedEncoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.world.account.AccountMessages;
 import io.muster.world.link.Outbox;
+import io.muster.world.profile.Profile;
+import io.muster.world.profile.Profiles;
+
+import java.util.Collection;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 
 /** Logins without a database: the subject of a credential is the id of its account, and every name is free. */
-record SimulatedLogins(Outbox outbox) implements AccountMessages
+record SimulatedLogins(Outbox outbox) implements AccountMessages, Profiles
 {
+    @Override
+    public Profiles profiles()
+    {
+        return this;
+    }
+
+    /** Every positive id is an account, and its name is the id. */
+    @Override
+    public CompletableFuture<Map<Long, Profile>> byIds(final Collection<Long> accountIds)
+    {
+        final Map<Long, Profile> found = new TreeMap<>();
+        accountIds.stream().filter((id) -> id > 0).forEach((id) -> found.put(id, new Profile(id, id.toString(), 0)));
+        return CompletableFuture.completedFuture(found);
+    }
+
+    @Override
+    public CompletableFuture<Optional<Profile>> byName(final String name)
+    {
+        return CompletableFuture.completedFuture(Optional.of(name).filter((it) -> it.matches("[1-9][0-9]{0,17}"))
+            .map((it) -> new Profile(Long.parseLong(it), it, 0)));
+    }
+
     @Override
     public void on(final AuthenticateDecoder packet)
     {

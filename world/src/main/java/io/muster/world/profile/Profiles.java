@@ -1,0 +1,37 @@
+package io.muster.world.profile;
+
+import io.muster.world.link.ReadRefusal;
+
+import java.util.Collection;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Reads public profiles. Any thread may call the methods, and none blocks. A future fails with a {@link ReadRefusal}:
+ * ACCOUNTS_AWAY or AUTH_BUSY. It completes on a thread of the database, so its callbacks must not block.
+ */
+public interface Profiles
+{
+    /** Has no accounts. */
+    Profiles NONE = new Profiles()
+    {
+        @Override
+        public CompletableFuture<Map<Long, Profile>> byIds(final Collection<Long> accountIds)
+        {
+            return CompletableFuture.completedFuture(Map.of());
+        }
+
+        @Override
+        public CompletableFuture<Optional<Profile>> byName(final String name)
+        {
+            return CompletableFuture.completedFuture(Optional.empty());
+        }
+    };
+
+    /** Returns profiles by their ids. Unknown and deleted accounts are left out. */
+    CompletableFuture<Map<Long, Profile>> byIds(Collection<Long> accountIds);
+
+    /** Returns the profile of the account with a name, in any case. */
+    CompletableFuture<Optional<Profile>> byName(String name);
+}
