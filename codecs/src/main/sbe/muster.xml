@@ -386,6 +386,65 @@
             <validValue name="STEAM" description="A Steam ticket for a web API, in hexadecimal">5</validValue>
             <validValue name="TOKEN" description="The timed token of an earlier login">6</validValue>
         </enum>
+        <composite name="guildString" semanticType="GUILD_TEXT_MALFORMED" description="A description or a reason: at most 128 bytes of UTF-8">
+            <type name="length" primitiveType="uint16" maxValue="128"/>
+            <type name="varData" length="0" primitiveType="uint8" characterEncoding="UTF-8"/>
+        </composite>
+        <composite name="guildDocumentBytes" semanticType="DOCUMENT_TOO_LARGE" description="The contents of a document of a guild; at most 4,096 bytes">
+            <type name="length" primitiveType="uint16" maxValue="4096"/>
+            <type name="varData" length="0" primitiveType="uint8"/>
+        </composite>
+        <type name="GuildText" primitiveType="char" length="128" characterEncoding="UTF-8" description="Text of a guild, padded with zeros"/>
+        <enum name="GuildAdmission" encodingType="uint8" description="The ways into a guild. An invitation is valid with each">
+            <validValue name="BY_APPLICATION" description="A member must accept an application">0</validValue>
+            <validValue name="OPEN" description="An application is accepted at once">1</validValue>
+            <validValue name="BY_INVITATION" description="Applications are refused">2</validValue>
+        </enum>
+        <enum name="GuildPermission" encodingType="uint8" description="A right of a rank. The value is the number of its bit in a set of permissions">
+            <validValue name="INVITE" description="Invite accounts, and withdraw invitations">0</validValue>
+            <validValue name="ACCEPT" description="Accept and reject applications">1</validValue>
+            <validValue name="KICK" description="Remove members of lower ranks">2</validValue>
+            <validValue name="SET_RANK" description="Move members of lower ranks between the ranks below the own one">3</validValue>
+            <validValue name="DESCRIBE" description="Change the description and the admission">4</validValue>
+            <validValue name="CHAT" description="Write in the channel of the guild">5</validValue>
+            <validValue name="DEPOSIT" description="Move own assets to the guild">6</validValue>
+            <validValue name="WITHDRAW" description="Move assets of the guild to the own account">7</validValue>
+            <validValue name="WRITE_DOCUMENTS" description="Write and delete documents of the guild">8</validValue>
+            <validValue name="READ_AUDIT" description="Read the audit trail">9</validValue>
+        </enum>
+        <enum name="GuildAction" encodingType="uint8" description="A change of a guild, as it is requested and as the audit trail shows it">
+            <validValue name="CREATE" description="The guild is founded; text is its name">1</validValue>
+            <validValue name="RENAME" description="The leader changes the name to text">2</validValue>
+            <validValue name="DESCRIBE" description="The description changes to text, and the admission to amount">3</validValue>
+            <validValue name="DEFINE_RANK" description="The leader adds or changes a rank; text is its name">4</validValue>
+            <validValue name="REMOVE_RANK" description="The leader removes the lowest rank, which has no members">5</validValue>
+            <validValue name="INVITE" description="An account is invited">6</validValue>
+            <validValue name="WITHDRAW_INVITATION" description="The invitation of an account is withdrawn">7</validValue>
+            <validValue name="ACCEPT_INVITATION" description="The invited account becomes a member">8</validValue>
+            <validValue name="DECLINE_INVITATION" description="The invited account declines">9</validValue>
+            <validValue name="APPLY" description="An account applies">10</validValue>
+            <validValue name="WITHDRAW_APPLICATION" description="The applicant withdraws">11</validValue>
+            <validValue name="ACCEPT_APPLICATION" description="The applicant becomes a member">12</validValue>
+            <validValue name="REJECT_APPLICATION" description="The application of an account is rejected">13</validValue>
+            <validValue name="JOIN" description="An account that has applied to an open guild becomes a member">14</validValue>
+            <validValue name="LEAVE" description="A member leaves, or its account is deleted">15</validValue>
+            <validValue name="KICK" description="A member is removed; text is the reason">16</validValue>
+            <validValue name="SET_RANK" description="A member gets another rank">17</validValue>
+            <validValue name="PASS_LEAD" description="A member becomes the leader. A leader that stays gets rank 1; without an actor this is a succession">18</validValue>
+            <validValue name="DISBAND" description="The guild ends; account is its last leader, who receives its assets">19</validValue>
+            <validValue name="DEPOSIT" description="An amount of the asset text moves from the actor to the guild">20</validValue>
+            <validValue name="WITHDRAW" description="An amount of the asset text moves from the guild to the actor">21</validValue>
+            <validValue name="WRITE_DOCUMENT" description="The document text is stored">22</validValue>
+            <validValue name="DELETE_DOCUMENT" description="The document text is deleted">23</validValue>
+            <validValue name="ERASE" description="The store erases a guild, a day after its end">24</validValue>
+        </enum>
+        <enum name="GuildMemberState" encodingType="uint8" description="The state of a member as the other members see it">
+            <validValue name="OFFLINE" description="Not logged in, or invisible">0</validValue>
+            <validValue name="ONLINE" description="Connected">1</validValue>
+            <validValue name="AWAY" description="Connected, with the status away">2</validValue>
+            <validValue name="IN_GAME" description="Connected and seated">3</validValue>
+            <validValue name="DISCONNECTED" description="The connection is lost, and the grace time runs">4</validValue>
+        </enum>
         <enum name="RefusalCode" encodingType="uint16" description="The reason for which a request was refused or a connection closed. No code ever gets a second meaning">
             <validValue name="NONE" description="Nothing was refused">0</validValue>
             <validValue name="FRAME_MALFORMED" description="The frame is not one valid message of this schema, or one of its fields is out of range">1</validValue>
@@ -540,6 +599,23 @@
             <validValue name="WATCHES_TOO_MANY" description="The limit of watched room lists is reached">208</validValue>
             <validValue name="TLS_MISMATCH" description="Only one of the client and the session node uses TLS">209</validValue>
             <validValue name="CERTIFICATE_UNTRUSTED" description="The certificate of the session node is not trusted, or is for another host">210</validValue>
+            <validValue name="GUILD_UNKNOWN" description="There is no such guild">240</validValue>
+            <validValue name="GUILD_NAME_TAKEN" description="Another guild has this name, or had it within the last day">241</validValue>
+            <validValue name="GUILDS_FULL" description="The cluster has reached its limit of guilds or of their members">242</validValue>
+            <validValue name="GUILD_FULL" description="The guild has reached its limit of members">243</validValue>
+            <validValue name="GUILD_REQUIRED" description="The player is not a member of this guild">244</validValue>
+            <validValue name="GUILD_JOINED_ALREADY" description="The account is a member of a guild already">245</validValue>
+            <validValue name="GUILD_MEMBER_UNKNOWN" description="The account is not a member of the guild">246</validValue>
+            <validValue name="GUILD_PERMISSION_MISSING" description="The rank of the player does not have the permission">247</validValue>
+            <validValue name="GUILD_RANK_TOO_LOW" description="A member acts only on lower ranks, and grants only lower ranks">248</validValue>
+            <validValue name="GUILD_RANK_UNKNOWN" description="A guild has 2 to 8 ranks without a gap, and this rank is not among them">249</validValue>
+            <validValue name="GUILD_RANK_IN_USE" description="Only the lowest rank can be removed, and only while it has no members">250</validValue>
+            <validValue name="GUILD_OFFER_UNKNOWN" description="There is no such invitation or application; it may be withdrawn or expired">251</validValue>
+            <validValue name="GUILD_OFFER_PENDING" description="The invitation or application is open already">252</validValue>
+            <validValue name="GUILD_OFFERS_FULL" description="The guild, the account or the cluster has too many open invitations or applications">253</validValue>
+            <validValue name="GUILD_CLOSED" description="The guild takes members by invitation only">254</validValue>
+            <validValue name="GUILD_TEXT_MALFORMED" description="A description or a reason has at most 128 bytes of UTF-8, the name of a rank 1 to 16, and none has control characters">255</validValue>
+            <validValue name="GUILD_ASSET_REFUSED" description="Guilds do not take this asset">256</validValue>
             <validValue name="FEED_FULL" description="Too much waits for the world nodes or their store; retry later">330</validValue>
             <validValue name="MUTED" description="A moderator has muted the player">350</validValue>
         </enum>
@@ -2172,6 +2248,8 @@
         <field name="networkLow" id="4" type="int64"/>
         <field name="nodeId" id="5" type="int32" description="The sender"/>
         <field name="keyEpoch" id="7" type="int32" description="From Authenticated, of the login of the user"/>
+        <field name="guildId" id="20" type="int64" description="The guild of the user, or 0"/>
+        <field name="guildPermissions" id="21" type="uint16" description="A bit for each GuildPermission of its rank"/>
         <data name="message" id="6" type="varMessage" description="A whole player>world message"/>
     </sbe:message>
     <sbe:message name="PlayerReply" id="341" semanticType="world>session" sinceVersion="5" description="The reply to a call, forwarded to the player without decoding it">
@@ -2553,6 +2631,267 @@
     <sbe:message name="GuessRecord" id="452" semanticType="master>master" sinceVersion="5" description="A user that has sent a wrong code of a room">
         <field name="userId" id="1" type="int64"/>
         <field name="untilMs" id="2" type="int64" description="The time up to which the user has used its rate of wrong codes"/>
+    </sbe:message>
+
+    <!-- Guilds -->
+    <sbe:message name="NameGuild" id="530" semanticType="player,session>session,master" sinceVersion="5" description="Founds a guild, or renames the guild of its leader. The session node checks and cleans the name as it does that of a player. The reply is GuildRequestApplied">
+        <field name="requestSeq" id="1" type="int64"/>
+        <field name="guildId" id="2" type="int64" description="The guild to rename; 0 to found a guild"/>
+        <field name="nameKeyHigh" id="3" type="int64" description="This and the next field are 0; the session node sets them"/>
+        <field name="nameKeyLow" id="4" type="int64"/>
+        <field name="admission" id="5" type="GuildAdmission" description="Of a new guild"/>
+        <data name="name" id="6" type="givenNameString"/>
+        <data name="folded" id="7" type="nameString" description="Empty; the session node sets it to the first 32 bytes of the folded name"/>
+    </sbe:message>
+    <sbe:message name="DescribeGuild" id="531" semanticType="player>master" sinceVersion="5" description="Changes the description and the admission of a guild. The reply is GuildRequestApplied">
+        <field name="requestSeq" id="1" type="int64"/>
+        <field name="guildId" id="2" type="int64"/>
+        <field name="admission" id="3" type="GuildAdmission"/>
+        <data name="description" id="4" type="guildString"/>
+    </sbe:message>
+    <sbe:message name="DefineGuildRank" id="532" semanticType="player>master" sinceVersion="5" description="Changes a rank, or adds a rank below the lowest one. The reply is GuildRequestApplied">
+        <field name="requestSeq" id="1" type="int64"/>
+        <field name="guildId" id="2" type="int64"/>
+        <field name="permissions" id="3" type="uint16" description="A bit for each GuildPermission. Rank 0 always has all"/>
+        <field name="rank" id="4" type="uint8" description="0 is the rank of the leader, and higher numbers are lower ranks"/>
+        <data name="name" id="5" type="guildString" description="1 to 16 bytes"/>
+    </sbe:message>
+    <sbe:message name="ChangeGuild" id="533" semanticType="player>master" sinceVersion="5" description="Requests an action from REMOVE_RANK to DISBAND, except JOIN. The reply is GuildRequestApplied">
+        <field name="requestSeq" id="1" type="int64"/>
+        <field name="guildId" id="2" type="int64"/>
+        <field name="accountId" id="3" type="int64" description="The other account, if the action has one"/>
+        <field name="action" id="4" type="GuildAction"/>
+        <field name="rank" id="5" type="uint8" description="For SET_RANK and REMOVE_RANK"/>
+        <data name="reason" id="6" type="guildString" description="For the audit trail; may be empty"/>
+    </sbe:message>
+    <sbe:message name="TransferGuildAsset" id="534" semanticType="player>session,master" sinceVersion="5" description="Moves an asset between the player and its guild. The reply is GuildRequestApplied, and GuildTransferEnded follows">
+        <field name="requestSeq" id="1" type="int64"/>
+        <field name="guildId" id="2" type="int64"/>
+        <field name="amount" id="3" type="int64" description="Positive"/>
+        <field name="action" id="4" type="GuildAction" description="DEPOSIT or WITHDRAW"/>
+        <data name="asset" id="5" type="keyString"/>
+    </sbe:message>
+    <sbe:message name="GuildRequestApplied" id="535" semanticType="master>player" sinceVersion="5" description="The reply to a request about a guild">
+        <field name="requestSeq" id="1" type="int64"/>
+        <field name="eventSeq" id="2" type="int64"/>
+        <field name="guildId" id="3" type="int64"/>
+        <field name="revision" id="4" type="int64" description="Of the guild after the request"/>
+    </sbe:message>
+    <sbe:message name="GuildOfferChanged" id="536" semanticType="master>player" sinceVersion="5" description="The player is invited, or its invitation is withdrawn or its application rejected. A mailbox keeps only the newest of these messages">
+        <field name="eventSeq" id="1" type="int64"/>
+        <field name="guildId" id="2" type="int64"/>
+        <field name="actorId" id="3" type="int64"/>
+        <field name="action" id="4" type="GuildAction"/>
+        <data name="guildName" id="5" type="nameString"/>
+    </sbe:message>
+    <sbe:message name="GuildTransferEnded" id="537" semanticType="master>player" sinceVersion="5" description="The result of TransferGuildAsset. It may arrive twice">
+        <field name="eventSeq" id="1" type="int64"/>
+        <field name="guildId" id="2" type="int64"/>
+        <field name="revision" id="3" type="int64" description="As in the reply"/>
+        <field name="code" id="4" type="RefusalCode" description="NONE if the asset has moved"/>
+    </sbe:message>
+    <sbe:message name="EndGuildTransfer" id="538" semanticType="world>master" sinceVersion="5" description="Reports the result of a transfer, for its player">
+        <field name="guildId" id="1" type="int64"/>
+        <field name="revision" id="2" type="int64"/>
+        <field name="accountId" id="3" type="int64"/>
+        <field name="code" id="4" type="RefusalCode"/>
+    </sbe:message>
+    <sbe:message name="GuildChanged" id="539" semanticType="master,world>session,player,world" sinceVersion="5" description="An entry of the audit trail. The master sends it once to each session node with connected members, which copies it to them, and through the feed to the store">
+        <field name="guildId" id="1" type="int64"/>
+        <field name="revision" id="2" type="int64" description="Rises with each change in the master; 0 for a change of a document"/>
+        <field name="timeMs" id="3" type="int64" description="Epoch time"/>
+        <field name="position" id="4" type="int64" description="Of the log after the change; 0 for a change of a document"/>
+        <field name="actorId" id="5" type="int64" description="The account that has acted; 0 for an operator or for the master itself"/>
+        <field name="accountId" id="6" type="int64" description="The account that the change concerns, or 0"/>
+        <field name="amount" id="7" type="int64"/>
+        <field name="permissions" id="8" type="uint16" description="Of a rank that is defined"/>
+        <field name="action" id="9" type="GuildAction"/>
+        <field name="rank" id="10" type="uint8" description="The rank that is defined or removed, or the new rank of the account"/>
+        <data name="text" id="11" type="guildString"/>
+    </sbe:message>
+    <sbe:message name="GuildStatesChanged" id="540" semanticType="master>session,player" sinceVersion="5" description="Members whose state has changed since the last tick of the log. The master sends it once to each session node with connected members, which copies it to them">
+        <field name="guildId" id="1" type="int64"/>
+        <group name="members" id="2" dimensionType="groupSizeEncoding">
+            <field name="accountId" id="3" type="int64"/>
+            <field name="state" id="4" type="GuildMemberState"/>
+        </group>
+    </sbe:message>
+    <sbe:message name="UserGuildChanged" id="541" semanticType="master>session" sinceVersion="5" description="The guild or the rank of a user. Also follows UserEntered of each account, once the cluster has had a guild">
+        <field name="userId" id="1" type="int64"/>
+        <field name="guildId" id="2" type="int64" description="0 for none"/>
+        <field name="permissions" id="3" type="uint16"/>
+        <field name="rank" id="4" type="uint8"/>
+    </sbe:message>
+    <sbe:message name="GuildMembership" id="542" semanticType="session>player" sinceVersion="5" description="The guild and the rank of the player: after a change, after a login or resume, and after the session node has dropped messages about the guild">
+        <field name="guildId" id="1" type="int64" description="0 for none"/>
+        <field name="permissions" id="2" type="uint16"/>
+        <field name="rank" id="3" type="uint8"/>
+    </sbe:message>
+    <sbe:message name="FindGuilds" id="543" semanticType="player,world>replica" sinceVersion="5" description="Reads a page of the guilds whose names begin with a text, roughly in the order of their names. The result is GuildsFound">
+        <field name="queryId" id="1" type="int64"/>
+        <field name="position" id="2" type="int64" description="This and the next two fields are 0; the sending node sets them"/>
+        <field name="userId" id="3" type="int64"/>
+        <field name="nodeId" id="4" type="int32"/>
+        <field name="afterKey" id="5" type="int64" description="This and the next field are those of the previous page, or 0"/>
+        <field name="afterGuildId" id="6" type="int64"/>
+        <field name="guildsMax" id="7" type="uint8" description="1 to 50"/>
+        <data name="prefix" id="8" type="nameString" description="Folded as NameKey does; empty for all guilds"/>
+    </sbe:message>
+    <sbe:message name="GuildsFound" id="544" semanticType="replica>player,world" sinceVersion="5" description="A page of guilds. It may have fewer than guildsMax although more follow">
+        <field name="queryId" id="1" type="int64"/>
+        <field name="position" id="2" type="int64"/>
+        <field name="afterKey" id="3" type="int64" description="This and the next field ask for the next page; 0 after the last page"/>
+        <field name="afterGuildId" id="4" type="int64"/>
+        <group name="guilds" id="5" dimensionType="groupSizeEncoding">
+            <field name="guildId" id="6" type="int64"/>
+            <field name="leaderId" id="7" type="int64"/>
+            <field name="createdMs" id="8" type="int64" description="Epoch time"/>
+            <field name="memberCount" id="9" type="uint16"/>
+            <field name="admission" id="10" type="GuildAdmission"/>
+            <data name="name" id="11" type="nameString"/>
+            <data name="description" id="12" type="guildString"/>
+        </group>
+    </sbe:message>
+    <sbe:message name="FindGuildRoster" id="545" semanticType="player,world>replica" sinceVersion="5" description="Reads a guild with its ranks and a page of its members, the oldest member first. The result is GuildRosterFound">
+        <field name="queryId" id="1" type="int64"/>
+        <field name="position" id="2" type="int64" description="This and the next two fields are 0; the sending node sets them"/>
+        <field name="userId" id="3" type="int64"/>
+        <field name="nodeId" id="4" type="int32"/>
+        <field name="guildId" id="5" type="int64" description="0 for the guild of accountId"/>
+        <field name="accountId" id="6" type="int64"/>
+        <field name="afterNumber" id="7" type="int64" description="From the previous page, or 0"/>
+        <field name="membersMax" id="8" type="uint8" description="0 to 50"/>
+    </sbe:message>
+    <sbe:message name="GuildRosterFound" id="546" semanticType="replica>player,world" sinceVersion="5" description="A guild and a page of its members">
+        <field name="queryId" id="1" type="int64"/>
+        <field name="position" id="2" type="int64"/>
+        <field name="guildId" id="3" type="int64"/>
+        <field name="leaderId" id="4" type="int64"/>
+        <field name="createdMs" id="5" type="int64" description="Epoch time"/>
+        <field name="revision" id="6" type="int64" description="As in GuildChanged"/>
+        <field name="afterNumber" id="7" type="int64" description="Asks for the next page; 0 after the last page"/>
+        <field name="memberCount" id="8" type="uint16"/>
+        <field name="admission" id="9" type="GuildAdmission"/>
+        <group name="ranks" id="10" dimensionType="groupSizeEncoding" description="From rank 0">
+            <field name="permissions" id="11" type="uint16"/>
+            <data name="name" id="12" type="nameString"/>
+        </group>
+        <group name="members" id="13" dimensionType="groupSizeEncoding">
+            <field name="accountId" id="14" type="int64"/>
+            <field name="joinedMs" id="15" type="int64" description="Epoch time"/>
+            <field name="seenMs" id="16" type="int64" description="The epoch time of the last change of state; 0 unless a member asks"/>
+            <field name="rank" id="17" type="uint8"/>
+            <field name="state" id="18" type="GuildMemberState" description="OFFLINE unless a member asks"/>
+        </group>
+        <data name="name" id="19" type="nameString"/>
+        <data name="description" id="20" type="guildString"/>
+    </sbe:message>
+    <sbe:message name="FindGuildOffers" id="547" semanticType="player>replica" sinceVersion="5" description="Reads the open invitations or applications of the player or of its guild. The result is GuildOffersFound">
+        <field name="queryId" id="1" type="int64"/>
+        <field name="position" id="2" type="int64" description="This and the next two fields are 0; the sending node sets them"/>
+        <field name="userId" id="3" type="int64"/>
+        <field name="nodeId" id="4" type="int32"/>
+        <field name="guildId" id="5" type="int64" description="The guild of the player; 0 for its own offers"/>
+        <field name="kind" id="6" type="GuildAction" description="INVITE or APPLY"/>
+    </sbe:message>
+    <sbe:message name="GuildOffersFound" id="548" semanticType="replica>player" sinceVersion="5" description="At most 50 invitations or applications, the oldest first">
+        <field name="queryId" id="1" type="int64"/>
+        <field name="position" id="2" type="int64"/>
+        <group name="offers" id="3" dimensionType="groupSizeEncoding">
+            <field name="guildId" id="4" type="int64"/>
+            <field name="accountId" id="5" type="int64"/>
+            <field name="senderId" id="6" type="int64" description="The member that has invited, or the applicant"/>
+            <field name="expiresMs" id="7" type="int64" description="Epoch time"/>
+        </group>
+    </sbe:message>
+    <sbe:message name="ReadGuildDocument" id="549" semanticType="player>world" sinceVersion="5" description="Reads a document of the guild. The reply is DocumentRead, with the whole document">
+        <field name="callId" id="1" type="int64"/>
+        <field name="attempt" id="2" type="uint8"/>
+        <field name="guildId" id="3" type="int64" description="The guild of the player"/>
+        <data name="name" id="4" type="keyString"/>
+    </sbe:message>
+    <sbe:message name="ListGuildDocuments" id="550" semanticType="player>world" sinceVersion="5" description="Lists the documents of the guild. The reply is DocumentsListed">
+        <field name="callId" id="1" type="int64"/>
+        <field name="attempt" id="2" type="uint8"/>
+        <field name="guildId" id="3" type="int64" description="The guild of the player"/>
+        <data name="afterName" id="4" type="keyString" description="As in ListDocuments"/>
+    </sbe:message>
+    <sbe:message name="ReadGuildBalances" id="551" semanticType="player>world" sinceVersion="5" description="Reads the assets of the guild. The reply is BalancesRead">
+        <field name="callId" id="1" type="int64"/>
+        <field name="attempt" id="2" type="uint8"/>
+        <field name="guildId" id="3" type="int64" description="The guild of the player"/>
+    </sbe:message>
+    <sbe:message name="WriteGuildDocument" id="552" semanticType="player>world" sinceVersion="5" description="Stores or deletes a document of the guild, once, as WriteDocument does. The reply is DocumentWritten">
+        <field name="callId" id="1" type="int64"/>
+        <field name="attempt" id="2" type="uint8"/>
+        <field name="guildId" id="3" type="int64" description="The guild of the player"/>
+        <field name="writer" id="4" type="int64"/>
+        <field name="number" id="5" type="int64"/>
+        <field name="expectedVersion" id="6" type="int64"/>
+        <field name="isDeleted" id="7" type="BooleanType"/>
+        <data name="name" id="8" type="keyString"/>
+        <data name="contents" id="9" type="guildDocumentBytes"/>
+    </sbe:message>
+    <sbe:message name="ReadGuildAudit" id="553" semanticType="player>world" sinceVersion="5" description="Reads a page of the audit trail. The reply is GuildAuditRead">
+        <field name="callId" id="1" type="int64"/>
+        <field name="attempt" id="2" type="uint8"/>
+        <field name="guildId" id="3" type="int64" description="The guild of the player"/>
+        <field name="beforeNumber" id="4" type="int64" description="From the previous page; 0 for the newest entries"/>
+    </sbe:message>
+    <sbe:message name="GuildAuditRead" id="554" semanticType="world>player" sinceVersion="5" description="At most 50 entries of the audit trail, the newest first">
+        <field name="callId" id="1" type="int64"/>
+        <field name="beforeNumber" id="2" type="int64" description="Asks for the next page; 0 after the last page"/>
+        <group name="entries" id="3" dimensionType="groupSizeEncoding">
+            <data name="change" id="4" type="varMessage" description="A whole GuildChanged"/>
+        </group>
+    </sbe:message>
+    <sbe:message name="OverruleGuild" id="555" semanticType="world>master" sinceVersion="5" description="An operator requests KICK, PASS_LEAD or DISBAND. The reply is GuildOverruled">
+        <field name="commandId" id="1" type="int64"/>
+        <field name="guildId" id="2" type="int64"/>
+        <field name="accountId" id="3" type="int64"/>
+        <field name="action" id="4" type="GuildAction"/>
+        <data name="reason" id="5" type="guildString"/>
+    </sbe:message>
+    <sbe:message name="GuildOverruled" id="556" semanticType="master>world" sinceVersion="5" description="The reply to OverruleGuild">
+        <field name="commandId" id="1" type="int64"/>
+        <field name="code" id="2" type="RefusalCode"/>
+    </sbe:message>
+    <sbe:message name="GuildRecord" id="570" semanticType="master>master" sinceVersion="5" description="A guild. The record stays for a day after the end of the guild, and keeps the name taken">
+        <field name="guildId" id="1" type="int64" description="Not below the epoch time of the creation, so that a restored cluster never uses an id twice"/>
+        <field name="leaderId" id="2" type="int64" description="0 after the end"/>
+        <field name="nameKeyHigh" id="3" type="int64"/>
+        <field name="nameKeyLow" id="4" type="int64"/>
+        <field name="sortKey" id="5" type="int64" description="The beginning of the folded name; 0 after the end"/>
+        <field name="createdMs" id="6" type="int64" description="Epoch time"/>
+        <field name="eraseMs" id="7" type="int64" description="The time at which the record is removed; 0 before the end"/>
+        <field name="revision" id="8" type="int64"/>
+        <field name="permissionsHigh" id="9" type="int64" description="16 bits for each of the ranks 0 to 3"/>
+        <field name="permissionsLow" id="10" type="int64" description="Likewise for the ranks 4 to 7"/>
+        <field name="name" id="11" type="PlayerName"/>
+        <field name="folded" id="12" type="PlayerName"/>
+        <field name="description" id="13" type="GuildText"/>
+        <field name="rankNames" id="14" type="GuildText" description="16 bytes for each rank"/>
+        <field name="joins" id="18" type="int32" description="The number of the latest member"/>
+        <field name="rankCount" id="15" type="uint8"/>
+        <field name="admission" id="16" type="GuildAdmission"/>
+        <field name="isUnannounced" id="17" type="BooleanType" description="TRUE if the state of a member may have changed since the last GuildStatesChanged"/>
+    </sbe:message>
+    <sbe:message name="GuildMemberRecord" id="571" semanticType="master>master" sinceVersion="5" description="A member of a guild">
+        <field name="accountId" id="1" type="int64"/>
+        <field name="guildId" id="2" type="int64"/>
+        <field name="joinedMs" id="3" type="int64" description="Epoch time"/>
+        <field name="seenMs" id="4" type="int64" description="The time of the last change of state"/>
+        <field name="number" id="5" type="int32" description="Rises with each member that joins the guild"/>
+        <field name="rank" id="6" type="uint8"/>
+        <field name="state" id="7" type="GuildMemberState" description="As last announced"/>
+    </sbe:message>
+    <sbe:message name="GuildOfferRecord" id="572" semanticType="master>master" sinceVersion="5" description="An open invitation or application">
+        <field name="recordId" id="1" type="int64"/>
+        <field name="guildId" id="2" type="int64"/>
+        <field name="accountId" id="3" type="int64"/>
+        <field name="senderId" id="4" type="int64"/>
+        <field name="expiresS" id="5" type="int32" description="The time at which the record is removed, in seconds"/>
+        <field name="kind" id="6" type="GuildAction" description="INVITE or APPLY"/>
     </sbe:message>
 
     <!-- Moderation and notifications -->

@@ -24,6 +24,10 @@ public final class Player
     public long clientId;
     /** The party of the user, or 0. */
     public long partyId;
+    /** The guild of the user, or 0. */
+    public long guildId;
+    /** The permissions of the user's rank in its guild; see {@link io.muster.codecs.guild.GuildPermissions}. */
+    public int guildPermissions;
     /** The cluster to which the user belongs, or 0 if the master has not replied yet. */
     public long clusterId;
     /** The random number in the keys of the user. */
@@ -132,6 +136,8 @@ public final class Player
         accountId = 0;
         clientId = 0;
         partyId = 0;
+        guildId = 0;
+        guildPermissions = 0;
         clusterId = 0;
         keyGeneration = 0;
         authenticatedUserId = 0;

@@ -24,6 +24,7 @@ public final class Directories
     private final NodeDirectory nodes;
     private final InstanceDirectory instances;
     private final UserDirectory users;
+    private final GuildMembers guildMembers;
 
     /** @param initial limits and times in force until the log has its own. */
     public Directories(final EngineSettings initial)
@@ -41,6 +42,7 @@ public final class Directories
         nodes = new NodeDirectory(tables, initial.outboxBytesMax());
         instances = new InstanceDirectory(tables, nodes);
         users = new UserDirectory(tables, nodes);
+        guildMembers = new GuildMembers(tables);
     }
 
     /** Returns the limits and times in force. */
@@ -91,6 +93,12 @@ public final class Directories
     public UserDirectory users()
     {
         return users;
+    }
+
+    /** Returns the members of all guilds. */
+    public GuildMembers guildMembers()
+    {
+        return guildMembers;
     }
 
     /** Returns the tables of all directories. */
