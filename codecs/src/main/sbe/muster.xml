@@ -2652,8 +2652,10 @@
     <sbe:message name="DefineGuildRank" id="532" semanticType="player>master" sinceVersion="5" description="Changes a rank, or adds a rank below the lowest one. The reply is GuildRequestApplied">
         <field name="requestSeq" id="1" type="int64"/>
         <field name="guildId" id="2" type="int64"/>
-        <field name="permissions" id="3" type="uint16" description="A bit for each GuildPermission. Rank 0 always has all"/>
         <field name="rank" id="4" type="uint8" description="0 is the rank of the leader, and higher numbers are lower ranks"/>
+        <group name="permissions" id="3" dimensionType="shortGroup" description="Rank 0 always has all">
+            <field name="permission" id="6" type="GuildPermission"/>
+        </group>
         <data name="name" id="5" type="guildString" description="1 to 16 bytes"/>
     </sbe:message>
     <sbe:message name="ChangeGuild" id="533" semanticType="player>master" sinceVersion="5" description="Requests an action from REMOVE_RANK to DISBAND, except JOIN. The reply is GuildRequestApplied">

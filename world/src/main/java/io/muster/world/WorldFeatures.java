@@ -158,7 +158,7 @@ public final class WorldFeatures
         }
         final long callId = call.getLong(MessageHeaderDecoder.ENCODED_LENGTH, ByteOrder.LITTLE_ENDIAN);
         onCall(new Caller(packet.nodeId(), packet.connectionId(), callId, packet.accountId(), packet.networkHigh(),
-            packet.networkLow(), packet.keyEpoch()), call);
+            packet.networkLow(), packet.keyEpoch(), packet.guildId(), packet.guildPermissions()), call);
         return true;
     }
 

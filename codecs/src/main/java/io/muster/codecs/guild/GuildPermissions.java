@@ -1,5 +1,9 @@
 package io.muster.codecs.guild;
 
+import io.muster.codecs.GuildPermission;
+
+import java.util.Collections;
+import java.util.EnumSet;
 import java.util.Set;
 
 /** Sets of {@link GuildPermission}, as the bits of a number. */
@@ -20,11 +24,6 @@ public final class GuildPermissions
     public static boolean has(final int permissions, final GuildPermission permission)
     {
         return (permissions & bit(permission)) != 0;
-    }
-
-    public static int bitsOf(final Set<GuildPermission> permissions)
-    {
-        return permissions.stream().filter((it) -> it.value() < Short.SIZE).mapToInt(GuildPermissions::bit).sum();
     }
 
     /** Returns the permissions that this build knows, in the order of their bits. */

@@ -135,7 +135,7 @@ public final class Engine
             (kind, target, id) -> kind == OperationKind.KICK ? users.kick(target, id) : games.close(target, id));
 
         final Matchmaking matchmaking = new Matchmaking(directories, events, placement, seats, clock, store::nextFence);
-        final World world = new World(directories, store, events, nodeCommands, users, clock);
+        final World world = new World(directories, store, events, nodeCommands, users, features, clock);
 
         final RequestDispatcher requests = new RequestDispatcher(
             directories, events, new SeatRequests(directories, events, placement, seats, codes, clock));

@@ -6,8 +6,29 @@ package io.muster.world.link;
  * @param nodeId    the session node.
  * @param accountId the account as which the player is logged in; 0 for a visitor.
  * @param keyEpoch  of the account when the player logged in.
+ * @param guildId   the guild of the player as its session node knows it, or 0.
  */
 public record Caller(
-    int nodeId, long connectionId, long callId, long accountId, long networkHigh, long networkLow, int keyEpoch)
+    int nodeId,
+    long connectionId,
+    long callId,
+    long accountId,
+    long networkHigh,
+    long networkLow,
+    int keyEpoch,
+    long guildId,
+    int guildPermissions)
 {
+    /** Creates a caller without a guild. */
+    public Caller(
+        final int nodeId,
+        final long connectionId,
+        final long callId,
+        final long accountId,
+        final long networkHigh,
+        final long networkLow,
+        final int keyEpoch)
+    {
+        this(nodeId, connectionId, callId, accountId, networkHigh, networkLow, keyEpoch, 0, 0);
+    }
 }

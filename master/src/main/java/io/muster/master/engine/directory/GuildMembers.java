@@ -1,6 +1,8 @@
 package io.muster.master.engine.directory;
 
 import io.muster.codecs.ClusterSetting;
+import io.muster.codecs.GuildMemberRecordDecoder;
+import io.muster.codecs.GuildMemberState;
 import io.muster.master.engine.index.GroupIndex;
 import io.muster.master.engine.index.IndexDefinition;
 import io.muster.master.engine.settings.FeatureLevel;

@@ -49,6 +49,16 @@ public interface Feature
     {
     }
 
+    /** An account has logged in as a new user, and its session node was notified. No onUserEntered follows. */
+    default void onAccountLoggedIn(final int user)
+    {
+    }
+
+    /** An account is deleted, and has no user any more. The notification may be repeated. */
+    default void onAccountDeleted(final long accountId)
+    {
+    }
+
     /** A user is about to be detached. The user keeps its seat for the grace time. */
     default void onUserDetached(final int user)
     {

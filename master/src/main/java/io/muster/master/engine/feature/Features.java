@@ -88,6 +88,24 @@ public final class Features implements Feature
     }
 
     @Override
+    public void onAccountLoggedIn(final int user)
+    {
+        for (final Feature feature : features)
+        {
+            feature.onAccountLoggedIn(user);
+        }
+    }
+
+    @Override
+    public void onAccountDeleted(final long accountId)
+    {
+        for (final Feature feature : features)
+        {
+            feature.onAccountDeleted(accountId);
+        }
+    }
+
+    @Override
     public void onUserDetached(final int user)
     {
         for (final Feature feature : features)

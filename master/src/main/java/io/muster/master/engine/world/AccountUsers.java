@@ -12,6 +12,7 @@ import io.muster.master.engine.directory.UserDirectory;
 import io.muster.master.engine.event.Events;
 import io.muster.master.engine.event.OutboxWriter;
 import io.muster.master.engine.event.UserEvents;
+import io.muster.master.engine.feature.Features;
 import io.muster.master.engine.settings.FeatureLevel;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -24,6 +25,7 @@ final class AccountUsers
     private final FeatureLevel level;
     private final UserCommands userCommands;
     private final Revocations revocations;
+    private final Features features;
     private final UserEvents userEvents;
     private final OutboxWriter outboxes;
 
@@ -31,7 +33,8 @@ final class AccountUsers
         final Directories directories,
         final Events events,
         final UserCommands userCommands,
-        final Revocations revocations)
+        final Revocations revocations,
+        final Features features)
     {
         users = directories.users();
         level = directories.settings().level();
@@ -39,6 +42,7 @@ final class AccountUsers
         outboxes = events.outboxes();
         this.userCommands = userCommands;
         this.revocations = revocations;
+        this.features = features;
     }
 
     void on(final Node from, final UserEnterDecoder command)
@@ -91,6 +95,7 @@ final class AccountUsers
         users.setAccount(user, command.accountId(), command.keyEpoch());
         users.attach(user, from, command.connectionId());
         userEvents.userEntered(user, false);
+        features.onAccountLoggedIn(user);
     }
 
     /** The database of accounts decides who owns a name. The other user is a visitor, or of a deleted account. */
@@ -116,6 +121,10 @@ final class AccountUsers
             userCommands.logOut(user, code);
         }
 
+        if (code == RefusalCode.OWNER_DELETED && command.accountId() > 0)
+        {
+            features.onAccountDeleted(command.accountId());
+        }
         accountRevoked.wrapAndApplyHeader(outboxes.scratch(), 0, outboxes.header()).commandId(command.commandId());
         outboxes.send(from, accountRevoked.limit());
     }

@@ -11,6 +11,7 @@ import io.muster.master.engine.directory.Directories;
 import io.muster.master.engine.directory.Node;
 import io.muster.master.engine.event.Events;
 import io.muster.master.engine.feature.Feature;
+import io.muster.master.engine.feature.Features;
 import io.muster.master.engine.log.LogClock;
 import io.muster.master.engine.log.RefusalCounts;
 
@@ -34,6 +35,7 @@ public final class World implements Feature
         final Events events,
         final NodeCommands nodeCommands,
         final UserCommands userCommands,
+        final Features features,
         final LogClock clock)
     {
         refusals = events.refusals();
@@ -41,7 +43,7 @@ public final class World implements Feature
         slots = new SlotAssigner(store, directories.nodes(), events.outboxes());
         offers = new StoreOffers(store, collections, slots, directories.nodes(), nodeCommands);
         revocations = new Revocations(directories.tables(), clock);
-        accounts = new AccountUsers(directories, events, userCommands, revocations);
+        accounts = new AccountUsers(directories, events, userCommands, revocations, features);
     }
 
     @Override
