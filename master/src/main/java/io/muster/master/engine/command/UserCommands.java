@@ -161,6 +161,7 @@ public final class UserCommands
         userEvents.userEntered(user, true);
         features.onUserEntered(user);
         userEvents.resendSince(user, receivedEventSeq);
+        features.onUserResumed(user);
     }
 
     public void on(final Node from, final UserDetachDecoder command)

@@ -59,6 +59,11 @@ public interface Feature
     {
     }
 
+    /** A known user is attached and was sent its mailbox. Only now may it be sent new messages. */
+    default void onUserResumed(final int user)
+    {
+    }
+
     /** A user is about to be detached. The user keeps its seat for the grace time. */
     default void onUserDetached(final int user)
     {

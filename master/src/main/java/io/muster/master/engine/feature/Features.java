@@ -106,6 +106,15 @@ public final class Features implements Feature
     }
 
     @Override
+    public void onUserResumed(final int user)
+    {
+        for (final Feature feature : features)
+        {
+            feature.onUserResumed(user);
+        }
+    }
+
+    @Override
     public void onUserDetached(final int user)
     {
         for (final Feature feature : features)

@@ -29,6 +29,7 @@ public final class TableDefinition
     private final List<IndexDefinition> indexes = new ArrayList<>();
     private ClusterSetting limit;
     private int recordsMin;
+    private int factor = 1;
     private int recordBytes;
     private int firstLevel;
     private int laterRecordBytes;
@@ -66,6 +67,13 @@ public final class TableDefinition
     {
         limit = setting;
         recordsMin = atLeast;
+        return this;
+    }
+
+    /** Declares that the limit is a multiple of its setting. */
+    public TableDefinition times(final int recordsPerUnit)
+    {
+        factor = recordsPerUnit;
         return this;
     }
 
@@ -204,7 +212,7 @@ public final class TableDefinition
     /** Returns the limit of records. @param settings values by the number of their {@link ClusterSetting}. */
     public int recordsMax(final long[] settings)
     {
-        return limit == null ? recordsMin : Math.max(recordsMin, Math.toIntExact(settings[limit.value()]));
+        return limit == null ? recordsMin : Math.max(recordsMin, Math.toIntExact(factor * settings[limit.value()]));
     }
 
     /** Returns the most memory of a record at any feature level, in bytes. */
