@@ -378,6 +378,36 @@
             <validValue name="REFUSED" description="Nothing was changed; the code names the reason">5</validValue>
             <validValue name="UNKNOWN" description="The database did not reply. The sender repeats the write with the same id">6</validValue>
         </enum>
+        <composite name="idGroup" description="Dimensions of a group of at most 100 accounts">
+            <type name="blockLength" primitiveType="uint16"/>
+            <type name="numInGroup" primitiveType="uint16" minValue="0" maxValue="100"/>
+        </composite>
+        <composite name="blockedIds" description="At most 1,000 ids of accounts in ascending order, each a little-endian int64">
+            <type name="length" primitiveType="uint16" maxValue="8000"/>
+            <type name="varData" length="0" primitiveType="uint8"/>
+        </composite>
+        <enum name="FriendAction" encodingType="uint8" description="A change of the relation to another account">
+            <validValue name="REQUEST" description="Asks for a friendship, or accepts the other's request">1</validValue>
+            <validValue name="ACCEPT">2</validValue>
+            <validValue name="DECLINE">3</validValue>
+            <validValue name="REMOVE" description="Ends a friendship or a request">4</validValue>
+            <validValue name="BLOCK">5</validValue>
+            <validValue name="UNBLOCK">6</validValue>
+        </enum>
+        <enum name="FriendRelation" encodingType="uint8" description="The relation of an account to another">
+            <validValue name="NONE">0</validValue>
+            <validValue name="FRIEND">1</validValue>
+            <validValue name="INCOMING" description="The other account has sent a request">2</validValue>
+            <validValue name="OUTGOING" description="This account has sent a request">3</validValue>
+            <validValue name="BLOCKED" description="This account has blocked the other">4</validValue>
+        </enum>
+        <enum name="PresenceState" encodingType="uint8" description="The presence of an account">
+            <validValue name="OFFLINE">0</validValue>
+            <validValue name="ONLINE">1</validValue>
+            <validValue name="AWAY">2</validValue>
+            <validValue name="IN_GAME">3</validValue>
+            <validValue name="INVISIBLE" description="Other players receive OFFLINE instead">4</validValue>
+        </enum>
         <enum name="CredentialKind" encodingType="uint8" description="A proof of an account">
             <validValue name="DEVICE" description="A random secret of 16 to 64 bytes that a device has drawn">1</validValue>
             <validValue name="EMAIL" description="An e-mail address and a password">2</validValue>
@@ -616,6 +646,14 @@
             <validValue name="GUILD_CLOSED" description="The guild takes members by invitation only">254</validValue>
             <validValue name="GUILD_TEXT_MALFORMED" description="A description or a reason has at most 128 bytes of UTF-8, the name of a rank 1 to 16, and none has control characters">255</validValue>
             <validValue name="GUILD_ASSET_REFUSED" description="Guilds do not take this asset">256</validValue>
+            <validValue name="FRIENDS_FULL" description="The player has reached its limit of friends">270</validValue>
+            <validValue name="FRIEND_REQUESTS_FULL" description="The player has reached its limit of open friend requests">271</validValue>
+            <validValue name="OTHER_FRIENDS_FULL" description="The other player has reached its limit of friends or of open friend requests">272</validValue>
+            <validValue name="FRIEND_REQUEST_UNKNOWN" description="There is no open friend request from this account">273</validValue>
+            <validValue name="FRIEND_IS_SELF" description="A player cannot befriend or block itself">274</validValue>
+            <validValue name="FRIEND_BLOCKED" description="The player has blocked this account; unblock it first">275</validValue>
+            <validValue name="BLOCKS_FULL" description="The limit of blocks is reached">276</validValue>
+            <validValue name="STATUSES_FULL" description="The cluster has reached its limit of players that are away or invisible">277</validValue>
             <validValue name="FEED_FULL" description="Too much waits for the world nodes or their store; retry later">330</validValue>
             <validValue name="MUTED" description="A moderator has muted the player">350</validValue>
         </enum>
@@ -2061,6 +2099,112 @@
         <field name="untilMs" id="3" type="int64" description="The time at which the record is removed"/>
         <field name="keyEpoch" id="4" type="int32"/>
         <field name="code" id="5" type="RefusalCode"/>
+    </sbe:message>
+
+    <!-- Friends, blocks and presence -->
+    <sbe:message name="ChangeFriend" id="580" semanticType="player>world" sinceVersion="5" description="Changes the relation to another account. The reply is FriendsListed or CallRefused. There is no reply while the result is unknown">
+        <field name="callId" id="1" type="int64"/>
+        <field name="attempt" id="2" type="uint8"/>
+        <field name="writer" id="3" type="int64" description="As in WriteDocument"/>
+        <field name="number" id="4" type="int64" description="Rises from 1 for each writer. Send the next change only after the reply"/>
+        <field name="accountId" id="5" type="int64" description="The other account"/>
+        <field name="action" id="6" type="FriendAction"/>
+    </sbe:message>
+    <sbe:message name="ListFriends" id="581" semanticType="player>session" sinceVersion="5" description="A call that reads the relations of the player. The reply is FriendsListed or CallRefused. After a reply the connection receives each change of the list and of presence. Repeat it after each Welcome">
+        <field name="callId" id="1" type="int64"/>
+        <field name="attempt" id="2" type="uint8"/>
+    </sbe:message>
+    <sbe:message name="FriendsListed" id="582" semanticType="session>player" sinceVersion="5" description="All relations of the player. They replace the earlier list">
+        <field name="callId" id="1" type="int64" description="The call that this message answers, or 0"/>
+        <group name="relations" id="2" dimensionType="groupSizeEncoding">
+            <field name="accountId" id="3" type="int64"/>
+            <field name="relation" id="4" type="FriendRelation"/>
+        </group>
+    </sbe:message>
+    <sbe:message name="PresenceChanged" id="583" semanticType="session>player" sinceVersion="5" description="The presence of a friend or of the player. It follows the first FriendsListed that names the friend, and each change. It may repeat the known presence">
+        <field name="accountId" id="1" type="int64"/>
+        <field name="instanceId" id="2" type="int64" description="The instance of the account if other players can join it, or 0"/>
+        <field name="gameType" id="3" type="GameType" description="The game in which the account has a seat, or zeros"/>
+        <field name="state" id="4" type="PresenceState"/>
+    </sbe:message>
+    <sbe:message name="SetStatus" id="584" semanticType="player>master" sinceVersion="5" description="Chooses how the player appears to others. The reply is StatusSet or Refused">
+        <field name="requestSeq" id="1" type="int64"/>
+        <field name="status" id="2" type="PresenceState" description="ONLINE, AWAY or INVISIBLE. AWAY ends with the logout, and INVISIBLE outlasts it"/>
+    </sbe:message>
+    <sbe:message name="StatusSet" id="585" semanticType="master>player" sinceVersion="5" description="The reply to SetStatus">
+        <field name="requestSeq" id="1" type="int64"/>
+        <field name="eventSeq" id="2" type="int64"/>
+    </sbe:message>
+    <sbe:message name="LoadFriends" id="586" semanticType="session>world" sinceVersion="5" description="Reads the relations of an account. The reply is FriendsLoaded">
+        <field name="connectionId" id="1" type="int64"/>
+        <field name="accountId" id="2" type="int64"/>
+        <field name="loadId" id="3" type="int64" description="Rises with each packet of the sender"/>
+        <field name="callId" id="4" type="int64" description="The call of the player that waits for the list, or 0"/>
+        <field name="nodeId" id="5" type="int32" description="The sender"/>
+    </sbe:message>
+    <sbe:message name="FriendsLoaded" id="587" semanticType="world>session" sinceVersion="5" description="The reply to LoadFriends">
+        <field name="connectionId" id="1" type="int64"/>
+        <field name="loadId" id="2" type="int64"/>
+        <field name="callId" id="3" type="int64"/>
+        <field name="version" id="4" type="int64" description="Of the stored list; 0 if the account has never had a list"/>
+        <field name="code" id="5" type="RefusalCode"/>
+        <group name="relations" id="6" dimensionType="groupSizeEncoding" description="In the order of the ids">
+            <field name="accountId" id="7" type="int64"/>
+            <field name="relation" id="8" type="FriendRelation"/>
+        </group>
+    </sbe:message>
+    <sbe:message name="ReportFriendChange" id="588" semanticType="world>master" sinceVersion="5" description="The stored relations of an account have changed. The master sends FriendsChanged if the account has a connection">
+        <field name="accountId" id="1" type="int64"/>
+        <field name="connectionId" id="2" type="int64" description="From PlayerCall, if the account has made the change; otherwise 0"/>
+        <field name="callId" id="3" type="int64"/>
+    </sbe:message>
+    <sbe:message name="FriendsChanged" id="589" semanticType="master>session" sinceVersion="5" description="The relations of a user must be loaded again">
+        <field name="userId" id="1" type="int64"/>
+        <field name="connectionId" id="2" type="int64" description="From ReportFriendChange, as is the next field"/>
+        <field name="callId" id="3" type="int64"/>
+    </sbe:message>
+    <sbe:message name="MirrorBlocks" id="590" semanticType="session>master" sinceVersion="5" description="Replaces those blocks of a user whose accounts are in a range of ids">
+        <field name="userId" id="1" type="int64"/>
+        <field name="afterId" id="2" type="int64" description="The range begins above this id"/>
+        <field name="lastId" id="3" type="int64" description="The end of the range"/>
+        <group name="blocked" id="4" dimensionType="idGroup" description="In ascending order">
+            <field name="accountId" id="5" type="int64"/>
+        </group>
+    </sbe:message>
+    <sbe:message name="FindPresences" id="591" semanticType="session>replica" sinceVersion="5" description="Reads the presence of accounts, and the accounts whose presence may have changed. The result is PresencesFound">
+        <field name="queryId" id="1" type="int64"/>
+        <field name="position" id="2" type="int64"/>
+        <field name="changesPosition" id="3" type="int64" description="The log position at which the changes begin, from the last result; or 0"/>
+        <field name="changesSkipped" id="4" type="int32" description="The changes at that position that the sender has already"/>
+        <field name="nodeId" id="5" type="int32"/>
+        <group name="accounts" id="6" dimensionType="shortGroup">
+            <field name="accountId" id="7" type="int64"/>
+        </group>
+    </sbe:message>
+    <sbe:message name="PresencesFound" id="592" semanticType="replica>session" sinceVersion="5" description="The result of FindPresences">
+        <field name="queryId" id="1" type="int64"/>
+        <field name="position" id="2" type="int64"/>
+        <field name="changesPosition" id="3" type="int64" description="For the next query, as is the next field. Above position if there are no more changes"/>
+        <field name="changesSkipped" id="4" type="int32"/>
+        <field name="hasGap" id="5" type="BooleanType" description="TRUE if the replica does not have the changes, so that any presence may have changed"/>
+        <group name="changes" id="6" dimensionType="idGroup">
+            <field name="accountId" id="7" type="int64"/>
+        </group>
+        <group name="presences" id="8" dimensionType="shortGroup">
+            <field name="accountId" id="9" type="int64"/>
+            <field name="instanceId" id="10" type="int64" description="The instance of the account if other players can join it, or 0"/>
+            <field name="gameType" id="11" type="GameType" description="The game in which the account has a seat, or zeros"/>
+            <field name="state" id="12" type="PresenceState"/>
+        </group>
+    </sbe:message>
+    <sbe:message name="BlockRecord" id="593" semanticType="master>master" sinceVersion="5" description="A block of an account that is online. The store has the original">
+        <field name="recordId" id="1" type="int64"/>
+        <field name="accountId" id="2" type="int64"/>
+        <field name="blockedId" id="3" type="int64"/>
+    </sbe:message>
+    <sbe:message name="StatusRecord" id="594" semanticType="master>master" sinceVersion="5" description="An account that is away or invisible">
+        <field name="accountId" id="1" type="int64"/>
+        <field name="status" id="2" type="PresenceState"/>
     </sbe:message>
 
     <!-- The feed: messages of the master that a world node must apply -->

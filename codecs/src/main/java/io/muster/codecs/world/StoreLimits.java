@@ -27,6 +27,8 @@ public final class StoreLimits
     public static final long ABSENT = 0;
     /** The collection with the ratings of an account, one document for each queue. Only match nodes write it. */
     public static final long RATINGS = Keyword.of("ratings");
+    /** The collection with the friends and blocks of an account. Only world nodes read and write it. */
+    public static final long FRIENDS = Keyword.of(".friends");
 
     private StoreLimits()
     {

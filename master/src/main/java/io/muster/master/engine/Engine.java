@@ -26,6 +26,8 @@ import io.muster.master.engine.event.EventObserver;
 import io.muster.master.engine.event.Events;
 import io.muster.master.engine.feature.Features;
 import io.muster.master.engine.feed.Feed;
+import io.muster.master.engine.friend.Blocks;
+import io.muster.master.engine.friend.Presences;
 import io.muster.master.engine.log.LogClock;
 import io.muster.master.engine.match.Matchmaking;
 import io.muster.master.engine.operation.LeaderChange;
@@ -116,6 +118,8 @@ public final class Engine
         operations = new OperationDirectory(directories.tables(), directories.settings().level());
         events = new Events(directories);
 
+        final Blocks blocks = new Blocks(directories, events, features);
+        final Presences presences = new Presences(directories, events, features);
         final Placement placement = new Placement(directories, operations);
         store = new StoreDirectory(directories.tables(), clock);
         final Feed feed = new Feed(directories, store, events, clock);
@@ -164,6 +168,8 @@ public final class Engine
             seats,
             codes,
             kicks,
+            blocks,
+            presences,
             feed);
     }
 

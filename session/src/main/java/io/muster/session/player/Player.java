@@ -6,12 +6,17 @@ import io.muster.session.name.CheckedName;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
+import java.util.Arrays;
+
 /**
  * The state of a connection and its user in the session agent. The object is created once for each slot and reused.
  * {@link Players} indexes it, and alone changes its ids.
  */
 public final class Player
 {
+    /** The blocks of a player that has none. */
+    public static final long[] NO_BLOCKS = {};
+
     public final EventAckState ack = new EventAckState();
     public final Seat seat = new Seat();
     public final LoginProgress login = new LoginProgress();
@@ -19,6 +24,8 @@ public final class Player
     public long network;
     /** The account that a world node or the master has named; 0 for a visitor. */
     public long accountId;
+    /** The accounts that the player has blocked, in ascending order. A change replaces the array. */
+    public long[] blocked = NO_BLOCKS;
     /** The name of a login until the master has replied; null if the user is proven. */
     public CheckedName name;
     public long clientId;
@@ -106,6 +113,12 @@ public final class Player
         return state;
     }
 
+    /** True if the player has blocked an account. */
+    public boolean hasBlocked(final long otherAccountId)
+    {
+        return Arrays.binarySearch(blocked, otherAccountId) >= 0;
+    }
+
     /** Copies an operator's text, which replaces the standard sentence of Closing. An empty text allocates nothing. */
     public void closeText(final DirectBuffer text)
     {
@@ -134,6 +147,7 @@ public final class Player
         deadlineNs = newDeadlineNs;
         userId = 0;
         accountId = 0;
+        blocked = NO_BLOCKS;
         clientId = 0;
         partyId = 0;
         guildId = 0;

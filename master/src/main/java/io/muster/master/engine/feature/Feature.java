@@ -90,6 +90,16 @@ public interface Feature
     {
     }
 
+    /** An account has blocked another, or has logged in with that block. The blocked account may be offline. */
+    default void onBlocked(final long accountId, final long blockedId)
+    {
+    }
+
+    /** The user of an account has chosen another status: online, away or invisible. */
+    default void onStatusChanged(final int user)
+    {
+    }
+
     /** An instance takes no more players because it is locked or over, or takes players again. */
     default void onAdmissionChanged(final int instance)
     {

@@ -161,6 +161,24 @@ public final class Features implements Feature
     }
 
     @Override
+    public void onBlocked(final long accountId, final long blockedId)
+    {
+        for (final Feature feature : features)
+        {
+            feature.onBlocked(accountId, blockedId);
+        }
+    }
+
+    @Override
+    public void onStatusChanged(final int user)
+    {
+        for (final Feature feature : features)
+        {
+            feature.onStatusChanged(user);
+        }
+    }
+
+    @Override
     public void onAdmissionChanged(final int instance)
     {
         for (final Feature feature : features)

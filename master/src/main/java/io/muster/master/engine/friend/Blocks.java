@@ -1,0 +1,160 @@
+package io.muster.master.engine.friend;
+
+import io.muster.codecs.BlockRecordDecoder;
+import io.muster.codecs.ClusterSetting;
+import io.muster.codecs.MirrorBlocksDecoder;
+import io.muster.codecs.RefusalCode;
+import io.muster.master.engine.directory.Directories;
+import io.muster.master.engine.directory.Node;
+import io.muster.master.engine.directory.UserDirectory;
+import io.muster.master.engine.event.Events;
+import io.muster.master.engine.feature.Feature;
+import io.muster.master.engine.feature.Features;
+import io.muster.master.engine.index.GroupIndex;
+import io.muster.master.engine.index.IndexDefinition;
+import io.muster.master.engine.log.RefusalCounts;
+import io.muster.master.engine.settings.FeatureLevel;
+import io.muster.master.engine.slab.Field;
+import io.muster.master.engine.slab.Slab;
+import io.muster.master.engine.table.Table;
+import io.muster.master.engine.table.TableDefinition;
+
+import java.util.Arrays;
+
+/**
+ * The blocks of the accounts that are online, for features that must decide without the store. A session node sends the
+ * blocks after each login and each change, so they arrive a moment after the user.
+ */
+public final class Blocks implements Feature
+{
+    private static final TableDefinition BLOCKS =
+        new TableDefinition("blocks", BlockRecordDecoder.TEMPLATE_ID, BlockRecordDecoder.BLOCK_LENGTH)
+            .limit(ClusterSetting.BLOCKS_MAX)
+            .recordBytes(72)
+            .firstLevel(FeatureLevel.WORLD);
+    private static final Field ID = BLOCKS.id("id", BlockRecordDecoder.recordIdEncodingOffset(), Long.BYTES);
+    private static final Field ACCOUNT =
+        BLOCKS.number("account", BlockRecordDecoder.accountIdEncodingOffset(), Long.BYTES, IndexDefinition.Kind.GROUP);
+    private static final Field BLOCKED =
+        BLOCKS.number("blocked", BlockRecordDecoder.blockedIdEncodingOffset(), Long.BYTES);
+
+    private final long[] listed = new long[MirrorBlocksDecoder.BlockedDecoder.countMaxValue()];
+    private final boolean[] isPresent = new boolean[listed.length];
+    private final Table table;
+    private final Slab slab;
+    private final GroupIndex byAccount;
+    private final UserDirectory users;
+    private final RefusalCounts refusals;
+    private final Features features;
+
+    /** @param directories receives the table of blocks. */
+    public Blocks(final Directories directories, final Events events, final Features features)
+    {
+        table = directories.tables().add(BLOCKS);
+        slab = table.slab();
+        byAccount = (GroupIndex)table.index(IndexDefinition.Kind.GROUP, ACCOUNT);
+        users = directories.users();
+        refusals = events.refusals();
+        this.features = features;
+    }
+
+    /** True if either account is online and has blocked the other. The id 0 of a visitor has no blocks. */
+    public boolean isBetween(final long accountId, final long otherId)
+    {
+        return has(accountId, otherId) || has(otherId, accountId);
+    }
+
+    /** True if an account is online and has blocked another. */
+    public boolean has(final long accountId, final long blockedId)
+    {
+        int block = byAccount.first(accountId);
+        while (block != Slab.NONE && slab.get(block, BLOCKED) != blockedId)
+        {
+            block = byAccount.next(block);
+        }
+        return block != Slab.NONE;
+    }
+
+    /** A block that stays is never removed in between, so a list of several commands leaves no moment without it. */
+    void on(final Node from, final MirrorBlocksDecoder command)
+    {
+        final int user = users.byId(command.userId());
+        if (user == UserDirectory.NONE || users.nodeId(user) != from.nodeId() || users.accountId(user) == 0)
+        {
+            return;
+        }
+
+        final int count = read(command.blocked());
+        removeUnlisted(users.accountId(user), command.afterId(), command.lastId(), count);
+        for (int i = 0; i < count; i++)
+        {
+            if (!isPresent[i])
+            {
+                add(users.accountId(user), listed[i]);
+            }
+        }
+    }
+
+    /** Skips ids that are out of order, which a binary search could not find. @return the number of ids. */
+    private int read(final MirrorBlocksDecoder.BlockedDecoder blocked)
+    {
+        int count = 0;
+        while (blocked.hasNext())
+        {
+            final long id = blocked.next().accountId();
+            if (id > (count == 0 ? 0 : listed[count - 1]))
+            {
+                isPresent[count] = false;
+                listed[count++] = id;
+            }
+        }
+        return count;
+    }
+
+    private void removeUnlisted(final long accountId, final long afterId, final long lastId, final int count)
+    {
+        int block = byAccount.first(accountId);
+        while (block != Slab.NONE)
+        {
+            final int next = byAccount.next(block);
+            final long blockedId = slab.get(block, BLOCKED);
+            final int index = Arrays.binarySearch(listed, 0, count, blockedId);
+            if (index >= 0)
+            {
+                isPresent[index] = true;
+            }
+            else if (blockedId > afterId && blockedId <= lastId)
+            {
+                table.remove(block);
+            }
+            block = next;
+        }
+    }
+
+    /** A block that does not fit still ends the invitations that are open. */
+    private void add(final long accountId, final long blockedId)
+    {
+        if (slab.isFull())
+        {
+            refusals.count(RefusalCode.BLOCKS_FULL);
+        }
+        else
+        {
+            final int block = table.allocate();
+            slab.put(block, ID, table.takeId());
+            slab.put(block, ACCOUNT, accountId);
+            slab.put(block, BLOCKED, blockedId);
+            table.link(block);
+        }
+        features.onBlocked(accountId, blockedId);
+    }
+
+    @Override
+    public void onUserRemoved(final int user)
+    {
+        if (slab.count() > 0)
+        {
+            removeUnlisted(users.accountId(user), 0, Long.MAX_VALUE, 0);
+        }
+    }
+}
