@@ -35,6 +35,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -147,6 +148,21 @@ final class CouchbaseBucket implements AutoCloseable
                 return false;
             }
         });
+    }
+
+    /** Stores a document, and replaces an existing one unless that passes the test. */
+    void copy(final String key, final JsonNode json, final Duration lifetime, final Predicate<JsonNode> isDone)
+    {
+        long expected = ABSENT;
+        while (!set(key, expected, json, lifetime))
+        {
+            final Versioned existing = get(key);
+            if (existing.json() != null && isDone.test(existing.json()))
+            {
+                return;
+            }
+            expected = existing.cas();
+        }
     }
 
     /** Deletes a document. @return false if it did not exist. */

@@ -1,15 +1,17 @@
 package io.muster.world.store;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.world.sql.DatabaseException;
 
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.Predicate;
 
 /**
  * Runs one operation on the documents of its owner in Couchbase.
@@ -30,6 +32,7 @@ final class CouchbaseOwner
     private static final int ATTEMPTS_MAX = 64;
     private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
+    private final Map<String, CouchbaseList> lists = new TreeMap<>();
     private final CouchbaseBucket bucket;
     private final Operation<?> operation;
 
@@ -38,6 +41,7 @@ final class CouchbaseOwner
     /** The pages that have left the owner's document. For a tombstone: all pages that may exist. */
     private long pages;
     private boolean hasMovedMarks;
+    private boolean hasCopiedEntries;
     private long firstPageCopied = Long.MAX_VALUE;
 
     CouchbaseOwner(final CouchbaseBucket bucket, final Operation<?> operation)
@@ -57,6 +61,7 @@ final class CouchbaseOwner
                 if (rows.head.isErased() && operation.kind.isWrite())
                 {
                     removePages();
+                    removeListEntries();
                 }
                 return;
             }
@@ -74,6 +79,11 @@ final class CouchbaseOwner
         rows = json == null ? new OwnerRows() : OwnerJson.rowsOf(json);
         pages = json == null ? 0 : json.required("pages").asLong();
         hasMovedMarks = json != null && json.required("hasMovedMarks").asBoolean();
+        lists.clear();
+        if (json != null)
+        {
+            json.path("lists").properties().forEach((it) -> lists.put(it.getKey(), listOf(it.getKey(), it.getValue())));
+        }
 
         final OwnerQuery query = operation.query();
         if (!rows.head.isErased())
@@ -86,7 +96,16 @@ final class CouchbaseOwner
             {
                 loadPages(Math.min(query.beforeEntry() - 1, rows.head.entries()), query.entriesMax());
             }
+            if (query.list() != null && lists.containsKey(query.list().name()))
+            {
+                rows.lists.put(query.list().name(), lists.get(query.list().name()).load(query.list(), operation.nowMs));
+            }
         }
+    }
+
+    private CouchbaseList listOf(final String name, final JsonNode json)
+    {
+        return new CouchbaseList(bucket, new ListKey(operation.owner, name), json);
     }
 
     private Mark loadMark(final long writer)
@@ -114,14 +133,23 @@ final class CouchbaseOwner
         if (changes.head().isErased())
         {
             pages = rows.head.entries() / PAGE_ENTRIES;
+            lists.values().forEach(CouchbaseList::dropEntries);
         }
         else
         {
             movePage();
             moveMarks();
         }
+        if (changes.list() != null)
+        {
+            hasCopiedEntries = true;
+            lists.computeIfAbsent(changes.list().name(), (name) -> listOf(name, null))
+                .prepare(changes.list(), operation.nowMs);
+        }
         rows.merge(changes);
-        return bucket.set(ownerKey(), cas, OwnerJson.of(rows).put("pages", pages).put("hasMovedMarks", hasMovedMarks));
+        final ObjectNode json = OwnerJson.of(rows).put("pages", pages).put("hasMovedMarks", hasMovedMarks);
+        lists.forEach((name, list) -> json.withObjectProperty("lists").set(name, list.toJson()));
+        return bucket.set(ownerKey(), cas, json);
     }
 
     private void movePage()
@@ -132,7 +160,7 @@ final class CouchbaseOwner
             final JsonNode json = OwnerJson.of(page);
             firstPageCopied = Math.min(firstPageCopied, pages);
             // An existing page is replaced, since after a restore it may be from a history that the owner has lost.
-            copy(pageKey(pages++), json, Duration.ZERO, (existing) -> false);
+            bucket.copy(pageKey(pages++), json, Duration.ZERO, (existing) -> false);
             page.clear();
         }
     }
@@ -143,24 +171,10 @@ final class CouchbaseOwner
             .sorted(Comparator.comparingLong(Mark::timeMs).reversed()).skip(MARKS_KEPT).toList())
         {
             // A slow node must not replace a mark by an earlier one of the same writer.
-            copy(markKey(mark.writer()), OwnerJson.of(mark), Duration.ofMillis(Mark.KEPT_MS),
+            bucket.copy(markKey(mark.writer()), OwnerJson.of(mark), Duration.ofMillis(Mark.KEPT_MS),
                 (existing) -> OwnerJson.markOf(existing).number() >= mark.number());
             rows.marks.remove(mark.writer());
             hasMovedMarks = true;
-        }
-    }
-
-    private void copy(final String key, final JsonNode json, final Duration lifetime, final Predicate<JsonNode> isDone)
-    {
-        long expected = CouchbaseBucket.ABSENT;
-        while (!bucket.set(key, expected, json, lifetime))
-        {
-            final CouchbaseBucket.Versioned existing = bucket.get(key);
-            if (existing.json() != null && isDone.test(existing.json()))
-            {
-                return;
-            }
-            expected = existing.cas();
         }
     }
 
@@ -174,6 +188,15 @@ final class CouchbaseOwner
         for (long page = Math.max(0, first); page < pages; page++)
         {
             bucket.remove(pageKey(page));
+        }
+    }
+
+    /** A change that has lost its compare-and-set to the erasure may have copied entries after their deletion. */
+    private void removeListEntries()
+    {
+        if (operation.kind == Operation.Kind.ERASE || hasCopiedEntries)
+        {
+            lists.values().forEach(CouchbaseList::removeCopies);
         }
     }
 

@@ -177,6 +177,31 @@ public final class DatabaseStore implements Store
     }
 
     @Override
+    public CompletableFuture<ListOutcome> append(
+        final ListKey list, final Retention retention, final List<NewEntry> entries)
+    {
+        return router.submit(new AppendOperation(list, retention, entries));
+    }
+
+    @Override
+    public CompletableFuture<ListPage> page(final ListKey list, final ListRange range)
+    {
+        return router.submit(new PageOperation(list, range));
+    }
+
+    @Override
+    public CompletableFuture<ListOutcome> replace(final ListKey list, final long number, final byte[] contents)
+    {
+        return router.submit(new ReplaceOperation(list, number, contents));
+    }
+
+    @Override
+    public CompletableFuture<ListOutcome> markSeen(final ListKey list, final long number)
+    {
+        return router.submit(new SeenOperation(list, number));
+    }
+
+    @Override
     public CompletableFuture<Void> erase(final long owner)
     {
         return router.submit(new EraseOperation(owner));

@@ -27,6 +27,7 @@ final class GroupLoader
     private final List<Object[]> balances = new ArrayList<>();
     private final List<Object[]> allBalances = new ArrayList<>();
     private final List<Object[]> ledgers = new ArrayList<>();
+    private final ListLoader lists = new ListLoader(owners);
     private final Sql sql;
 
     GroupLoader(final Sql sql)
@@ -52,7 +53,7 @@ final class GroupLoader
         {
             if (owners.putIfAbsent(operation.owner, new OwnerRows()) != null)
             {
-                addKeys(operation.owner, operation.query());
+                addKeys(operation.owner, operation.query(), operation.nowMs);
             }
         }
         loadMarks();
@@ -60,6 +61,7 @@ final class GroupLoader
         sql.forEachKey(BALANCES + " AND asset = ?", balances, this::onBalance);
         sql.forEachKey(BALANCES, allBalances, this::onBalance);
         loadLedgers();
+        lists.load(sql);
         return owners;
     }
 
@@ -79,8 +81,12 @@ final class GroupLoader
         owners.put(row.getLong(1), rows);
     }
 
-    private void addKeys(final long owner, final OwnerQuery query)
+    private void addKeys(final long owner, final OwnerQuery query, final long nowMs)
     {
+        if (query.list() != null)
+        {
+            lists.add(owner, query.list(), nowMs);
+        }
         if (query.writer() != null)
         {
             marks.add(new Object[]{ owner, query.writer() });

@@ -28,6 +28,12 @@ final class GroupSaver
         onConflict("owner, asset", "amount");
     private static final String NO_BALANCE = "DELETE FROM store_balances WHERE owner = ? AND asset = ?";
     private static final String ENTRY = "INSERT INTO store_ledger VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)";
+    private static final String LIST = "INSERT INTO store_lists VALUES (?, ?, ?, ?, ?, ?) " +
+        onConflict("owner, list", "first_number last_number seen_number expires_ms");
+    private static final String LIST_ENTRY = "INSERT INTO store_list_entries VALUES (?, ?, ?, ?, ?, ?, ?) " +
+        onConflict("owner, list, number", "contents");
+    private static final String OLD_LIST_ENTRIES =
+        "DELETE FROM store_list_entries WHERE owner = ? AND list = ? AND number < ?";
 
     private final Map<String, List<Object[]>> batches = new LinkedHashMap<>();
 
@@ -55,6 +61,22 @@ final class GroupSaver
         changes.balances().forEach((asset, amount) -> addBalance(owner, asset, amount));
         changes.entries().forEach((it) -> add(ENTRY, owner, it.entry(), it.timeMs(), it.asset(), it.delta(),
             it.balance(), it.counterAccount(), it.reason(), it.instanceId()));
+        if (changes.list() != null)
+        {
+            addList(owner, changes.list());
+        }
+    }
+
+    private void addList(final long owner, final ListChanges list)
+    {
+        final ListHead head = list.head();
+        add(LIST, owner, list.name(), head.first(), head.last(), head.seen(), head.expiresMs());
+        list.entries().forEach((it) ->
+            add(LIST_ENTRY, owner, list.name(), it.number(), it.id(), it.timeMs(), it.expiresMs(), it.contents()));
+        if (head.first() > 1)
+        {
+            add(OLD_LIST_ENTRIES, owner, list.name(), head.first());
+        }
     }
 
     private void addMark(final long owner, final Mark mark)

@@ -86,6 +86,12 @@ public final class MemoryStore implements Store
         return inspect(new LedgerOperation(owner, Long.MAX_VALUE, Integer.MAX_VALUE));
     }
 
+    /** Returns a page of a list at once, also during an outage. */
+    public synchronized ListPage peekPage(final ListKey list, final ListRange range)
+    {
+        return inspect(new PageOperation(list, range));
+    }
+
     private <T> T inspect(final Operation<T> operation)
     {
         operation.apply(owners.getOrDefault(operation.owner, new OwnerRows()));
@@ -108,6 +114,31 @@ public final class MemoryStore implements Store
     public CompletableFuture<List<LedgerEntry>> ledger(final long owner, final long beforeEntry, final int entriesMax)
     {
         return submit(new LedgerOperation(owner, beforeEntry, entriesMax));
+    }
+
+    @Override
+    public CompletableFuture<ListOutcome> append(
+        final ListKey list, final Retention retention, final List<NewEntry> entries)
+    {
+        return submit(new AppendOperation(list, retention, entries));
+    }
+
+    @Override
+    public CompletableFuture<ListPage> page(final ListKey list, final ListRange range)
+    {
+        return submit(new PageOperation(list, range));
+    }
+
+    @Override
+    public CompletableFuture<ListOutcome> replace(final ListKey list, final long number, final byte[] contents)
+    {
+        return submit(new ReplaceOperation(list, number, contents));
+    }
+
+    @Override
+    public CompletableFuture<ListOutcome> markSeen(final ListKey list, final long number)
+    {
+        return submit(new SeenOperation(list, number));
     }
 
     @Override

@@ -30,11 +30,17 @@ abstract class Operation<T>
     /** The kinds of operation that the statistics keep apart. A load is a read that takes a fence. */
     enum Kind
     {
-        WRITE, LOAD, ERASE, READ, LEDGER;
+        WRITE, LOAD, ERASE, READ, LEDGER, LIST_WRITE, LIST_READ;
 
         boolean isWrite()
         {
-            return this != READ && this != LEDGER;
+            return this != READ && this != LEDGER && this != LIST_READ;
+        }
+
+        /** True if the caller has supplied contents to store. */
+        boolean hasChanges()
+        {
+            return this == WRITE || this == LIST_WRITE;
         }
 
         String label()

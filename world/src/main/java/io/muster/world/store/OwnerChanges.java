@@ -11,13 +11,14 @@ import java.util.Map;
  * @param documents a null value deletes the document.
  * @param balances  an amount of 0 deletes the balance.
  * @param entries   are appended to the ledger.
+ * @param list      or null.
  */
 record OwnerChanges(
     OwnerHead head, Mark mark, Map<DocumentKey, DocumentRow> documents, Map<String, Long> balances,
-    List<LedgerEntry> entries)
+    List<LedgerEntry> entries, ListChanges list)
 {
     static OwnerChanges of(final OwnerHead head, final Mark mark)
     {
-        return new OwnerChanges(head, mark, Map.of(), Map.of(), List.of());
+        return new OwnerChanges(head, mark, Map.of(), Map.of(), List.of(), null);
     }
 }

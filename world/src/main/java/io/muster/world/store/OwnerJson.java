@@ -90,7 +90,7 @@ final class OwnerJson
             text(it, "counterAccount"), text(it, "reason"), number(it, "instanceId"))).toList();
     }
 
-    private static long number(final JsonNode json, final String field)
+    static long number(final JsonNode json, final String field)
     {
         return Long.parseLong(text(json, field));
     }

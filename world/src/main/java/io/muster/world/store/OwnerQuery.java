@@ -11,10 +11,16 @@ import java.util.Set;
  * @param assets      those whose balances are needed; null for all.
  * @param beforeEntry the ledger is needed below this entry, the newest first.
  * @param entriesMax  the number of those entries.
+ * @param list        or null.
  */
 record OwnerQuery(
     Long writer, Set<DocumentKey> documents, Set<Long> collections, Set<String> assets, long beforeEntry,
-    int entriesMax)
+    int entriesMax, ListQuery list)
 {
-    static final OwnerQuery HEAD = new OwnerQuery(null, Set.of(), Set.of(), Set.of(), 0, 0);
+    static final OwnerQuery HEAD = of(null);
+
+    static OwnerQuery of(final ListQuery list)
+    {
+        return new OwnerQuery(null, Set.of(), Set.of(), Set.of(), 0, 0, list);
+    }
 }

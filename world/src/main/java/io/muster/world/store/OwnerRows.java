@@ -15,6 +15,7 @@ final class OwnerRows
     final Map<String, Long> balances = new HashMap<>();
     /** In any order. */
     final List<LedgerEntry> ledger = new ArrayList<>();
+    final Map<String, ListRows> lists = new HashMap<>();
 
     OwnerHead head = OwnerHead.NEW;
 
@@ -28,6 +29,7 @@ final class OwnerRows
             documents.clear();
             balances.clear();
             ledger.clear();
+            lists.clear();
         }
         if (changes.mark() != null)
         {
@@ -42,5 +44,9 @@ final class OwnerRows
         balances.putAll(changes.balances());
         balances.values().removeIf((amount) -> amount == 0);
         ledger.addAll(changes.entries());
+        if (changes.list() != null)
+        {
+            lists.computeIfAbsent(changes.list().name(), (name) -> new ListRows()).merge(changes.list());
+        }
     }
 }

@@ -32,7 +32,7 @@ final class ReadOperation extends Operation<OwnerState>
     @Override
     OwnerQuery query()
     {
-        return new OwnerQuery(fence == 0 ? null : fence, Set.of(), collections, null, 0, 0);
+        return new OwnerQuery(fence == 0 ? null : fence, Set.of(), collections, null, 0, 0, null);
     }
 
     @Override

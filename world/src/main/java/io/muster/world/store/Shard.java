@@ -173,7 +173,7 @@ final class Shard implements AutoCloseable
                     next = weight < GROUP_WEIGHT_MAX ? queue.poll() : null)
                 {
                     group.add(next);
-                    weight += next.kind == Operation.Kind.WRITE ? 1 + next.bytes() / WEIGHT_BYTES : READ_WEIGHT;
+                    weight += next.kind.hasChanges() ? 1 + next.bytes() / WEIGHT_BYTES : READ_WEIGHT;
                 }
                 run(group);
             }
@@ -205,7 +205,7 @@ final class Shard implements AutoCloseable
         }
         final long databaseNs = System.nanoTime() - startNs;
         statistics.groups.increment();
-        if (group.get(0).kind == Operation.Kind.WRITE)
+        if (group.get(0).kind.hasChanges())
         {
             hasWritten = true;
         }

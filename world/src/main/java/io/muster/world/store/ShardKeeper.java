@@ -10,7 +10,7 @@ import java.util.concurrent.locks.LockSupport;
 
 /**
  * The thread that opens a shard and is the only one to probe it during an outage. While the shard is up, it follows the
- * changes that other nodes make to slots and shards, finishes the move of a dead mover, and deletes expired marks.
+ * changes that other nodes make to slots and shards, finishes the move of a dead mover, and deletes expired rows.
  */
 final class ShardKeeper implements Runnable
 {
@@ -123,7 +123,9 @@ final class ShardKeeper implements Runnable
         }
         if (++periods % PURGE_PERIODS == 0)
         {
-            backend.purgeMarks(periods / PURGE_PERIODS & SlotTable.SLOTS - 1, store.clock.time());
+            final int slot = periods / PURGE_PERIODS & SlotTable.SLOTS - 1;
+            backend.purgeMarks(slot, store.clock.time());
+            backend.purgeLists(slot, store.clock.time());
         }
     }
 

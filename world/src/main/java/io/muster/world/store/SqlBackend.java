@@ -145,6 +145,13 @@ final class SqlBackend implements Backend
             StoreSchema.ownersIn(List.of(slot)), nowMs - Mark.KEPT_MS));
     }
 
+    /** Deletes the expired entries of the lists of one slot. Readers pass over such entries until then. */
+    void purgeLists(final int slot, final long nowMs)
+    {
+        database.write((sql) -> sql.update("DELETE FROM store_list_entries WHERE expires_ms <= ? AND " +
+            StoreSchema.ownersIn(List.of(slot)), nowMs));
+    }
+
     @Override
     public void close()
     {

@@ -5,8 +5,9 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Documents and balances by owner. Operations of one owner run in the order of their calls, and those of different
- * owners in parallel. No method blocks. Futures complete on a thread of the store, so their callbacks must not block.
+ * Documents, balances and ordered lists by owner. Operations of one owner run in the order of their calls, and those of
+ * different owners in parallel. No method blocks. Futures complete on a thread of the store, so their callbacks must
+ * not block.
  */
 public interface Store extends AutoCloseable
 {
@@ -37,6 +38,25 @@ public interface Store extends AutoCloseable
      * @param beforeEntry the lowest entry number of the previous page, or {@link Long#MAX_VALUE}.
      */
     CompletableFuture<List<LedgerEntry>> ledger(long owner, long beforeEntry, int entriesMax);
+
+    /**
+     * Appends entries to a list, all or none. The database gives each its number, so all nodes agree on the order. An
+     * entry whose id the list has is not appended again, and the outcome has the stored entry. The future never fails.
+     */
+    CompletableFuture<ListOutcome> append(ListKey list, Retention retention, List<NewEntry> entries);
+
+    /** Reads a page of a list. A list that was never written is empty. The future never fails. */
+    CompletableFuture<ListPage> page(ListKey list, ListRange range);
+
+    /**
+     * Replaces the contents of an entry, which keeps its number, id and time. The future never fails.
+     *
+     * @return DOCUMENT_UNKNOWN if the list does not have the entry.
+     */
+    CompletableFuture<ListOutcome> replace(ListKey list, long number, byte[] contents);
+
+    /** Raises the read mark of a list, at most to its last entry. The mark never falls. The future never fails. */
+    CompletableFuture<ListOutcome> markSeen(ListKey list, long number);
 
     /**
      * Deletes all data of an owner, and refuses its later reads and writes with OWNER_DELETED. It may be repeated. The

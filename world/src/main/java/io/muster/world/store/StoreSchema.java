@@ -12,10 +12,10 @@ import java.util.stream.Collectors;
 /** The tables of a shard. {@code docs/store.md} describes their columns. */
 final class StoreSchema
 {
-    static final Schema SCHEMA = new Schema("store", List.of(StoreSchema::createTables));
+    static final Schema SCHEMA = new Schema("store", List.of(StoreSchema::createTables, StoreSchema::createLists));
     /** The tables with rows of an owner, beside {@code store_owners}. */
-    static final List<String> OWNED_TABLES =
-        List.of("store_documents", "store_balances", "store_ledger", "store_marks");
+    static final List<String> OWNED_TABLES = List.of(
+        "store_documents", "store_balances", "store_ledger", "store_marks", "store_lists", "store_list_entries");
     /** The number of a database that belongs to no store yet. */
     static final int UNCLAIMED = -1;
 
@@ -54,6 +54,18 @@ final class StoreSchema
             "CREATE VIEW store_postings AS " +
             "SELECT owner, entry, time_ms, asset, 'owner' AS account, delta AS amount FROM store_ledger UNION ALL " +
             "SELECT owner, entry, time_ms, asset, counter_account, -delta FROM store_ledger").apply(sql);
+    }
+
+    private static void createLists(final Sql sql) throws SQLException
+    {
+        Schema.Step.of(
+            "CREATE TABLE store_lists (owner bigint, list text, first_number bigint NOT NULL, " +
+            "last_number bigint NOT NULL, seen_number bigint NOT NULL, expires_ms bigint NOT NULL, " +
+            "PRIMARY KEY (owner, list))",
+            "CREATE TABLE store_list_entries (owner bigint, list text, number bigint, id bigint NOT NULL, " +
+            "time_ms bigint NOT NULL, expires_ms bigint NOT NULL, contents bytea NOT NULL, " +
+            "PRIMARY KEY (owner, list, number))",
+            "CREATE UNIQUE INDEX store_list_entries_by_id ON store_list_entries (owner, list, id)").apply(sql);
     }
 
     /** Returns the condition for the rows of an owned table that belong to some slots. */

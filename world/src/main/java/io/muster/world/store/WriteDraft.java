@@ -143,6 +143,6 @@ final class WriteDraft
     {
         final OwnerHead head = new OwnerHead(
             Math.max(rows.head.version(), storedVersion), rows.head.entries() + entries.size(), usage, holder, false);
-        return new OwnerChanges(head, mark, documents, balances, entries);
+        return new OwnerChanges(head, mark, documents, balances, entries, null);
     }
 }

@@ -68,7 +68,7 @@ final class WriteOperation extends Operation<WriteOutcome>
     @Override
     OwnerQuery query()
     {
-        return new OwnerQuery(write.writer(), documents, Set.of(), assets, 0, 0);
+        return new OwnerQuery(write.writer(), documents, Set.of(), assets, 0, 0, null);
     }
 
     @Override

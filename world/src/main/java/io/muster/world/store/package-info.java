@@ -1,5 +1,5 @@
 /**
- * The store: documents and balances by owner, and their ledger. Any thread may call a
+ * The store: documents, ordered lists and balances by owner, and their ledger. Any thread may call a
  * {@link io.muster.world.store.Store}, whose own threads use the databases. This package knows no messages.
  * <p>
  * The subclasses of {@code Operation} have the rules. The {@code Router} takes an operation from the lane of its owner

@@ -123,6 +123,7 @@ abstract class SqlStoreContract extends StoreContract
     void shouldLeaveNoRowOfAnErasedOwnerButItsTombstone()
     {
         write(put("a", 0, "one"), Change.add("coins", 5, ""));
+        append(store, 1);
 
         store.erase(owner).join();
 
@@ -131,6 +132,19 @@ abstract class SqlStoreContract extends StoreContract
             assertEquals(0, valueOf(
                 sqlOf((DatabaseStore)store), "SELECT count(*) FROM " + table + " WHERE owner = " + owner));
         }
+    }
+
+    @Test
+    void shouldPurgeTheExpiredEntriesOfAList()
+    {
+        final SqlBackend backend = backendOf((DatabaseStore)store, 0);
+        append(store, 1);
+        nowMs.incrementAndGet();
+        append(store, 2);
+
+        backend.purgeLists(SlotTable.slotOf(owner), nowMs.get() + 59_999);
+
+        assertEquals(2, valueOf(backend.database, "SELECT sum(number) FROM store_list_entries WHERE owner = " + owner));
     }
 
     @Test
@@ -201,6 +215,7 @@ abstract class SqlStoreContract extends StoreContract
             final Write first = writeOf(WRITER, 1, put("a", 0, "kept"), put("b", 0, ""), Change.add("coins", 1, ""));
             node.write(first).join();
             node.read(owner, 10, null).join();
+            append(node, 7);
             final List<Integer> slots = List.of(SlotTable.slotOf(owner));
             final List<Runnable> move = List.of(() -> SlotMover.leave(source, slots, 1),
                 () -> SlotMover.arrive(source, slots, target), () -> SlotMover.clear(source, slots));
@@ -213,6 +228,7 @@ abstract class SqlStoreContract extends StoreContract
             assertEquals(List.of("a@1=kept", "b@1="), textsOf(node.read(owner, 0, null).join()));
             assertEquals(RefusalCode.SAVE_PENDING, node.read(owner, 11, null).join().code());
             assertEquals(2, node.ledger(owner, Long.MAX_VALUE, 9).join().size());
+            assertEquals(List.of("2=8", "1=7"), linesOf(append(node, 8, 7).entries()));
         }
         assertEquals(0, valueOf(source.database, "SELECT count(*) FROM store_ledger"));
     }

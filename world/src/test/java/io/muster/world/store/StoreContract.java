@@ -31,6 +31,7 @@ import static io.muster.codecs.world.StoreLimits.ABSENT;
 import static io.muster.codecs.world.StoreLimits.ANY_VERSION;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** The behaviour that every backend must have. The tests share two nodes on one store, and each has its own owners. */
@@ -82,6 +83,94 @@ abstract class StoreContract
     {
         assertEquals(new OwnerState(RefusalCode.NONE, Map.of(), List.of()), read());
         assertEquals(List.of(), ledger());
+    }
+
+    @Test
+    void shouldAppendAnEntryOnceAndPageBothWays()
+    {
+        assertEquals(new ListPage(RefusalCode.NONE, List.of(), 0, 0), store.page(list(), ListRange.after(0, 9)).join());
+        assertEquals(List.of("1=-7", "2=20", "1=-7"), linesOf(append(store, -7, 20, -7).entries()));
+        assertEquals(List.of("2=20", "3=30"), linesOf(append(otherNode, 20, 30).entries()));
+        assertTrue(append(store, 40).isChanged());
+        assertFalse(append(store, -7).isChanged());
+
+        assertEquals(List.of("2=20", "3=30"), page(ListRange.after(1, 2)));
+        assertEquals(List.of("4=40", "3=30", "2=20"), page(ListRange.before(Long.MAX_VALUE, 3)));
+        assertEquals(List.of("1=-7"), page(ListRange.before(2, 3)));
+        assertEquals(List.of(), page(ListRange.after(Long.MAX_VALUE, 3)));
+        assertEquals(0, store.page(new ListKey(owner, "other"), ListRange.NONE).join().last());
+    }
+
+    @Test
+    void shouldGiveTheEntriesOfTwoNodesOneOrder()
+    {
+        final List<CompletableFuture<ListOutcome>> appends = LongStream.range(0, 20).mapToObj((i) ->
+            (i % 2 == 0 ? store : otherNode).append(
+            list(), new Retention(99, Retention.FOR_EVER), List.of(new NewEntry(i / 2, new byte[]{ 'a' })))).toList();
+
+        final List<Long> numbers = appends.stream().map((it) -> it.join().entries().get(0).number()).toList();
+
+        assertEquals(LongStream.range(0, 20).map((i) -> i / 2 + 1).boxed().toList(), numbers);
+        assertEquals(10, page(ListRange.after(0, 99)).size());
+    }
+
+    @Test
+    void shouldTrimAListByCountAndByAge()
+    {
+        append(store, 1, 2, 3, 4);
+        nowMs.addAndGet(30_000);
+        append(store, 5, 6);
+        append(store, 7);
+        assertEquals(List.of("3=3", "4=4"), page(ListRange.after(0, 2)));
+
+        nowMs.addAndGet(30_000);
+        assertEquals(List.of("5=5", "6=6"), page(ListRange.after(0, 2)));
+        assertEquals(List.of("7=7", "6=6", "5=5"), page(ListRange.before(9, 9)));
+
+        nowMs.addAndGet(30_000);
+        assertEquals(new ListPage(RefusalCode.NONE, List.of(), 7, 0), store.page(list(), ListRange.after(0, 9)).join());
+        assertEquals(List.of("8=8"), linesOf(append(store, 8).entries()));
+    }
+
+    @Test
+    void shouldReplaceAnEntryAndKeepItsId()
+    {
+        append(store, 1, 2);
+        append(store, 3);
+
+        assertTrue(store.replace(list(), 1, new byte[]{ 'x' }).join().isChanged());
+        append(store, 4);
+
+        assertEquals(List.of("1=x"), linesOf(append(otherNode, 1).entries()));
+        assertEquals(List.of("1=x", "2=2", "3=3", "4=4"), page(ListRange.after(0, 9)));
+        assertEquals(RefusalCode.DOCUMENT_UNKNOWN, store.replace(list(), 5, new byte[1]).join().code());
+    }
+
+    @Test
+    void shouldRaiseTheReadMarkAtMostToTheLastEntry()
+    {
+        append(store, 1, 2);
+
+        store.markSeen(list(), 99).join();
+        store.markSeen(list(), 1).join();
+        append(store, 3);
+
+        assertEquals(new ListPage(RefusalCode.NONE, List.of(), 3, 2), otherNode.page(list(), ListRange.NONE).join());
+    }
+
+    @Test
+    void shouldRefuseAnAppendBeyondALimitOrAfterTheErasure()
+    {
+        final List<NewEntry> tooLarge = List.of(new NewEntry(1, new byte[ListEntry.BYTES_MAX + 1]));
+        assertEquals(RefusalCode.DOCUMENT_TOO_LARGE, store.append(list(), new Retention(1, 1), tooLarge).join().code());
+        assertEquals(RefusalCode.WRITE_MALFORMED, append(store, 1, 2, 3, 4, 5, 6).code());
+        append(store, 1);
+        assertEquals(List.of("2=2"), linesOf(append(store, 2).entries()));
+
+        store.erase(owner).join();
+
+        assertEquals(RefusalCode.OWNER_DELETED, append(store, 3).code());
+        assertEquals(ListPage.refused(RefusalCode.OWNER_DELETED), store.page(list(), ListRange.after(0, 9)).join());
     }
 
     @Test
@@ -435,6 +524,29 @@ abstract class StoreContract
     static <T> List<T> joinAll(final List<CompletableFuture<T>> futures)
     {
         return futures.stream().map(CompletableFuture::join).toList();
+    }
+
+    ListKey list()
+    {
+        return new ListKey(owner, "log");
+    }
+
+    /** Appends entries whose contents are their ids, to a list that keeps five entries for a minute. */
+    ListOutcome append(final Store node, final long... ids)
+    {
+        return node.append(list(), new Retention(5, 60_000), LongStream.of(ids)
+            .mapToObj((id) -> new NewEntry(id, Long.toString(id).getBytes(StandardCharsets.UTF_8))).toList()).join();
+    }
+
+    static List<String> linesOf(final List<ListEntry> entries)
+    {
+        return entries.stream().map((it) -> it.number() + "=" + new String(it.contents(), StandardCharsets.UTF_8))
+            .toList();
+    }
+
+    private List<String> page(final ListRange range)
+    {
+        return linesOf(otherNode.page(list(), range).join().entries());
     }
 
     Write writeOf(final long writer, final long writeNumber, final Change... changes)

@@ -5,8 +5,14 @@ import io.muster.codecs.WriteResult;
 import io.muster.failover.simulation.runtime.SeededRandom;
 import io.muster.failover.simulation.world.SimulatedWorld;
 import io.muster.world.store.LedgerEntry;
+import io.muster.world.store.ListKey;
+import io.muster.world.store.ListOutcome;
+import io.muster.world.store.ListPage;
+import io.muster.world.store.ListRange;
 import io.muster.world.store.MemoryStore;
+import io.muster.world.store.NewEntry;
 import io.muster.world.store.OwnerState;
+import io.muster.world.store.Retention;
 import io.muster.world.store.Store;
 import io.muster.world.store.Write;
 import io.muster.world.store.WriteOutcome;
@@ -28,6 +34,7 @@ final class SimulatedStore implements Store
 
     private static final long DELAY_MAX_NS = 3 * SimulatedWorld.MS;
     private static final long STALL_MAX_NS = 2_500 * SimulatedWorld.MS;
+    private static final ListOutcome LIST_UNKNOWN = ListOutcome.refused(RefusalCode.STORE_AWAY);
 
     final MemoryStore rows;
     final EffectOnce effectOnce = new EffectOnce();
@@ -116,6 +123,31 @@ final class SimulatedStore implements Store
     public CompletableFuture<List<LedgerEntry>> ledger(final long owner, final long beforeEntry, final int entriesMax)
     {
         return rows.ledger(owner, beforeEntry, entriesMax);
+    }
+
+    @Override
+    public CompletableFuture<ListOutcome> append(
+        final ListKey list, final Retention retention, final List<NewEntry> entries)
+    {
+        return call(LIST_UNKNOWN, () -> rows.append(list, retention, entries).join());
+    }
+
+    @Override
+    public CompletableFuture<ListPage> page(final ListKey list, final ListRange range)
+    {
+        return call(ListPage.refused(RefusalCode.STORE_AWAY), () -> rows.page(list, range).join());
+    }
+
+    @Override
+    public CompletableFuture<ListOutcome> replace(final ListKey list, final long number, final byte[] contents)
+    {
+        return call(LIST_UNKNOWN, () -> rows.replace(list, number, contents).join());
+    }
+
+    @Override
+    public CompletableFuture<ListOutcome> markSeen(final ListKey list, final long number)
+    {
+        return call(LIST_UNKNOWN, () -> rows.markSeen(list, number).join());
     }
 
     @Override
