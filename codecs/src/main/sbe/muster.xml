@@ -211,6 +211,7 @@
             <validValue name="GUILD_SIZE_MAX" sinceVersion="5" description="master.guildSizeMax">16</validValue>
             <validValue name="SCORES_MAX" sinceVersion="5" description="master.scoresMax">17</validValue>
             <validValue name="BLOCKS_MAX" sinceVersion="5" description="master.blocksMax">18</validValue>
+            <validValue name="MUTES_MAX" sinceVersion="5" description="master.mutesMax">19</validValue>
         </enum>
         <enum name="OperationKind" encodingType="uint8" description="A change of the cluster that an operator requests">
             <validValue name="PROMOTE" description="A named master becomes the leader">1</validValue>
@@ -656,6 +657,9 @@
             <validValue name="STATUSES_FULL" description="The cluster has reached its limit of players that are away or invisible">277</validValue>
             <validValue name="FEED_FULL" description="Too much waits for the world nodes or their store; retry later">330</validValue>
             <validValue name="MUTED" description="A moderator has muted the player">350</validValue>
+            <validValue name="MUTES_FULL" description="The cluster has reached its limit of mutes">351</validValue>
+            <validValue name="MUTES_TOO_MANY" description="The account is muted in 16 channels already">352</validValue>
+            <validValue name="MUTE_ENDED" description="The end of the mute has passed">353</validValue>
         </enum>
     </types>
 
@@ -3046,6 +3050,38 @@
         <field name="channelId" id="2" type="int64" description="0 for all channels and private messages"/>
         <field name="untilMs" id="3" type="int64" description="The epoch time at which the mute ends; the largest number if it has no end; 0 if it is lifted"/>
         <data name="reason" id="4" type="reasonString"/>
+    </sbe:message>
+    <sbe:message name="MuteAccount" id="721" semanticType="world>master" sinceVersion="5" description="Mutes an account, or replaces its mute in the same channel. The reply is MutesApplied">
+        <field name="commandId" id="1" type="int64"/>
+        <field name="accountId" id="2" type="int64"/>
+        <field name="channelId" id="3" type="int64" description="0 for all channels and private messages"/>
+        <field name="untilMs" id="4" type="int64" description="The epoch time at which the mute ends; 0 if it has no end"/>
+        <data name="reason" id="5" type="reasonString"/>
+    </sbe:message>
+    <sbe:message name="UnmuteAccount" id="722" semanticType="world>master" sinceVersion="5" description="Lifts mutes of an account. The reply is MutesApplied">
+        <field name="commandId" id="1" type="int64"/>
+        <field name="accountId" id="2" type="int64"/>
+        <field name="channelId" id="3" type="int64" description="0 lifts all mutes of the account"/>
+    </sbe:message>
+    <sbe:message name="MutesApplied" id="723" semanticType="master>world" sinceVersion="5" description="The reply to MuteAccount and UnmuteAccount">
+        <field name="commandId" id="1" type="int64"/>
+        <field name="changed" id="2" type="int32" description="The number of mutes that were added, replaced or lifted"/>
+        <field name="code" id="3" type="RefusalCode" description="NONE, or the reason why nothing was changed"/>
+    </sbe:message>
+    <sbe:message name="AccountMuteChanged" id="724" semanticType="master>world" sinceVersion="5" description="An entry of the feed: a mute was added, replaced or lifted">
+        <field name="accountId" id="1" type="int64"/>
+        <field name="channelId" id="2" type="int64"/>
+        <field name="untilMs" id="3" type="int64"/>
+        <field name="isInForce" id="4" type="BooleanType" description="FALSE if the mute was lifted"/>
+        <data name="reason" id="5" type="reasonString"/>
+    </sbe:message>
+    <sbe:message name="MuteRecord" id="725" semanticType="master>master" sinceVersion="5" description="A mute, with the fields of its MuteAccount">
+        <field name="recordId" id="1" type="int64"/>
+        <field name="accountId" id="2" type="int64"/>
+        <field name="channelId" id="3" type="int64"/>
+        <field name="sinceMs" id="4" type="int64"/>
+        <field name="untilMs" id="5" type="int64"/>
+        <field name="reason" id="6" type="OperationReason"/>
     </sbe:message>
 
     <!-- Public profiles of accounts. Each call may be answered with CallRefused -->

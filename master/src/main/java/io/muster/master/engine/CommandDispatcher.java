@@ -15,6 +15,7 @@ import io.muster.codecs.InstanceNotStartedDecoder;
 import io.muster.codecs.InstanceOverDecoder;
 import io.muster.codecs.InstanceStartedDecoder;
 import io.muster.codecs.MessageHeaderDecoder;
+import io.muster.codecs.MuteAccountDecoder;
 import io.muster.codecs.OfferStoreDecoder;
 import io.muster.codecs.PlaceMatchDecoder;
 import io.muster.codecs.PutQueueDecoder;
@@ -31,6 +32,7 @@ import io.muster.codecs.SeatAcceptedDecoder;
 import io.muster.codecs.SeatDeclinedDecoder;
 import io.muster.codecs.SeatReleasedDecoder;
 import io.muster.codecs.StoreTicketDecoder;
+import io.muster.codecs.UnmuteAccountDecoder;
 import io.muster.codecs.UserAckDecoder;
 import io.muster.codecs.UserDetachDecoder;
 import io.muster.codecs.UserEnterDecoder;
@@ -45,6 +47,7 @@ import io.muster.master.engine.crash.Crashes;
 import io.muster.master.engine.directory.Node;
 import io.muster.master.engine.feed.Feed;
 import io.muster.master.engine.match.Matchmaking;
+import io.muster.master.engine.moderation.Mutes;
 import io.muster.master.engine.world.World;
 import org.agrona.DirectBuffer;
 
@@ -81,6 +84,8 @@ final class CommandDispatcher
     private final ReportResultDecoder reportResult = new ReportResultDecoder();
     private final OfferStoreDecoder offerStore = new OfferStoreDecoder();
     private final DeclareCollectionDecoder declareCollection = new DeclareCollectionDecoder();
+    private final MuteAccountDecoder muteAccount = new MuteAccountDecoder();
+    private final UnmuteAccountDecoder unmuteAccount = new UnmuteAccountDecoder();
     private final RevokeAccountDecoder revokeAccount = new RevokeAccountDecoder();
     private final AcknowledgeFeedDecoder acknowledgeFeed = new AcknowledgeFeedDecoder();
     private final ReportCrashDecoder reportCrash = new ReportCrashDecoder();
@@ -92,6 +97,7 @@ final class CommandDispatcher
     private final DescriptionCommands descriptions;
     private final Matchmaking matchmaking;
     private final World world;
+    private final Mutes mutes;
     private final Crashes crashes;
     private final Feed feed;
 
@@ -101,6 +107,7 @@ final class CommandDispatcher
         final RequestDispatcher requests,
         final GameCommands games,
         final DescriptionCommands descriptions,
+        final Mutes mutes,
         final Matchmaking matchmaking,
         final Crashes crashes,
         final Feed feed,
@@ -111,6 +118,7 @@ final class CommandDispatcher
         this.requests = requests;
         this.games = games;
         this.descriptions = descriptions;
+        this.mutes = mutes;
         this.matchmaking = matchmaking;
         this.world = world;
         this.crashes = crashes;
@@ -180,6 +188,10 @@ final class CommandDispatcher
                 world.on(from, revokeAccount.wrapAndApplyHeader(buffer, offset, header));
             case AcknowledgeFeedDecoder.TEMPLATE_ID ->
                 feed.on(acknowledgeFeed.wrapAndApplyHeader(buffer, offset, header));
+            case MuteAccountDecoder.TEMPLATE_ID ->
+                mutes.on(from, muteAccount.wrapAndApplyHeader(buffer, offset, header));
+            case UnmuteAccountDecoder.TEMPLATE_ID ->
+                mutes.on(from, unmuteAccount.wrapAndApplyHeader(buffer, offset, header));
             case ReportCrashDecoder.TEMPLATE_ID ->
                 crashes.on(from, reportCrash.wrapAndApplyHeader(buffer, offset, header));
             case ReportTraceLineDecoder.TEMPLATE_ID ->

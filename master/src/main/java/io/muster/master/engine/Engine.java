@@ -30,6 +30,7 @@ import io.muster.master.engine.friend.Blocks;
 import io.muster.master.engine.friend.Presences;
 import io.muster.master.engine.log.LogClock;
 import io.muster.master.engine.match.Matchmaking;
+import io.muster.master.engine.moderation.Mutes;
 import io.muster.master.engine.operation.LeaderChange;
 import io.muster.master.engine.operation.MovedUsers;
 import io.muster.master.engine.operation.NodeDrains;
@@ -123,6 +124,7 @@ public final class Engine
         final Placement placement = new Placement(directories, operations);
         store = new StoreDirectory(directories.tables(), clock);
         final Feed feed = new Feed(directories, store, events, clock);
+        final Mutes mutes = new Mutes(directories, events, feed, clock);
         final SeatAssigner seats = new SeatAssigner(directories, operations, events, features, clock, store::nextFence);
         final RoomCodes codes = new RoomCodes(directories, clock);
         final Kicks kicks = new Kicks(directories, operations, events, clock);
@@ -144,7 +146,7 @@ public final class Engine
         final RequestDispatcher requests = new RequestDispatcher(
             directories, events, new SeatRequests(directories, events, placement, seats, codes, clock));
         final CommandDispatcher commands = new CommandDispatcher(nodeCommands, users, requests, games,
-            new DescriptionCommands(directories, nodeCommands, features), matchmaking,
+            new DescriptionCommands(directories, nodeCommands, features), mutes, matchmaking,
             new Crashes(directories, clock), feed, world);
         links = new LinkReceiver(
             directories, new Incarnations(clock, directories.settings()), roles, commands, nodeCommands, events);
@@ -168,6 +170,7 @@ public final class Engine
             seats,
             codes,
             kicks,
+            mutes,
             blocks,
             presences,
             feed);

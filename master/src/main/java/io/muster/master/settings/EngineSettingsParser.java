@@ -55,6 +55,8 @@ public final class EngineSettingsParser
             "master.scoresMax", base.scoresMax(), 1, 1 << 26, "entries of all leaderboards; more are refused");
         values[ClusterSetting.BLOCKS_MAX.value()] = settings.count(
             "master.blocksMax", base.blocksMax(), 1, 1 << 26, "blocks of the accounts that are online");
+        values[ClusterSetting.MUTES_MAX.value()] = settings.count(
+            "master.mutesMax", base.mutesMax(), 1, 1 << 22, "mutes of all accounts");
         return EngineSettings.of(values)
             .with(ClusterSetting.USERS_MAX, usersMax)
             .with(ClusterSetting.INSTANCES_MAX, instancesMax)

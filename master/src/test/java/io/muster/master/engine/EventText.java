@@ -7,6 +7,7 @@ import io.muster.codecs.CommandsWantedDecoder;
 import io.muster.codecs.EndInstanceDecoder;
 import io.muster.codecs.Keyword;
 import io.muster.codecs.MessageHeaderDecoder;
+import io.muster.codecs.MutesAppliedDecoder;
 import io.muster.codecs.NodeDownDecoder;
 import io.muster.codecs.NodeDrainingDecoder;
 import io.muster.codecs.NodeGoneDecoder;
@@ -25,6 +26,7 @@ import io.muster.codecs.UserEnteredDecoder;
 import io.muster.codecs.UserLeftDecoder;
 import io.muster.codecs.UserMessageDecoder;
 import io.muster.codecs.UserMovedDecoder;
+import io.muster.codecs.UserMuteChangedDecoder;
 import io.muster.codecs.UserRefusedDecoder;
 import io.muster.codecs.UserSeatedDecoder;
 import io.muster.codecs.UserUnseatedDecoder;
@@ -90,6 +92,10 @@ public final class EventText
                 of(new SlotsChangedDecoder().wrapAndApplyHeader(buffer, offset, HEADER));
             case CollectionDeclaredDecoder.TEMPLATE_ID ->
                 of(new CollectionDeclaredDecoder().wrapAndApplyHeader(buffer, offset, HEADER));
+            case MutesAppliedDecoder.TEMPLATE_ID ->
+                of(new MutesAppliedDecoder().wrapAndApplyHeader(buffer, offset, HEADER));
+            case UserMuteChangedDecoder.TEMPLATE_ID ->
+                of(new UserMuteChangedDecoder().wrapAndApplyHeader(buffer, offset, HEADER));
             case AccountRevokedDecoder.TEMPLATE_ID -> "AccountRevoked " +
                 new AccountRevokedDecoder().wrapAndApplyHeader(buffer, offset, HEADER).commandId();
             default -> throw new AssertionError("template id " + HEADER.templateId());
@@ -101,6 +107,17 @@ public final class EventText
         final List<Integer> nodeIds = new ArrayList<>();
         event.nodes().forEach((node) -> nodeIds.add(node.nodeId()));
         return "SlotsChanged " + event.epoch() + " store " + event.storeId() + " " + nodeIds;
+    }
+
+    private static String of(final MutesAppliedDecoder event)
+    {
+        return "MutesApplied " + event.changed() + " " + event.code();
+    }
+
+    private static String of(final UserMuteChangedDecoder event)
+    {
+        return "UserMuteChanged " + event.userId() + " channel " + event.channelId() + " until " + event.untilMs() +
+            " " + event.reason();
     }
 
     private static String of(final CollectionDeclaredDecoder event)

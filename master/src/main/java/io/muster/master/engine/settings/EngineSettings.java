@@ -25,6 +25,7 @@ import io.muster.codecs.ClusterSetting;
  * @param guildSizeMax   members of one guild.
  * @param scoresMax      entries of all leaderboards.
  * @param blocksMax      blocks of the accounts that are online.
+ * @param mutesMax       mutes of all accounts.
  */
 public record EngineSettings(
     int nodesMax,
@@ -42,7 +43,8 @@ public record EngineSettings(
     int guildMembersMax,
     int guildSizeMax,
     int scoresMax,
-    int blocksMax)
+    int blocksMax,
+    int mutesMax)
 {
     /** Highest valid nodesMax. */
     public static final int NODES_MAX = 4_096;
@@ -59,7 +61,7 @@ public record EngineSettings(
     /** The default values. */
     public static final EngineSettings DEFAULT = new EngineSettings(
         256, 1_000_000, 100_000, 1024 * 1024, 5_000, 15_000, 10_000, 1_000, 1_000,
-        2_000, 16, 1_000, 10_000, 500, 20_000, 10_000);
+        2_000, 16, 1_000, 10_000, 500, 20_000, 10_000, 2_000);
 
     /** @throws IllegalArgumentException if a value is out of range. */
     public EngineSettings
@@ -81,6 +83,7 @@ public record EngineSettings(
         check(guildSizeMax >= 1 && guildSizeMax <= 1_000, "guildSizeMax is from 1 to 1000");
         check(scoresMax >= 1 && scoresMax <= 1 << 26, "scoresMax is from 1 to 2^26");
         check(blocksMax >= 1 && blocksMax <= 1 << 26, "blocksMax is from 1 to 2^26");
+        check(mutesMax >= 1 && mutesMax <= 1 << 22, "mutesMax is from 1 to 2^22");
     }
 
     /**
@@ -107,7 +110,8 @@ public record EngineSettings(
             Math.toIntExact(values[ClusterSetting.GUILD_MEMBERS_MAX.value()]),
             Math.toIntExact(values[ClusterSetting.GUILD_SIZE_MAX.value()]),
             Math.toIntExact(values[ClusterSetting.SCORES_MAX.value()]),
-            Math.toIntExact(values[ClusterSetting.BLOCKS_MAX.value()]));
+            Math.toIntExact(values[ClusterSetting.BLOCKS_MAX.value()]),
+            Math.toIntExact(values[ClusterSetting.MUTES_MAX.value()]));
     }
 
     /** Returns the values by the number of their {@link ClusterSetting}. The cluster id and the feature level are 0. */
@@ -132,7 +136,8 @@ public record EngineSettings(
             guildMembersMax,
             guildSizeMax,
             scoresMax,
-            blocksMax
+            blocksMax,
+            mutesMax
         };
     }
 
