@@ -1813,6 +1813,7 @@
             <field name="userId" id="13" type="int64"/>
         </group>
         <data name="attributes" id="14" type="attributesMessage"/>
+        <data name="blocked" id="30" type="blockedIds" sinceVersion="5" description="The accounts that the player has blocked"/>
     </sbe:message>
     <sbe:message name="WithdrawTicket" id="220" semanticType="session>match" sinceVersion="4" description="Removes a ticket from a queue; there is no reply">
         <field name="userId" id="1" type="int64"/>
@@ -2028,7 +2029,9 @@
         <field name="lastMatchId" id="7" type="int64"/>
         <field name="rating" id="8" type="double"/>
         <field name="players" id="9" type="uint8" description="Of its party or instance"/>
+        <field name="ownerId" id="11" type="int64" sinceVersion="5" description="The account of the player, or the rating key of a visitor"/>
         <data name="attributes" id="10" type="attributesMessage"/>
+        <data name="blocked" id="12" type="blockedIds" sinceVersion="5" description="As in OfferTicket"/>
     </sbe:message>
     <sbe:message name="TicketLeft" id="252" semanticType="match>match" sinceVersion="4" description="A ticket left a queue">
         <field name="queue" id="1" type="Keyword"/>

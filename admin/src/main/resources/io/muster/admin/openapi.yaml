@@ -630,6 +630,16 @@ paths:
       responses:
         "200": {$ref: "#/components/responses/Records"}
         default: {$ref: "#/components/responses/Problem"}
+  /v1/accounts/{id}/friends:
+    get:
+      operationId: listFriends
+      summary: The other accounts by `id`, each with its `relation`, which is friend, incoming, outgoing or blocked.
+      x-role: operator
+      parameters:
+        - {$ref: "#/components/parameters/id"}
+      responses:
+        "200": {$ref: "#/components/responses/Records"}
+        default: {$ref: "#/components/responses/Problem"}
   /v1/accounts/{id}/ledger:
     get:
       operationId: listLedger

@@ -1,6 +1,7 @@
 package io.muster.client;
 
 import io.muster.client.account.PlayerAccount;
+import io.muster.client.friend.PlayerFriends;
 import io.muster.client.profile.PlayerProfiles;
 import io.muster.client.request.InstanceOptions;
 import io.muster.client.request.RequestWriter;
@@ -201,6 +202,12 @@ public final class Player
     public PlayerAccount account()
     {
         return facets.account;
+    }
+
+    /** Returns the friends and blocks of the player's account, and the presence of its friends. */
+    public PlayerFriends friends()
+    {
+        return facets.friends;
     }
 
     /** Returns the public profiles of all accounts. */

@@ -3,6 +3,7 @@ package io.muster.client;
 import io.muster.client.account.AccountCalls;
 import io.muster.client.call.PendingCalls;
 import io.muster.client.facet.Facet;
+import io.muster.client.friend.FriendSession;
 import io.muster.client.profile.ProfileCalls;
 import io.muster.client.room.RoomSession;
 import io.muster.client.store.StoreCalls;
@@ -16,6 +17,7 @@ final class PlayerFacets
     final PendingCalls calls;
     final AccountCalls account;
     final StoreCalls store;
+    final FriendSession friends;
     final ProfileCalls profiles;
     final RoomSession rooms;
 
@@ -27,9 +29,10 @@ final class PlayerFacets
         calls = new PendingCalls(channel);
         account = new AccountCalls(session.account(), session, calls);
         store = new StoreCalls(calls, writer);
+        friends = new FriendSession(channel, calls, session.account(), writer);
         profiles = new ProfileCalls(calls);
         rooms = new RoomSession(channel);
-        inOrder = new Facet[]{ tickets, calls, rooms };
+        inOrder = new Facet[]{ tickets, calls, rooms, friends };
     }
 
     void onWelcome(final long latestEventSeq)

@@ -12,11 +12,13 @@ import io.muster.codecs.DocumentReadDecoder;
 import io.muster.codecs.DocumentWrittenDecoder;
 import io.muster.codecs.DocumentsListedDecoder;
 import io.muster.codecs.FoundDecoder;
+import io.muster.codecs.FriendsListedDecoder;
 import io.muster.codecs.Keyword;
 import io.muster.codecs.MatchFoundDecoder;
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.MoveToNodeDecoder;
 import io.muster.codecs.OutputDecoder;
+import io.muster.codecs.PresenceChangedDecoder;
 import io.muster.codecs.ProfilesReadDecoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.RefusedDecoder;
@@ -28,6 +30,7 @@ import io.muster.codecs.SeatGrantedDecoder;
 import io.muster.codecs.SessionHeartbeatDecoder;
 import io.muster.codecs.SessionNodesDecoder;
 import io.muster.codecs.StateDecoder;
+import io.muster.codecs.StatusSetDecoder;
 import io.muster.codecs.TicketEndedDecoder;
 import io.muster.codecs.TicketRestoredDecoder;
 import io.muster.codecs.TicketStatusDecoder;
@@ -65,6 +68,9 @@ final class SessionAdapter
     private final TicketRestoredDecoder ticketRestored = new TicketRestoredDecoder();
     private final MatchFoundDecoder matchFound = new MatchFoundDecoder();
     private final TicketEndedDecoder ticketEnded = new TicketEndedDecoder();
+    private final FriendsListedDecoder friendsListed = new FriendsListedDecoder();
+    private final PresenceChangedDecoder presenceChanged = new PresenceChangedDecoder();
+    private final StatusSetDecoder statusSet = new StatusSetDecoder();
     private final RoomsFoundDecoder roomsFound = new RoomsFoundDecoder();
     private final RoomsChangedDecoder roomsChanged = new RoomsChangedDecoder();
     private final AccountAcceptedDecoder accountAccepted = new AccountAcceptedDecoder();
@@ -137,6 +143,12 @@ final class SessionAdapter
                 player.facets().rooms.on(roomsFound.wrapAndApplyHeader(frame, 0, header));
             case RoomsChangedDecoder.TEMPLATE_ID ->
                 player.facets().rooms.on(roomsChanged.wrapAndApplyHeader(frame, 0, header));
+            case FriendsListedDecoder.TEMPLATE_ID ->
+                player.facets().friends.on(friendsListed.wrapAndApplyHeader(frame, 0, header));
+            case PresenceChangedDecoder.TEMPLATE_ID ->
+                player.facets().friends.on(presenceChanged.wrapAndApplyHeader(frame, 0, header));
+            case StatusSetDecoder.TEMPLATE_ID ->
+                player.facets().friends.on(statusSet.wrapAndApplyHeader(frame, 0, header));
             case AccountAcceptedDecoder.TEMPLATE_ID -> session.on(accountAccepted.wrapAndApplyHeader(frame, 0, header));
             case CallRefusedDecoder.TEMPLATE_ID -> on(callRefused.wrapAndApplyHeader(frame, 0, header));
             case AccountDescribedDecoder.TEMPLATE_ID, DocumentReadDecoder.TEMPLATE_ID,

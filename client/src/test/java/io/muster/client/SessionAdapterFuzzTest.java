@@ -15,6 +15,8 @@ import io.muster.codecs.CredentialKind;
 import io.muster.codecs.DocumentReadEncoder;
 import io.muster.codecs.DocumentsListedEncoder;
 import io.muster.codecs.FoundEncoder;
+import io.muster.codecs.FriendRelation;
+import io.muster.codecs.FriendsListedEncoder;
 import io.muster.codecs.Keyword;
 import io.muster.codecs.ListedRoomEncoder;
 import io.muster.codecs.MatchFoundEncoder;
@@ -214,10 +216,18 @@ class SessionAdapterFuzzTest implements PlayerListener
                 .callId(seq).totalBytes(3 * (int)small).putPart(BYTES, 0, 3).limit();
             case AccountDescribedEncoder.TEMPLATE_ID, DocumentsListedEncoder.TEMPLATE_ID,
                 ProfilesReadEncoder.TEMPLATE_ID, BalancesReadEncoder.TEMPLATE_ID -> encodeListOfCall(templateId, seq);
+            case FriendsListedEncoder.TEMPLATE_ID -> encodeFriends(seq);
             case ListedRoomEncoder.TEMPLATE_ID -> encodeRoom(buffer);
             case RoomsFoundEncoder.TEMPLATE_ID, RoomsChangedEncoder.TEMPLATE_ID -> encodeRooms(templateId, small);
             default -> encodeBlock(templateId, seq);
         };
+    }
+
+    private int encodeFriends(final long callId)
+    {
+        final FriendsListedEncoder message = new FriendsListedEncoder().wrapAndApplyHeader(buffer, 0, header);
+        message.callId(callId).relationsCount(1).next().accountId(7).relation(FriendRelation.INCOMING);
+        return message.limit();
     }
 
     private int encodeRestoredTicket(final long seq)

@@ -4,7 +4,7 @@ package io.muster.game;
  * The declaration of a collection, in which each account has its own documents by name. All games of a cluster that
  * declare the same name share the documents, and should declare the same rules.
  *
- * @param name       1 to 12 of {@code a-z 0-9 - _ .}, and not {@link #RATINGS}.
+ * @param name       1 to 12 of {@code a-z 0-9 - _ .}, and neither {@link #RATINGS} nor {@code .friends}.
  * @param bytesMax   the limit of one document, 1 to {@link #BYTES_MAX}.
  * @param isPublic   true if every player may read the documents. Otherwise only their owner may.
  * @param isWritable true if a player may write its own documents. Otherwise only games may.

@@ -171,7 +171,7 @@ class MatchAgentFuzzTest implements MatchBackend
         }
         final DirectBuffer attributes = new PlayerAttributes().number("skill", userId)
             .strings("maps", List.of("dune")).latency("eu", 20).block("99").encode();
-        return offer.putAttributes(attributes, 0, attributes.capacity()).limit();
+        return offer.putAttributes(attributes, 0, attributes.capacity()).putBlocked(attributes, 0, 0).limit();
     }
 
     private int encodeWithdrawal(final long userId)

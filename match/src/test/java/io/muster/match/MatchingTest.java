@@ -108,6 +108,15 @@ class MatchingTest
     }
 
     @Test
+    void shouldNeverMatchAnAccountWithOneThatItHasBlocked()
+    {
+        final List<RecordedTicket> tickets = IntStream.of(1, 2, 3).mapToObj((id) -> new RecordedTicket("t", id,
+            RecordedTicket.NEVER, List.of(new RecordedTicket.RecordedPlayer(id, "p" + id,
+                new PlayerAttributes().encode(), 0, 0, 100 + id, id == 2 ? new long[]{ 101 } : new long[0])))).toList();
+        expect("t_2=[p3]", new OfflineRun(teams(1, 1, "", ""), 0).run(tickets, (done) -> {}).matches);
+    }
+
+    @Test
     void should17GiveARarePartnerToTheOldestOfMany()
     {
         expect("[old1, old2, old3, old4, old5]", run(MatchFixture.sample("flexmatch/players_vs_monster_5_vs_1"),

@@ -1,6 +1,8 @@
 package io.muster.session;
 
 import io.muster.codecs.AuthenticatedDecoder;
+import io.muster.codecs.FriendsChangedDecoder;
+import io.muster.codecs.FriendsLoadedDecoder;
 import io.muster.codecs.LogTimeDecoder;
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.NameCheckedDecoder;
@@ -8,6 +10,7 @@ import io.muster.codecs.NodeDrainingDecoder;
 import io.muster.codecs.NodeGoneDecoder;
 import io.muster.codecs.NodeUpDecoder;
 import io.muster.codecs.PlayerReplyDecoder;
+import io.muster.codecs.PresencesFoundDecoder;
 import io.muster.codecs.QueryRefusedDecoder;
 import io.muster.codecs.QueueChangedDecoder;
 import io.muster.codecs.RecordsFoundDecoder;
@@ -71,6 +74,9 @@ final class BackendMessageDispatcher implements BackendListener
     private final StoredTicketDecoder storedTicket = new StoredTicketDecoder();
     private final TicketChangedDecoder ticketChanged = new TicketChangedDecoder();
     private final TicketUpdateDecoder ticketUpdate = new TicketUpdateDecoder();
+    private final FriendsChangedDecoder friendsChanged = new FriendsChangedDecoder();
+    private final FriendsLoadedDecoder friendsLoaded = new FriendsLoadedDecoder();
+    private final PresencesFoundDecoder presencesFound = new PresencesFoundDecoder();
     private final SlotsChangedDecoder slotsChanged = new SlotsChangedDecoder();
     private final AuthenticatedDecoder authenticated = new AuthenticatedDecoder();
     private final NameCheckedDecoder nameChecked = new NameCheckedDecoder();
@@ -118,6 +124,8 @@ final class BackendMessageDispatcher implements BackendListener
             case UserSeatedDecoder.TEMPLATE_ID -> on(userSeated.wrapAndApplyHeader(buffer, offset, header));
             case UserUnseatedDecoder.TEMPLATE_ID ->
                 features.seats.on(userUnseated.wrapAndApplyHeader(buffer, offset, header));
+            case FriendsChangedDecoder.TEMPLATE_ID ->
+                features.friends.on(friendsChanged.wrapAndApplyHeader(buffer, offset, header));
             case QueueChangedDecoder.TEMPLATE_ID ->
                 features.tickets.on(queueChanged.wrapAndApplyHeader(buffer, offset, header));
             case LogTimeDecoder.TEMPLATE_ID -> features.tickets.on(logTime.wrapAndApplyHeader(buffer, offset, header));
@@ -175,6 +183,8 @@ final class BackendMessageDispatcher implements BackendListener
                 features.queries.on(recordsFound.wrapAndApplyHeader(buffer, offset, header));
             case UserFoundDecoder.TEMPLATE_ID ->
                 features.queries.on(userFound.wrapAndApplyHeader(buffer, offset, header));
+            case PresencesFoundDecoder.TEMPLATE_ID ->
+                features.presences.on(presencesFound.wrapAndApplyHeader(buffer, offset, header));
             case QueryRefusedDecoder.TEMPLATE_ID -> on(queryRefused.wrapAndApplyHeader(buffer, offset, header));
             case RoomsFoundDecoder.TEMPLATE_ID ->
             {
@@ -191,6 +201,7 @@ final class BackendMessageDispatcher implements BackendListener
     {
         features.queries.on(result);
         features.watches.onQueryFailed(result.queryId(), result.code());
+        features.presences.onQueryFailed(result.queryId());
     }
 
     /** Forwards a result that the schema addresses to the player, without decoding it. */
@@ -210,6 +221,7 @@ final class BackendMessageDispatcher implements BackendListener
     public void onQueryTimeout(final long queryId)
     {
         features.queries.onTimeout(queryId);
+        features.presences.onQueryFailed(queryId);
         features.watches.onQueryFailed(queryId, RefusalCode.MASTER_UNAVAILABLE);
     }
 
@@ -237,6 +249,8 @@ final class BackendMessageDispatcher implements BackendListener
                 features.tickets.on(ticketUpdate.wrapAndApplyHeader(buffer, offset, header));
             case AuthenticatedDecoder.TEMPLATE_ID ->
                 features.accountLogins.on(authenticated.wrapAndApplyHeader(buffer, offset, header));
+            case FriendsLoadedDecoder.TEMPLATE_ID ->
+                features.friends.on(friendsLoaded.wrapAndApplyHeader(buffer, offset, header));
             case NameCheckedDecoder.TEMPLATE_ID ->
                 features.logins.on(nameChecked.wrapAndApplyHeader(buffer, offset, header));
             case PlayerReplyDecoder.TEMPLATE_ID ->

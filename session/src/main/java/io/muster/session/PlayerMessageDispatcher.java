@@ -7,6 +7,7 @@ import io.muster.codecs.DescribeUserDecoder;
 import io.muster.codecs.EventAckDecoder;
 import io.muster.codecs.FindDecoder;
 import io.muster.codecs.InputDecoder;
+import io.muster.codecs.ListFriendsDecoder;
 import io.muster.codecs.LoginAccountDecoder;
 import io.muster.codecs.LoginDecoder;
 import io.muster.codecs.LogoutDecoder;
@@ -42,6 +43,7 @@ final class PlayerMessageDispatcher implements InboundListener
     private final SubmitTicketDecoder submitTicket = new SubmitTicketDecoder();
     private final CancelTicketDecoder cancelTicket = new CancelTicketDecoder();
     private final AnswerMatchDecoder answerMatch = new AnswerMatchDecoder();
+    private final ListFriendsDecoder listFriends = new ListFriendsDecoder();
 
     private final WatchRoomsDecoder watchRooms = new WatchRoomsDecoder();
     private final UnwatchRoomsDecoder unwatchRooms = new UnwatchRoomsDecoder();
@@ -112,6 +114,8 @@ final class PlayerMessageDispatcher implements InboundListener
                 features.tickets.on(player, cancelTicket.wrapAndApplyHeader(buffer, offset, header));
             case AnswerMatchDecoder.TEMPLATE_ID ->
                 features.tickets.on(player, answerMatch.wrapAndApplyHeader(buffer, offset, header));
+            case ListFriendsDecoder.TEMPLATE_ID ->
+                features.friends.on(player, listFriends.wrapAndApplyHeader(buffer, offset, header));
             case WatchRoomsDecoder.TEMPLATE_ID ->
                 features.watches.on(player, watchRooms.wrapAndApplyHeader(buffer, offset, header));
             case UnwatchRoomsDecoder.TEMPLATE_ID ->

@@ -12,6 +12,8 @@ import io.muster.session.drain.NodeDrain;
 import io.muster.session.drain.PlayerMover;
 import io.muster.session.feature.Feature;
 import io.muster.session.frame.RefusalPublisher;
+import io.muster.session.friend.FriendHandler;
+import io.muster.session.friend.PresenceWatches;
 import io.muster.session.key.UserKeys;
 import io.muster.session.limit.WrongCodes;
 import io.muster.session.list.RoomWatches;
@@ -47,6 +49,8 @@ final class SessionFeatures
     final EventAckCollector acks;
     final NodeDrain drain;
     final TicketHandler tickets;
+    final PresenceWatches presences;
+    final FriendHandler friends;
 
     final RoomWatches watches;
     final MutedPlayers mutes;
@@ -88,12 +92,14 @@ final class SessionFeatures
         drain = new NodeDrain(clock, players, new PlayerMover(publisher, sessionNodes,
             (player) -> closer.close(player, RefusalCode.NODE_STOPPING)), commands, settings.drainSettleNs);
         tickets = new TicketHandler(clock, players, publisher, keys, backend, nodeId, counters.tickets);
+        presences = new PresenceWatches(clock, players, publisher, backend, nodeId);
+        friends = new FriendHandler(clock, players, publisher, world, backend, presences, tickets::onBlocksChanged);
         watches = new RoomWatches(settings.lists, clock, players, publisher, backend, nodeId, counters.roomWatches);
         mutes = new MutedPlayers(clock, players, publisher);
 
         // A new feature goes last, so that it sees the user, its seat and its requests up to date.
         inOrder = new Feature[]{
-            nodes, users, seats, logins, requests, acks, drain, tickets, world, barrier, watches,
+            nodes, users, seats, logins, requests, acks, drain, friends, presences, tickets, world, barrier, watches,
             mutes
         };
     }

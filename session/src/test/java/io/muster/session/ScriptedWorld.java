@@ -8,6 +8,7 @@ import io.muster.codecs.CallRefusedDecoder;
 import io.muster.codecs.CheckNameDecoder;
 import io.muster.codecs.CredentialKind;
 import io.muster.codecs.DocumentWrittenEncoder;
+import io.muster.codecs.LoadFriendsDecoder;
 import io.muster.codecs.LoginAccountEncoder;
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.MessageHeaderEncoder;
@@ -146,6 +147,7 @@ public final class ScriptedWorld
         authenticated(awaitAuthenticate().connectionId(), 1, RefusalCode.NONE);
         entered(fixture.awaitUserEnter().connectionId(), userId);
         fixture.expectMessage(player, AccountAcceptedDecoder.TEMPLATE_ID);
+        expect(LoadFriendsDecoder.TEMPLATE_ID);
         return fixture.expectMessage(player, WelcomeDecoder.TEMPLATE_ID);
     }
 

@@ -2,6 +2,7 @@ package io.muster.world;
 
 import io.muster.codecs.AccountRevokedDecoder;
 import io.muster.codecs.AuthenticateDecoder;
+import io.muster.codecs.ChangeFriendDecoder;
 import io.muster.codecs.ChangePasswordDecoder;
 import io.muster.codecs.CheckNameDecoder;
 import io.muster.codecs.CollectionDeclaredDecoder;
@@ -12,6 +13,7 @@ import io.muster.codecs.FeedAppendedDecoder;
 import io.muster.codecs.FindProfileDecoder;
 import io.muster.codecs.LinkCredentialDecoder;
 import io.muster.codecs.ListDocumentsDecoder;
+import io.muster.codecs.LoadFriendsDecoder;
 import io.muster.codecs.LogOutEverywhereDecoder;
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.PlayerCallDecoder;
@@ -32,6 +34,7 @@ import io.muster.world.document.PlayerReads;
 import io.muster.world.document.PlayerWrites;
 import io.muster.world.feed.FeedEntry;
 import io.muster.world.feed.FeedReader;
+import io.muster.world.friend.FriendCalls;
 import io.muster.world.link.Caller;
 import io.muster.world.link.Outbox;
 import io.muster.world.profile.ProfileCalls;
@@ -62,6 +65,7 @@ public final class WorldFeatures
     private final NodeRequests nodeRequests;
     private final PlayerReads playerReads;
     private final PlayerWrites playerWrites;
+    private final FriendCalls friends;
     private final ProfileCalls profiles;
 
     /** Creates the features without accounts, for a simulation. */
@@ -85,6 +89,7 @@ public final class WorldFeatures
         nodeRequests = new NodeRequests(store, outbox);
         playerReads = new PlayerReads(store, outbox, collections);
         playerWrites = new PlayerWrites(store, outbox, collections);
+        friends = new FriendCalls(store, accounts.profiles(), outbox);
         profiles = new ProfileCalls(accounts.profiles(), outbox);
     }
 
@@ -136,6 +141,8 @@ public final class WorldFeatures
                 accounts.on(new AuthenticateDecoder().wrapAndApplyHeader(buffer, offset, header));
             case CheckNameDecoder.TEMPLATE_ID ->
                 accounts.on(new CheckNameDecoder().wrapAndApplyHeader(buffer, offset, header));
+            case LoadFriendsDecoder.TEMPLATE_ID ->
+                friends.on(new LoadFriendsDecoder().wrapAndApplyHeader(buffer, offset, header));
             case PlayerCallDecoder.TEMPLATE_ID ->
             {
                 return on(new PlayerCallDecoder().wrapAndApplyHeader(buffer, offset, header));
@@ -170,6 +177,8 @@ public final class WorldFeatures
                 playerReads.on(caller, new ReadDocumentDecoder().wrapAndApplyHeader(call, 0, header));
             case ListDocumentsDecoder.TEMPLATE_ID ->
                 playerReads.on(caller, new ListDocumentsDecoder().wrapAndApplyHeader(call, 0, header));
+            case ChangeFriendDecoder.TEMPLATE_ID ->
+                friends.on(caller, new ChangeFriendDecoder().wrapAndApplyHeader(call, 0, header));
             case ReadBalancesDecoder.TEMPLATE_ID ->
                 playerReads.on(caller, new ReadBalancesDecoder().wrapAndApplyHeader(call, 0, header));
             case WriteDocumentDecoder.TEMPLATE_ID ->

@@ -149,7 +149,7 @@ final class QueueBenchmark implements MatchBackend
         final DirectBuffer attributes = workload.attributes[(int)(userId % workload.attributes.length)];
         offer.wrapAndApplyHeader(buffer, 0, header).userId(++userId).eventSeq(0).createdMs(host.nowMs).nodeId(2)
             .accountId(0).isRouted(BooleanType.TRUE).isGuest(BooleanType.FALSE).partyCount(0);
-        offer.putAttributes(attributes, 0, attributes.capacity());
+        offer.putAttributes(attributes, 0, attributes.capacity()).putBlocked(attributes, 0, 0);
         queue.on(offered.wrapAndApplyHeader(buffer, 0, headerDecoder));
     }
 

@@ -10,6 +10,7 @@ public final class Writers
     private static final long PLAYER = 4;
     private static final long OPERATOR = 5;
     private static final long RATINGS = 6;
+    private static final long WORLD = 7;
 
     private Writers()
     {
@@ -31,6 +32,12 @@ public final class Writers
     public static long ofRatings(final long number)
     {
         return of(RATINGS, number);
+    }
+
+    /** Returns the writer for a number that a world node has chosen. */
+    public static long ofWorld(final long number)
+    {
+        return of(WORLD, number);
     }
 
     private static long of(final long kind, final long number)

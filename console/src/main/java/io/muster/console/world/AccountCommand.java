@@ -15,7 +15,8 @@ import picocli.CommandLine.Spec;
             " export is recorded; ./muster audit lists them. See docs/store-operations.md."
     },
     subcommands = {
-        FindAccountCommand.class, ShowAccountCommand.class, DocumentsCommand.class, LedgerCommand.class,
+        FindAccountCommand.class, ShowAccountCommand.class, DocumentsCommand.class, FriendsCommand.class,
+        LedgerCommand.class,
         GrantCommand.class, BanCommand.class, UnbanCommand.class, LogOutCommand.class, ResetPasswordCommand.class,
         ExportAccountCommand.class, DeleteAccountCommand.class
     },

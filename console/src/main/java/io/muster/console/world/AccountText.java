@@ -78,6 +78,15 @@ final class AccountText
         return preview.length() < text.length() ? preview + "..." : preview;
     }
 
+    static void friends(final JsonNode page, final PrintWriter out)
+    {
+        if (page.path("items").isEmpty())
+        {
+            out.println("The account has no friends, requests or blocks.");
+        }
+        table(out, page.path("items"), "id relation");
+    }
+
     static void ledger(final JsonNode page, final PrintWriter out)
     {
         if (page.path("items").isEmpty())

@@ -1,6 +1,7 @@
 package io.muster.failover.simulation;
 
 import io.muster.failover.simulation.fault.SimulationShape;
+import io.muster.failover.simulation.friend.FriendFeature;
 import io.muster.failover.simulation.invariant.InvariantChecker;
 import io.muster.failover.simulation.match.MatchFeature;
 import io.muster.failover.simulation.mutant.Mutant;
@@ -11,6 +12,7 @@ import io.muster.failover.simulation.world.SimulatedFeature;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Selects the worlds that seeds draw. */
 public enum SimulationFocus
@@ -44,7 +46,8 @@ public enum SimulationFocus
     static List<String> invariantNames()
     {
         final List<String> names = new ArrayList<>(InvariantChecker.names());
-        FEATURES.forEach((feature) -> names.addAll(feature.get().invariantNames()));
+        FEATURES.stream().map(Supplier::get).flatMap(SimulationFocus::withFriends)
+            .forEach((feature) -> names.addAll(feature.invariantNames()));
 
         return names;
     }
@@ -61,10 +64,16 @@ public enum SimulationFocus
         {
             case ALL -> FEATURES.stream()
                 .filter((feature) -> random.below(FEATURE_ONE_IN) == 0 && !shape.log().isOlderBuild())
-                .map(Supplier::get).toList();
+                .map(Supplier::get).flatMap(SimulationFocus::withFriends).toList();
             case MATCH -> List.of(new MatchFeature());
             case STORE -> List.of(new StoreFeature());
         };
+    }
+
+    /** Friends need the accounts of the store. */
+    private static Stream<SimulatedFeature> withFriends(final SimulatedFeature feature)
+    {
+        return feature instanceof StoreFeature store ? Stream.of(store, new FriendFeature(store)) : Stream.of(feature);
     }
 
     /** Returns the option of {@code simulate} with a space before it, or nothing. */

@@ -134,7 +134,8 @@ final class RatedNode implements MatchBackend
             .queue(queue).ratingKey(accountId == 0 ? userId : 0).accountId(accountId).nodeId(SESSION_ID)
             .queueVersion(1).isRouted(BooleanType.TRUE);
         offer.partyCount(0);
-        packets.add(new UnsafeBuffer(packet, 0, offer.putAttributes(attributes, 0, attributes.capacity()).limit()));
+        offer.putAttributes(attributes, 0, attributes.capacity()).putBlocked(attributes, 0, 0);
+        packets.add(new UnsafeBuffer(packet, 0, offer.limit()));
     }
 
     @Override

@@ -47,7 +47,7 @@ public final class GameTypeValidator
         final List<DocumentCollection> collections = type.collections();
         require(collections != null && collections.size() <= GameType.COLLECTIONS_MAX,
             subject + " must declare a list of at most " + GameType.COLLECTIONS_MAX + " collections");
-        final Set<String> names = new HashSet<>(Set.of(DocumentCollection.RATINGS));
+        final Set<String> names = new HashSet<>(Set.of(DocumentCollection.RATINGS, ".friends"));
         for (final DocumentCollection collection : collections)
         {
             final String name = collection == null ? null : collection.name();

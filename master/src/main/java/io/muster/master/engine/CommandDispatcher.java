@@ -15,6 +15,7 @@ import io.muster.codecs.InstanceNotStartedDecoder;
 import io.muster.codecs.InstanceOverDecoder;
 import io.muster.codecs.InstanceStartedDecoder;
 import io.muster.codecs.MessageHeaderDecoder;
+import io.muster.codecs.MirrorBlocksDecoder;
 import io.muster.codecs.MuteAccountDecoder;
 import io.muster.codecs.OfferStoreDecoder;
 import io.muster.codecs.PlaceMatchDecoder;
@@ -25,6 +26,7 @@ import io.muster.codecs.RefusalCode;
 import io.muster.codecs.RegisterNodeDecoder;
 import io.muster.codecs.ReportCrashDecoder;
 import io.muster.codecs.ReportDrainDecoder;
+import io.muster.codecs.ReportFriendChangeDecoder;
 import io.muster.codecs.ReportResultDecoder;
 import io.muster.codecs.ReportTraceLineDecoder;
 import io.muster.codecs.RevokeAccountDecoder;
@@ -46,6 +48,7 @@ import io.muster.master.engine.command.UserCommands;
 import io.muster.master.engine.crash.Crashes;
 import io.muster.master.engine.directory.Node;
 import io.muster.master.engine.feed.Feed;
+import io.muster.master.engine.friend.Friends;
 import io.muster.master.engine.match.Matchmaking;
 import io.muster.master.engine.moderation.Mutes;
 import io.muster.master.engine.world.World;
@@ -90,6 +93,8 @@ final class CommandDispatcher
     private final AcknowledgeFeedDecoder acknowledgeFeed = new AcknowledgeFeedDecoder();
     private final ReportCrashDecoder reportCrash = new ReportCrashDecoder();
     private final ReportTraceLineDecoder reportTraceLine = new ReportTraceLineDecoder();
+    private final MirrorBlocksDecoder mirrorBlocks = new MirrorBlocksDecoder();
+    private final ReportFriendChangeDecoder reportFriendChange = new ReportFriendChangeDecoder();
     private final NodeCommands nodes;
     private final UserCommands users;
     private final RequestDispatcher requests;
@@ -99,6 +104,7 @@ final class CommandDispatcher
     private final World world;
     private final Mutes mutes;
     private final Crashes crashes;
+    private final Friends friends;
     private final Feed feed;
 
     CommandDispatcher(
@@ -110,6 +116,7 @@ final class CommandDispatcher
         final Mutes mutes,
         final Matchmaking matchmaking,
         final Crashes crashes,
+        final Friends friends,
         final Feed feed,
         final World world)
     {
@@ -122,6 +129,7 @@ final class CommandDispatcher
         this.matchmaking = matchmaking;
         this.world = world;
         this.crashes = crashes;
+        this.friends = friends;
         this.feed = feed;
     }
 
@@ -192,6 +200,10 @@ final class CommandDispatcher
                 mutes.on(from, muteAccount.wrapAndApplyHeader(buffer, offset, header));
             case UnmuteAccountDecoder.TEMPLATE_ID ->
                 mutes.on(from, unmuteAccount.wrapAndApplyHeader(buffer, offset, header));
+            case MirrorBlocksDecoder.TEMPLATE_ID ->
+                friends.on(from, mirrorBlocks.wrapAndApplyHeader(buffer, offset, header));
+            case ReportFriendChangeDecoder.TEMPLATE_ID ->
+                friends.on(reportFriendChange.wrapAndApplyHeader(buffer, offset, header));
             case ReportCrashDecoder.TEMPLATE_ID ->
                 crashes.on(from, reportCrash.wrapAndApplyHeader(buffer, offset, header));
             case ReportTraceLineDecoder.TEMPLATE_ID ->

@@ -27,6 +27,9 @@ import io.muster.master.engine.event.Events;
 import io.muster.master.engine.feature.Features;
 import io.muster.master.engine.feed.Feed;
 import io.muster.master.engine.friend.Blocks;
+import io.muster.master.engine.friend.Friends;
+import io.muster.master.engine.friend.PresenceChanges;
+import io.muster.master.engine.friend.PresenceQueries;
 import io.muster.master.engine.friend.Presences;
 import io.muster.master.engine.log.LogClock;
 import io.muster.master.engine.match.Matchmaking;
@@ -121,6 +124,8 @@ public final class Engine
 
         final Blocks blocks = new Blocks(directories, events, features);
         final Presences presences = new Presences(directories, events, features);
+        final PresenceChanges presenceChanges = new PresenceChanges(directories, events);
+        final Friends friends = new Friends(directories, events, blocks, presences);
         final Placement placement = new Placement(directories, operations);
         store = new StoreDirectory(directories.tables(), clock);
         final Feed feed = new Feed(directories, store, events, clock);
@@ -140,21 +145,22 @@ public final class Engine
         operationCommands = new OperationCommands(operations, drains, clock, directories.settings().level(),
             (kind, target, id) -> kind == OperationKind.KICK ? users.kick(target, id) : games.close(target, id));
 
-        final Matchmaking matchmaking = new Matchmaking(directories, events, placement, seats, clock, store::nextFence);
+        final Matchmaking matchmaking =
+            new Matchmaking(directories, events, placement, seats, blocks, clock, store::nextFence);
         final World world = new World(directories, store, events, nodeCommands, users, features, clock);
 
         final RequestDispatcher requests = new RequestDispatcher(
-            directories, events, new SeatRequests(directories, events, placement, seats, codes, clock));
+            directories, events, friends, new SeatRequests(directories, events, placement, seats, codes, clock));
         final CommandDispatcher commands = new CommandDispatcher(nodeCommands, users, requests, games,
             new DescriptionCommands(directories, nodeCommands, features), mutes, matchmaking,
-            new Crashes(directories, clock), feed, world);
+            new Crashes(directories, clock), friends, feed, world);
         links = new LinkReceiver(
             directories, new Incarnations(clock, directories.settings()), roles, commands, nodeCommands, events);
         settingsCommands = new SettingsCommands(directories, clock);
         keyCommands = new KeyCommands(users);
         levelCommands = new LevelCommands(directories);
         leaderChange = new LeaderChange(operations);
-        answers = new QueryHandler(directories, clock);
+        answers = new QueryHandler(directories, clock, new PresenceQueries(directories, presences, presenceChanges));
         nodes = new NodeView(directories.nodes(), clock, directories.settings().level());
         schema1 = new Schema1Log(directories, events.mailboxes(), clock, this::applyAtLevel);
         directories.tables().restoreLevel(FeatureLevel.FIRST);
@@ -173,6 +179,7 @@ public final class Engine
             mutes,
             blocks,
             presences,
+            presenceChanges,
             feed);
     }
 

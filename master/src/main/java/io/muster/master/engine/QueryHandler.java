@@ -1,5 +1,6 @@
 package io.muster.master.engine;
 
+import io.muster.codecs.FindPresencesDecoder;
 import io.muster.codecs.FindRecordsDecoder;
 import io.muster.codecs.FindRoomsDecoder;
 import io.muster.codecs.FindUserDecoder;
@@ -13,6 +14,7 @@ import io.muster.codecs.frame.FrameSchema;
 import io.muster.master.engine.directory.Directories;
 import io.muster.master.engine.directory.UserDirectory;
 import io.muster.master.engine.findrecords.FindRecordsHandler;
+import io.muster.master.engine.friend.PresenceQueries;
 import io.muster.master.engine.list.RoomLists;
 import io.muster.master.engine.log.LogClock;
 import org.agrona.DirectBuffer;
@@ -31,6 +33,7 @@ final class QueryHandler
     private final FindUserDecoder findUser = new FindUserDecoder();
     private final FindRecordsDecoder findRecords = new FindRecordsDecoder();
     private final FindRoomsDecoder findRooms = new FindRoomsDecoder();
+    private final FindPresencesDecoder findPresences = new FindPresencesDecoder();
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
     private final UserFoundEncoder userFound = new UserFoundEncoder();
     private final QueryRefusedEncoder queryRefused = new QueryRefusedEncoder();
@@ -38,12 +41,14 @@ final class QueryHandler
     private final FindRecordsHandler records;
 
     private final RoomLists rooms;
+    private final PresenceQueries presences;
     private long position;
     private MutableDirectBuffer resultBuffer;
 
-    QueryHandler(final Directories directories, final LogClock clock)
+    QueryHandler(final Directories directories, final LogClock clock, final PresenceQueries presences)
     {
         this.directories = directories;
+        this.presences = presences;
         records = new FindRecordsHandler(directories, clock);
         rooms = new RoomLists(directories);
     }
@@ -67,6 +72,8 @@ final class QueryHandler
         {
             case FindUserDecoder.TEMPLATE_ID -> on(findUser.wrapAndApplyHeader(query, offset, queryHeader));
             case FindRecordsDecoder.TEMPLATE_ID -> on(findRecords.wrapAndApplyHeader(query, offset, queryHeader));
+            case FindPresencesDecoder.TEMPLATE_ID ->
+                presences.run(findPresences.wrapAndApplyHeader(query, offset, queryHeader), position, result);
             case FindRoomsDecoder.TEMPLATE_ID -> on(findRooms.wrapAndApplyHeader(query, offset, queryHeader));
             default -> 0;
         };

@@ -7,6 +7,7 @@ import io.muster.codecs.JoinRoomDecoder;
 import io.muster.codecs.LeaveDecoder;
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.RefusalCode;
+import io.muster.codecs.SetStatusDecoder;
 import io.muster.codecs.UserRequestDecoder;
 import io.muster.codecs.frame.Flow;
 import io.muster.master.engine.directory.Directories;
@@ -16,6 +17,7 @@ import io.muster.master.engine.event.Events;
 import io.muster.master.engine.event.MailboxEvents;
 import io.muster.master.engine.event.PlayerMessages;
 import io.muster.master.engine.event.UserEvents;
+import io.muster.master.engine.friend.Friends;
 import io.muster.master.engine.seat.SeatRequests;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -40,19 +42,26 @@ final class RequestDispatcher
     private final CreateRoomDecoder createRoom = new CreateRoomDecoder();
     private final JoinRoomDecoder joinRoom = new JoinRoomDecoder();
     private final LeaveDecoder leave = new LeaveDecoder();
+    private final SetStatusDecoder setStatus = new SetStatusDecoder();
     private final UnsafeBuffer message = new UnsafeBuffer(0, 0);
     private final UserDirectory users;
     private final UserEvents userEvents;
     private final MailboxEvents mailboxes;
     private final PlayerMessages players;
+    private final Friends friends;
     private final SeatRequests seats;
 
-    RequestDispatcher(final Directories directories, final Events events, final SeatRequests seats)
+    RequestDispatcher(
+        final Directories directories,
+        final Events events,
+        final Friends friends,
+        final SeatRequests seats)
     {
         users = directories.users();
         userEvents = events.users();
         mailboxes = events.mailboxes();
         players = events.players();
+        this.friends = friends;
         this.seats = seats;
     }
 
@@ -114,6 +123,7 @@ final class RequestDispatcher
             case JoinDecoder.TEMPLATE_ID -> seats.on(user, join.wrapAndApplyHeader(message, 0, header));
             case CreateRoomDecoder.TEMPLATE_ID -> seats.on(user, createRoom.wrapAndApplyHeader(message, 0, header));
             case JoinRoomDecoder.TEMPLATE_ID -> seats.on(user, joinRoom.wrapAndApplyHeader(message, 0, header));
+            case SetStatusDecoder.TEMPLATE_ID -> friends.on(user, setStatus.wrapAndApplyHeader(message, 0, header));
             case LeaveDecoder.TEMPLATE_ID -> seats.on(user, leave.wrapAndApplyHeader(message, 0, header));
             default -> players.refuse(user, RefusalCode.TEMPLATE_UNKNOWN);
         }

@@ -1,5 +1,6 @@
 package io.muster.master.outbound;
 
+import io.muster.codecs.FindPresencesDecoder;
 import io.muster.codecs.FindRecordsDecoder;
 import io.muster.codecs.FindRoomsDecoder;
 import io.muster.codecs.FindUserDecoder;
@@ -30,6 +31,7 @@ public final class PendingQuery
     private final FindUserDecoder findUser = new FindUserDecoder();
     private final FindRecordsDecoder findRecords = new FindRecordsDecoder();
     private final FindRoomsDecoder findRooms = new FindRoomsDecoder();
+    private final FindPresencesDecoder findPresences = new FindPresencesDecoder();
     private OperatorQueries.OperatorQuery operatorQuery;
     private int queryLength;
     private int resultLength;
@@ -71,6 +73,11 @@ public final class PendingQuery
             {
                 findRecords.wrapAndApplyHeader(query, 0, header);
                 return setHeader(findRecords.queryId(), findRecords.position(), findRecords.nodeId());
+            }
+            case FindPresencesDecoder.TEMPLATE_ID ->
+            {
+                findPresences.wrapAndApplyHeader(query, 0, header);
+                return setHeader(findPresences.queryId(), findPresences.position(), findPresences.nodeId());
             }
             case FindRoomsDecoder.TEMPLATE_ID ->
             {

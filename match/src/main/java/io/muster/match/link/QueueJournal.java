@@ -9,6 +9,7 @@ import io.muster.codecs.QueueLoadedEncoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.TicketArrivedEncoder;
 import io.muster.codecs.TicketLeftEncoder;
+import io.muster.codecs.match.BlockedIds;
 import io.muster.match.ticket.Lineup;
 import io.muster.match.ticket.Member;
 import io.muster.node.capture.CaptureRing;
@@ -21,6 +22,7 @@ public final class QueueJournal
     private static final long REPEAT_MS = 60_000;
 
     private final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();
+    private final ExpandableArrayBuffer blocked = new ExpandableArrayBuffer();
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
     private final QueueLoadedEncoder queueLoaded = new QueueLoadedEncoder();
     private final TicketArrivedEncoder ticketArrived = new TicketArrivedEncoder();
@@ -30,6 +32,7 @@ public final class QueueJournal
     private final long queue;
     private final byte[] definition;
     private long definitionMs = -REPEAT_MS;
+    private int blockedBytes;
 
     public QueueJournal(final CaptureRing ring, final long queue, final byte[] definition)
     {
@@ -50,13 +53,16 @@ public final class QueueJournal
             capture(queueLoaded.wrapAndApplyHeader(buffer, 0, header).queue(queue).nowMs(nowMs)
                 .putDefinition(definition, 0, definition.length).limit());
         }
+        blockedBytes = BlockedIds.put(blocked, member.blockedAccounts);
         return ticketArrived.wrapAndApplyHeader(buffer, 0, header).queue(queue).nowMs(nowMs).userId(member.userId)
+            .ownerId(member.ownerId)
             .createdMs(member.createdMs).partyKey(0).instanceId(0).lastMatchId(0).rating(rating).players((short)1);
     }
 
     public void arrived(final DirectBuffer attributes)
     {
-        capture(ticketArrived.putAttributes(attributes, 0, attributes.capacity()).limit());
+        capture(ticketArrived.putAttributes(attributes, 0, attributes.capacity())
+            .putBlocked(blocked, 0, blockedBytes).limit());
     }
 
     public void left(final long userId, final RefusalCode code, final long nowMs)

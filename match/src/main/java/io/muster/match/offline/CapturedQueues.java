@@ -11,6 +11,7 @@ import io.muster.codecs.TicketArrivedDecoder;
 import io.muster.codecs.TicketLeftDecoder;
 import io.muster.codecs.frame.Flow;
 import io.muster.codecs.frame.FrameSchema;
+import io.muster.codecs.match.BlockedIds;
 import io.muster.match.offline.RecordedTicket.RecordedPlayer;
 import io.muster.match.report.Explainer;
 import io.muster.node.capture.CaptureReader;
@@ -128,8 +129,12 @@ public final class CapturedQueues
     {
         final byte[] attributes = new byte[record.attributesLength()];
         record.getAttributes(attributes, 0, attributes.length);
+        final UnsafeBuffer blocked = new UnsafeBuffer(0, 0);
+        record.wrapBlocked(blocked);
         final RecordedPlayer player = new RecordedPlayer(record.userId(), Long.toString(record.userId()),
-            new UnsafeBuffer(attributes), record.rating(), record.lastMatchId());
+            new UnsafeBuffer(attributes), record.rating(), record.lastMatchId(),
+            record.ownerId() == TicketArrivedDecoder.ownerIdNullValue() ? 0 : record.ownerId(),
+            BlockedIds.read(blocked, BlockedIds.NONE));
         queueOf(record.queue(), record.nowMs()).onArrival(new CapturedQueue.Arrival(player, record.createdMs(),
             record.partyKey(), record.players()), record.instanceId() != 0);
     }

@@ -1,5 +1,6 @@
 package io.muster.match.offline;
 
+import io.muster.codecs.match.BlockedIds;
 import io.muster.codecs.match.TextHash;
 import io.muster.match.rule.RuleSet;
 import io.muster.match.ticket.AttributeReader;
@@ -22,9 +23,27 @@ public record RecordedTicket(String name, long createdMs, long cancelledMs, List
      * A player.
      *
      * @param playerId the text by which block lists and rules name it.
+     * @param ownerId  its account, by which the blocked accounts of other players name it; or 0.
      */
-    public record RecordedPlayer(long userId, String playerId, DirectBuffer attributes, double rating, long lastMatchId)
+    public record RecordedPlayer(
+        long userId,
+        String playerId,
+        DirectBuffer attributes,
+        double rating,
+        long lastMatchId,
+        long ownerId,
+        long[] blockedAccounts)
     {
+        /** Creates a player without an account. */
+        public RecordedPlayer(
+            final long userId,
+            final String playerId,
+            final DirectBuffer attributes,
+            final double rating,
+            final long lastMatchId)
+        {
+            this(userId, playerId, attributes, rating, lastMatchId, 0, BlockedIds.NONE);
+        }
     }
 
     /**
@@ -46,6 +65,8 @@ public record RecordedTicket(String name, long createdMs, long cancelledMs, List
             final RecordedPlayer player = players.get(i);
             final Member member = new Member();
             member.userId = player.userId;
+            member.ownerId = player.ownerId;
+            member.blockedAccounts = player.blockedAccounts;
             member.createdMs = createdMs;
             member.next = first;
             first = member;

@@ -10,6 +10,7 @@ import io.muster.codecs.RangeAction;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.TicketState;
 import io.muster.codecs.WithdrawTicketDecoder;
+import io.muster.codecs.match.BlockedIds;
 import io.muster.codecs.match.QueueRoute;
 import io.muster.codecs.match.TicketPoints;
 import io.muster.match.language.QueueDefinition;
@@ -57,6 +58,7 @@ public final class MatchQueue
     private final ArrayDeque<Member> spare = new ArrayDeque<>();
     private final LongArrayList expired = new LongArrayList();
     private final UnsafeBuffer attributes = new UnsafeBuffer(0, 0);
+    private final UnsafeBuffer blocked = new UnsafeBuffer(0, 0);
     private final Ticket probe = new Ticket();
     private final Predicate<Lineup> onMatch;
     private long leasesMs;
@@ -81,6 +83,7 @@ public final class MatchQueue
     /** Adds a ticket or renews it. A late offer of an earlier ticket of the user is ignored. */
     public void on(final OfferTicketDecoder offer)
     {
+        final long[] blockedAccounts = readBlocks(offer);
         final Member known = members.get(offer.userId());
         if (isSameTicket(known, offer))
         {
@@ -97,6 +100,7 @@ public final class MatchQueue
         {
             drop(offer.userId(), RefusalCode.USER_MOVED);
             final Member member = spare.isEmpty() ? new Member() : spare.pop();
+            member.blockedAccounts = blockedAccounts;
             if (admit(member, offer))
             {
                 members.put(member.userId, member);
@@ -110,6 +114,27 @@ public final class MatchQueue
                 spare.push(member);
             }
         }
+    }
+
+    /** Returns the blocks of an offer. A ticket whose blocks have changed is removed, and enters again with its age. */
+    private long[] readBlocks(final OfferTicketDecoder offer)
+    {
+        final OfferTicketDecoder.PartyDecoder party = offer.party();
+        while (party.hasNext())
+        {
+            party.next();
+        }
+        offer.skipAttributes();
+        offer.wrapBlocked(blocked);
+        offer.sbeRewind();
+
+        final Member known = members.get(offer.userId());
+        final long[] ids = BlockedIds.read(blocked, known == null ? BlockedIds.NONE : known.blockedAccounts);
+        if (isSameTicket(known, offer) && ids != known.blockedAccounts)
+        {
+            remove(known, RefusalCode.NONE);
+        }
+        return ids;
     }
 
     /** True if this queue has the ticket of an offer already. */

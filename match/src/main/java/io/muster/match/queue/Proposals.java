@@ -179,6 +179,10 @@ final class Proposals
         {
             onPlaced(proposal);
         }
+        else if (reply.code() == RefusalCode.FRIEND_BLOCKED)
+        {
+            exclude(first, reply.refused());
+        }
         else
         {
             onRefused(reply);
@@ -200,6 +204,19 @@ final class Proposals
         }
         history.add(proposal.match);
         proposal.match = history.size() > historyMax ? history.poll() : null;
+    }
+
+    /** Keeps users out of an instance in which a player has blocked them. Their tickets wait on. */
+    private void exclude(final Ticket instance, final MatchCommandAppliedDecoder.RefusedDecoder users)
+    {
+        host.refused.incrementRelease();
+        while (instance != null && users.hasNext())
+        {
+            final Member excluded = new Member();
+            excluded.userId = users.next().userId();
+            excluded.next = instance.former;
+            instance.former = excluded;
+        }
     }
 
     private void onRefused(final MatchCommandAppliedDecoder reply)

@@ -1,5 +1,9 @@
 package io.muster.match.ticket;
 
+import io.muster.codecs.match.BlockedIds;
+
+import java.util.Arrays;
+
 /**
  * One player in one queue.
  * <p>
@@ -37,6 +41,8 @@ public final class Member
     public Member next;
     /** The index of the list of blocked players in the values, or 0. */
     public short blocked;
+    /** The accounts that it has blocked in the store, in ascending order. A change replaces the array. */
+    public long[] blockedAccounts = BlockedIds.NONE;
 
     /** Sets the ids of the player. The account id is not positive for a visitor. */
     public void identify(final long newUserId, final long accountId, final long ratingKey)
@@ -53,6 +59,7 @@ public final class Member
         createdMs = source.createdMs;
         team = source.team;
         blocked = source.blocked;
+        blockedAccounts = source.blockedAccounts;
         expectedWait = source.expectedWait;
         values = values.length < source.values.length ? new double[source.values.length] : values;
         System.arraycopy(source.values, 0, values, 0, source.values.length);
@@ -109,6 +116,6 @@ public final class Member
                 return true;
             }
         }
-        return false;
+        return Arrays.binarySearch(blockedAccounts, other.ownerId) >= 0;
     }
 }

@@ -75,7 +75,7 @@ public final class Ticket
         {
             member.ticket = this;
             createdMs = Math.max(createdMs, member.createdMs);
-            hasBlocks |= member.blocked != 0;
+            hasBlocks |= member.blocked != 0 || member.blockedAccounts.length > 0;
             players++;
         }
         return this;

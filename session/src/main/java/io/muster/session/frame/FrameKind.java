@@ -7,6 +7,7 @@ import io.muster.codecs.DescribeUserDecoder;
 import io.muster.codecs.EventAckDecoder;
 import io.muster.codecs.FindDecoder;
 import io.muster.codecs.InputDecoder;
+import io.muster.codecs.ListFriendsDecoder;
 import io.muster.codecs.LoginAccountDecoder;
 import io.muster.codecs.LoginDecoder;
 import io.muster.codecs.LogoutDecoder;
@@ -55,6 +56,7 @@ public enum FrameKind
             case CheckInDecoder.TEMPLATE_ID -> CHECK_IN;
             case LoginDecoder.TEMPLATE_ID, LoginAccountDecoder.TEMPLATE_ID, ResumeDecoder.TEMPLATE_ID,
                 LogoutDecoder.TEMPLATE_ID -> LOGIN;
+            case ListFriendsDecoder.TEMPLATE_ID -> CALL;
             case PlayerHeartbeatDecoder.TEMPLATE_ID -> HEARTBEAT;
             case FindDecoder.TEMPLATE_ID, DescribeUserDecoder.TEMPLATE_ID, WatchRoomsDecoder.TEMPLATE_ID,
                 UnwatchRoomsDecoder.TEMPLATE_ID -> QUERY;

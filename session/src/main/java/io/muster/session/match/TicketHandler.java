@@ -318,6 +318,20 @@ public final class TicketHandler implements Feature
         onChanged(player, event.eventSeq(), 0);
     }
 
+    /** Offers the ticket of a player again, since each offer has the player's blocks. */
+    public void onBlocksChanged(final Player player)
+    {
+        final OpenTicket ticket = ticketOf(player);
+        if (ticket != null)
+        {
+            for (int i = 0; i < ticket.entryCount; i++)
+            {
+                ticket.entries[i].refreshNs = clock.nanoTime();
+            }
+            update(ticket);
+        }
+    }
+
     /** The master has changed the ticket of a user, or has attached the user. */
     private void onChanged(final Player player, final long ticketEpoch, final long matchId)
     {
@@ -399,7 +413,7 @@ public final class TicketHandler implements Feature
                 publisher.end(ticket);
             }
         }
-        else if (nowNs - ticket.dueNs >= 0 || ticket.proposal != null)
+        else if (!ticket.player.awaitsBlocks && (nowNs - ticket.dueNs >= 0 || ticket.proposal != null))
         {
             end(ticket, router.route(ticket, Math.max(0, nowMs() - ticket.createdMs), nowNs));
         }

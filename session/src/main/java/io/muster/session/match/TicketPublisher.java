@@ -8,6 +8,7 @@ import io.muster.codecs.RefusalCode;
 import io.muster.codecs.TicketState;
 import io.muster.codecs.TicketStatusEncoder;
 import io.muster.codecs.WithdrawTicketEncoder;
+import io.muster.codecs.match.BlockedIds;
 import io.muster.session.backend.Backend;
 import io.muster.session.player.Player;
 import io.muster.session.player.PlayerPublisher;
@@ -31,6 +32,7 @@ final class TicketPublisher
     private static final int ATTEMPTS_MAX = 20;
 
     private final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();
+    private final ExpandableArrayBuffer blocked = new ExpandableArrayBuffer();
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
     private final OfferTicketEncoder offer = new OfferTicketEncoder();
     private final WithdrawTicketEncoder withdraw = new WithdrawTicketEncoder();
@@ -69,7 +71,9 @@ final class TicketPublisher
         {
             party.next().userId(ticket.party.getLong(i));
         }
-        backend.sendPacket(nodeId, buffer, 0, offer.putAttributes(ticket.attributes, 0, ticket.attributeBytes).limit());
+        offer.putAttributes(ticket.attributes, 0, ticket.attributeBytes);
+        backend.sendPacket(nodeId, buffer, 0,
+            offer.putBlocked(blocked, 0, BlockedIds.put(blocked, ticket.player.blocked)).limit());
     }
 
     void withdraw(final int nodeId, final long userId, final long eventSeq, final long queue, final RefusalCode code)

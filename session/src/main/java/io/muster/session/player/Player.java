@@ -26,6 +26,8 @@ public final class Player
     public long accountId;
     /** The accounts that the player has blocked, in ascending order. A change replaces the array. */
     public long[] blocked = NO_BLOCKS;
+    /** True for a moment after the login of an account, until its blocks are loaded. */
+    public boolean awaitsBlocks;
     /** The name of a login until the master has replied; null if the user is proven. */
     public CheckedName name;
     public long clientId;
@@ -148,6 +150,7 @@ public final class Player
         userId = 0;
         accountId = 0;
         blocked = NO_BLOCKS;
+        awaitsBlocks = false;
         clientId = 0;
         partyId = 0;
         guildId = 0;

@@ -3,6 +3,7 @@ package io.muster.session.world;
 import io.muster.codecs.AuthenticateEncoder;
 import io.muster.codecs.BooleanType;
 import io.muster.codecs.CheckNameEncoder;
+import io.muster.codecs.LoadFriendsEncoder;
 import io.muster.codecs.LoginAccountDecoder;
 import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.codecs.PlayerCallEncoder;
@@ -37,6 +38,7 @@ public final class WorldNodes implements Feature
     private final PlayerCallEncoder playerCall = new PlayerCallEncoder();
     private final AuthenticateEncoder authenticate = new AuthenticateEncoder();
     private final CheckNameEncoder checkName = new CheckNameEncoder();
+    private final LoadFriendsEncoder loadFriends = new LoadFriendsEncoder();
     private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[MessageHeaderEncoder.ENCODED_LENGTH +
         PlayerCallEncoder.BLOCK_LENGTH + PlayerCallEncoder.messageHeaderLength() + CALL_BYTES_MAX]);
     private final UnsafeBuffer view = new UnsafeBuffer(0, 0);
@@ -154,6 +156,21 @@ public final class WorldNodes implements Feature
             .nameKeyLow(player.name.keyLow())
             .nodeId(nodeId);
         send(player.name.keyHigh(), login.checks++, checkName.limit());
+    }
+
+    /** Asks for the friends and blocks of a player's account, if there is a world node. */
+    public void loadFriends(final Player player, final long loadId, final long callId, final int attempt)
+    {
+        if (!isEmpty())
+        {
+            loadFriends.wrapAndApplyHeader(buffer, 0, header)
+                .connectionId(player.connectionId() ^ processMask)
+                .accountId(player.accountId)
+                .loadId(loadId)
+                .callId(callId)
+                .nodeId(nodeId);
+            send(player.accountId, attempt, loadFriends.limit());
+        }
     }
 
     void call(final Player player, final int attempt, final DirectBuffer call, final int offset, final int length)

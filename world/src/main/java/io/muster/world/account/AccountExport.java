@@ -5,6 +5,9 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.codecs.Keyword;
 import io.muster.codecs.RefusalCode;
+import io.muster.codecs.world.StoreLimits;
+import io.muster.world.friend.FriendLists;
+import io.muster.world.friend.FriendRefusal;
 import io.muster.world.store.Document;
 import io.muster.world.store.Store;
 
@@ -36,7 +39,15 @@ final class AccountExport
             AccountRefusal.require(state.code() == RefusalCode.NONE, state.code());
             new TreeMap<>(state.balances()).forEach(json.putObject("balances")::put);
             final ArrayNode documents = json.putArray("documents");
-            state.documents().forEach((document) -> write(document, documents.addObject()));
+            state.documents().stream().filter((document) -> document.collection() != StoreLimits.FRIENDS)
+                .forEach((document) -> write(document, documents.addObject()));
+            return new FriendLists(store).toJson(account.id()).exceptionally((error) ->
+            {
+                throw new AccountRefusal(FriendRefusal.codeOf(error));
+            });
+        }).thenCompose((friends) ->
+        {
+            json.set("friends", friends);
             return addLedger(store, account.id(), Long.MAX_VALUE, json.putArray("ledger"));
         }).thenApply((isComplete) -> json.put("isLedgerComplete", isComplete));
     }

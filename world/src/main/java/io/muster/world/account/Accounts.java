@@ -2,6 +2,7 @@ package io.muster.world.account;
 
 import io.muster.codecs.RefusalCode;
 import io.muster.node.status.Counters;
+import io.muster.world.friend.FriendChanges;
 import io.muster.world.link.Outbox;
 import io.muster.world.sql.DatabasePassword;
 import io.muster.world.store.Store;
@@ -53,7 +54,7 @@ public final class Accounts implements AutoCloseable
             settings.url(), DatabasePassword.read("accounts.passwordFile", settings.passwordFile), counters, warnings);
         passwords = new Passwords(settings, database, failures, clock, counters);
         revocations = new Revocations(database, outbox, counters);
-        deletions = new Deletions(database, store, counters);
+        deletions = new Deletions(database, store, new FriendChanges(store, outbox), counters);
         messages = new AccountAdapter(new Logins(settings, database, passwords, providers, clock),
             new AccountCalls(database, passwords, providers, clock), revocations, deletions, outbox,
             new AccountCounters(counters, warnings), new StoredProfiles(database));

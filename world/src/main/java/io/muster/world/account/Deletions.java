@@ -2,6 +2,7 @@ package io.muster.world.account;
 
 import io.muster.codecs.RefusalCode;
 import io.muster.node.status.Counters;
+import io.muster.world.friend.FriendChanges;
 import io.muster.world.sql.Sql;
 import io.muster.world.store.Store;
 import org.agrona.concurrent.status.AtomicCounter;
@@ -13,8 +14,9 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Deletes accounts in three steps, since accounts and documents are in different databases. One transaction removes
- * everything personal from the account and records the deletion. Then the store erases the owner, and then the record
- * is removed. Any node continues a recorded deletion. The id stays, so that it is never used again.
+ * everything personal from the account and records the deletion. Then the account leaves its friends and the store
+ * erases the owner, and then the record is removed. Any node continues a recorded deletion. The id stays, so that it is
+ * never used again.
  */
 final class Deletions
 {
@@ -24,12 +26,14 @@ final class Deletions
     private final Map<Long, CompletableFuture<Void>> running = new ConcurrentHashMap<>();
     private final AccountDatabase database;
     private final Store store;
+    private final FriendChanges friends;
     private final AtomicCounter pending;
 
-    Deletions(final AccountDatabase database, final Store store, final Counters counters)
+    Deletions(final AccountDatabase database, final Store store, final FriendChanges friends, final Counters counters)
     {
         this.database = database;
         this.store = store;
+        this.friends = friends;
         pending = counters.counter("account_deletions_pending", "deleted accounts that the store has not erased yet");
     }
 
@@ -59,7 +63,8 @@ final class Deletions
         {
             return earlier;
         }
-        store.erase(accountId)
+        friends.removeAll(accountId)
+            .thenCompose((ignored) -> store.erase(accountId))
             .thenCompose((ignored) ->
                 database.write((sql) -> sql.update("DELETE FROM account_deletions WHERE account_id = ?", accountId)))
             .whenComplete((ignored, error) ->

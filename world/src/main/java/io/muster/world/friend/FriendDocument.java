@@ -2,16 +2,19 @@ package io.muster.world.friend;
 
 import io.muster.codecs.FriendRelation;
 import io.muster.codecs.RefusalCode;
+import io.muster.codecs.world.FriendLimits;
 import io.muster.codecs.world.StoreLimits;
 import io.muster.world.store.Document;
 import io.muster.world.store.OwnerState;
 
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /** The stored relations of one account, as one read has found them. The methods change this copy only. */
 final class FriendDocument
@@ -100,9 +103,23 @@ final class FriendDocument
         return version;
     }
 
-    int count(final FriendRelation relation)
+    /** True if a further friend or request fits, not counting the relations that are in doubt. */
+    boolean hasRoomFor(final FriendRelation relation)
     {
-        return (int)relations.values().stream().filter(relation::equals).count();
+        return roomFor(relation) > 0;
+    }
+
+    /** True if the relations that are in doubt could decide whether a further friend or request fits. */
+    boolean isRoomInDoubt()
+    {
+        return !doubts.isEmpty() && Stream.of(FriendRelation.FRIEND, FriendRelation.INCOMING, FriendRelation.OUTGOING)
+            .anyMatch((relation) -> roomFor(relation) <= doubts.size());
+    }
+
+    private long roomFor(final FriendRelation relation)
+    {
+        return (relation == FriendRelation.FRIEND ? FriendLimits.FRIENDS_MAX : FriendLimits.REQUESTS_MAX) -
+            relations.values().stream().filter(relation::equals).count();
     }
 
     /** Returns the relations that are not in doubt, with the blocks. */
@@ -111,6 +128,12 @@ final class FriendDocument
         final SortedMap<Long, FriendRelation> listed = new TreeMap<>(relations);
         blocked.forEach((id) -> listed.put(id, FriendRelation.BLOCKED));
         return listed;
+    }
+
+    /** Returns the accounts with which there is a friendship or a request, or may be. */
+    List<Long> related()
+    {
+        return Stream.concat(relations.keySet().stream(), doubts.keySet().stream()).toList();
     }
 
     /** True if this call of the owner's client, or a later call, is stored. */

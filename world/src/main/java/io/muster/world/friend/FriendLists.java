@@ -1,11 +1,14 @@
 package io.muster.world.friend;
 
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.muster.codecs.FriendRelation;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.world.StoreLimits;
 import io.muster.world.store.Store;
 
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -40,6 +43,18 @@ public final class FriendLists
     public CompletableFuture<Map<Long, FriendRelation>> relationsOf(final long accountId)
     {
         return resolve(accountId).thenApply(FriendDocument::listed);
+    }
+
+    /** Returns the relations for operators and exports: objects with {@code id} and {@code relation}. */
+    public CompletableFuture<ArrayNode> toJson(final long accountId)
+    {
+        return relationsOf(accountId).thenApply((relations) ->
+        {
+            final ArrayNode rows = JsonNodeFactory.instance.arrayNode();
+            relations.forEach((id, relation) ->
+                rows.addObject().put("id", id).put("relation", relation.name().toLowerCase(Locale.ROOT)));
+            return rows;
+        });
     }
 
     /** Reads a document, and takes each relation that is in doubt from the other account's document. */

@@ -10,6 +10,7 @@ import io.muster.codecs.WriteResult;
 import io.muster.codecs.world.StoreLimits;
 import io.muster.codecs.world.Writers;
 import io.muster.node.error.ErrorCode;
+import io.muster.world.friend.FriendLists;
 import io.muster.world.store.Change;
 import io.muster.world.store.Document;
 import io.muster.world.store.LedgerEntry;
@@ -81,7 +82,8 @@ record Holdings(Store store)
     ObjectNode documents(final long owner)
     {
         final ObjectNode page = JSON.createObjectNode();
-        page.putArray("items").addAll(read(owner, null).documents().stream().map(Holdings::jsonOf).toList());
+        page.putArray("items").addAll(read(owner, null).documents().stream()
+            .filter((document) -> document.collection() != StoreLimits.FRIENDS).map(Holdings::jsonOf).toList());
         return page;
     }
 
@@ -94,6 +96,11 @@ record Holdings(Store store)
             Arrays.equals(text.getBytes(StandardCharsets.UTF_8), document.contents());
         return isText ? json.put("text", text) :
             json.put("base64", Base64.getEncoder().encodeToString(document.contents()));
+    }
+
+    ObjectNode friends(final long owner)
+    {
+        return JSON.createObjectNode().set("items", await(new FriendLists(store).toJson(owner)));
     }
 
     private OwnerState read(final long owner, final Set<Long> collections)

@@ -10,6 +10,7 @@ public enum WorldCall
     FIND("findAccounts", "POST /v1/accounts/search"),
     SHOW("getAccount", "GET /v1/accounts/{id}"),
     DOCUMENTS("listDocuments", "GET /v1/accounts/{id}/documents"),
+    FRIENDS("listFriends", "GET /v1/accounts/{id}/friends"),
     LEDGER("listLedger", "GET /v1/accounts/{id}/ledger"),
     GRANT("grantAssets", "POST /v1/accounts/{id}/grant"),
     BAN("banAccount", "POST /v1/accounts/{id}/ban"),

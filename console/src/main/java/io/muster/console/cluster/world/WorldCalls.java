@@ -45,7 +45,7 @@ public final class WorldCalls
         final long id = arguments.path("id").asLong();
         return switch (call)
         {
-            case FIND, DOCUMENTS, LEDGER -> worldNodes.ask(page, arguments);
+            case FIND, DOCUMENTS, FRIENDS, LEDGER -> worldNodes.ask(page, arguments);
             case SHOW -> withUser(worldNodes.ask(page, arguments), id);
             case GRANT -> changes.run(call, arguments, requester,
                 () -> worldNodes.ask(page, arguments.deepCopy().put("keyHash", requester.keyHash())));

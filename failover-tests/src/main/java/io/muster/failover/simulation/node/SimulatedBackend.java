@@ -31,7 +31,7 @@ final class SimulatedBackend implements Backend
     private final ForwardingListener listener = new ForwardingListener();
     private final LinkProtocol link;
 
-    /** A pending query about a user. */
+    /** A pending query. @param userId 0 unless the query is about a user. */
     private record UserQuery(long userId, long position, long deadlineNs)
     {
     }
@@ -84,13 +84,14 @@ final class SimulatedBackend implements Backend
         return QUERIES_MAX;
     }
 
-    /** Sends a query to one replica. Players of the simulation only query their own user. */
+    /** Sends a query to one replica. Players query their own user, and the node queries presence. */
     @Override
     public boolean sendQuery(
         final DirectBuffer buffer, final int offset, final int length, final long queryId, final long nowNs)
     {
-        findUser.wrapAndApplyHeader(buffer, offset, header);
-        queries.put(queryId, new UserQuery(findUser.userId(), findUser.position(), nowNs + ANSWER_NS));
+        final boolean isOfUser = header.wrap(buffer, offset).templateId() == FindUserDecoder.TEMPLATE_ID;
+        queries.put(queryId, !isOfUser ? new UserQuery(0, 0, nowNs + ANSWER_NS) : new UserQuery(
+            findUser.wrapAndApplyHeader(buffer, offset, header).userId(), findUser.position(), nowNs + ANSWER_NS));
         final DirectBuffer query = SimulatedNode.copyOf(buffer, offset, length);
         final SimulatedCluster cluster = node.context().cluster();
         final SimulatedMember member = cluster.members().get(node.random().below(SimulatedCluster.MEMBERS));
@@ -107,7 +108,10 @@ final class SimulatedBackend implements Backend
         final UserQuery query = queries.remove(resultHeader.queryId());
         if (query != null)
         {
-            node.context().observer().onQueryResult(query.userId(), query.position(), result);
+            if (query.userId() != 0)
+            {
+                node.context().observer().onQueryResult(query.userId(), query.position(), result);
+            }
             listener.onQueryResult(templateId, result, 0, length);
         }
     }

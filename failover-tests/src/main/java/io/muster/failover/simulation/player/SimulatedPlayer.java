@@ -138,7 +138,7 @@ public final class SimulatedPlayer implements ConnectionListener
     }
 
     /** Logs out, which removes its user. */
-    void logOut()
+    public void logOut()
     {
         frames.writer().logout(connection, play.lastInputSeq());
     }

@@ -4,11 +4,13 @@ import io.muster.failover.simulation.game.LedgerGameType;
 import io.muster.failover.simulation.node.SimulatedGameNode;
 import io.muster.failover.simulation.node.SimulatedNode;
 import io.muster.failover.simulation.node.SimulatedWorldNode;
+import io.muster.failover.simulation.player.SimulatedPlayer;
 import io.muster.failover.simulation.runtime.SeededRandom;
 import io.muster.failover.simulation.world.SimulatedFeature;
 import io.muster.failover.simulation.world.SimulatedWorld;
 import io.muster.game.GameType;
 import io.muster.world.WorldFeatures;
+import io.muster.world.store.MemoryStore;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -152,6 +154,18 @@ public final class StoreFeature implements SimulatedFeature
             return gameNodes.stream().allMatch(SimulatedGameNode::isSpoolEmpty);
         }, "a spool still has writes, " + SETTLE_MAX_MS + " ms after the last fault");
         store.effectOnce.checkComplete();
+    }
+
+    /** Returns the rows of the database, for the invariants of other features. Their futures are complete at once. */
+    public MemoryStore rows()
+    {
+        return store.rows;
+    }
+
+    /** Returns the account of a player, or 0 for a visitor. */
+    public long accountOf(final SimulatedPlayer player)
+    {
+        return players.get(player.index()).accountId;
     }
 
     /** Adds a player for a script, and waits for its login. */

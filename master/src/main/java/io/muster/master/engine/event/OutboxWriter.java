@@ -54,6 +54,12 @@ public final class OutboxWriter
         position = logPosition;
     }
 
+    /** Returns the log position of the entry that is being applied. */
+    public long position()
+    {
+        return position;
+    }
+
     /** Returns the buffer for the next event. */
     public UnsafeBuffer scratch()
     {

@@ -164,6 +164,12 @@ public final class Presences implements Feature
     }
 
     @Override
+    public void onAccountDeleted(final long accountId)
+    {
+        setStatus(accountId, PresenceState.ONLINE);
+    }
+
+    @Override
     public void onUserRemoved(final int user)
     {
         if (slab.count() > 0)

@@ -9,7 +9,9 @@ import io.muster.master.engine.directory.Directories;
 import io.muster.master.engine.directory.GameOffer;
 import io.muster.master.engine.directory.InstanceDirectory;
 import io.muster.master.engine.directory.Node;
+import io.muster.master.engine.directory.UserDirectory;
 import io.muster.master.engine.event.GameEvents;
+import io.muster.master.engine.friend.Blocks;
 import io.muster.master.engine.log.LogClock;
 import io.muster.master.engine.seat.Placement;
 import io.muster.master.engine.seat.SeatAssigner;
@@ -31,18 +33,21 @@ final class MatchPlacer
     private final MatchDirectory matches;
     private final Placement placement;
     private final SeatAssigner seats;
+    private final Blocks blocks;
     private final GameEvents gameEvents;
     private final LogClock clock;
     private int players;
 
     MatchPlacer(final Directories directories, final TicketEpochs tickets, final MatchDirectory matches,
-        final Placement placement, final SeatAssigner seats, final GameEvents gameEvents, final LogClock clock)
+        final Placement placement, final SeatAssigner seats, final Blocks blocks,
+        final GameEvents gameEvents, final LogClock clock)
     {
         this.directories = directories;
         this.tickets = tickets;
         this.matches = matches;
         this.placement = placement;
         this.seats = seats;
+        this.blocks = blocks;
         this.gameEvents = gameEvents;
         this.clock = clock;
     }
@@ -138,7 +143,30 @@ final class MatchPlacer
         // A new version of the queue may have another game.
         return type != instances.type(instance) || !gameNode.isOpen() ||
             instances.seatsTakenCount(instance) + players > instances.seatsMax(instance) ?
-            RefusalCode.BACKFILL_STALE : gameNode.isResponsive() ? RefusalCode.NONE : RefusalCode.GAME_NODES_FULL;
+            RefusalCode.BACKFILL_STALE :
+            gameNode.isResponsive() ? refusalOfBlocks(command.instanceId()) : RefusalCode.GAME_NODES_FULL;
+    }
+
+    /** A match node has the blocks of its tickets, but not those of the players of a running instance. */
+    private RefusalCode refusalOfBlocks(final long instanceId)
+    {
+        final UserDirectory users = directories.users();
+        RefusalCode refusal = RefusalCode.NONE;
+        for (int i = 0; i < players; i++)
+        {
+            int seated = users.firstIn(instanceId);
+            while (seated != UserDirectory.NONE &&
+                (users.isSpectator(seated) || !blocks.has(users.accountId(seated), users.accountId(roster[i]))))
+            {
+                seated = users.nextIn(seated);
+            }
+            if (seated != UserDirectory.NONE)
+            {
+                refused.addLong(users.id(roster[i]));
+                refusal = RefusalCode.FRIEND_BLOCKED;
+            }
+        }
+        return refusal;
     }
 
     private int open(final PlaceMatchDecoder command)

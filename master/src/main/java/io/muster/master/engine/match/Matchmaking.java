@@ -23,6 +23,7 @@ import io.muster.master.engine.directory.Node;
 import io.muster.master.engine.event.Events;
 import io.muster.master.engine.event.OutboxWriter;
 import io.muster.master.engine.feature.Feature;
+import io.muster.master.engine.friend.Blocks;
 import io.muster.master.engine.log.LogClock;
 import io.muster.master.engine.log.RefusalCounts;
 import io.muster.master.engine.match.StoredBytes.BytesPurpose;
@@ -72,6 +73,7 @@ public final class Matchmaking implements Feature
         final Events events,
         final Placement placement,
         final SeatAssigner seats,
+        final Blocks blocks,
         final LogClock clock,
         final LongSupplier resultIds)
     {
@@ -85,7 +87,8 @@ public final class Matchmaking implements Feature
         tickets = new TicketEpochs(directories, queues, storedTickets, events);
         matches = new MatchDirectory(directories, bytes, outboxes, clock);
         results = new ResultLog(directories, outboxes, resultIds);
-        placer = new MatchPlacer(directories, tickets, matches, placement, seats, events.games(), clock);
+        placer = new MatchPlacer(
+            directories, tickets, matches, placement, seats, blocks, events.games(), clock);
     }
 
     @Override

@@ -55,7 +55,7 @@ final class CollectionDirectory
     {
         final long name = command.collection();
         final int bytesMax = command.bytesMax();
-        if (!Keyword.isKeyword(name) || name == StoreLimits.RATINGS ||
+        if (!Keyword.isKeyword(name) || name == StoreLimits.RATINGS || name == StoreLimits.FRIENDS ||
             bytesMax < 0 || bytesMax > StoreLimits.DOCUMENT_BYTES_MAX)
         {
             return RefusalCode.FRAME_MALFORMED;

@@ -1,0 +1,2 @@
+/** Friends, blocks and presence in the simulated world. The simulation's one thread owns everything. */
+package io.muster.failover.simulation.friend;
