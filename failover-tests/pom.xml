@@ -101,6 +101,17 @@
                 </exclusion>
             </exclusions>
         </dependency>
+        <!-- Annotations of Vert.x, without which the compiler warns. A test validates the read API with Vert.x. -->
+        <dependency>
+            <groupId>io.vertx</groupId>
+            <artifactId>vertx-codegen-api</artifactId>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>io.vertx</groupId>
+            <artifactId>vertx-codegen-json</artifactId>
+            <scope>test</scope>
+        </dependency>
     </dependencies>
 
     <build>

@@ -84,3 +84,16 @@ spec:
         - namespaceSelector: { matchLabels: { muster-operators: "true" } }
         - namespaceSelector: { matchLabels: { kubernetes.io/metadata.name: monitoring } }
       ports: [{ port: 20090 }]
+---
+# For the ingress controller or the servers of a web site.
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata: { name: web-sites }
+spec:
+  podSelector:
+    matchLabels: { role: world }
+  policyTypes: [Ingress]
+  ingress:
+    - from:
+        - namespaceSelector: { matchLabels: { muster-web-sites: "true" } }
+      ports: [{ port: 8090 }]

@@ -7,6 +7,8 @@ spec:
   selector: { app: muster, role: world }
   ports:
     - { name: status, port: 8084 }
+    # Closed until the ConfigMap has MUSTER_READ_API_PORT=8090.
+    - { name: read-api, port: 8090 }
 ---
 apiVersion: policy/v1
 kind: PodDisruptionBudget

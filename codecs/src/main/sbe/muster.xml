@@ -2629,7 +2629,7 @@
         <field name="isSpectator" id="4" type="BooleanType" description="TRUE to receive the broadcasts of the game without a seat. The number of the seat is then 254"/>
         <data name="joinData" id="5" type="joinBytes" description="As in Join"/>
     </sbe:message>
-    <sbe:message name="FindRooms" id="440" semanticType="player,session>replica" sinceVersion="5" description="Reads one page of the listed rooms of a game; the result is RoomsFound or Refused">
+    <sbe:message name="FindRooms" id="440" semanticType="player,session,world>replica" sinceVersion="5" description="Reads one page of the listed rooms of a game; the result is RoomsFound or Refused">
         <field name="queryId" id="1" type="int64"/>
         <field name="position" id="2" type="int64" description="This and the next two fields are 0; the session node sets them"/>
         <field name="userId" id="3" type="int64"/>
@@ -2645,7 +2645,7 @@
             <field name="test" id="13" type="ConditionTest"/>
         </group>
     </sbe:message>
-    <sbe:message name="RoomsFound" id="441" semanticType="replica>player,session" sinceVersion="5" description="A page of rooms. It has fewer than roomsMax if they do not fit into one message">
+    <sbe:message name="RoomsFound" id="441" semanticType="replica>player,session,world" sinceVersion="5" description="A page of rooms. It has fewer than roomsMax if they do not fit into one message">
         <field name="queryId" id="1" type="int64"/>
         <field name="position" id="2" type="int64"/>
         <field name="hasMore" id="3" type="BooleanType"/>
@@ -2653,7 +2653,7 @@
             <data name="room" id="5" type="varMessage" description="A whole ListedRoom"/>
         </group>
     </sbe:message>
-    <sbe:message name="ListedRoom" id="442" semanticType="replica>player,session" sinceVersion="5" description="One room of a list. Only sent inside other messages">
+    <sbe:message name="ListedRoom" id="442" semanticType="replica>player,session,world" sinceVersion="5" description="One room of a list. Only sent inside other messages">
         <field name="instanceId" id="1" type="int64"/>
         <field name="spectators" id="2" type="uint16"/>
         <field name="spectatorsMax" id="3" type="uint16"/>

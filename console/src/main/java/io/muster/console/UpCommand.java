@@ -108,6 +108,8 @@ public final class UpCommand implements MusterCommand
         {
             printAdminApi(out);
         }
+        cluster.nodes(ProcessKind.WORLD).stream().findFirst()
+            .ifPresent((node) -> out.println("Read API for web sites: " + node.spec().readApiUrl()));
         out.println("Next: ./muster status, ./muster bots --players 50, ./muster down");
         return 0;
     }

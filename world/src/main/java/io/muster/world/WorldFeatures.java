@@ -109,6 +109,11 @@ public final class WorldFeatures
         };
     }
 
+    DeclaredCollections collections()
+    {
+        return collections;
+    }
+
     /** Handles an event of the master. @return false if no feature knows it. */
     boolean onEvent(final DirectBuffer buffer, final int offset)
     {

@@ -31,6 +31,9 @@ import io.muster.world.operator.AccountPages;
 import io.muster.world.operator.OperatorPages;
 import io.muster.world.operator.StorePages;
 import io.muster.world.store.DatabaseStore;
+import io.muster.world.web.ReadApiServer;
+import io.muster.world.web.ReadApiSettings;
+import io.muster.world.web.ReadSources;
 import org.agrona.ErrorHandler;
 import org.agrona.concurrent.SystemNanoClock;
 
@@ -43,6 +46,7 @@ public final class WorldNode implements Node
     private final LinkSettings link;
     private final WorldSettings world;
     private final AccountSettings accountSettings;
+    private final ReadApiSettings readApi;
 
     public WorldNode(final Settings settings)
     {
@@ -50,6 +54,7 @@ public final class WorldNode implements Node
         link = new LinkSettings(settings, node);
         world = new WorldSettings(settings);
         accountSettings = new AccountSettings(settings);
+        readApi = new ReadApiSettings(settings);
     }
 
     public static void main(final String[] args)
@@ -86,6 +91,12 @@ public final class WorldNode implements Node
                 store.storeId(), accounts.id(), store.locationId() ^ accounts.locationId(), world.replacedStoreId),
             outbox, features, counters);
         resources.add(threads.run(agent));
+        if (readApi.isOn())
+        {
+            resources.add(new ReadApiServer(readApi,
+                new ReadSources(accounts.messages().profiles(), store, features.collections(), outbox.queries()),
+                agent::wasAccepted, counters));
+        }
         final StatusPage page = resources.add(new StatusPage(node.status, counters, agent::isRegistered));
         final OperatorPages commands = new OperatorPages(page, agent::wasAccepted);
         new AccountPages(accounts.operations(), store).addTo(commands);

@@ -15,6 +15,7 @@ import io.muster.console.local.BackgroundCluster;
 import io.muster.console.local.ClusterPlan;
 import io.muster.console.local.LocalCluster;
 import io.muster.console.local.LocalNode;
+import io.muster.console.local.ProcessKind;
 import io.muster.console.report.LeaderTracker;
 import io.muster.console.report.LedgerCheck;
 import io.muster.console.report.StatusLine;
@@ -25,6 +26,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Collectors;
 
 /**
  * The demo: starts a cluster, kills and restarts a world node and the leader, and reports what simulated players
@@ -120,6 +122,8 @@ final class Demo
 
     private void play()
     {
+        print("Read API for web sites: " + cluster.nodes(ProcessKind.WORLD).stream()
+            .map((node) -> node.spec().readApiUrl()).collect(Collectors.joining(" and ")));
         tracker = new LeaderTracker(cluster, cluster.awaitLeader());
         worldKill = new DemoWorldKill(cluster, settings, isSupervised, (event) ->
         {

@@ -190,6 +190,8 @@ final class NodeConfigWriter
     {
         final Map<String, String> lines = nodeLines(spec);
         lines.remove("capture.dir");
+        lines.put("readApi.host", quoted(spec.host()));
+        lines.put("readApi.port", String.valueOf(spec.readApiPort()));
         lines.put("store.url", quoted("sqlite:" + plan.storeFolder().resolve("store.db")));
         lines.put("accounts.url", quoted("sqlite:" + plan.storeFolder().resolve("accounts.db")));
         return lines;

@@ -1,5 +1,7 @@
 package io.muster.console.local;
 
+import io.muster.node.machine.Endpoint;
+
 import java.nio.file.Path;
 import java.util.stream.IntStream;
 
@@ -65,6 +67,18 @@ public record NodeSpec(
     public int tcpPort()
     {
         return firstPort + TCP;
+    }
+
+    /** Returns the port of the read API of a world node, which has no players. */
+    public int readApiPort()
+    {
+        return firstPort + TCP;
+    }
+
+    /** Returns the address of the read API of a world node. */
+    public String readApiUrl()
+    {
+        return "http://" + Endpoint.of(host, readApiPort());
     }
 
     /** Returns the port for players' WebSocket connections to a session node. */

@@ -1,0 +1,93 @@
+package io.muster.world.web;
+
+import io.muster.node.Preflight;
+import io.muster.node.error.CodedException;
+import io.muster.node.status.Counters;
+import io.netty.bootstrap.ServerBootstrap;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelInitializer;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.EventLoopGroup;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.nio.NioIoHandler;
+import io.netty.channel.socket.SocketChannel;
+import io.netty.channel.socket.nio.NioServerSocketChannel;
+import io.netty.handler.codec.http.HttpServerCodec;
+import io.netty.util.concurrent.DefaultThreadFactory;
+
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+
+/** The HTTP server of the read API. It closes a new connection at once if there are too many. */
+public final class ReadApiServer implements AutoCloseable
+{
+    private static final int LINE_BYTES_MAX = 4 << 10;
+    private static final int HEADER_BYTES_MAX = 16 << 10;
+
+    private final Map<Long, Integer> connectionsByNetwork = new HashMap<>();
+    private final ReadApiSettings settings;
+    private final ReadApi api;
+    private final EventLoopGroup loop;
+
+    private int connections;
+
+    /**
+     * Binds the port, and serves requests.
+     *
+     * @param isServing true when the master has accepted the databases of this node.
+     * @throws CodedException PORT_IN_USE, HOST_UNKNOWN or PORT_FORBIDDEN.
+     */
+    public ReadApiServer(
+        final ReadApiSettings settings,
+        final ReadSources sources,
+        final BooleanSupplier isServing,
+        final Counters counters)
+    {
+        Preflight.checkTcpPort(settings.host, settings.port);
+        this.settings = settings;
+        api = new ReadApi(settings, sources, isServing, counters);
+        loop = new MultiThreadIoEventLoopGroup(
+            1, new DefaultThreadFactory("read-api", true), NioIoHandler.newFactory());
+        final ChannelFuture bound = new ServerBootstrap().group(loop).channel(NioServerSocketChannel.class)
+            .childOption(ChannelOption.ALLOW_HALF_CLOSURE, true).childHandler(new ConnectionAcceptor())
+            .bind(settings.host, settings.port).awaitUninterruptibly();
+        if (!bound.isSuccess())
+        {
+            close();
+            throw CodedException.of(bound.cause());
+        }
+    }
+
+    @Override
+    public void close()
+    {
+        loop.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly();
+    }
+
+    private final class ConnectionAcceptor extends ChannelInitializer<SocketChannel>
+    {
+        @Override
+        protected void initChannel(final SocketChannel channel)
+        {
+            final long network = AddressRates.networkOf(channel.remoteAddress().getAddress());
+            final int ofNetwork = connectionsByNetwork.getOrDefault(network, 0);
+            if (connections == settings.connectionsMax ||
+                settings.proxies == 0 && ofNetwork == settings.addressConnectionsMax)
+            {
+                channel.close();
+                return;
+            }
+            connections++;
+            connectionsByNetwork.put(network, ofNetwork + 1);
+            channel.closeFuture().addListener((closed) ->
+            {
+                connections--;
+                connectionsByNetwork.compute(network, (key, count) -> count == 1 ? null : count - 1);
+            });
+            channel.pipeline().addLast(new HttpServerCodec(LINE_BYTES_MAX, HEADER_BYTES_MAX, HEADER_BYTES_MAX),
+                new ReadConnection(api, settings.proxies));
+        }
+    }
+}

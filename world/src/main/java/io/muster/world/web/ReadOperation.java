@@ -1,0 +1,13 @@
+package io.muster.world.web;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.muster.node.error.CodedException;
+
+import java.util.concurrent.CompletableFuture;
+
+/** An operation of the read API. It must not block, and refuses with a {@link CodedException}, at once or later. */
+@FunctionalInterface
+interface ReadOperation
+{
+    CompletableFuture<? extends JsonNode> read(ReadCall call);
+}
