@@ -85,6 +85,8 @@
         <bouncycastle.version>1.87</bouncycastle.version>
         <!-- Checks JWTs, and fetches, caches and rotates the keys of their issuers. -->
         <nimbus.version>10.10</nimbus.version>
+        <!-- The sink for Kinesis: the SDK of AWS, with the HTTP client that needs only the JDK. -->
+        <aws.version>2.59.7</aws.version>
         <!-- The next three are compared with the master by benchmarks, and not part of any node. An indexed Java collection. -->
         <cqengine.version>3.6.0</cqengine.version>
         <!-- An SQL database in memory: indexes, a query planner, prepared statements. -->
@@ -431,6 +433,30 @@
                 <groupId>com.nimbusds</groupId>
                 <artifactId>nimbus-jose-jwt</artifactId>
                 <version>${nimbus.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>software.amazon.awssdk</groupId>
+                <artifactId>kinesis</artifactId>
+                <version>${aws.version}</version>
+                <exclusions>
+                    <exclusion>
+                        <groupId>software.amazon.awssdk</groupId>
+                        <artifactId>apache-client</artifactId>
+                    </exclusion>
+                    <exclusion>
+                        <groupId>software.amazon.awssdk</groupId>
+                        <artifactId>apache5-client</artifactId>
+                    </exclusion>
+                    <exclusion>
+                        <groupId>software.amazon.awssdk</groupId>
+                        <artifactId>netty-nio-client</artifactId>
+                    </exclusion>
+                </exclusions>
+            </dependency>
+            <dependency>
+                <groupId>software.amazon.awssdk</groupId>
+                <artifactId>url-connection-client</artifactId>
+                <version>${aws.version}</version>
             </dependency>
             <dependency>
                 <groupId>io.muster</groupId>

@@ -315,6 +315,14 @@ tests:
         exp_samples: [{labels: '{cluster="bad"}', value: 1}]
   - interval: 1m
     input_series:
+      - {series: 'muster_events_behind_seconds{cluster="good",sink="file"}', values: 290x60}
+      - {series: 'muster_events_behind_seconds{cluster="bad",sink="file"}', values: 310x60}
+    promql_expr_test:
+      - expr: count by (cluster) (ALERTS{alertname="MusterSinkBehind",alertstate="firing",severity="ticket"})
+        eval_time: 45m
+        exp_samples: [{labels: '{cluster="bad"}', value: 1}]
+  - interval: 1m
+    input_series:
       - {series: 'muster_world_accounts_away{cluster="good"}', values: 0x60}
       - {series: 'muster_world_accounts_away{cluster="bad"}', values: 1x60}
     promql_expr_test:

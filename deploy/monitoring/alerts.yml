@@ -225,6 +225,13 @@ groups:
         annotations:
           summary: A database of the store does not reply, so saves wait and loads fail
           runbook: docs/monitoring.md#musterstoreaway
+      - alert: MusterSinkBehind
+        expr: max by (cluster, sink) (muster_events_behind_seconds) > 300
+        for: 1m
+        labels: {severity: ticket}
+        annotations:
+          summary: Events have waited for a sink for more than five minutes
+          runbook: docs/monitoring.md#mustersinkbehind
       - alert: MusterAccountsAway
         expr: max by (cluster) (muster_world_accounts_away) > 0
         for: 30s

@@ -70,6 +70,10 @@
             <type name="length" primitiveType="uint16" maxValue="960"/>
             <type name="varData" length="0" primitiveType="uint8"/>
         </composite>
+        <composite name="eventText" description="The name of a game's event, or its fields as JSON: at most 2,048 characters of ASCII">
+            <type name="length" primitiveType="uint16" maxValue="2048"/>
+            <type name="varData" length="0" primitiveType="uint8" characterEncoding="US-ASCII"/>
+        </composite>
         <composite name="varSecret" description="Opaque bytes that no tool prints">
             <type name="length" primitiveType="uint16"/>
             <type name="varData" length="0" primitiveType="uint8"/>
@@ -2056,6 +2060,7 @@
         <field name="accountsId" id="2" type="int64" description="The same for the database of accounts; 0 while that is away, and the command is repeated later"/>
         <field name="locationId" id="3" type="int64" description="Identifies the machine and the files of SQLite, so that a copy does not pass for the store; 0 for a database server. Equal for all world nodes that are up"/>
         <field name="replacedStoreId" id="4" type="int64" description="The cluster's present store, or its present accounts, if an operator replaces that database; or 0"/>
+        <field name="hasSinks" id="5" type="BooleanType" description="TRUE if the node has a sink for events. The latest offer that is accepted switches the stream"/>
     </sbe:message>
     <sbe:message name="SlotsChanged" id="301" semanticType="master>node" sinceVersion="5" description="The world nodes that serve the 4,096 slots. Each slot belongs to the node with the highest hash of slot and node id. Sent after each change, and after the registration once the cluster has a store">
         <field name="epoch" id="1" type="int64" description="Rises with each change"/>
@@ -2234,6 +2239,74 @@
         <field name="recordId" id="1" type="int64"/>
         <field name="nextId" id="2" type="int64" description="The first FeedRecord that was not sent to the node"/>
         <field name="nodeId" id="3" type="int64"/>
+    </sbe:message>
+
+    <!-- The event stream -->
+    <sbe:message name="StreamRecord" id="694" semanticType="master>master" sinceVersion="5" description="Exists once while the event stream is on">
+        <field name="recordId" id="1" type="int64"/>
+        <field name="lost" id="2" type="int64" description="Events of the master that were dropped and are not announced yet"/>
+    </sbe:message>
+    <sbe:message name="StreamSwitched" id="695" semanticType="master>game" sinceVersion="5" description="Sent after each change, and after the registration if the stream is on">
+        <field name="isOn" id="1" type="BooleanType"/>
+    </sbe:message>
+    <sbe:message name="LoginNoted" id="696" semanticType="master>world" sinceVersion="5" description="An entry of the feed: a player has logged in as a new user">
+        <field name="userId" id="1" type="int64"/>
+        <field name="accountId" id="2" type="int64"/>
+        <field name="nodeId" id="3" type="int32"/>
+    </sbe:message>
+    <sbe:message name="ResultNoted" id="697" semanticType="master>world" sinceVersion="5" description="An entry of the feed: the result of a game. A result of more than 40 players takes several entries">
+        <field name="instanceId" id="1" type="int64"/>
+        <field name="matchId" id="2" type="int64"/>
+        <field name="queue" id="3" type="Keyword"/>
+        <field name="gameType" id="4" type="GameType"/>
+        <field name="playersTotal" id="5" type="int32" description="In all entries of the result"/>
+        <group name="players" id="6" dimensionType="seatGroup">
+            <field name="userId" id="7" type="int64"/>
+            <field name="accountId" id="8" type="int64"/>
+            <field name="seat" id="9" type="uint8" description="255 for a player that has left a room"/>
+            <field name="team" id="10" type="uint8" description="255 in a room"/>
+            <field name="rank" id="11" type="uint8"/>
+        </group>
+    </sbe:message>
+    <sbe:message name="NodeEndNoted" id="698" semanticType="master>world" sinceVersion="5" description="An entry of the feed: a node that emits events is down">
+        <field name="nodeId" id="1" type="int32"/>
+        <field name="kind" id="2" type="NodeKind"/>
+    </sbe:message>
+    <sbe:message name="LossNoted" id="699" semanticType="master>world" sinceVersion="5" description="An entry of the feed: events of the master were dropped, because the feed was full">
+        <field name="events" id="1" type="int64"/>
+    </sbe:message>
+    <sbe:message name="AppendEvents" id="700" semanticType="game>world" sinceVersion="5" description="A batch of the events of games. A node has one batch without a reply, and repeats it. Numbers go to the events, then to the overflowed events and their notice, then to the too long events and their notice">
+        <field name="startMs" id="1" type="int64" description="The epoch time at which the process has started"/>
+        <field name="firstSequence" id="2" type="int64"/>
+        <field name="timeMs" id="3" type="int64"/>
+        <field name="overflowed" id="4" type="int64" description="Events that were dropped since the last batch, because the ring was full"/>
+        <field name="tooLong" id="5" type="int64" description="Events that were dropped since the last batch, because of their length"/>
+        <field name="nodeId" id="6" type="int32"/>
+        <group name="events" id="7" dimensionType="groupSizeEncoding">
+            <data name="message" id="8" type="varMessage" description="An EventRecorded"/>
+        </group>
+    </sbe:message>
+    <sbe:message name="EventRecorded" id="701" semanticType="game>world" sinceVersion="5" description="An event of a game. Only sent inside AppendEvents">
+        <field name="instanceId" id="1" type="int64"/>
+        <field name="tick" id="2" type="int64"/>
+        <field name="timeMs" id="3" type="int64"/>
+        <field name="userId" id="4" type="int64"/>
+        <field name="accountId" id="5" type="int64"/>
+        <field name="gameType" id="6" type="GameType"/>
+        <data name="name" id="7" type="eventText"/>
+        <data name="fields" id="8" type="eventText"/>
+    </sbe:message>
+    <sbe:message name="EventsAppended" id="702" semanticType="world>game" sinceVersion="5" description="The reply to AppendEvents: the store has the batch">
+        <field name="startMs" id="1" type="int64"/>
+        <field name="nextSequence" id="2" type="int64" description="The first number after the batch"/>
+    </sbe:message>
+    <sbe:message name="GameRecorded" id="703" semanticType="game>game" sinceVersion="5" description="During the previous call the game recorded an event">
+        <field name="instanceId" id="1" type="int64"/>
+        <field name="step" id="2" type="int64"/>
+        <field name="tick" id="3" type="int64"/>
+        <field name="userId" id="4" type="int64"/>
+        <data name="name" id="5" type="eventText"/>
+        <data name="fields" id="6" type="eventText" description="Empty if the fields were too long"/>
     </sbe:message>
 
     <!-- Crashes: instances whose games have failed, for operators -->

@@ -775,6 +775,14 @@ paths:
       responses:
         "200": {$ref: "#/components/responses/Record"}
         default: {$ref: "#/components/responses/Problem"}
+  /v1/event-stream:
+    get:
+      operationId: getEventStream
+      summary: The sinks of the event stream, the events that wait for each, and the world node that ships them.
+      x-role: viewer
+      responses:
+        "200": {$ref: "#/components/responses/Record"}
+        default: {$ref: "#/components/responses/Problem"}
   /v1/store/audit:
     get:
       operationId: auditLedger

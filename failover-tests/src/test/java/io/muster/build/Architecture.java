@@ -90,6 +90,7 @@ final class Architecture
             only("java.sql..", "world", "replay", "benchmarks", "failover"),
             only("com.zaxxer..", "world"),
             only("com.couchbase..", "world"),
+            only("software.amazon..", "world"),
             only("com.nimbusds..", "world"),
             only("org.bouncycastle..", "world", "node.tls"),
             only("io.aeron..",

@@ -39,6 +39,16 @@ public final class Rehearsal extends LegacyRehearsal
     {
     }
 
+    /**
+     * An event that the game has recorded for the event stream.
+     *
+     * @param userId of the player, or 0.
+     * @param fields a JSON object; empty if the fields were too long.
+     */
+    public record RecordedEvent(long tick, String name, long userId, String fields)
+    {
+    }
+
     private record Input(int seat, DirectBuffer payload)
     {
     }
@@ -52,6 +62,7 @@ public final class Rehearsal extends LegacyRehearsal
     private final List<Output> outputs = new ArrayList<>();
     private final DirectBuffer[][] states;
     private final DirectBuffer[] broadcastStates = new DirectBuffer[Stage.STATE_KEYS_MAX];
+    private final List<RecordedEvent> recordedEvents = new ArrayList<>();
     private final List<Output> spectatorOutputs = new ArrayList<>();
     private final String[] releaseTexts;
     private String declineText = "";
@@ -406,6 +417,12 @@ public final class Rehearsal extends LegacyRehearsal
         return withHostState(Arrays.copyOf(buffer.byteArray(), length));
     }
 
+    /** Returns the events that the game has passed to {@link Stage#record}, in order. */
+    public List<RecordedEvent> recordedEvents()
+    {
+        return recordedEvents;
+    }
+
     /** Returns the ranks by seat that the game has reported; none before {@link Stage#result(int...)}. */
     public List<Integer> result()
     {
@@ -434,6 +451,7 @@ public final class Rehearsal extends LegacyRehearsal
         other.runner.restore(new UnsafeBuffer(snapshot), 0, snapshot.length);
         other.outputs.clear();
         other.spectatorOutputs.clear();
+        other.recordedEvents.clear();
         System.arraycopy(broadcastStates, 0, other.broadcastStates, 0, broadcastStates.length);
         Arrays.stream(other.states).forEach((keys) -> Arrays.fill(keys, null));
         rethrow(other.runner.failure());
@@ -556,6 +574,13 @@ public final class Rehearsal extends LegacyRehearsal
         {
             resultByUser = IntStream.range(0, ranks.length).boxed()
                 .collect(Collectors.toUnmodifiableMap((i) -> userIds[i], (i) -> ranks[i]));
+        }
+
+        @Override
+        public void onRecorded(final GameEvent event)
+        {
+            recordedEvents.add(
+                new RecordedEvent(currentTick(), event.name(), event.userId(), event.fields().toString()));
         }
 
         @Override

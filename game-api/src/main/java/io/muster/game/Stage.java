@@ -229,6 +229,16 @@ public interface Stage extends LegacyStage
     }
 
     /**
+     * Sends an event to the studio's event stream, and empties the object for its next use. The call never blocks and
+     * allocates nothing. Nothing is sent in a cluster without a sink. If the node cannot keep up, the event is dropped,
+     * and the stream gets a notice of the loss.
+     */
+    default void record(final GameEvent event)
+    {
+        event.clear();
+    }
+
+    /**
      * Ends the game as soon as the calling method returns. {@link Game#terminate()} is the last method called. Players
      * still receive what was sent to them.
      */

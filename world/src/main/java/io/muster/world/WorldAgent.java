@@ -50,6 +50,7 @@ public final class WorldAgent implements Agent, LinkListener
     private boolean isLinked;
     private DatabaseIds offered;
     private long acceptedStoreId;
+    private volatile boolean isShipper;
 
     /**
      * @param backendOf creates the backend for the listener of its link.
@@ -79,6 +80,12 @@ public final class WorldAgent implements Agent, LinkListener
         return counters.registered.get() != 0;
     }
 
+    /** True while this node is the one that ships the event stream. Any thread may call this. */
+    public boolean isShipper()
+    {
+        return isShipper;
+    }
+
     /** True once the master has accepted the store, also while the link is down. Any thread may call this. */
     public boolean wasAccepted()
     {
@@ -104,7 +111,8 @@ public final class WorldAgent implements Agent, LinkListener
         offered = ids;
         outbox.command((buffer, encoder) -> new OfferStoreEncoder().wrapAndApplyHeader(buffer, 0, encoder)
             .storeId(ids.storeId()).accountsId(ids.accountsId()).locationId(ids.locationId())
-            .replacedStoreId(ids.replacedStoreId()).limit());
+            .replacedStoreId(ids.replacedStoreId())
+            .hasSinks(features.hasSinks() ? BooleanType.TRUE : BooleanType.FALSE).limit());
         return 1;
     }
 
@@ -140,6 +148,7 @@ public final class WorldAgent implements Agent, LinkListener
         }
         isLinked = false;
         offered = null;
+        isShipper = false;
         counters.registered.setRelease(0);
         counters.draining.setRelease(0);
         counters.slots.setRelease(0);
@@ -195,6 +204,7 @@ public final class WorldAgent implements Agent, LinkListener
     {
         acceptedStoreId = event.storeId();
         slots.on(event);
+        isShipper = slots.nodeOf(0, 0) == nodeId;
         counters.slots.setRelease(slots.slotsOf(nodeId));
         counters.slotEpoch.setRelease(slots.epoch());
         counters.registered.setRelease(1);

@@ -1,6 +1,7 @@
 package io.muster.world;
 
 import io.muster.codecs.AccountRevokedDecoder;
+import io.muster.codecs.AppendEventsDecoder;
 import io.muster.codecs.AuthenticateDecoder;
 import io.muster.codecs.ChangeFriendDecoder;
 import io.muster.codecs.ChangePasswordDecoder;
@@ -15,13 +16,17 @@ import io.muster.codecs.LinkCredentialDecoder;
 import io.muster.codecs.ListDocumentsDecoder;
 import io.muster.codecs.LoadFriendsDecoder;
 import io.muster.codecs.LogOutEverywhereDecoder;
+import io.muster.codecs.LoginNotedDecoder;
+import io.muster.codecs.LossNotedDecoder;
 import io.muster.codecs.MessageHeaderDecoder;
+import io.muster.codecs.NodeEndNotedDecoder;
 import io.muster.codecs.PlayerCallDecoder;
 import io.muster.codecs.ReadBalancesDecoder;
 import io.muster.codecs.ReadDocumentDecoder;
 import io.muster.codecs.ReadOwnerDecoder;
 import io.muster.codecs.ReadProfilesDecoder;
 import io.muster.codecs.RefusalCode;
+import io.muster.codecs.ResultNotedDecoder;
 import io.muster.codecs.UnlinkCredentialDecoder;
 import io.muster.codecs.WriteDocumentDecoder;
 import io.muster.codecs.WriteOwnerDecoder;
@@ -40,6 +45,8 @@ import io.muster.world.link.Outbox;
 import io.muster.world.profile.ProfileCalls;
 import io.muster.world.store.Store;
 import io.muster.world.stream.EventPublisher;
+import io.muster.world.stream.GameEvents;
+import io.muster.world.stream.MasterEvents;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -61,6 +68,8 @@ public final class WorldFeatures
     private final Outbox outbox;
     private final AccountMessages accounts;
     private final EventPublisher events;
+    private final MasterEvents masterEvents;
+    private final GameEvents gameEvents;
     private final FeedReader feed;
     private final NodeRequests nodeRequests;
     private final PlayerReads playerReads;
@@ -85,12 +94,20 @@ public final class WorldFeatures
         this.outbox = outbox;
         this.accounts = accounts;
         this.events = events;
+        masterEvents = new MasterEvents(events);
+        gameEvents = new GameEvents(events, outbox);
         feed = new FeedReader(this::onFeed, events::stored, outbox);
         nodeRequests = new NodeRequests(store, outbox);
         playerReads = new PlayerReads(store, outbox, collections);
         playerWrites = new PlayerWrites(store, outbox, collections);
         friends = new FriendCalls(store, accounts.profiles(), outbox);
         profiles = new ProfileCalls(accounts.profiles(), outbox);
+    }
+
+    /** True if the node has a sink for events. */
+    boolean hasSinks()
+    {
+        return events.isOn();
     }
 
     /** Continues what waits for a time or for another thread. @return work done. */
@@ -105,6 +122,14 @@ public final class WorldFeatures
         final DirectBuffer message = entry.message();
         return switch (FrameSchema.templateId(message, 0))
         {
+            case LoginNotedDecoder.TEMPLATE_ID ->
+                masterEvents.on(entry, new LoginNotedDecoder().wrapAndApplyHeader(message, 0, header));
+            case ResultNotedDecoder.TEMPLATE_ID ->
+                masterEvents.on(entry, new ResultNotedDecoder().wrapAndApplyHeader(message, 0, header));
+            case NodeEndNotedDecoder.TEMPLATE_ID ->
+                masterEvents.on(entry, new NodeEndNotedDecoder().wrapAndApplyHeader(message, 0, header));
+            case LossNotedDecoder.TEMPLATE_ID ->
+                masterEvents.on(entry, new LossNotedDecoder().wrapAndApplyHeader(message, 0, header));
             default -> CompletableFuture.completedFuture(null);
         };
     }
@@ -142,6 +167,8 @@ public final class WorldFeatures
                 nodeRequests.on(new WriteOwnerDecoder().wrapAndApplyHeader(buffer, offset, header));
             case ReadOwnerDecoder.TEMPLATE_ID ->
                 nodeRequests.on(new ReadOwnerDecoder().wrapAndApplyHeader(buffer, offset, header));
+            case AppendEventsDecoder.TEMPLATE_ID ->
+                gameEvents.on(new AppendEventsDecoder().wrapAndApplyHeader(buffer, offset, header));
             case AuthenticateDecoder.TEMPLATE_ID ->
                 accounts.on(new AuthenticateDecoder().wrapAndApplyHeader(buffer, offset, header));
             case CheckNameDecoder.TEMPLATE_ID ->

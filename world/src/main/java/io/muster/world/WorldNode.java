@@ -30,7 +30,11 @@ import io.muster.world.link.Outbox;
 import io.muster.world.operator.AccountPages;
 import io.muster.world.operator.OperatorPages;
 import io.muster.world.operator.StorePages;
+import io.muster.world.operator.StreamPages;
 import io.muster.world.store.DatabaseStore;
+import io.muster.world.stream.EventPublisher;
+import io.muster.world.stream.SinkThreads;
+import io.muster.world.stream.StreamSettings;
 import io.muster.world.web.ReadApiServer;
 import io.muster.world.web.ReadApiSettings;
 import io.muster.world.web.ReadSources;
@@ -47,6 +51,7 @@ public final class WorldNode implements Node
     private final WorldSettings world;
     private final AccountSettings accountSettings;
     private final ReadApiSettings readApi;
+    private final StreamSettings streamSettings;
 
     public WorldNode(final Settings settings)
     {
@@ -55,6 +60,7 @@ public final class WorldNode implements Node
         world = new WorldSettings(settings);
         accountSettings = new AccountSettings(settings);
         readApi = new ReadApiSettings(settings);
+        streamSettings = new StreamSettings(settings);
     }
 
     public static void main(final String[] args)
@@ -69,8 +75,9 @@ public final class WorldNode implements Node
         final String playEndpoint = Endpoint.of(node.host, Preflight.resolveUdpPort(node.host, node.playPort));
         final NodeRegistration registration = new NodeRegistration(SlotTable.SLOTS, eventEndpoint, playEndpoint,
             new NodeRegistration.WorldPart());
-        final DatabaseStore store = resources.add(
-            new DatabaseStore(world.store(), System::currentTimeMillis, counters, WorldNode::warn, onFailure));
+        final SinkThreads stream = new SinkThreads(streamSettings, node.nodeId, System::currentTimeMillis);
+        final DatabaseStore store = resources.add(new DatabaseStore(
+            world.store(), stream.outlets(), System::currentTimeMillis, counters, WorldNode::warn, onFailure));
         final NodeThreads threads = resources.add(NodeThreads.launch(node,
             resources.add(new PeerAuthentication(node, counters, WorldNode::warn)), onFailure));
         resources.add(AeronLauncher.watchDriver(node.aeronDir, onFailure));
@@ -78,10 +85,11 @@ public final class WorldNode implements Node
         resources.add(threads.run(aeron.conductorAgentInvoker(), aeron));
         store.awaitFirstAttempt();
         final Outbox outbox = new Outbox(threads::wake);
+        final EventPublisher events = resources.add(stream).connect(store, threads::wake, WorldNode::warn);
         final Accounts accounts = resources.add(
             new Accounts(accountSettings, store, outbox, counters, System::currentTimeMillis, WorldNode::warn))
             .start(onFailure);
-        final WorldFeatures features = new WorldFeatures(outbox, store, accounts.messages());
+        final WorldFeatures features = new WorldFeatures(outbox, store, accounts.messages(), events);
         final WorldAgent agent = new WorldAgent(node.nodeId, SystemNanoClock.INSTANCE,
             (listener) -> new AeronWorldBackend(
                 new MasterLink(link, aeron, registration, listener, counters, Capture.DISABLED.createRing()),
@@ -97,11 +105,15 @@ public final class WorldNode implements Node
                 new ReadSources(accounts.messages().profiles(), store, features.collections(), outbox.queries()),
                 agent::wasAccepted, counters));
         }
+        resources.add(stream::awaitStored);
+        stream.start(agent::isShipper, onFailure);
         final StatusPage page = resources.add(new StatusPage(node.status, counters, agent::isRegistered));
         final OperatorPages commands = new OperatorPages(page, agent::wasAccepted);
-        new AccountPages(accounts.operations(), store).addTo(commands);
+        new AccountPages(accounts.operations(), store, events).addTo(commands);
         new StorePages(store, accounts::isAway).addTo(commands);
+        new StreamPages(stream).addTo(commands);
         page.settings(node.all::describe).node(new NodeMetrics(node, threads.watch())).metrics(store::writeTo)
+            .metrics(stream::writeTo)
             .probes(new NodeProbes(threads.watch(), counters, new Load("slots", Long.MAX_VALUE),
                 () -> problemOf(store, agent)))
             .start();

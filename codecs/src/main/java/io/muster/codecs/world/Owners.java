@@ -32,6 +32,12 @@ public final class Owners
         return of(GUILD, guildId);
     }
 
+    /** Returns the id of the guild that an owner stands for, or 0 for another kind of owner. */
+    public static long guildIdOf(final long owner)
+    {
+        return owner >>> KIND_SHIFT == GUILD ? owner & KEY_MASK : 0;
+    }
+
     /** Returns the owner of one season of a leaderboard. @param board any number that identifies the board. */
     public static long ofBoard(final long board, final long season)
     {

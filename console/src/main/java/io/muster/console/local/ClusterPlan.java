@@ -179,7 +179,7 @@ public final class ClusterPlan
         return jars.isEmpty() ? this : with(ProcessKind.GAME, "game.jars", NodeConfigWriter.quoted(jars));
     }
 
-    /** Enables capture on all nodes that have it, each in a directory of its name. */
+    /** Enables capture on all nodes that have it, each in a directory of its name, and the files of events. */
     public ClusterPlan capturing()
     {
         isCapturing = true;

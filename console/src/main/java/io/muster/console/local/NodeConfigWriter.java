@@ -37,7 +37,7 @@ final class NodeConfigWriter
     /** The settings that are written here and may be changed. */
     private static final Set<String> DEFAULTS = Set.of("node.mtu", "node.threads", "session.playerHost",
         "session.drainSettle", "session.connectionsMax", "session.addressConnectionsMax", "match.queueDir",
-        "store.url", "accounts.url");
+        "events.file.dir", "store.url", "accounts.url");
 
     private static final int SECRET_BYTES = 32;
 
@@ -194,6 +194,10 @@ final class NodeConfigWriter
         lines.put("readApi.port", String.valueOf(spec.readApiPort()));
         lines.put("store.url", quoted("sqlite:" + plan.storeFolder().resolve("store.db")));
         lines.put("accounts.url", quoted("sqlite:" + plan.storeFolder().resolve("accounts.db")));
+        if (plan.isCapturing())
+        {
+            lines.put("events.file.dir", quoted(plan.data().resolve("events").toString()));
+        }
         return lines;
     }
 

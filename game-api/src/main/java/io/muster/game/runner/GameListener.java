@@ -1,5 +1,6 @@
 package io.muster.game.runner;
 
+import io.muster.game.GameEvent;
 import io.muster.game.WriteOutcome;
 import org.agrona.DirectBuffer;
 
@@ -29,6 +30,11 @@ public interface GameListener
 
     /** The game has given a reason for declining a player or a spectator. */
     default void onDeclined(final String text)
+    {
+    }
+
+    /** The game has recorded an event, which is valid during the call only. */
+    default void onRecorded(final GameEvent event)
     {
     }
 

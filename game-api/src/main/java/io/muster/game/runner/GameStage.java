@@ -1,6 +1,7 @@
 package io.muster.game.runner;
 
 import io.muster.game.Change;
+import io.muster.game.GameEvent;
 import io.muster.game.GameParameters;
 import io.muster.game.GameRandom;
 import io.muster.game.GameType;
@@ -368,6 +369,13 @@ final class GameStage implements Stage
     private static int betterRank(final int first, final int second)
     {
         return first == 0 || second == 0 ? first + second : Math.min(first, second);
+    }
+
+    @Override
+    public void record(final GameEvent event)
+    {
+        listener.onRecorded(event);
+        event.clear();
     }
 
     @Override

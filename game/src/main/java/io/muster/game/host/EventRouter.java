@@ -12,10 +12,12 @@ import io.muster.codecs.RefusalCode;
 import io.muster.codecs.SlotsChangedDecoder;
 import io.muster.codecs.StartInstanceDecoder;
 import io.muster.codecs.StopInstanceDecoder;
+import io.muster.codecs.StreamSwitchedDecoder;
 import io.muster.codecs.VacateSeatDecoder;
 import io.muster.game.dispatch.WorkerHandle;
 import io.muster.game.dispatch.WorkerPool;
 import io.muster.game.store.StoreChannel;
+import io.muster.game.stream.EventSender;
 import io.muster.node.link.LinkListener;
 import org.agrona.DirectBuffer;
 
@@ -32,10 +34,13 @@ final class EventRouter implements LinkListener
     private final NodeGoneDecoder nodeGone = new NodeGoneDecoder();
     private final NodeDrainingDecoder nodeDraining = new NodeDrainingDecoder();
 
+    private final SlotsChangedDecoder slotsChanged = new SlotsChangedDecoder();
+    private final StreamSwitchedDecoder streamSwitched = new StreamSwitchedDecoder();
     private final WorkerPool workers;
     private final WorkerWatchdog watchdog;
     private final PlayPort players;
     private final StoreChannel store;
+    private final EventSender events;
     private final AgentCommands commands;
     private final HostCounters counters;
 
@@ -50,6 +55,7 @@ final class EventRouter implements LinkListener
         this.watchdog = watchdog;
         players = environment.players();
         store = environment.store();
+        events = environment.events();
         this.commands = commands;
         this.counters = counters;
     }
@@ -98,7 +104,10 @@ final class EventRouter implements LinkListener
             {
                 commands.onSlotsChanged();
                 store.receive(buffer, offset, length);
+                events.on(slotsChanged.wrapAndApplyHeader(buffer, offset, header));
             }
+            case StreamSwitchedDecoder.TEMPLATE_ID ->
+                events.on(streamSwitched.wrapAndApplyHeader(buffer, offset, header));
             default -> counters.eventsUnknown.increment();
         }
     }

@@ -5,6 +5,7 @@ import io.muster.game.dispatch.WorkerHandle;
 import io.muster.game.dispatch.WorkerPool;
 import io.muster.game.instance.MasterPublisher;
 import io.muster.game.store.StoreChannel;
+import io.muster.game.stream.EventSender;
 import io.muster.game.worker.WorkerChannel;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
@@ -41,6 +42,7 @@ public final class GameAgent implements Agent
     private final PlayPort players;
     private final MasterPort master;
     private final StoreChannel store;
+    private final EventSender events;
     private final ControlledMessageHandler toMaster = this::onCommand;
     private final MessageHandler toPlayers = this::onPacket;
     /** The worker whose commands are being read. */
@@ -63,7 +65,8 @@ public final class GameAgent implements Agent
         commands = new AgentCommands(types, settings.instancesMax, new CrashSender(environment.reports()::nextCrash));
         watchdog = new WorkerWatchdog(workers, commands, counters, environment, settings);
         store = environment.store();
-        packets = new PacketRouter(workers, store, counters);
+        events = environment.events();
+        packets = new PacketRouter(workers, store, events, counters);
         players = environment.players();
         master = environment.linkOf().apply(new EventRouter(workers, watchdog, environment, commands, counters));
     }
@@ -98,11 +101,16 @@ public final class GameAgent implements Agent
         {
             commands.acceptInstances(false);
             commands.send(master);
-            return master.poll(nowNs) + players.poll(packets, PACKET_LIMIT) + store.sendPackets(toPlayers);
+            return master.poll(nowNs) + players.poll(packets, PACKET_LIMIT) + sendToWorld(nowNs);
         }
         watchdog.check(nowNs);
         return sendCommands(nowNs) + workers.sendWaiting() + master.poll(nowNs) +
-            players.poll(packets, PACKET_LIMIT) + sendPackets() + store.sendPackets(toPlayers);
+            players.poll(packets, PACKET_LIMIT) + sendPackets() + sendToWorld(nowNs);
+    }
+
+    private int sendToWorld(final long nowNs)
+    {
+        return store.sendPackets(toPlayers) + events.poll(nowNs, toPlayers);
     }
 
     private int sendCommands(final long nowNs)
@@ -120,7 +128,7 @@ public final class GameAgent implements Agent
         return sent;
     }
 
-    /** Returns the number of instances. After the last instance, waiting writes count as one for a bounded time. */
+    /** Returns the number of instances. Then waiting writes and events count as one instance, for a bounded time. */
     private int leftToDrain(final long nowNs)
     {
         if (workers.instances() > 0 || !isDraining())
@@ -128,7 +136,7 @@ public final class GameAgent implements Agent
             spoolWaitEndNs = nowNs + SPOOL_WAIT_NS;
             return workers.instances();
         }
-        return store.isSettled() || nowNs - spoolWaitEndNs >= 0 ? 0 : 1;
+        return store.isSettled() && events.isSettled() || nowNs - spoolWaitEndNs >= 0 ? 0 : 1;
     }
 
     private Action onCommand(

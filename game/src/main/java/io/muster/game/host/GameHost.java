@@ -37,7 +37,8 @@ public final class GameHost implements AutoCloseable
             channels.add(channel);
             workers.add(new WorkerAgent(i, clock, channel, types, new InstanceHost(settings.limits,
                 channel.commands(), channel.toPlayers(), environment.journals().get(),
-                new StoreClient(environment.store(), i), counted, environment.reports()),
+                new StoreClient(environment.store(), i), environment.events().newRecorder(), counted,
+                environment.reports()),
                 environment.loader(), counters));
         }
         agent = new GameAgent(clock, channels, types, settings, environment, new HostCounters(counters, counted));

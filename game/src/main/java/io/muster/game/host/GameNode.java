@@ -12,6 +12,7 @@ import io.muster.game.spool.SpoolDirectory;
 import io.muster.game.store.SpoolThread;
 import io.muster.game.store.StoreEnvironment;
 import io.muster.game.store.StorePages;
+import io.muster.game.stream.EventSender;
 import io.muster.game.worker.WorkerAgent;
 import io.muster.node.AeronLauncher;
 import io.muster.node.Node;
@@ -91,6 +92,7 @@ public final class GameNode implements Node
         final CrashQueue crashes = new CrashQueue(SystemNanoClock.INSTANCE, captureSettings.dir, game.jars);
         final HostLog log = new HostLog(System.err, game.dumpDir, "game-" + node.nodeId, crashes);
         final LoaderThreads loaders = resources.add(new LoaderThreads(game.loaders, game.instancesMax));
+        final EventSender events = new EventSender(node.nodeId, game.eventRingBytes, SystemEpochClock.INSTANCE);
         final HostEnvironment environment = new HostEnvironment(
             (listener) -> MasterPort.of(
                 new MasterLink(link, aeron, registration, listener, counters, capture.createRing())),
@@ -98,6 +100,7 @@ public final class GameNode implements Node
             loaders,
             () -> new Journal(capture.createRing(), captureSettings.stateIntervalNs),
             spool.channel(),
+            events,
             log);
         final GameHost host =
             new GameHost(game, gameTypes.types(), SystemNanoClock.INSTANCE, counters, environment);
@@ -107,6 +110,7 @@ public final class GameNode implements Node
 
         // These close in the reverse order: games save as they end, and the game agent still carries their writes.
         resources.add(threads.run(host.agent()));
+        resources.add(events::awaitSettled);
         resources.add(spool::awaitSettled);
         host.workers().forEach(
             (worker) -> resources.runAbandonable(worker, threads.idleStrategy(worker::timerNs), onFailure));
@@ -119,6 +123,8 @@ public final class GameNode implements Node
             .text("game_types", gameTypes::names).text("game_seats", gameTypes::seats)
             .text("slowest_instances", ticks::status)
             .metrics((text) -> text.metric("muster_game_instances_limit", "game.instancesMax").add(game.instancesMax))
+            .metrics((text) -> text.metric("muster_game_events_lost_total", "events of games that were dropped")
+                .add(events.lostCount()))
             .start();
         return "game " + node.nodeId + " play=" + playEndpoint + " types=" + gameTypes.names();
     }

@@ -20,6 +20,7 @@ public final class GameSettings
     public final int instancesMax;
     public final int controlRingBytes;
     public final int packetRingBytes;
+    public final int eventRingBytes;
     public final int loaders;
     public final long stuckMaxNs;
     /** Directory for thread dumps of stuck workers. */
@@ -56,6 +57,8 @@ public final class GameSettings
         packetRingBytes = (int)settings.bytes("game.packetRing", "4m", "64k", "256m",
             "each worker's ring buffers to and from players; a power of two");
 
+        eventRingBytes = (int)settings.bytes("game.eventRing", "8m", "64k", "256m",
+            "events of games that wait for a world node; further events are dropped; a power of two");
         loaders = settings.count("game.loaders", 4, 1, 64, "threads that load games");
         stuckMaxNs = settings.durationNs(
             "game.stuckMax", "30s", "3s", "24h", "the instances of a stuck worker are ended after this time");
@@ -68,6 +71,7 @@ public final class GameSettings
 
         settings.require(Integer.bitCount(controlRingBytes) == 1, "game.controlRing is a power of two");
         settings.require(Integer.bitCount(packetRingBytes) == 1, "game.packetRing is a power of two");
+        settings.require(Integer.bitCount(eventRingBytes) == 1, "game.eventRing is a power of two");
         final OutputLimits outputs = new OutputLimits(outputBytesMax, Math.min(outputBytesMax, detachedOutputBytesMax),
             bufferBytesMax == 0 ? Runtime.getRuntime().maxMemory() / 4 : bufferBytesMax);
         limits = new InstanceLimits(instancesMax, inputsMax, outputs, resendNs, lingerNs, REPLY_INTERVAL_NS);

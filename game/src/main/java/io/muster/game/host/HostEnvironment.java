@@ -3,6 +3,7 @@ package io.muster.game.host;
 import io.muster.game.journal.Journal;
 import io.muster.game.report.HostListener;
 import io.muster.game.store.StoreChannel;
+import io.muster.game.stream.EventSender;
 import io.muster.node.link.LinkListener;
 
 import java.util.concurrent.Executor;
@@ -17,6 +18,7 @@ import java.util.function.Supplier;
  * @param loader   loads games on a thread that may block.
  * @param journals creates the journal of one worker.
  * @param store    the connection to the spool's thread.
+ * @param events   the sender of the events that games record.
  * @param reports  receives events that an operator must know.
  */
 public record HostEnvironment(
@@ -25,8 +27,11 @@ public record HostEnvironment(
     Executor loader,
     Supplier<Journal> journals,
     StoreChannel store,
+    EventSender events,
     HostListener reports)
 {
+    private static final int EVENT_RING_BYTES = 64 << 10;
+
     /** Creates the environment of a host without a store. */
     public HostEnvironment(
         final Function<LinkListener, MasterPort> linkOf,
@@ -35,6 +40,7 @@ public record HostEnvironment(
         final Supplier<Journal> journals,
         final HostListener reports)
     {
-        this(linkOf, players, loader, journals, new StoreChannel(), reports);
+        this(linkOf, players, loader, journals, new StoreChannel(), new EventSender(0, EVENT_RING_BYTES, () -> 0),
+            reports);
     }
 }

@@ -3,6 +3,7 @@ package io.muster.game.host;
 import io.aeron.logbuffer.FragmentHandler;
 import io.aeron.logbuffer.Header;
 import io.muster.codecs.AttachSeatDecoder;
+import io.muster.codecs.EventsAppendedDecoder;
 import io.muster.codecs.FlushSeatDecoder;
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.RefusalCode;
@@ -11,6 +12,7 @@ import io.muster.codecs.frame.Flow;
 import io.muster.codecs.frame.FrameSchema;
 import io.muster.game.dispatch.WorkerPool;
 import io.muster.game.store.StoreChannel;
+import io.muster.game.stream.EventSender;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.Int2IntHashMap;
 
@@ -38,15 +40,19 @@ final class PacketRouter implements FragmentHandler
     private final AttachSeatDecoder attachSeat = new AttachSeatDecoder();
     private final FlushSeatDecoder flushSeat = new FlushSeatDecoder();
 
+    private final EventsAppendedDecoder eventsAppended = new EventsAppendedDecoder();
     private final Int2IntHashMap nodeByStream = new Int2IntHashMap(STREAMS_MAX * 2, 0.55f, NODE_UNKNOWN);
     private final WorkerPool workers;
     private final StoreChannel store;
+    private final EventSender events;
     private final HostCounters counters;
 
-    PacketRouter(final WorkerPool workers, final StoreChannel store, final HostCounters counters)
+    PacketRouter(
+        final WorkerPool workers, final StoreChannel store, final EventSender events, final HostCounters counters)
     {
         this.workers = workers;
         this.store = store;
+        this.events = events;
         this.counters = counters;
     }
 
@@ -82,13 +88,17 @@ final class PacketRouter implements FragmentHandler
 
     private void onOtherPacket(final DirectBuffer buffer, final int offset, final int length)
     {
-        if (FRAMES.check(FROM_WORLD, buffer, offset, length) == RefusalCode.NONE)
+        if (FRAMES.check(FROM_WORLD, buffer, offset, length) != RefusalCode.NONE)
         {
-            store.receive(buffer, offset, length);
+            counters.packetsMalformed.increment();
+        }
+        else if (FrameSchema.templateId(buffer, offset) == EventsAppendedDecoder.TEMPLATE_ID)
+        {
+            events.on(eventsAppended.wrapAndApplyHeader(buffer, offset, header));
         }
         else
         {
-            counters.packetsMalformed.increment();
+            store.receive(buffer, offset, length);
         }
     }
 

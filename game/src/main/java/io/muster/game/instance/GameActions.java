@@ -1,5 +1,6 @@
 package io.muster.game.instance;
 
+import io.muster.game.GameEvent;
 import io.muster.game.LeaveReason;
 import io.muster.game.WriteOutcome;
 import io.muster.game.journal.JournaledGame;
@@ -16,6 +17,7 @@ final class GameActions implements GameListener
 {
     final GameRunner runner;
     private final long id;
+    private final String gameType;
     private final JournaledGame game;
     private final Seats seats;
     private final SeatClosing closing;
@@ -35,6 +37,7 @@ final class GameActions implements GameListener
         final InstanceHost host)
     {
         this.id = id;
+        gameType = setup.type().name();
         this.game = game;
         this.seats = seats;
         this.closing = closing;
@@ -138,6 +141,13 @@ final class GameActions implements GameListener
     public void onDeclined(final String text)
     {
         game.recordDecline(text);
+    }
+
+    @Override
+    public void onRecorded(final GameEvent event)
+    {
+        game.recordStreamEvent(event);
+        host.events().record(id, gameType, runner.stage().tick(), event);
     }
 
     @Override

@@ -5,6 +5,7 @@ import io.muster.game.output.BufferBudget;
 import io.muster.game.output.BufferPool;
 import io.muster.game.store.StoreChannel;
 import io.muster.game.store.StoreClient;
+import io.muster.game.stream.EventRecorder;
 import org.agrona.ErrorHandler;
 import org.agrona.concurrent.ringbuffer.RingBuffer;
 
@@ -20,6 +21,7 @@ public record InstanceHost(
     PlayPublisher players,
     Journal journal,
     StoreClient store,
+    EventRecorder events,
     InstanceCounters counters,
     ErrorHandler failures)
 {
@@ -33,14 +35,16 @@ public record InstanceHost(
         final RingBuffer toPlayers,
         final Journal journal,
         final StoreClient store,
+        final EventRecorder events,
         final InstanceCounters counters,
         final ErrorHandler failures)
     {
         this(limits, new BufferPool(new BufferBudget(counters.bufferBytes, limits.outputs().nodeBytesMax())),
-            new MasterPublisher(commands), new PlayPublisher(toPlayers, counters), journal, store, counters, failures);
+            new MasterPublisher(commands), new PlayPublisher(toPlayers, counters), journal, store, events, counters,
+            failures);
     }
 
-    /** Creates the context of a worker without a store. */
+    /** Creates the context of a worker without a store and without an event stream. */
     public InstanceHost(
         final InstanceLimits limits,
         final RingBuffer commands,
@@ -49,6 +53,7 @@ public record InstanceHost(
         final InstanceCounters counters,
         final ErrorHandler failures)
     {
-        this(limits, commands, toPlayers, journal, new StoreClient(new StoreChannel(), 0), counters, failures);
+        this(limits, commands, toPlayers, journal, new StoreClient(new StoreChannel(), 0), EventRecorder.OFF, counters,
+            failures);
     }
 }

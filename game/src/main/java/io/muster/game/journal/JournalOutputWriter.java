@@ -3,12 +3,14 @@ package io.muster.game.journal;
 import io.muster.codecs.GameDeclinedEncoder;
 import io.muster.codecs.GameEndedEncoder;
 import io.muster.codecs.GameRankedEncoder;
+import io.muster.codecs.GameRecordedEncoder;
 import io.muster.codecs.GameReleasedEncoder;
 import io.muster.codecs.GameSaidEncoder;
 import io.muster.codecs.GameStateSentEncoder;
 import io.muster.codecs.GameThrewEncoder;
 import io.muster.codecs.GameWroteEncoder;
 import io.muster.codecs.MessageHeaderEncoder;
+import io.muster.game.GameEvent;
 import io.muster.game.WriteOutcome;
 import io.muster.game.runner.GameWrite;
 import io.muster.node.capture.CaptureRing;
@@ -29,6 +31,7 @@ final class JournalOutputWriter
     private final GameReleasedEncoder released = new GameReleasedEncoder();
     private final GameDeclinedEncoder declined = new GameDeclinedEncoder();
     private final GameRankedEncoder ranked = new GameRankedEncoder();
+    private final GameRecordedEncoder eventRecorded = new GameRecordedEncoder();
     private final GameEndedEncoder ended = new GameEndedEncoder();
     private final GameThrewEncoder threw = new GameThrewEncoder();
     private final CaptureRing capture;
@@ -131,6 +134,20 @@ final class JournalOutputWriter
             {
                 entries.next().userId(i < userIds.length ? userIds[i] : 0).rank((short)ranks[i]);
             }
+            capture.commit();
+        }
+    }
+
+    void recorded(final JournalCursor cursor, final GameEvent event)
+    {
+        final int index = cursor.claim(capture, GameRecordedEncoder.BLOCK_LENGTH +
+            GameRecordedEncoder.nameHeaderLength() + event.name().length() +
+            GameRecordedEncoder.fieldsHeaderLength() + event.fields().length());
+        if (index > 0)
+        {
+            eventRecorded.wrapAndApplyHeader(capture.buffer(), index, header)
+                .instanceId(cursor.instanceId).step(cursor.step).tick(cursor.tick)
+                .userId(event.userId()).name(event.name()).fields(event.fields());
             capture.commit();
         }
     }

@@ -7,6 +7,7 @@ import io.muster.codecs.GameEndedDecoder;
 import io.muster.codecs.GameJoinedDecoder;
 import io.muster.codecs.GameLoadedDecoder;
 import io.muster.codecs.GameRankedDecoder;
+import io.muster.codecs.GameRecordedDecoder;
 import io.muster.codecs.GameReleasedDecoder;
 import io.muster.codecs.GameSaidDecoder;
 import io.muster.codecs.GameStateDecoder;
@@ -42,6 +43,7 @@ public final class JournalReplay
     private final GameStateSentDecoder stateSent = new GameStateSentDecoder();
     private final GameReleasedDecoder released = new GameReleasedDecoder();
     private final GameDeclinedDecoder declined = new GameDeclinedDecoder();
+    private final GameRecordedDecoder recorded = new GameRecordedDecoder();
     private final GameRankedDecoder ranked = new GameRankedDecoder();
     private final GameThrewDecoder threw = new GameThrewDecoder();
     private final GameStateDecoder state = new GameStateDecoder();
@@ -153,6 +155,7 @@ public final class JournalReplay
         return templateId == GameSaidDecoder.TEMPLATE_ID || templateId == GameStateSentDecoder.TEMPLATE_ID ||
             templateId == GameReleasedDecoder.TEMPLATE_ID || templateId == GameEndedDecoder.TEMPLATE_ID ||
             templateId == GameThrewDecoder.TEMPLATE_ID || templateId == GameWroteDecoder.TEMPLATE_ID ||
+            templateId == GameRecordedDecoder.TEMPLATE_ID ||
             templateId == GameDeclinedDecoder.TEMPLATE_ID || templateId == GameRankedDecoder.TEMPLATE_ID;
     }
 
@@ -182,6 +185,8 @@ public final class JournalReplay
                 output(outputs.compareDeclined(declined.wrapAndApplyHeader(buffer, offset, header).text()));
             case GameRankedDecoder.TEMPLATE_ID ->
                 output(outputs.compareResult(ranked.wrapAndApplyHeader(buffer, offset, header)));
+            case GameRecordedDecoder.TEMPLATE_ID ->
+                output(outputs.compareRecorded(recorded.wrapAndApplyHeader(buffer, offset, header)));
             case GameEndedDecoder.TEMPLATE_ID -> output(outputs.compareEnded());
             case GameThrewDecoder.TEMPLATE_ID -> on(threw.wrapAndApplyHeader(buffer, offset, header));
             case GameStateDecoder.TEMPLATE_ID -> on(state.wrapAndApplyHeader(buffer, offset, header));

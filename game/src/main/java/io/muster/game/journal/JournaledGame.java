@@ -1,6 +1,7 @@
 package io.muster.game.journal;
 
 import io.muster.game.Game;
+import io.muster.game.GameEvent;
 import io.muster.game.LeaveReason;
 import io.muster.game.Player;
 import io.muster.game.Stage;
@@ -81,6 +82,12 @@ public final class JournaledGame implements WrappingGame
     public void recordResult(final long[] userIds, final int[] ranks)
     {
         journal.outputs.ranked(cursor, userIds, ranks);
+    }
+
+    /** Records an event of the game for the event stream. */
+    public void recordStreamEvent(final GameEvent event)
+    {
+        journal.outputs.recorded(cursor, event);
     }
 
     /** Records that the game has ended. */

@@ -1,7 +1,9 @@
 package io.muster.game.journal;
 
 import io.muster.codecs.GameRankedDecoder;
+import io.muster.codecs.GameRecordedDecoder;
 import io.muster.codecs.GameStateDecoder;
+import io.muster.game.GameEvent;
 import io.muster.game.WriteOutcome;
 import io.muster.game.runner.GameListener;
 import io.muster.game.runner.GameWrite;
@@ -23,7 +25,7 @@ final class OutputVerifier implements GameListener
 {
     private enum Kind
     {
-        EVENT, STATE, RELEASED, DECLINED, RESULT, ENDED, WRITE
+        EVENT, STATE, RELEASED, DECLINED, RECORDED, RESULT, ENDED, WRITE
     }
 
     /** @param detail compared as a whole: a write, the text of a release or a refusal, or the ranks of a result. */
@@ -60,6 +62,7 @@ final class OutputVerifier implements GameListener
                 case STATE -> "a state of " + payload.capacity() + " bytes with key " + key + " to " + to;
                 case RELEASED -> "the release of " + to + ("".equals(detail) ? "" : " with \"" + detail + '"');
                 case DECLINED -> "a refusal with \"" + detail + '"';
+                case RECORDED -> "the recorded event " + detail;
                 case RESULT -> "the result " + detail;
                 case ENDED -> "the end of the game";
                 case WRITE -> detail.toString();
@@ -77,7 +80,7 @@ final class OutputVerifier implements GameListener
     /**
      * Prepares for the calls of an instance.
      *
-     * @param version of the journal's schema. Before version 5 a journal has no results.
+     * @param version of the journal's schema. Before version 5 a journal has neither results nor recorded events.
      */
     void start(final int newSeatsMax, final int version)
     {
@@ -134,6 +137,16 @@ final class OutputVerifier implements GameListener
     private static String rankOf(final long userId, final int rank)
     {
         return (userId == 0 ? "" : "user " + userId + ": ") + rank;
+    }
+
+    String compareRecorded(final GameRecordedDecoder message)
+    {
+        return compare(recorded(message.name(), message.userId(), message.fields()));
+    }
+
+    private static Output recorded(final String name, final long userId, final CharSequence fields)
+    {
+        return new Output(Kind.RECORDED, 0, name + (userId == 0 ? " " : " of user " + userId + " ") + fields);
     }
 
     String compareEnded()
@@ -232,6 +245,15 @@ final class OutputVerifier implements GameListener
         {
             outputs.add(new Output(Kind.RESULT, 0,
                 IntStream.range(0, ranks.length).mapToObj((i) -> rankOf(userIds[i], ranks[i])).toList().toString()));
+        }
+    }
+
+    @Override
+    public void onRecorded(final GameEvent event)
+    {
+        if (comparesResults)
+        {
+            outputs.add(recorded(event.name(), event.userId(), event.fields()));
         }
     }
 

@@ -5,6 +5,7 @@ import io.muster.codecs.samples.ArenaStateEncoder;
 import io.muster.codecs.samples.MessageHeaderEncoder;
 import io.muster.game.Attribute;
 import io.muster.game.Game;
+import io.muster.game.GameEvent;
 import io.muster.game.GameType;
 import io.muster.game.LeaveReason;
 import io.muster.game.Player;
@@ -100,6 +101,7 @@ public final class Arena implements Game
     private static final int SMALL_SEATS_MAX = 8;
     private static final int SNAPSHOT_SEAT_BYTES = 8 + 4 + 4 + 1;
 
+    private final GameEvent walked = new GameEvent("walked");
     private final SampleInput move = new SampleInput(ArenaMoveDecoder.TEMPLATE_ID, ArenaMoveDecoder.BLOCK_LENGTH);
     private final ArenaMoveDecoder moveDecoder = new ArenaMoveDecoder();
     private final MessageHeaderEncoder headerEncoder = new MessageHeaderEncoder();
@@ -168,6 +170,7 @@ public final class Arena implements Game
             if (moves[seat] % MOVES_PER_COIN == 0)
             {
                 Coins.grant(stage, seat, 1, "moves");
+                stage.record(walked.by(stage.player(seat)).with("moves", moves[seat]));
             }
         }
     }

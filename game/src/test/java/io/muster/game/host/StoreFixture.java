@@ -18,6 +18,7 @@ import io.muster.game.spool.FaultyDisk;
 import io.muster.game.store.StoreAgent;
 import io.muster.game.store.StoreChannel;
 import io.muster.game.store.StoreEnvironment;
+import io.muster.game.stream.EventSender;
 import io.muster.game.worker.MessageSummary;
 import io.muster.game.worker.ScriptedGame;
 import io.muster.game.worker.TestMessages;
@@ -75,7 +76,8 @@ final class StoreFixture implements MasterPort
         final List<GameType> types = List.of(new SavingGame.Type("saving", false, games),
             new SavingGame.Type("members", true, games), new ScriptedGame.Type());
         host = new GameHost(settings, types, clock, counters, new HostEnvironment(
-            this::join, network, Runnable::run, Journal::off, channel, new RecordingHostListener()));
+            this::join, network, Runnable::run, Journal::off, channel, new EventSender(1, 1 << 16, () -> 0),
+            new RecordingHostListener()));
         link.onRegistered(1_000);
         if (storeId != 0)
         {

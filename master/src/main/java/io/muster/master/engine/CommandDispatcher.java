@@ -51,6 +51,7 @@ import io.muster.master.engine.feed.Feed;
 import io.muster.master.engine.friend.Friends;
 import io.muster.master.engine.match.Matchmaking;
 import io.muster.master.engine.moderation.Mutes;
+import io.muster.master.engine.stream.StreamEvents;
 import io.muster.master.engine.world.World;
 import org.agrona.DirectBuffer;
 
@@ -106,6 +107,7 @@ final class CommandDispatcher
     private final Crashes crashes;
     private final Friends friends;
     private final Feed feed;
+    private final StreamEvents stream;
 
     CommandDispatcher(
         final NodeCommands nodes,
@@ -118,6 +120,7 @@ final class CommandDispatcher
         final Crashes crashes,
         final Friends friends,
         final Feed feed,
+        final StreamEvents stream,
         final World world)
     {
         this.nodes = nodes;
@@ -131,6 +134,7 @@ final class CommandDispatcher
         this.crashes = crashes;
         this.friends = friends;
         this.feed = feed;
+        this.stream = stream;
     }
 
     /** Applies a command that {@link CommandBatchReader} has checked, from a node that is up and may send it. */
@@ -189,7 +193,7 @@ final class CommandDispatcher
                 matchmaking.on(storeTicket.wrapAndApplyHeader(buffer, offset, header));
             case ReportResultDecoder.TEMPLATE_ID ->
                 matchmaking.on(from, reportResult.wrapAndApplyHeader(buffer, offset, header));
-            case OfferStoreDecoder.TEMPLATE_ID -> world.on(from, offerStore.wrapAndApplyHeader(buffer, offset, header));
+            case OfferStoreDecoder.TEMPLATE_ID -> on(from, offerStore.wrapAndApplyHeader(buffer, offset, header));
             case DeclareCollectionDecoder.TEMPLATE_ID ->
                 world.on(declareCollection.wrapAndApplyHeader(buffer, offset, header));
             case RevokeAccountDecoder.TEMPLATE_ID ->
@@ -213,6 +217,12 @@ final class CommandDispatcher
                 // The schema may have commands that this build does not apply. An exception would crash every replica.
             }
         }
+    }
+
+    private void on(final Node from, final OfferStoreDecoder offer)
+    {
+        world.on(from, offer);
+        stream.on(from, offer);
     }
 
     /** A command of an older version has a negative accountId. A key names its user, whether visitor or not. */

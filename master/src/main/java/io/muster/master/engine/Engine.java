@@ -57,6 +57,8 @@ import io.muster.master.engine.snapshot.SnapshotException;
 import io.muster.master.engine.snapshot.SnapshotReader;
 import io.muster.master.engine.snapshot.SnapshotSink;
 import io.muster.master.engine.snapshot.SnapshotWriter;
+import io.muster.master.engine.stream.ResultEvents;
+import io.muster.master.engine.stream.StreamEvents;
 import io.muster.master.engine.table.Table;
 import io.muster.master.engine.table.Tables;
 import io.muster.master.engine.world.StoreDirectory;
@@ -129,6 +131,7 @@ public final class Engine
         final Placement placement = new Placement(directories, operations);
         store = new StoreDirectory(directories.tables(), clock);
         final Feed feed = new Feed(directories, store, events, clock);
+        final StreamEvents stream = new StreamEvents(directories, events.outboxes(), feed);
         final Mutes mutes = new Mutes(directories, events, feed, clock);
         final SeatAssigner seats = new SeatAssigner(directories, operations, events, features, clock, store::nextFence);
         final RoomCodes codes = new RoomCodes(directories, clock);
@@ -145,15 +148,15 @@ public final class Engine
         operationCommands = new OperationCommands(operations, drains, clock, directories.settings().level(),
             (kind, target, id) -> kind == OperationKind.KICK ? users.kick(target, id) : games.close(target, id));
 
-        final Matchmaking matchmaking =
-            new Matchmaking(directories, events, placement, seats, blocks, clock, store::nextFence);
+        final Matchmaking matchmaking = new Matchmaking(directories, events, placement, seats, blocks, clock,
+            store::nextFence, new ResultEvents(directories, stream, feed));
         final World world = new World(directories, store, events, nodeCommands, users, features, clock);
 
         final RequestDispatcher requests = new RequestDispatcher(
             directories, events, friends, new SeatRequests(directories, events, placement, seats, codes, clock));
         final CommandDispatcher commands = new CommandDispatcher(nodeCommands, users, requests, games,
             new DescriptionCommands(directories, nodeCommands, features), mutes, matchmaking,
-            new Crashes(directories, clock), friends, feed, world);
+            new Crashes(directories, clock), friends, feed, stream, world);
         links = new LinkReceiver(
             directories, new Incarnations(clock, directories.settings()), roles, commands, nodeCommands, events);
         settingsCommands = new SettingsCommands(directories, clock);
@@ -180,7 +183,8 @@ public final class Engine
             blocks,
             presences,
             presenceChanges,
-            feed);
+            feed,
+            stream);
     }
 
     /**

@@ -474,7 +474,8 @@ public final class BatchBuilder
         final long storeId, final long accountsId, final long locationId, final long replacedId)
     {
         return add(new OfferStoreEncoder().wrapAndApplyHeader(buffer, room(), header).storeId(storeId)
-            .accountsId(accountsId).locationId(locationId).replacedStoreId(replacedId).encodedLength());
+            .accountsId(accountsId).locationId(locationId).replacedStoreId(replacedId).hasSinks(BooleanType.FALSE)
+            .encodedLength());
     }
 
     /** Adds the declaration of a public collection that only games write. */

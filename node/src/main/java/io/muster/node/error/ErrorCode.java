@@ -110,6 +110,8 @@ public enum ErrorCode
         "check store.url and accounts.url, and the privileges of the user"),
     STORE_AWAY(505, ErrorCode.SYSTEM, "a database of the store cannot be reached",
         "./muster store status names the shard; repeat the command when the database is back"),
+    SINK_AWAY(1000, ErrorCode.SYSTEM, "a sink of the event stream does not take events, which wait in the store",
+        "./muster events names the reason; the world nodes retry by themselves"),
     SHARD_REFUSED(506, ErrorCode.REFUSED, "a database cannot become a shard of the store",
         "name an empty database of the same kind as the first shard"),
     STORE_NOT_COPIED(570, ErrorCode.SYSTEM, "the SQLite databases cannot be copied into a backup, or are damaged",

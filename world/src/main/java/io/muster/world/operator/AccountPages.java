@@ -11,6 +11,8 @@ import io.muster.world.account.Account;
 import io.muster.world.account.AccountOperations;
 import io.muster.world.account.AccountState;
 import io.muster.world.store.Store;
+import io.muster.world.stream.EventPublisher;
+import io.muster.world.stream.EventType;
 
 import java.security.SecureRandom;
 import java.util.HexFormat;
@@ -26,9 +28,11 @@ public final class AccountPages
 
     private final AccountOperations accounts;
     private final Holdings holdings;
+    private final EventPublisher events;
 
-    public AccountPages(final AccountOperations accounts, final Store store)
+    public AccountPages(final AccountOperations accounts, final Store store, final EventPublisher events)
     {
+        this.events = events;
         this.accounts = accounts;
         holdings = new Holdings(store);
     }
@@ -42,7 +46,7 @@ public final class AccountPages
         pages.add("/accounts/ledger", (arguments) -> holdings.ledger(livingId(arguments), arguments));
         pages.add("/accounts/grant", (arguments) -> holdings.grant(livingId(arguments), arguments));
         pages.add("/accounts/ban", this::ban);
-        pages.add("/accounts/unban", (arguments) -> changed(accounts.unban(idOf(arguments)), "unbanned"));
+        pages.add("/accounts/unban", this::unban);
         pages.add("/accounts/logout", (arguments) -> changed(accounts.logOut(idOf(arguments)), "logged out"));
         pages.add("/accounts/password", this::resetPassword);
         pages.add("/accounts/delete", this::delete);
@@ -80,12 +84,25 @@ public final class AccountPages
         }
         try
         {
-            return changed(accounts.ban(idOf(arguments), reason, arguments.path("untilMs").asLong()), "banned");
+            final long id = idOf(arguments);
+            final long untilMs = arguments.path("untilMs").asLong();
+            final CompletableFuture<Account> ban = accounts.ban(id, reason, untilMs);
+            ban.thenRun(() ->
+                events.emit(EventType.ACCOUNT_BANNED, "account/" + id, id, reason, EventType.unlessZero(untilMs)));
+            return changed(ban, "banned");
         }
         catch (final IllegalArgumentException ex)
         {
             throw ErrorCode.OPTION_INVALID.exception(ex.getMessage(), ex);
         }
+    }
+
+    private ObjectNode unban(final JsonNode arguments)
+    {
+        final long id = idOf(arguments);
+        final CompletableFuture<Account> unban = accounts.unban(id);
+        unban.thenRun(() -> events.emit(EventType.ACCOUNT_UNBANNED, "account/" + id, id));
+        return changed(unban, "unbanned");
     }
 
     /** The node draws the password, so that no password is part of a command line or of a request. */

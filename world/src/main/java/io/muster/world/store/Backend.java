@@ -22,6 +22,9 @@ interface Backend extends AutoCloseable
     {
     }
 
+    /** Returns the events in this database that wait for their sinks. */
+    EventQueue events();
+
     /** Returns the number of threads that should write at the same time. */
     int writers();
 

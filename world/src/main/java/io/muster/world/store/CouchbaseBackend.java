@@ -33,13 +33,21 @@ final class CouchbaseBackend implements Backend
         Executors.newFixedThreadPool(READS_MAX, (task) -> Shard.daemon("store-couchbase-read", task));
     private final DatabaseUrl url;
     private final CouchbaseBucket bucket;
+    private final CouchbaseEventQueue events;
 
     private volatile long id;
 
-    CouchbaseBackend(final DatabaseUrl url, final String password)
+    CouchbaseBackend(final DatabaseUrl url, final String password, final EventOutlets outlets)
     {
         this.url = url;
         bucket = new CouchbaseBucket(url, password);
+        events = new CouchbaseEventQueue(bucket, outlets);
+    }
+
+    @Override
+    public EventQueue events()
+    {
+        return events;
     }
 
     /** Only the first success creates the store, so a bucket that is flushed later does not become an empty store. */
@@ -139,7 +147,7 @@ final class CouchbaseBackend implements Backend
         {
             if (!hasFailed.get())
             {
-                new CouchbaseOwner(bucket, operation).run();
+                new CouchbaseOwner(bucket, events, operation).run();
             }
         }
         catch (final RuntimeException ex)

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.world.sql.DatabaseException;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -30,11 +31,15 @@ final class CouchbaseOwner
 
     /** Lost compare-and-sets after which the operation fails as in an outage, and its sender repeats it. */
     private static final int ATTEMPTS_MAX = 64;
+    private static final String UNQUEUED = "unqueued";
     private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
     private final Map<String, CouchbaseList> lists = new TreeMap<>();
     private final CouchbaseBucket bucket;
+    private final CouchbaseEventQueue events;
     private final Operation<?> operation;
+    /** The events of ledger entries that may not be in the queues yet. They are committed with their entries. */
+    private final List<String> unqueued = new ArrayList<>();
 
     private OwnerRows rows;
     private long cas;
@@ -44,8 +49,9 @@ final class CouchbaseOwner
     private boolean hasCopiedEntries;
     private long firstPageCopied = Long.MAX_VALUE;
 
-    CouchbaseOwner(final CouchbaseBucket bucket, final Operation<?> operation)
+    CouchbaseOwner(final CouchbaseBucket bucket, final CouchbaseEventQueue events, final Operation<?> operation)
     {
+        this.events = events;
         this.bucket = bucket;
         this.operation = operation;
     }
@@ -63,12 +69,34 @@ final class CouchbaseOwner
                     removePages();
                     removeListEntries();
                 }
+                queueEvents();
                 return;
             }
             LockSupport.parkNanos(ThreadLocalRandom.current().nextLong(attempt * PAUSE_NS));
         }
         throw new DatabaseException(
             DatabaseException.Failure.CONTENDED, "other nodes keep changing owner " + operation.owner, null);
+    }
+
+    /** A write is confirmed only after this step, so its repeat finishes the step after a crash. */
+    private void queueEvents()
+    {
+        if (unqueued.isEmpty() || !operation.kind.isWrite() || events.outlets.sinks().isEmpty())
+        {
+            return;
+        }
+        events.append(unqueued, operation.nowMs);
+        final CouchbaseBucket.Versioned stored = bucket.get(ownerKey());
+        // If another write is in between, that write queues these events again, and removes them.
+        if (stored.json() instanceof ObjectNode json && unqueued.equals(unqueuedOf(json)))
+        {
+            bucket.set(ownerKey(), stored.cas(), json.without(UNQUEUED));
+        }
+    }
+
+    private static List<String> unqueuedOf(final JsonNode json)
+    {
+        return json == null ? List.of() : json.path(UNQUEUED).valueStream().map(JsonNode::asText).toList();
     }
 
     private void load()
@@ -79,6 +107,8 @@ final class CouchbaseOwner
         rows = json == null ? new OwnerRows() : OwnerJson.rowsOf(json);
         pages = json == null ? 0 : json.required("pages").asLong();
         hasMovedMarks = json != null && json.required("hasMovedMarks").asBoolean();
+        unqueued.clear();
+        unqueued.addAll(unqueuedOf(json));
         lists.clear();
         if (json != null)
         {
@@ -149,6 +179,8 @@ final class CouchbaseOwner
         rows.merge(changes);
         final ObjectNode json = OwnerJson.of(rows).put("pages", pages).put("hasMovedMarks", hasMovedMarks);
         lists.forEach((name, list) -> json.withObjectProperty("lists").set(name, list.toJson()));
+        unqueued.addAll(events.outlets.eventsOf(operation.owner, changes.entries()));
+        unqueued.forEach((event) -> json.withArrayProperty(UNQUEUED).add(event));
         return bucket.set(ownerKey(), cas, json);
     }
 

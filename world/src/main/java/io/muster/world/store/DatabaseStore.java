@@ -34,6 +34,7 @@ public final class DatabaseStore implements Store
     private final Router router = new Router(shards);
     private final CompletableFuture<Void> opened = new CompletableFuture<>();
     private final StoreSettings settings;
+    private final EventOutlets outlets;
     private final StoreLog log;
     private final AtomicCounter shardsAway;
     private final ErrorHandler onFailure;
@@ -53,13 +54,27 @@ public final class DatabaseStore implements Store
         final Consumer<String> lines,
         final ErrorHandler onFailure)
     {
+        this(settings, EventOutlets.NONE, clock, counters, lines, onFailure);
+    }
+
+    /** Creates a store that also queues events. */
+    public DatabaseStore(
+        final StoreSettings settings,
+        final EventOutlets outlets,
+        final EpochClock clock,
+        final Counters counters,
+        final Consumer<String> lines,
+        final ErrorHandler onFailure)
+    {
         this.settings = settings;
+        this.outlets = outlets;
         this.clock = clock;
         this.onFailure = onFailure;
         shardsAway = counters.counter("store_away", "shards of the store that this node cannot use");
         log = new StoreLog(lines, settings.slowAfterMs());
-        startShard(0, settings.url(), isCouchbase() ? new CouchbaseBackend(settings.url(), settings.password()) :
-            new SqlBackend(settings.url(), settings.password(), 0, 0));
+        startShard(0, settings.url(), isCouchbase() ?
+            new CouchbaseBackend(settings.url(), settings.password(), outlets) :
+            new SqlBackend(settings.url(), settings.password(), 0, 0, outlets));
     }
 
     private boolean isCouchbase()
@@ -120,7 +135,7 @@ public final class DatabaseStore implements Store
             {
                 final ShardRow row = rows.get(number - 1);
                 final DatabaseUrl url = settings.url().resolve(row.url());
-                startShard(number, url, new SqlBackend(url, settings.password(), number, row.id()));
+                startShard(number, url, new SqlBackend(url, settings.password(), number, row.id(), outlets));
             }
         }
     }
@@ -205,6 +220,23 @@ public final class DatabaseStore implements Store
     public CompletableFuture<Void> erase(final long owner)
     {
         return router.submit(new EraseOperation(owner));
+    }
+
+    /** Appends events to the queues of the first shard. Blocks. @throws DatabaseException if that shard is away. */
+    public void appendEvents(final List<String> events)
+    {
+        if (shards.get(0).availability() != Shard.Availability.UP)
+        {
+            throw new DatabaseException(DatabaseException.Failure.AWAY, settings.url() + " is away", null);
+        }
+        shards.get(0).backend.events().append(events, clock.time());
+    }
+
+    /** Returns the queues of events of the shards that are up. */
+    public List<EventQueue> eventQueues()
+    {
+        return shards.all().stream().filter((shard) -> shard.availability() == Shard.Availability.UP)
+            .map((shard) -> shard.backend.events()).toList();
     }
 
     /**

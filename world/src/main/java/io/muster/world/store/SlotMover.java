@@ -133,6 +133,7 @@ final class SlotMover
             {
                 copy(source, "store_owners", missing, sql);
                 StoreSchema.OWNED_TABLES.forEach((table) -> copy(source, table, missing, sql));
+                source.database.read((from) -> SqlEventQueue.copy(from, missing, sql));
                 sql.update("UPDATE store_slots SET shard = ? WHERE " + StoreSchema.slotIn(missing), target.number);
                 SqlBackend.advanceRevision(sql);
             }
@@ -191,6 +192,7 @@ final class SlotMover
             {
                 sql.update("DELETE FROM " + table + " WHERE " + StoreSchema.ownersIn(slots));
             }
+            sql.update("DELETE FROM store_events WHERE " + StoreSchema.ownersIn(slots));
             sql.update("DELETE FROM store_owners WHERE " + StoreSchema.slotIn(slots));
             sql.update("UPDATE store_slots SET is_leaving = FALSE WHERE " + StoreSchema.slotIn(slots));
             SqlBackend.advanceRevision(sql);

@@ -8,6 +8,7 @@ import io.muster.world.sql.SqlDatabase;
 
 import java.nio.file.Files;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,18 +24,28 @@ final class SqlBackend implements Backend
     final int number;
 
     private final boolean isSqlite;
+    private final SqlEventQueue events;
 
     /** The random id of this database; that of the first shard is the id of the store. */
     private volatile long id;
     private boolean isMigrated;
 
     /** @param id from the list of shards; 0 for the first shard. */
-    SqlBackend(final DatabaseUrl url, final String password, final int number, final long id)
+    SqlBackend(
+        final DatabaseUrl url, final String password, final int number, final long id, final EventOutlets outlets)
     {
         this.number = number;
         this.id = id;
         isSqlite = url.product() == DatabaseUrl.Product.SQLITE;
-        database = new SqlDatabase(url, password, writers() + Shard.READERS + SPARE_CONNECTIONS);
+        database = new SqlDatabase(url, password, writers() + Shard.READERS + SPARE_CONNECTIONS +
+            2 * outlets.sinks().size());
+        events = new SqlEventQueue(database, outlets);
+    }
+
+    @Override
+    public EventQueue events()
+    {
+        return events;
     }
 
     @Override
@@ -100,16 +111,18 @@ final class SqlBackend implements Backend
             final List<Operation<?>> here = keepThoseAtHome(sql, group, isWrite);
             final Map<Long, OwnerRows> rows = new GroupLoader(sql).load(here, isWrite);
             final GroupSaver saver = new GroupSaver();
+            final List<Object[]> eventRows = new ArrayList<>();
             for (final Operation<?> operation : here)
             {
                 final OwnerChanges changes = operation.apply(rows.get(operation.owner));
                 if (changes != null)
                 {
                     saver.add(operation.owner, changes);
+                    eventRows.addAll(events.rowsOf(operation.owner, changes.entries(), operation.nowMs));
                 }
             }
             saver.save(sql);
-            return null;
+            return SqlEventQueue.insert(sql, eventRows);
         };
         if (isWrite)
         {

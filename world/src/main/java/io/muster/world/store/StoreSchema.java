@@ -12,7 +12,8 @@ import java.util.stream.Collectors;
 /** The tables of a shard. {@code docs/store.md} describes their columns. */
 final class StoreSchema
 {
-    static final Schema SCHEMA = new Schema("store", List.of(StoreSchema::createTables, StoreSchema::createLists));
+    static final Schema SCHEMA =
+        new Schema("store", List.of(StoreSchema::createTables, StoreSchema::createLists, SqlEventQueue::createTable));
     /** The tables with rows of an owner, beside {@code store_owners}. */
     static final List<String> OWNED_TABLES = List.of(
         "store_documents", "store_balances", "store_ledger", "store_marks", "store_lists", "store_list_entries");

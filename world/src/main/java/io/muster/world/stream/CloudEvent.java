@@ -19,6 +19,14 @@ record CloudEvent(String source, long sequence, long timeMs, EventType type, Str
     /** The sequence is a text that must sort like the number. */
     private static final int SEQUENCE_DIGITS = 19;
 
+    /** Returns the notice of the lost events that had the numbers just before the notice's own. */
+    static CloudEvent ofGap(
+        final String source, final long sequence, final long timeMs, final String reason, final long count)
+    {
+        return new CloudEvent(source, sequence, timeMs, EventType.EVENTS_LOST, EventType.LOSS_KEY,
+            EventType.EVENTS_LOST.data(reason, count, sequence - count, sequence - 1));
+    }
+
     /** Returns the event as one line of JSON. */
     String toJson()
     {

@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
 
 /**
  * Takes the events of a world node, and hands them to the store in batches and in their order. A batch is repeated
@@ -26,7 +25,7 @@ public final class EventPublisher
     private static final long REPEAT_NS = TimeUnit.SECONDS.toNanos(1);
     private static final CompletableFuture<Void> DONE = CompletableFuture.completedFuture(null);
 
-    private final Function<List<String>, CompletableFuture<Void>> store;
+    private final EventIntake store;
     private final String source;
     private final EpochClock clock;
     private final Runnable wake;
@@ -37,6 +36,7 @@ public final class EventPublisher
     private long attemptNs;
     private long sequence;
     private long dropped;
+    private long lostCount;
 
     /** Events as lines of JSON, and a future that completes when the store has them. */
     private record Batch(List<String> events, CompletableFuture<Void> stored)
@@ -48,12 +48,11 @@ public final class EventPublisher
     }
 
     /**
-     * @param store  appends events to the queues of all sinks.
      * @param source names this run of the node.
      * @param wake   wakes the thread that polls.
      */
     public EventPublisher(
-        final Function<List<String>, CompletableFuture<Void>> store,
+        final EventIntake store,
         final String source,
         final EpochClock clock,
         final Runnable wake)
@@ -68,6 +67,12 @@ public final class EventPublisher
     public boolean isOn()
     {
         return store != null;
+    }
+
+    /** True while the queue of a sink is at its limit, so that the events of games must wait. */
+    boolean isFull()
+    {
+        return isOn() && store.isFull();
     }
 
     /**
@@ -116,8 +121,18 @@ public final class EventPublisher
     /** Adds an event whose source bounds the number of those that wait. */
     synchronized void add(final CloudEvent event)
     {
-        open.events.add(event.toJson());
-        wake.run();
+        if (isOn())
+        {
+            lostCount += event.type() == EventType.EVENTS_LOST ? (Long)event.data().get("count") : 0;
+            open.events.add(event.toJson());
+            wake.run();
+        }
+    }
+
+    /** Returns the number of lost events that this node has announced, for all sources. */
+    synchronized long lostCount()
+    {
+        return lostCount;
     }
 
     /** Returns a future that completes when the store has all events that were emitted so far. It never fails. */
@@ -142,7 +157,7 @@ public final class EventPublisher
 
         final Batch batch = closed;
         attemptNs = nowNs;
-        attempt = store.apply(batch.events).thenRun(() -> batch.stored.complete(null));
+        attempt = store.append(batch.events).thenRun(() -> batch.stored.complete(null));
         attempt.whenComplete((result, error) -> wake.run());
         return 1;
     }
@@ -157,9 +172,7 @@ public final class EventPublisher
 
         if (dropped > 0)
         {
-            add(new CloudEvent(source, sequence + 1, clock.time(), EventType.EVENTS_LOST, source,
-                EventType.EVENTS_LOST.data("buffer-full", dropped, sequence - dropped + 1, sequence, null)));
-            sequence++;
+            add(CloudEvent.ofGap(source, ++sequence, clock.time(), "buffer-full", dropped));
             dropped = 0;
         }
 

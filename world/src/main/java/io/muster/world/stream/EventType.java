@@ -10,9 +10,18 @@ import java.util.Map;
  */
 public enum EventType
 {
-    EVENTS_LOST("muster.events.lost.v1", "reason", "count", "from", "to", "nodeId"),
+    EVENTS_LOST("muster.events.lost.v1", "reason", "count", "from", "to"),
+    NODE_DOWN("muster.node.down.v1", "nodeId", "kind"),
+    PLAYER_LOGGED_IN("muster.player.logged-in.v1", "userId", "accountId", "sessionNodeId"),
+    MATCH_ENDED("muster.match.ended.v1", "instanceId", "game", "matchId", "queue", "playersTotal", "players"),
+    GAME_RECORDED("muster.game.recorded.v1", "name", "game", "instanceId", "tick", "userId", "accountId", "fields"),
+    LEDGER_POSTED("muster.ledger.posted.v1",
+        "accountId", "guildId", "entry", "asset", "delta", "balance", "counterAccount", "reason", "instanceId"),
     ACCOUNT_BANNED("muster.moderation.banned.v1", "accountId", "reason", "untilMs"),
     ACCOUNT_UNBANNED("muster.moderation.unbanned.v1", "accountId");
+
+    /** The key of the notices of lost events. */
+    static final String LOSS_KEY = "lost";
 
     private final String type;
     private final List<String> fields;
@@ -33,6 +42,12 @@ public enum EventType
     public List<String> fields()
     {
         return fields;
+    }
+
+    /** Returns an id or a time as the value of a field, which is left out for 0. */
+    public static Long unlessZero(final long number)
+    {
+        return number == 0 ? null : number;
     }
 
     /**

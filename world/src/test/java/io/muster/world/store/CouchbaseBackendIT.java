@@ -139,7 +139,7 @@ class CouchbaseBackendIT
     void shouldResolveAnAmbiguousTimeoutByTheWriteId()
     {
         final Store store = open();
-        try (CouchbaseBackend backend = new CouchbaseBackend(bucket.url(), MockBucket.PASSWORD))
+        try (CouchbaseBackend backend = new CouchbaseBackend(bucket.url(), MockBucket.PASSWORD, EventOutlets.NONE))
         {
             until(() -> reaches(backend), (isOpen) -> isOpen);
 

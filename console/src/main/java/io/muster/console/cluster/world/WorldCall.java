@@ -20,6 +20,7 @@ public enum WorldCall
     EXPORT("exportAccount", "POST /v1/accounts/{id}/export"),
     DELETE("deleteAccount", "POST /v1/accounts/{id}/delete"),
     STATUS("getStore", "GET /v1/store"),
+    EVENTS("getEventStream", "GET /v1/event-stream"),
     AUDIT("auditLedger", "GET /v1/store/audit"),
     PARKED("listParkedOwners", "GET /v1/store/parked"),
     RETRY("retryParkedOwner", "POST /v1/store/parked/{id}/retry"),

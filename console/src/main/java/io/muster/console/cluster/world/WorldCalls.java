@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.muster.console.find.Records;
 import io.muster.console.find.Replicas;
 import io.muster.console.local.LocalCluster;
+import io.muster.console.local.LocalNode;
 import io.muster.console.local.ProcessKind;
 import io.muster.console.operate.OperationClient;
 import io.muster.node.error.CodedException;
@@ -52,6 +53,7 @@ public final class WorldCalls
             case BAN, UNBAN, LOGOUT, PASSWORD, EXPORT, DELETE ->
                 changes.run(call, arguments, requester, () -> worldNodes.ask(page, arguments));
             case STATUS -> status();
+            case EVENTS -> eventStream();
             case AUDIT -> worldNodes.ask("/store/audit", arguments);
             case PARKED -> spools.parked();
             case RETRY, SKIP -> changes.run(call, arguments, requester, () -> spools.change(call, id));
@@ -82,6 +84,31 @@ public final class WorldCalls
             }
             return account.putNull("isOnline");
         }
+    }
+
+    /** All nodes see the same queues, and only the node that ships knows why a sink fails. */
+    private ObjectNode eventStream()
+    {
+        final ObjectNode report = JsonNodeFactory.instance.objectNode().putNull("shipper").put("lost", 0L);
+        for (final LocalNode node : worldNodes.all())
+        {
+            worldNodes.ask(node, "/events/status", report.objectNode()).ifPresent((status) ->
+            {
+                final boolean isShipping = status.path("isShipping").asBoolean();
+                report.put("lost", report.path("lost").asLong() + status.path("lost").asLong());
+                if (isShipping || !report.has("sinks"))
+                {
+                    report.put("shipper", isShipping ? node.name() : null).set("sinks", status.path("sinks"));
+                }
+            });
+        }
+
+        if (!report.has("sinks"))
+        {
+            throw ErrorCode.WORLD_NODES_SILENT.exception("the cluster has no world node that replies");
+        }
+
+        return report;
     }
 
     private ObjectNode status()

@@ -13,6 +13,7 @@ import io.muster.game.report.HostListener;
 import io.muster.game.store.StoreAgent;
 import io.muster.game.store.StoreChannel;
 import io.muster.game.store.StoreEnvironment;
+import io.muster.game.stream.EventSender;
 import io.muster.game.worker.WorkerAgent;
 import io.muster.node.link.NodeRegistration;
 import io.muster.node.link.NodeRegistration.GameTypeOffer;
@@ -59,6 +60,7 @@ public final class SimulatedGameNode extends SimulatedNode
             "game.inputsMax", "16",
             "game.outputsMax", "16k",
             "game.linger", SentBeforeClosedArrives.OUTPUTS_WAIT_MS + "ms",
+            "game.eventRing", "64k",
             "game.controlRing", "256k",
             "game.packetRing", "256k")));
     }
@@ -81,7 +83,7 @@ public final class SimulatedGameNode extends SimulatedNode
         }
         host = new GameHost(settings, types, schedule()::nowNs, counters, new HostEnvironment(
             (listener) -> new SimulatedMasterPort(this, listener), packets, Runnable::run, Journal::off, channel,
-                new GameFailureReports()));
+                new EventSender(nodeId(), settings.eventRingBytes, this::epochMs), new GameFailureReports()));
     }
 
     @Override

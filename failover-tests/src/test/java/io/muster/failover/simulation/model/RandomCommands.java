@@ -1,5 +1,6 @@
 package io.muster.failover.simulation.model;
 
+import io.muster.codecs.BooleanType;
 import io.muster.codecs.CreateEncoder;
 import io.muster.codecs.DeclareCollectionEncoder;
 import io.muster.codecs.GameTypes;
@@ -100,7 +101,8 @@ final class RandomCommands
         }
         from.add((buffer, header) -> new OfferStoreEncoder().wrapAndApplyHeader(buffer, 0, header)
             .storeId(rarelyOther(10)).accountsId(random.nextBoolean() ? 0 : rarelyOther(20)).locationId(rarelyOther(30))
-            .replacedStoreId(random.nextBoolean() ? 0 : 10 + 10 * random.nextInt(2) + random.nextInt(2)).limit());
+            .replacedStoreId(random.nextBoolean() ? 0 : 10 + 10 * random.nextInt(2) + random.nextInt(2))
+            .hasSinks(from.id % 2 == 0 ? BooleanType.TRUE : BooleanType.FALSE).limit());
     }
 
     private long rarelyOther(final long id)

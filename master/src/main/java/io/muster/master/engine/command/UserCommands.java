@@ -138,6 +138,7 @@ public final class UserCommands
             users.setNameKey(opened, keyHigh, keyLow);
             users.attach(opened, from, connectionId);
             userEvents.userEntered(opened, false);
+            features.onVisitorLoggedIn(opened);
         }
     }
 

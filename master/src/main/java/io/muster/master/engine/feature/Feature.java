@@ -49,6 +49,11 @@ public interface Feature
     {
     }
 
+    /** A visitor has logged in as a new user, and its session node was notified. No onUserEntered follows. */
+    default void onVisitorLoggedIn(final int user)
+    {
+    }
+
     /** An account has logged in as a new user, and its session node was notified. No onUserEntered follows. */
     default void onAccountLoggedIn(final int user)
     {

@@ -88,6 +88,15 @@ public final class Features implements Feature
     }
 
     @Override
+    public void onVisitorLoggedIn(final int user)
+    {
+        for (final Feature feature : features)
+        {
+            feature.onVisitorLoggedIn(user);
+        }
+    }
+
+    @Override
     public void onAccountLoggedIn(final int user)
     {
         for (final Feature feature : features)

@@ -18,7 +18,7 @@ final class FeedEntries
     private static final TableDefinition FEED =
         new TableDefinition("feed", FeedRecordDecoder.TEMPLATE_ID, FeedRecordDecoder.BLOCK_LENGTH)
             .limit(Feed.RECORDS_MAX)
-            .recordBytes(120)
+            .recordBytes(128)
             .firstLevel(FeatureLevel.WORLD);
     private static final Field ID = FEED.id("id", FeedRecordDecoder.recordIdEncodingOffset(), Long.BYTES);
     private static final Field NUMBER = FEED.number("number", FeedRecordDecoder.numberEncodingOffset(), Long.BYTES);

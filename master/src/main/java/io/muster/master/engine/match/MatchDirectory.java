@@ -287,18 +287,23 @@ final class MatchDirectory
         table.remove(match);
     }
 
-    /** Records the first result of a matched instance. */
-    void on(final Node from, final ReportResultDecoder command, final ResultLog results)
+    /** Records the first result of a matched instance. The result of a room goes only to the event stream. */
+    void on(final Node from, final ReportResultDecoder command, final ResultLog results, final StreamedResults stream)
     {
         final long instanceId = command.instanceId();
         final int match = table.find(instanceId);
         final InstanceDirectory instances = directories.instances();
-        if (match != Slab.NONE && matches.get(match, HAS_RESULT) == 0 &&
+        if (match == Slab.NONE)
+        {
+            stream.addRoom(from, command);
+        }
+        else if (matches.get(match, HAS_RESULT) == 0 &&
             instances.nodeId(instances.byId(instanceId)) == from.nodeId())
         {
             matches.put(match, HAS_RESULT, 1);
             endBackfill(instanceId);
             results.add(matches.get(match, QUEUE), command, rosters, byInstance);
+            stream.addMatch(matches.get(match, QUEUE), command, rosters, byInstance);
         }
     }
 

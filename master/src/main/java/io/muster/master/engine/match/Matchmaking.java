@@ -29,6 +29,7 @@ import io.muster.master.engine.log.RefusalCounts;
 import io.muster.master.engine.match.StoredBytes.BytesPurpose;
 import io.muster.master.engine.seat.Placement;
 import io.muster.master.engine.seat.SeatAssigner;
+import io.muster.master.engine.stream.ResultEvents;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -62,6 +63,7 @@ public final class Matchmaking implements Feature
     private final TicketEpochs tickets;
     private final MatchDirectory matches;
     private final ResultLog results;
+    private final StreamedResults streamedResults;
     private final MatchPlacer placer;
 
     /**
@@ -75,7 +77,8 @@ public final class Matchmaking implements Feature
         final SeatAssigner seats,
         final Blocks blocks,
         final LogClock clock,
-        final LongSupplier resultIds)
+        final LongSupplier resultIds,
+        final ResultEvents resultEvents)
     {
         instances = directories.instances();
         outboxes = events.outboxes();
@@ -87,6 +90,7 @@ public final class Matchmaking implements Feature
         tickets = new TicketEpochs(directories, queues, storedTickets, events);
         matches = new MatchDirectory(directories, bytes, outboxes, clock);
         results = new ResultLog(directories, outboxes, resultIds);
+        streamedResults = new StreamedResults(directories, resultEvents);
         placer = new MatchPlacer(
             directories, tickets, matches, placement, seats, blocks, events.games(), clock);
     }
@@ -256,7 +260,7 @@ public final class Matchmaking implements Feature
 
     public void on(final Node from, final ReportResultDecoder command)
     {
-        matches.on(from, command, results);
+        matches.on(from, command, results, streamedResults);
     }
 
     /** If a part finds no room, the earlier ones are dropped too, and the command is refused. */

@@ -51,8 +51,25 @@ final class ReportedRanks
         {
             return 0;
         }
-        final int rank = rankOfUser(rosters.get(row, RosterFields.USER));
+        return of(rosters.get(row, RosterFields.USER), seat);
+    }
+
+    /** Returns the rank that the game gave to a user, or else to its seat. */
+    int of(final long userId, final int seat)
+    {
+        final int rank = rankOfUser(userId);
         return rank == UNNAMED ? bySeat[seat] : rank;
+    }
+
+    /** Returns the number of users that the game has ranked by their ids. */
+    int namedCount()
+    {
+        return userCount;
+    }
+
+    long namedUserId(final int index)
+    {
+        return userIds[index];
     }
 
     private boolean awaitsSeat(final Slab rosters, final int row)

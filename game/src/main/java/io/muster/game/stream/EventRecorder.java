@@ -1,0 +1,59 @@
+package io.muster.game.stream;
+
+import io.muster.codecs.EventRecordedEncoder;
+import io.muster.codecs.MessageHeaderEncoder;
+import io.muster.game.GameEvent;
+import org.agrona.concurrent.EpochClock;
+
+import java.util.function.Supplier;
+
+/** One worker's end of the stream. An event that does not fit is dropped and counted, so no tick ever waits. */
+public final class EventRecorder
+{
+    /** The recorder of a host without a stream. */
+    public static final EventRecorder OFF = new EventRecorder(() -> null, () -> 0);
+
+    private static final int TYPE_ID = 1;
+    private static final int FIXED_BYTES = MessageHeaderEncoder.ENCODED_LENGTH + EventRecordedEncoder.BLOCK_LENGTH +
+        EventRecordedEncoder.nameHeaderLength() + EventRecordedEncoder.fieldsHeaderLength();
+
+    private final MessageHeaderEncoder header = new MessageHeaderEncoder();
+    private final EventRecordedEncoder encoder = new EventRecordedEncoder();
+    private final Supplier<EventRing> rings;
+    private final EpochClock clock;
+
+    /** @param rings returns the ring, or null while the stream is off. */
+    EventRecorder(final Supplier<EventRing> rings, final EpochClock clock)
+    {
+        this.rings = rings;
+        this.clock = clock;
+    }
+
+    /** Copies an event for the game agent. */
+    public void record(final long instanceId, final String gameType, final long tick, final GameEvent event)
+    {
+        final EventRing ring = rings.get();
+        if (ring == null)
+        {
+            return;
+        }
+
+        if (event.isTooLong())
+        {
+            ring.tooLong.incrementAndGet();
+            return;
+        }
+
+        final int index = ring.events.tryClaim(TYPE_ID, FIXED_BYTES + event.name().length() + event.fields().length());
+        if (index < 0)
+        {
+            ring.overflowed.incrementAndGet();
+            return;
+        }
+
+        encoder.wrapAndApplyHeader(ring.events.buffer(), index, header)
+            .instanceId(instanceId).tick(tick).timeMs(clock.time()).userId(event.userId()).accountId(event.accountId())
+            .gameType(gameType).name(event.name()).fields(event.fields());
+        ring.events.commit(index);
+    }
+}

@@ -1,0 +1,157 @@
+package io.muster.world.stream;
+
+import io.muster.node.error.ErrorCode;
+import io.muster.world.sql.DatabaseException;
+import io.muster.world.store.EventQueue;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/**
+ * Moves the events of one sink from the store to the sink. A batch leaves its queue only when the sink has confirmed
+ * it, and the next batch of that queue waits until then. So two nodes that ship at once cause repeats, but neither a
+ * loss nor another order.
+ */
+final class Shipper
+{
+    /** A batch takes no further row beyond this length. */
+    static final int BATCH_BYTES = 256 << 10;
+
+    /** After a batch of so many events the next one follows at once. Smaller ones wait, to spare the store. */
+    private static final int BUSY_EVENTS = 100;
+    static final long IDLE_MS = 200;
+    static final long RETRY_MAX_MS = 5_000;
+
+    private final EventSink sink;
+    private final Supplier<List<EventQueue>> queues;
+    private final long queueBytesMax;
+    private final Consumer<String> warnings;
+    private final Map<EventQueue, EventQueue.Backlog> backlogs = new ConcurrentHashMap<>();
+
+    private long retryMs = IDLE_MS;
+    private volatile long delivered;
+    private volatile long failures;
+    private volatile String problem;
+
+    /** @param queues returns those of the shards that are up. */
+    Shipper(
+        final EventSink sink,
+        final Supplier<List<EventQueue>> queues,
+        final long queueBytesMax,
+        final Consumer<String> warnings)
+    {
+        this.sink = sink;
+        this.queues = queues;
+        this.queueBytesMax = queueBytesMax;
+        this.warnings = warnings;
+    }
+
+    /** Ships a batch of each shard. Blocks. @return the pause before the next call, in milliseconds. */
+    long ship()
+    {
+        try
+        {
+            boolean hasMore = false;
+            for (final EventQueue queue : queues.get())
+            {
+                hasMore |= ship(queue);
+            }
+
+            return hasMore ? 0 : IDLE_MS;
+        }
+        catch (final IOException ex)
+        {
+            onFailure(ex);
+            retryMs = Math.min(2 * retryMs, RETRY_MAX_MS);
+            return retryMs;
+        }
+    }
+
+    /** Returns true if the queue may have more events. */
+    private boolean ship(final EventQueue queue) throws IOException
+    {
+        try
+        {
+            final List<EventQueue.EventRow> rows = queue.peek(sink.name(), BATCH_BYTES);
+            if (rows.isEmpty())
+            {
+                return false;
+            }
+
+            final List<String> events = rows.stream().flatMap((row) -> row.events().stream()).toList();
+            sink.send(events);
+            onDelivered(events.size());
+            queue.remove(sink.name(), rows);
+            return events.size() >= BUSY_EVENTS;
+        }
+        catch (final DatabaseException ignored)
+        {
+            // The store reports its own outages.
+            return false;
+        }
+    }
+
+    private void onDelivered(final int count)
+    {
+        if (problem != null)
+        {
+            warnings.accept("the sink " + sink.name() + " is back");
+        }
+
+        problem = null;
+        retryMs = IDLE_MS;
+        delivered += count;
+    }
+
+    private void onFailure(final IOException failure)
+    {
+        final String reason = failure.getClass() == IOException.class ? failure.getMessage() :
+            failure.getClass().getSimpleName() + ": " + failure.getMessage();
+        if (problem == null)
+        {
+            warnings.accept(ErrorCode.SINK_AWAY.code() + " the sink " + sink.name() + " (" + sink.target() +
+                ") is away, and its events wait in the store: " + reason);
+        }
+
+        problem = reason;
+        failures++;
+    }
+
+    /** Notes that this node does not ship at present. @return the pause before the next call, in milliseconds. */
+    long pause()
+    {
+        sink.pause();
+        problem = null;
+        return IDLE_MS;
+    }
+
+    /** Measures the queues. Blocks; any thread may call this method. A shard that is away keeps its last figures. */
+    void measure()
+    {
+        for (final EventQueue queue : queues.get())
+        {
+            try
+            {
+                backlogs.put(queue, queue.backlog(sink.name()));
+            }
+            catch (final DatabaseException ignored)
+            {
+                // The store reports its own outages.
+            }
+        }
+    }
+
+    /** Returns the state at the last measurement. Thread-safe. */
+    SinkStatus status(final long nowMs)
+    {
+        final EventQueue.Backlog sum = backlogs.values().stream().reduce(EventQueue.Backlog.EMPTY,
+            EventQueue.Backlog::plus);
+        return new SinkStatus(sink.name(), sink.target(), sum.events(), sum.bytes(),
+            sum.events() == 0 ? 0 : Math.max(0, nowMs - sum.oldestMs()), sum.bytes() >= queueBytesMax, delivered,
+            failures, problem);
+    }
+}
