@@ -429,6 +429,7 @@
             <type name="length" primitiveType="uint16" maxValue="4096"/>
             <type name="varData" length="0" primitiveType="uint8"/>
         </composite>
+        <type name="GuildRankBits" primitiveType="char" length="16" characterEncoding="ISO-8859-1" description="The permissions of 8 ranks, 16 bits each"/>
         <type name="GuildText" primitiveType="char" length="128" characterEncoding="UTF-8" description="Text of a guild, padded with zeros"/>
         <enum name="GuildAdmission" encodingType="uint8" description="The ways into a guild. An invitation is valid with each">
             <validValue name="BY_APPLICATION" description="A member must accept an application">0</validValue>
@@ -650,7 +651,6 @@
             <validValue name="GUILD_OFFERS_FULL" description="The guild, the account or the cluster has too many open invitations or applications">253</validValue>
             <validValue name="GUILD_CLOSED" description="The guild takes members by invitation only">254</validValue>
             <validValue name="GUILD_TEXT_MALFORMED" description="A description or a reason has at most 128 bytes of UTF-8, the name of a rank 1 to 16, and none has control characters">255</validValue>
-            <validValue name="GUILD_ASSET_REFUSED" description="Guilds do not take this asset">256</validValue>
             <validValue name="FRIENDS_FULL" description="The player has reached its limit of friends">270</validValue>
             <validValue name="FRIEND_REQUESTS_FULL" description="The player has reached its limit of open friend requests">271</validValue>
             <validValue name="OTHER_FRIENDS_FULL" description="The other player has reached its limit of friends or of open friend requests">272</validValue>
@@ -1172,6 +1172,8 @@
         <field name="eventSeq" id="8" type="int64" sinceVersion="2" description="The last mailbox message of the user before this offer. Packets with a lower eventSeq belong to an earlier seat of the player"/>
         <field name="accountId" id="9" type="int64" sinceVersion="5" description="The account of the user; 0 for a visitor"/>
         <field name="fence" id="10" type="int64" sinceVersion="5" description="Higher than that of every earlier seat of the account; 0 for a visitor"/>
+        <field name="guildId" id="60" type="int64" sinceVersion="5" description="The guild of the account; 0 for none"/>
+        <field name="guildRank" id="61" type="uint8" sinceVersion="5"/>
         <data name="name" id="4" type="nameString"/>
         <data name="joinData" id="7" type="joinBytes" sinceVersion="2" description="Opaque data of the player, from the Create or Join message; at most 256 bytes"/>
         <data name="ticket" id="11" type="attributesMessage" sinceVersion="5" description="The TicketAttributes of a matched player, or empty"/>
@@ -1579,6 +1581,8 @@
         <field name="accountId" id="10" type="int64" sinceVersion="5" description="0 for a visitor"/>
         <field name="loadId" id="11" type="int64" sinceVersion="5" description="Of the GameLoaded with the account; 0 if the account is empty, and -1 if it was too large for the capture"/>
         <field name="spectator" id="12" type="uint16" sinceVersion="5" description="The number of the spectator, if the seat is 254"/>
+        <field name="guildId" id="60" type="int64" sinceVersion="5" description="The guild of the account; 0 for none"/>
+        <field name="guildRank" id="61" type="uint8" sinceVersion="5"/>
         <data name="name" id="5" type="nameString"/>
         <data name="joinData" id="9" type="joinBytes" sinceVersion="2" description="As in OfferSeat"/>
         <data name="ticket" id="13" type="varMessage" sinceVersion="5" description="A whole GameTicket, or empty"/>
@@ -1594,6 +1598,8 @@
         <field name="accountId" id="10" type="int64" sinceVersion="5" description="0 for a visitor"/>
         <field name="loadId" id="11" type="int64" sinceVersion="5" description="As in GameAsked"/>
         <field name="spectator" id="12" type="uint16" sinceVersion="5" description="The number of the spectator, if the seat is 254"/>
+        <field name="guildId" id="60" type="int64" sinceVersion="5" description="The guild of the account; 0 for none"/>
+        <field name="guildRank" id="61" type="uint8" sinceVersion="5"/>
         <data name="name" id="6" type="nameString"/>
         <data name="joinData" id="9" type="joinBytes" sinceVersion="2" description="As in OfferSeat"/>
         <data name="ticket" id="13" type="varMessage" sinceVersion="5" description="A whole GameTicket, or empty"/>
@@ -1687,6 +1693,8 @@
             <field name="accountId" id="31" type="int64" sinceVersion="5" description="0 for a visitor"/>
             <field name="loadId" id="32" type="int64" sinceVersion="5" description="As in GameAsked"/>
             <field name="spectator" id="39" type="uint16" sinceVersion="5" description="The number of the spectator, if the seat is 254"/>
+            <field name="guildId" id="60" type="int64" sinceVersion="5" description="The guild of the account; 0 for none"/>
+            <field name="guildRank" id="61" type="uint8" sinceVersion="5"/>
             <data name="name" id="27" type="nameString"/>
             <data name="joinData" id="28" type="joinBytes"/>
             <data name="ticket" id="40" type="varMessage" sinceVersion="5" description="A whole GameTicket, or empty"/>
@@ -2890,7 +2898,7 @@
         <field name="rank" id="5" type="uint8" description="For SET_RANK and REMOVE_RANK"/>
         <data name="reason" id="6" type="guildString" description="For the audit trail; may be empty"/>
     </sbe:message>
-    <sbe:message name="TransferGuildAsset" id="534" semanticType="player>session,master" sinceVersion="5" description="Moves an asset between the player and its guild. The reply is GuildRequestApplied, and GuildTransferEnded follows">
+    <sbe:message name="TransferGuildAsset" id="534" semanticType="player>master" sinceVersion="5" description="Moves an asset between the player and its guild. The reply is GuildRequestApplied, and GuildTransferEnded follows">
         <field name="requestSeq" id="1" type="int64"/>
         <field name="guildId" id="2" type="int64"/>
         <field name="amount" id="3" type="int64" description="Positive"/>
@@ -2927,7 +2935,7 @@
         <field name="revision" id="2" type="int64" description="Rises with each change in the master; 0 for a change of a document"/>
         <field name="timeMs" id="3" type="int64" description="Epoch time"/>
         <field name="position" id="4" type="int64" description="Of the log after the change; 0 for a change of a document"/>
-        <field name="actorId" id="5" type="int64" description="The account that has acted; 0 for an operator or for the master itself"/>
+        <field name="actorId" id="5" type="int64" description="The account that has acted; 0 for the master itself"/>
         <field name="accountId" id="6" type="int64" description="The account that the change concerns, or 0"/>
         <field name="amount" id="7" type="int64"/>
         <field name="permissions" id="8" type="uint16" description="Of a rank that is defined"/>
@@ -3068,19 +3076,9 @@
         <field name="callId" id="1" type="int64"/>
         <field name="beforeNumber" id="2" type="int64" description="Asks for the next page; 0 after the last page"/>
         <group name="entries" id="3" dimensionType="groupSizeEncoding">
+            <field name="storedMs" id="5" type="int64" description="Epoch time; the time of a change whose timeMs is 0"/>
             <data name="change" id="4" type="varMessage" description="A whole GuildChanged"/>
         </group>
-    </sbe:message>
-    <sbe:message name="OverruleGuild" id="555" semanticType="world>master" sinceVersion="5" description="An operator requests KICK, PASS_LEAD or DISBAND. The reply is GuildOverruled">
-        <field name="commandId" id="1" type="int64"/>
-        <field name="guildId" id="2" type="int64"/>
-        <field name="accountId" id="3" type="int64"/>
-        <field name="action" id="4" type="GuildAction"/>
-        <data name="reason" id="5" type="guildString"/>
-    </sbe:message>
-    <sbe:message name="GuildOverruled" id="556" semanticType="master>world" sinceVersion="5" description="The reply to OverruleGuild">
-        <field name="commandId" id="1" type="int64"/>
-        <field name="code" id="2" type="RefusalCode"/>
     </sbe:message>
     <sbe:message name="GuildRecord" id="570" semanticType="master>master" sinceVersion="5" description="A guild. The record stays for a day after the end of the guild, and keeps the name taken">
         <field name="guildId" id="1" type="int64" description="Not below the epoch time of the creation, so that a restored cluster never uses an id twice"/>
@@ -3091,8 +3089,8 @@
         <field name="createdMs" id="6" type="int64" description="Epoch time"/>
         <field name="eraseMs" id="7" type="int64" description="The time at which the record is removed; 0 before the end"/>
         <field name="revision" id="8" type="int64"/>
-        <field name="permissionsHigh" id="9" type="int64" description="16 bits for each of the ranks 0 to 3"/>
-        <field name="permissionsLow" id="10" type="int64" description="Likewise for the ranks 4 to 7"/>
+        <field name="leaderSeenMs" id="9" type="int64" description="The last time at which the leader was logged in, visible or not"/>
+        <field name="permissions" id="10" type="GuildRankBits"/>
         <field name="name" id="11" type="PlayerName"/>
         <field name="folded" id="12" type="PlayerName"/>
         <field name="description" id="13" type="GuildText"/>

@@ -201,6 +201,7 @@ final class PendingOperations implements FacetChannel, CallChannel
     void onResync(final long requestSeq)
     {
         requests.dropUpTo(requestSeq);
+        player.facets().guild.giveUpTo(requestSeq, RefusalCode.CALL_TIMED_OUT);
     }
 
     /**
@@ -219,7 +220,8 @@ final class PendingOperations implements FacetChannel, CallChannel
             return;
         }
         final long firstSeq = requests.firstSeqOf(requestSeq);
-        if (!(isLostRace(code) && requests.repeat(requestSeq)) && requests.onReply(requestSeq))
+        if (!(isLostRace(code) && requests.repeat(requestSeq)) && requests.onReply(requestSeq) &&
+            !player.facets().guild.onRefused(requestSeq, code))
         {
             listener.onRequestRefused(player, firstSeq, code, sentence);
         }
@@ -241,7 +243,8 @@ final class PendingOperations implements FacetChannel, CallChannel
 
     void onQueryRefused(final long queryId, final RefusalCode code, final String sentence)
     {
-        if (!player.facets().rooms.onRefused(queryId, code, sentence) && acceptResult(queryId))
+        if (!player.facets().calls.onQueryRefused(queryId, code) &&
+            !player.facets().rooms.onRefused(queryId, code, sentence) && acceptResult(queryId))
         {
             listener.onQueryRefused(player, queryId, code, sentence);
         }

@@ -2,6 +2,7 @@ package io.muster.client;
 
 import io.muster.client.account.PlayerAccount;
 import io.muster.client.friend.PlayerFriends;
+import io.muster.client.guild.PlayerGuild;
 import io.muster.client.profile.PlayerProfiles;
 import io.muster.client.request.InstanceOptions;
 import io.muster.client.request.RequestWriter;
@@ -208,6 +209,12 @@ public final class Player
     public PlayerFriends friends()
     {
         return facets.friends;
+    }
+
+    /** Returns the guild of this player, and the search for guilds. */
+    public PlayerGuild guild()
+    {
+        return facets.guild;
     }
 
     /** Returns the public profiles of all accounts. */

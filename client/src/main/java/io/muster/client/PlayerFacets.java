@@ -4,6 +4,7 @@ import io.muster.client.account.AccountCalls;
 import io.muster.client.call.PendingCalls;
 import io.muster.client.facet.Facet;
 import io.muster.client.friend.FriendSession;
+import io.muster.client.guild.GuildSession;
 import io.muster.client.profile.ProfileCalls;
 import io.muster.client.room.RoomSession;
 import io.muster.client.store.StoreCalls;
@@ -20,6 +21,7 @@ final class PlayerFacets
     final FriendSession friends;
     final ProfileCalls profiles;
     final RoomSession rooms;
+    final GuildSession guild;
 
     private final Facet[] inOrder;
 
@@ -32,7 +34,8 @@ final class PlayerFacets
         friends = new FriendSession(channel, calls, session.account(), writer);
         profiles = new ProfileCalls(calls);
         rooms = new RoomSession(channel);
-        inOrder = new Facet[]{ tickets, calls, rooms, friends };
+        guild = new GuildSession(channel, calls, writer);
+        inOrder = new Facet[]{ tickets, calls, rooms, friends, guild };
     }
 
     void onWelcome(final long latestEventSeq)

@@ -13,6 +13,16 @@ import io.muster.codecs.DocumentWrittenDecoder;
 import io.muster.codecs.DocumentsListedDecoder;
 import io.muster.codecs.FoundDecoder;
 import io.muster.codecs.FriendsListedDecoder;
+import io.muster.codecs.GuildAuditReadDecoder;
+import io.muster.codecs.GuildChangedDecoder;
+import io.muster.codecs.GuildMembershipDecoder;
+import io.muster.codecs.GuildOfferChangedDecoder;
+import io.muster.codecs.GuildOffersFoundDecoder;
+import io.muster.codecs.GuildRequestAppliedDecoder;
+import io.muster.codecs.GuildRosterFoundDecoder;
+import io.muster.codecs.GuildStatesChangedDecoder;
+import io.muster.codecs.GuildTransferEndedDecoder;
+import io.muster.codecs.GuildsFoundDecoder;
 import io.muster.codecs.Keyword;
 import io.muster.codecs.MatchFoundDecoder;
 import io.muster.codecs.MessageHeaderDecoder;
@@ -50,6 +60,12 @@ final class SessionAdapter
     private static final Flow RECEIVED = Flow.of("session,master,replica,world>player");
 
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
+    private final GuildRequestAppliedDecoder guildRequestApplied = new GuildRequestAppliedDecoder();
+    private final GuildTransferEndedDecoder guildTransferEnded = new GuildTransferEndedDecoder();
+    private final GuildOfferChangedDecoder guildOfferChanged = new GuildOfferChangedDecoder();
+    private final GuildMembershipDecoder guildMembership = new GuildMembershipDecoder();
+    private final GuildChangedDecoder guildChanged = new GuildChangedDecoder();
+    private final GuildStatesChangedDecoder guildStatesChanged = new GuildStatesChangedDecoder();
     private final SessionNodesDecoder sessionNodes = new SessionNodesDecoder();
     private final MoveToNodeDecoder moveToNode = new MoveToNodeDecoder();
     private final WelcomeDecoder welcome = new WelcomeDecoder();
@@ -139,6 +155,21 @@ final class SessionAdapter
             case MatchFoundDecoder.TEMPLATE_ID -> on(matchFound.wrapAndApplyHeader(frame, 0, header));
             case TicketEndedDecoder.TEMPLATE_ID ->
                 player.facets().tickets.on(ticketEnded.wrapAndApplyHeader(frame, 0, header));
+            case GuildRequestAppliedDecoder.TEMPLATE_ID ->
+                player.facets().guild.on(guildRequestApplied.wrapAndApplyHeader(frame, 0, header));
+            case GuildTransferEndedDecoder.TEMPLATE_ID ->
+                player.facets().guild.on(guildTransferEnded.wrapAndApplyHeader(frame, 0, header));
+            case GuildOfferChangedDecoder.TEMPLATE_ID ->
+                player.facets().guild.on(guildOfferChanged.wrapAndApplyHeader(frame, 0, header));
+            case GuildMembershipDecoder.TEMPLATE_ID ->
+                player.facets().guild.on(guildMembership.wrapAndApplyHeader(frame, 0, header));
+            case GuildChangedDecoder.TEMPLATE_ID ->
+                player.facets().guild.on(guildChanged.wrapAndApplyHeader(frame, 0, header));
+            case GuildStatesChangedDecoder.TEMPLATE_ID ->
+                player.facets().guild.on(guildStatesChanged.wrapAndApplyHeader(frame, 0, header));
+            case GuildsFoundDecoder.TEMPLATE_ID, GuildRosterFoundDecoder.TEMPLATE_ID,
+                GuildOffersFoundDecoder.TEMPLATE_ID, GuildAuditReadDecoder.TEMPLATE_ID ->
+                player.facets().calls.onReply(templateId, frame);
             case RoomsFoundDecoder.TEMPLATE_ID ->
                 player.facets().rooms.on(roomsFound.wrapAndApplyHeader(frame, 0, header));
             case RoomsChangedDecoder.TEMPLATE_ID ->

@@ -17,6 +17,13 @@ import io.muster.codecs.DocumentsListedEncoder;
 import io.muster.codecs.FoundEncoder;
 import io.muster.codecs.FriendRelation;
 import io.muster.codecs.FriendsListedEncoder;
+import io.muster.codecs.GuildAuditReadEncoder;
+import io.muster.codecs.GuildChangedEncoder;
+import io.muster.codecs.GuildOfferChangedEncoder;
+import io.muster.codecs.GuildOffersFoundEncoder;
+import io.muster.codecs.GuildRosterFoundEncoder;
+import io.muster.codecs.GuildStatesChangedEncoder;
+import io.muster.codecs.GuildsFoundEncoder;
 import io.muster.codecs.Keyword;
 import io.muster.codecs.ListedRoomEncoder;
 import io.muster.codecs.MatchFoundEncoder;
@@ -219,6 +226,13 @@ class SessionAdapterFuzzTest implements PlayerListener
             case FriendsListedEncoder.TEMPLATE_ID -> encodeFriends(seq);
             case ListedRoomEncoder.TEMPLATE_ID -> encodeRoom(buffer);
             case RoomsFoundEncoder.TEMPLATE_ID, RoomsChangedEncoder.TEMPLATE_ID -> encodeRooms(templateId, small);
+            case GuildOfferChangedEncoder.TEMPLATE_ID -> new GuildOfferChangedEncoder()
+                .wrapAndApplyHeader(buffer, 0, header).eventSeq(seq).guildName("Owls").limit();
+            case GuildChangedEncoder.TEMPLATE_ID ->
+                new GuildChangedEncoder().wrapAndApplyHeader(buffer, 0, header).text("Owls").limit();
+            case GuildStatesChangedEncoder.TEMPLATE_ID, GuildsFoundEncoder.TEMPLATE_ID,
+                GuildRosterFoundEncoder.TEMPLATE_ID, GuildOffersFoundEncoder.TEMPLATE_ID,
+                GuildAuditReadEncoder.TEMPLATE_ID -> encodeGuildList(templateId);
             default -> encodeBlock(templateId, seq);
         };
     }
@@ -228,6 +242,45 @@ class SessionAdapterFuzzTest implements PlayerListener
         final FriendsListedEncoder message = new FriendsListedEncoder().wrapAndApplyHeader(buffer, 0, header);
         message.callId(callId).relationsCount(1).next().accountId(7).relation(FriendRelation.INCOMING);
         return message.limit();
+    }
+
+    private int encodeGuildList(final int templateId)
+    {
+        return switch (templateId)
+        {
+            case GuildStatesChangedEncoder.TEMPLATE_ID ->
+            {
+                final GuildStatesChangedEncoder message = new GuildStatesChangedEncoder();
+                message.wrapAndApplyHeader(buffer, 0, header).membersCount(1).next().accountId(7);
+                yield message.limit();
+            }
+            case GuildsFoundEncoder.TEMPLATE_ID ->
+            {
+                final GuildsFoundEncoder message = new GuildsFoundEncoder();
+                message.wrapAndApplyHeader(buffer, 0, header).guildsCount(1).next().name("Owls").description("");
+                yield message.limit();
+            }
+            case GuildRosterFoundEncoder.TEMPLATE_ID ->
+            {
+                final GuildRosterFoundEncoder message = new GuildRosterFoundEncoder();
+                message.wrapAndApplyHeader(buffer, 0, header).ranksCount(1).next().name("Leader");
+                message.membersCount(1).next().accountId(7);
+                message.name("Owls").description("");
+                yield message.limit();
+            }
+            case GuildOffersFoundEncoder.TEMPLATE_ID ->
+            {
+                final GuildOffersFoundEncoder message = new GuildOffersFoundEncoder();
+                message.wrapAndApplyHeader(buffer, 0, header).offersCount(1).next().accountId(7);
+                yield message.limit();
+            }
+            default ->
+            {
+                final GuildAuditReadEncoder message = new GuildAuditReadEncoder();
+                message.wrapAndApplyHeader(buffer, 0, header).entriesCount(0);
+                yield message.limit();
+            }
+        };
     }
 
     private int encodeRestoredTicket(final long seq)

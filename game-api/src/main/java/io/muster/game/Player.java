@@ -16,9 +16,17 @@ import java.util.Objects;
  *                 check them, so the game must validate them.
  * @param account  the permanent account with its balances and documents; {@link Account#NONE} for a visitor.
  * @param ticket   the attributes from the player's matchmaking ticket; {@link TicketAttributes#NONE} without a ticket.
+ * @param guild    the guild and the rank with which the player joined; {@link Guild#NONE} without a guild.
  */
 public record Player(
-    long userId, String name, long partyId, int team, DirectBuffer joinData, Account account, TicketAttributes ticket)
+    long userId,
+    String name,
+    long partyId,
+    int team,
+    DirectBuffer joinData,
+    Account account,
+    TicketAttributes ticket,
+    Guild guild)
 {
     /** Maximum length of {@link #joinData}. */
     public static final int JOIN_BYTES_MAX = 256;
@@ -29,9 +37,10 @@ public record Player(
         joinData = BufferCopies.of(joinData, 0, joinData.capacity());
         Objects.requireNonNull(account, "account");
         Objects.requireNonNull(ticket, "ticket");
+        Objects.requireNonNull(guild, "guild");
     }
 
-    /** Creates a player without a ticket. */
+    /** Creates a player without a ticket and a guild. */
     public Player(
         final long userId,
         final String name,
@@ -40,7 +49,7 @@ public record Player(
         final DirectBuffer joinData,
         final Account account)
     {
-        this(userId, name, partyId, team, joinData, account, TicketAttributes.NONE);
+        this(userId, name, partyId, team, joinData, account, TicketAttributes.NONE, Guild.NONE);
     }
 
     /** Creates a visitor. */
@@ -70,12 +79,18 @@ public record Player(
     /** Returns this player with another account. */
     public Player withAccount(final Account newAccount)
     {
-        return new Player(userId, name, partyId, team, joinData, newAccount, ticket);
+        return new Player(userId, name, partyId, team, joinData, newAccount, ticket, guild);
     }
 
     /** Returns this player with other ticket attributes. */
     public Player withTicket(final TicketAttributes newTicket)
     {
-        return new Player(userId, name, partyId, team, joinData, account, newTicket);
+        return new Player(userId, name, partyId, team, joinData, account, newTicket, guild);
+    }
+
+    /** Returns this player with another guild. */
+    public Player withGuild(final Guild newGuild)
+    {
+        return new Player(userId, name, partyId, team, joinData, account, ticket, newGuild);
     }
 }

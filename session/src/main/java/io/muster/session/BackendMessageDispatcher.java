@@ -3,6 +3,8 @@ package io.muster.session;
 import io.muster.codecs.AuthenticatedDecoder;
 import io.muster.codecs.FriendsChangedDecoder;
 import io.muster.codecs.FriendsLoadedDecoder;
+import io.muster.codecs.GuildChangedDecoder;
+import io.muster.codecs.GuildStatesChangedDecoder;
 import io.muster.codecs.LogTimeDecoder;
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.NameCheckedDecoder;
@@ -27,6 +29,7 @@ import io.muster.codecs.TicketChangedDecoder;
 import io.muster.codecs.TicketUpdateDecoder;
 import io.muster.codecs.UserEnteredDecoder;
 import io.muster.codecs.UserFoundDecoder;
+import io.muster.codecs.UserGuildChangedDecoder;
 import io.muster.codecs.UserLeftDecoder;
 import io.muster.codecs.UserMessageDecoder;
 import io.muster.codecs.UserMovedDecoder;
@@ -50,6 +53,9 @@ final class BackendMessageDispatcher implements BackendListener
     private static final Flow RESULTS_FOR_PLAYERS = Flow.of("replica>player");
 
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
+    private final UserGuildChangedDecoder userGuildChanged = new UserGuildChangedDecoder();
+    private final GuildChangedDecoder guildChanged = new GuildChangedDecoder();
+    private final GuildStatesChangedDecoder guildStatesChanged = new GuildStatesChangedDecoder();
     private final NodeUpDecoder nodeUp = new NodeUpDecoder();
     private final NodeGoneDecoder nodeGone = new NodeGoneDecoder();
     private final NodeDrainingDecoder nodeDraining = new NodeDrainingDecoder();
@@ -135,6 +141,12 @@ final class BackendMessageDispatcher implements BackendListener
                 features.tickets.on(ticketChanged.wrapAndApplyHeader(buffer, offset, header));
             case UserMuteChangedDecoder.TEMPLATE_ID ->
                 features.mutes.on(userMuteChanged.wrapAndApplyHeader(buffer, offset, header));
+            case UserGuildChangedDecoder.TEMPLATE_ID ->
+                features.guilds.on(userGuildChanged.wrapAndApplyHeader(buffer, offset, header));
+            case GuildChangedDecoder.TEMPLATE_ID ->
+                features.guilds.on(guildChanged.wrapAndApplyHeader(buffer, offset, header), offset, length);
+            case GuildStatesChangedDecoder.TEMPLATE_ID ->
+                features.guilds.on(guildStatesChanged.wrapAndApplyHeader(buffer, offset, header), offset, length);
             case SlotsChangedDecoder.TEMPLATE_ID ->
                 features.world.on(slotsChanged.wrapAndApplyHeader(buffer, offset, header));
             default -> unknown.increment();

@@ -12,6 +12,7 @@ import io.muster.codecs.LoginAccountDecoder;
 import io.muster.codecs.LoginDecoder;
 import io.muster.codecs.LogoutDecoder;
 import io.muster.codecs.MessageHeaderDecoder;
+import io.muster.codecs.NameGuildDecoder;
 import io.muster.codecs.OutputAckDecoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.ResumeDecoder;
@@ -30,6 +31,7 @@ import org.agrona.DirectBuffer;
 final class PlayerMessageDispatcher implements InboundListener
 {
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
+    private final NameGuildDecoder nameGuild = new NameGuildDecoder();
     private final CheckInDecoder checkIn = new CheckInDecoder();
     private final LoginDecoder login = new LoginDecoder();
     private final LoginAccountDecoder loginAccount = new LoginAccountDecoder();
@@ -116,11 +118,21 @@ final class PlayerMessageDispatcher implements InboundListener
                 features.tickets.on(player, answerMatch.wrapAndApplyHeader(buffer, offset, header));
             case ListFriendsDecoder.TEMPLATE_ID ->
                 features.friends.on(player, listFriends.wrapAndApplyHeader(buffer, offset, header));
+            case NameGuildDecoder.TEMPLATE_ID -> on(player, nameGuild.wrapAndApplyHeader(buffer, offset, header));
             case WatchRoomsDecoder.TEMPLATE_ID ->
                 features.watches.on(player, watchRooms.wrapAndApplyHeader(buffer, offset, header));
             case UnwatchRoomsDecoder.TEMPLATE_ID ->
                 features.watches.on(player, unwatchRooms.wrapAndApplyHeader(buffer, offset, header));
             default -> forward(player, buffer, offset, length);
+        }
+    }
+
+    private void on(final Player player, final NameGuildDecoder message)
+    {
+        final DirectBuffer request = features.guildNames.check(player, message);
+        if (request != null)
+        {
+            features.requests.onRequest(player, request, 0, request.capacity());
         }
     }
 

@@ -14,6 +14,8 @@ import io.muster.session.feature.Feature;
 import io.muster.session.frame.RefusalPublisher;
 import io.muster.session.friend.FriendHandler;
 import io.muster.session.friend.PresenceWatches;
+import io.muster.session.guild.ConnectedMembers;
+import io.muster.session.guild.GuildNames;
 import io.muster.session.key.UserKeys;
 import io.muster.session.limit.WrongCodes;
 import io.muster.session.list.RoomWatches;
@@ -53,6 +55,8 @@ final class SessionFeatures
     final FriendHandler friends;
 
     final RoomWatches watches;
+    final ConnectedMembers guilds;
+    final GuildNames guildNames;
     final MutedPlayers mutes;
     private final Feature[] inOrder;
 
@@ -95,13 +99,14 @@ final class SessionFeatures
         presences = new PresenceWatches(clock, players, publisher, backend, nodeId);
         friends = new FriendHandler(clock, players, publisher, world, backend, presences, tickets::onBlocksChanged);
         watches = new RoomWatches(settings.lists, clock, players, publisher, backend, nodeId, counters.roomWatches);
+        guilds = new ConnectedMembers(players, publisher);
+        guildNames = new GuildNames(logins.names(), publisher);
         mutes = new MutedPlayers(clock, players, publisher);
 
         // A new feature goes last, so that it sees the user, its seat and its requests up to date.
         inOrder = new Feature[]{
-            nodes, users, seats, logins, requests, acks, drain, friends, presences, tickets, world, barrier, watches,
-            mutes
-        };
+            nodes, users, seats, logins, requests, acks, drain, friends, presences, tickets, world, barrier,
+            watches, mutes, guilds };
     }
 
     void onRegistered()

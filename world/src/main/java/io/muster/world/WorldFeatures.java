@@ -12,8 +12,10 @@ import io.muster.codecs.DeleteDocumentDecoder;
 import io.muster.codecs.DescribeAccountDecoder;
 import io.muster.codecs.FeedAppendedDecoder;
 import io.muster.codecs.FindProfileDecoder;
+import io.muster.codecs.GuildChangedDecoder;
 import io.muster.codecs.LinkCredentialDecoder;
 import io.muster.codecs.ListDocumentsDecoder;
+import io.muster.codecs.ListGuildDocumentsDecoder;
 import io.muster.codecs.LoadFriendsDecoder;
 import io.muster.codecs.LogOutEverywhereDecoder;
 import io.muster.codecs.LoginNotedDecoder;
@@ -23,12 +25,16 @@ import io.muster.codecs.NodeEndNotedDecoder;
 import io.muster.codecs.PlayerCallDecoder;
 import io.muster.codecs.ReadBalancesDecoder;
 import io.muster.codecs.ReadDocumentDecoder;
+import io.muster.codecs.ReadGuildAuditDecoder;
+import io.muster.codecs.ReadGuildBalancesDecoder;
+import io.muster.codecs.ReadGuildDocumentDecoder;
 import io.muster.codecs.ReadOwnerDecoder;
 import io.muster.codecs.ReadProfilesDecoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.ResultNotedDecoder;
 import io.muster.codecs.UnlinkCredentialDecoder;
 import io.muster.codecs.WriteDocumentDecoder;
+import io.muster.codecs.WriteGuildDocumentDecoder;
 import io.muster.codecs.WriteOwnerDecoder;
 import io.muster.codecs.frame.Flow;
 import io.muster.codecs.frame.FrameSchema;
@@ -40,6 +46,8 @@ import io.muster.world.document.PlayerWrites;
 import io.muster.world.feed.FeedEntry;
 import io.muster.world.feed.FeedReader;
 import io.muster.world.friend.FriendCalls;
+import io.muster.world.guild.GuildCalls;
+import io.muster.world.guild.GuildFeed;
 import io.muster.world.link.Caller;
 import io.muster.world.link.Outbox;
 import io.muster.world.profile.ProfileCalls;
@@ -74,6 +82,8 @@ public final class WorldFeatures
     private final NodeRequests nodeRequests;
     private final PlayerReads playerReads;
     private final PlayerWrites playerWrites;
+    private final GuildCalls guildCalls;
+    private final GuildFeed guildFeed;
     private final FriendCalls friends;
     private final ProfileCalls profiles;
 
@@ -99,6 +109,8 @@ public final class WorldFeatures
         feed = new FeedReader(this::onFeed, events::stored, outbox);
         nodeRequests = new NodeRequests(store, outbox);
         playerReads = new PlayerReads(store, outbox, collections);
+        guildCalls = new GuildCalls(store, outbox, playerReads);
+        guildFeed = new GuildFeed(store, outbox);
         playerWrites = new PlayerWrites(store, outbox, collections);
         friends = new FriendCalls(store, accounts.profiles(), outbox);
         profiles = new ProfileCalls(accounts.profiles(), outbox);
@@ -130,6 +142,7 @@ public final class WorldFeatures
                 masterEvents.on(entry, new NodeEndNotedDecoder().wrapAndApplyHeader(message, 0, header));
             case LossNotedDecoder.TEMPLATE_ID ->
                 masterEvents.on(entry, new LossNotedDecoder().wrapAndApplyHeader(message, 0, header));
+            case GuildChangedDecoder.TEMPLATE_ID -> guildFeed.apply(entry);
             default -> CompletableFuture.completedFuture(null);
         };
     }
@@ -213,6 +226,16 @@ public final class WorldFeatures
                 friends.on(caller, new ChangeFriendDecoder().wrapAndApplyHeader(call, 0, header));
             case ReadBalancesDecoder.TEMPLATE_ID ->
                 playerReads.on(caller, new ReadBalancesDecoder().wrapAndApplyHeader(call, 0, header));
+            case ReadGuildDocumentDecoder.TEMPLATE_ID ->
+                guildCalls.on(caller, new ReadGuildDocumentDecoder().wrapAndApplyHeader(call, 0, header));
+            case ListGuildDocumentsDecoder.TEMPLATE_ID ->
+                guildCalls.on(caller, new ListGuildDocumentsDecoder().wrapAndApplyHeader(call, 0, header));
+            case ReadGuildBalancesDecoder.TEMPLATE_ID ->
+                guildCalls.on(caller, new ReadGuildBalancesDecoder().wrapAndApplyHeader(call, 0, header));
+            case WriteGuildDocumentDecoder.TEMPLATE_ID ->
+                guildCalls.on(caller, new WriteGuildDocumentDecoder().wrapAndApplyHeader(call, 0, header));
+            case ReadGuildAuditDecoder.TEMPLATE_ID ->
+                guildCalls.on(caller, new ReadGuildAuditDecoder().wrapAndApplyHeader(call, 0, header));
             case WriteDocumentDecoder.TEMPLATE_ID ->
                 playerWrites.on(caller, new WriteDocumentDecoder().wrapAndApplyHeader(call, 0, header));
             case DeleteDocumentDecoder.TEMPLATE_ID ->

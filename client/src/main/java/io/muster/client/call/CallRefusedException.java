@@ -36,6 +36,12 @@ public final class CallRefusedException extends RuntimeException
         this.isOutcomeUnknown = isOutcomeUnknown;
     }
 
+    /** Returns the failure of a call or request that was sent and has no reply. */
+    public static CallRefusedException ofUnknownOutcome(final RefusalCode code)
+    {
+        return new CallRefusedException(code, "", 0, true);
+    }
+
     public RefusalCode code()
     {
         return code;

@@ -52,24 +52,50 @@ public final class PendingCalls implements Facet
     /** Starts a call, which fails with CALL_TIMED_OUT after too many attempts. @return a copy of the reply. */
     public CompletableFuture<DirectBuffer> call(final int replyTemplateId, final Encoding message)
     {
-        return add(replyTemplateId, false, List.of(message));
+        return add(newCallId(), replyTemplateId, false, List.of(message));
     }
 
     /** Starts a write, which is sent after all earlier writes have a reply, and is repeated without a limit. */
     public CompletableFuture<DirectBuffer> write(final int replyTemplateId, final List<Encoding> parts)
     {
-        return add(replyTemplateId, true, parts);
+        return add(newCallId(), replyTemplateId, true, parts);
+    }
+
+    /**
+     * Starts a query of the replicas like a call, so that several can wait at a time. Its id is negative, which keeps
+     * it apart from the one query of a {@code FacetChannel}. The session node overwrites the byte of the attempt.
+     */
+    public CompletableFuture<DirectBuffer> query(final int resultTemplateId, final Encoding message)
+    {
+        return add(-newCallId(), resultTemplateId, false, List.of(message));
+    }
+
+    /** Fails a query, unless a repeat may succeed. @return false if the query is not one of {@link #query}. */
+    public boolean onQueryRefused(final long queryId, final RefusalCode code)
+    {
+        if (queryId < 0 && code != RefusalCode.MASTER_UNAVAILABLE && code != RefusalCode.POSITION_NOT_REACHED &&
+            code != RefusalCode.QUERIES_FULL)
+        {
+            onRefused(queryId, new CallRefusedException(code));
+        }
+        return queryId < 0;
+    }
+
+    /** Returns a future that reports the exceptions of its callbacks, as the futures of calls do. */
+    public <T> CompletableFuture<T> newFuture()
+    {
+        return new ReportingFuture<>(Thread.currentThread(), channel);
     }
 
     private CompletableFuture<DirectBuffer> add(
-        final int replyTemplateId, final boolean isWrite, final List<Encoding> messages)
+        final long id, final int replyTemplateId, final boolean isWrite, final List<Encoding> messages)
     {
         if (!channel.isOpen() || calls.size() == CALLS_MAX)
         {
             return CompletableFuture.failedFuture(
                 new CallRefusedException(channel.isOpen() ? RefusalCode.CALLS_TOO_MANY : RefusalCode.NOT_LOGGED_IN));
         }
-        final Call call = new Call(newCallId(), replyTemplateId, isWrite,
+        final Call call = new Call(id, replyTemplateId, isWrite,
             messages.stream().map(PendingCalls::encode).toList(),
             new ReportingFuture<>(Thread.currentThread(), channel));
         calls.add(call);

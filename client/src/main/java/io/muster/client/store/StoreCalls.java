@@ -54,7 +54,7 @@ public final class StoreCalls implements PlayerStore
             new ReadBalancesEncoder().wrapAndApplyHeader(buffer, 0, header).limit()).thenApply(StoreCalls::balancesOf);
     }
 
-    private static Map<String, Long> balancesOf(final DirectBuffer frame)
+    public static Map<String, Long> balancesOf(final DirectBuffer frame)
     {
         final Map<String, Long> balances = new TreeMap<>();
         new BalancesReadDecoder().wrapAndApplyHeader(frame, 0, new MessageHeaderDecoder()).balances()
@@ -76,7 +76,7 @@ public final class StoreCalls implements PlayerStore
             .exceptionally(StoreCalls::emptyIfUnknown);
     }
 
-    private static Optional<StoredDocument> emptyIfUnknown(final Throwable failure)
+    public static Optional<StoredDocument> emptyIfUnknown(final Throwable failure)
     {
         if (failure.getCause() instanceof CallRefusedException refusal &&
             refusal.code() == RefusalCode.DOCUMENT_UNKNOWN)
@@ -155,7 +155,7 @@ public final class StoreCalls implements PlayerStore
         return calls.write(DocumentWrittenDecoder.TEMPLATE_ID, List.of(message)).thenApply((frame) -> null);
     }
 
-    private static String checked(final String name)
+    public static String checked(final String name)
     {
         if (name.isEmpty() || name.getBytes(StandardCharsets.UTF_8).length > StoreLimits.NAME_BYTES_MAX)
         {

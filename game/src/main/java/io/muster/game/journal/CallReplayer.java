@@ -178,6 +178,7 @@ final class CallReplayer
         final Player player = MessageConverter.player(
             hasUser ? message.userId() : 0, name, message.partyId(), message.team(), bytes)
             .withAccount(accounts.account(seat, message.accountId(), message.loadId()))
+            .withGuild(MessageConverter.guild(message.guildId(), message.guildRank()))
             .withTicket(TicketConverter.fromJournal(ticket));
         if (player.hasAccount() && type.usesStore() && !runner.isSpectator(seat))
         {
@@ -199,6 +200,7 @@ final class CallReplayer
         final Player player = MessageConverter.player(
             message.userId(), name, message.partyId(), message.team(), bytes)
             .withAccount(accounts.account(seat, message.accountId(), message.loadId()))
+            .withGuild(MessageConverter.guild(message.guildId(), message.guildRank()))
             .withTicket(TicketConverter.fromJournal(ticket));
         return call(runner.isSpectator(seat) ? "spectatorJoined of " + name : "join of " + name + " in seat " + seat,
             () -> runner.join(seat, player));

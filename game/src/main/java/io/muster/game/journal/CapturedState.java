@@ -102,6 +102,7 @@ final class CapturedState
         it.wrapTicket(ticket);
         final Player player = MessageConverter.player(it.userId(), name, it.partyId(), it.team(), joinData)
             .withAccount(accounts.account(seat, it.accountId(), it.loadId()))
+            .withGuild(MessageConverter.guild(it.guildId(), it.guildRank()))
             .withTicket(TicketConverter.fromJournal(ticket));
         if (seat == RoomLimits.SPECTATOR_SEAT)
         {

@@ -142,6 +142,7 @@ final class GameStateWriter
                     .userId(player.userId()).partyId(player.partyId()).team((short)player.team())
                     .seat(cursor.seatOf(place)).isAway((short)(isAway ? 1 : 0))
                     .accountId(player.accountId()).loadId(cursor.loadId(place)).spectator(cursor.spectatorOf(place))
+                    .guildId(player.guild().id()).guildRank((short)player.guild().rank())
                     .putName(cursor.names[place], 0, cursor.names[place].length)
                     .putJoinData(player.joinData(), 0, player.joinData().capacity())
                     .putTicket(cursor.tickets[place], 0, cursor.tickets[place].length);

@@ -91,6 +91,7 @@ final class JournalCallWriter
                 .instanceId(cursor.instanceId).step(cursor.step).tick(cursor.tick)
                 .seat(cursor.seatOf(seat)).team((short)player.team()).partyId(player.partyId()).userId(player.userId())
                 .accountId(player.accountId()).loadId(cursor.loadId(seat)).spectator(cursor.spectatorOf(seat))
+                .guildId(player.guild().id()).guildRank((short)player.guild().rank())
                 .putName(name, 0, name.length)
                 .putJoinData(joinData, 0, joinData.capacity())
                 .putTicket(ticket, 0, ticket.length);
@@ -115,6 +116,7 @@ final class JournalCallWriter
                 .instanceId(cursor.instanceId).step(cursor.step).tick(cursor.tick)
                 .userId(player.userId()).seat(cursor.seatOf(seat)).team((short)player.team()).partyId(player.partyId())
                 .accountId(player.accountId()).loadId(cursor.loadId(seat)).spectator(cursor.spectatorOf(seat))
+                .guildId(player.guild().id()).guildRank((short)player.guild().rank())
                 .putName(name, 0, name.length)
                 .putJoinData(joinData, 0, joinData.capacity())
                 .putTicket(ticket, 0, ticket.length);

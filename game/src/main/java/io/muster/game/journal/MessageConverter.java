@@ -11,6 +11,7 @@ import io.muster.codecs.RefusalCode;
 import io.muster.codecs.SeatReason;
 import io.muster.game.Change;
 import io.muster.game.GameParameters;
+import io.muster.game.Guild;
 import io.muster.game.InstanceDescription;
 import io.muster.game.LeaveReason;
 import io.muster.game.Origin;
@@ -43,6 +44,12 @@ public final class MessageConverter
             partyId == OfferSeatDecoder.partyIdNullValue() ? 0 : partyId,
             team == OfferSeatDecoder.teamNullValue() ? 0 : team,
             joinData);
+    }
+
+    /** Returns the guild of a player. A message before schema version 5 has the null value, which is negative. */
+    public static Guild guild(final long guildId, final int rank)
+    {
+        return guildId > 0 && rank < Guild.RANKS_MAX ? new Guild(guildId, rank) : Guild.NONE;
     }
 
     /** Returns a player with the attributes of a ticket: a whole TicketAttributes, or no bytes. */

@@ -224,7 +224,8 @@ final class MasterAdapter implements MessageHandler
         {
             final String name = event.name();
             event.wrapJoinData(bytes);
-            final Player named = MessageConverter.player(event.userId(), name, event.partyId(), event.team(), bytes);
+            final Player named = MessageConverter.player(event.userId(), name, event.partyId(), event.team(), bytes)
+                .withGuild(MessageConverter.guild(event.guildId(), event.guildRank()));
             event.wrapTicket(bytes);
             final Player visitor = MessageConverter.withTicket(named, bytes);
             // A master below level 5 sends the null value, which is negative.

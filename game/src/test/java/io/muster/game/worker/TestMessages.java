@@ -113,6 +113,8 @@ public final class TestMessages
             .eventSeq(eventSeq)
             .accountId(0)
             .fence(0)
+            .guildId(player.guild().id())
+            .guildRank((short)player.guild().rank())
             .name(name)
             .putJoinData(player.joinData(), 0, player.joinData().capacity())
             .putTicket(ticket, 0, ticket.length)

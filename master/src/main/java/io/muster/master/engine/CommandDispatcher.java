@@ -9,6 +9,7 @@ import io.muster.codecs.DeclareCollectionDecoder;
 import io.muster.codecs.DeclareGameTypeDecoder;
 import io.muster.codecs.DeregisterNodeDecoder;
 import io.muster.codecs.DescribeInstanceDecoder;
+import io.muster.codecs.EndGuildTransferDecoder;
 import io.muster.codecs.EndTicketDecoder;
 import io.muster.codecs.InstanceEndedDecoder;
 import io.muster.codecs.InstanceNotStartedDecoder;
@@ -49,6 +50,7 @@ import io.muster.master.engine.crash.Crashes;
 import io.muster.master.engine.directory.Node;
 import io.muster.master.engine.feed.Feed;
 import io.muster.master.engine.friend.Friends;
+import io.muster.master.engine.guild.Guilds;
 import io.muster.master.engine.match.Matchmaking;
 import io.muster.master.engine.moderation.Mutes;
 import io.muster.master.engine.stream.StreamEvents;
@@ -59,6 +61,7 @@ import org.agrona.DirectBuffer;
 final class CommandDispatcher
 {
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
+    private final EndGuildTransferDecoder endGuildTransfer = new EndGuildTransferDecoder();
     private final UserEnterDecoder userEnter = new UserEnterDecoder();
     private final UserDetachDecoder userDetach = new UserDetachDecoder();
     private final UserLeaveDecoder userLeave = new UserLeaveDecoder();
@@ -108,6 +111,7 @@ final class CommandDispatcher
     private final Friends friends;
     private final Feed feed;
     private final StreamEvents stream;
+    private final Guilds guilds;
 
     CommandDispatcher(
         final NodeCommands nodes,
@@ -121,8 +125,10 @@ final class CommandDispatcher
         final Friends friends,
         final Feed feed,
         final StreamEvents stream,
-        final World world)
+        final World world,
+        final Guilds guilds)
     {
+        this.guilds = guilds;
         this.nodes = nodes;
         this.users = users;
         this.requests = requests;
@@ -208,6 +214,8 @@ final class CommandDispatcher
                 friends.on(from, mirrorBlocks.wrapAndApplyHeader(buffer, offset, header));
             case ReportFriendChangeDecoder.TEMPLATE_ID ->
                 friends.on(reportFriendChange.wrapAndApplyHeader(buffer, offset, header));
+            case EndGuildTransferDecoder.TEMPLATE_ID ->
+                guilds.on(endGuildTransfer.wrapAndApplyHeader(buffer, offset, header));
             case ReportCrashDecoder.TEMPLATE_ID ->
                 crashes.on(from, reportCrash.wrapAndApplyHeader(buffer, offset, header));
             case ReportTraceLineDecoder.TEMPLATE_ID ->

@@ -31,6 +31,7 @@ import io.muster.master.engine.friend.Friends;
 import io.muster.master.engine.friend.PresenceChanges;
 import io.muster.master.engine.friend.PresenceQueries;
 import io.muster.master.engine.friend.Presences;
+import io.muster.master.engine.guild.Guilds;
 import io.muster.master.engine.log.LogClock;
 import io.muster.master.engine.match.Matchmaking;
 import io.muster.master.engine.moderation.Mutes;
@@ -150,20 +151,23 @@ public final class Engine
 
         final Matchmaking matchmaking = new Matchmaking(directories, events, placement, seats, blocks, clock,
             store::nextFence, new ResultEvents(directories, stream, feed));
+        final Guilds guilds = new Guilds(directories, events, feed, blocks, presences, clock);
         final World world = new World(directories, store, events, nodeCommands, users, features, clock);
 
         final RequestDispatcher requests = new RequestDispatcher(
-            directories, events, friends, new SeatRequests(directories, events, placement, seats, codes, clock));
+            directories, events, friends, new SeatRequests(directories, events, placement, seats, codes, clock),
+            guilds);
         final CommandDispatcher commands = new CommandDispatcher(nodeCommands, users, requests, games,
             new DescriptionCommands(directories, nodeCommands, features), mutes, matchmaking,
-            new Crashes(directories, clock), friends, feed, stream, world);
+            new Crashes(directories, clock), friends, feed, stream, world, guilds);
         links = new LinkReceiver(
             directories, new Incarnations(clock, directories.settings()), roles, commands, nodeCommands, events);
         settingsCommands = new SettingsCommands(directories, clock);
         keyCommands = new KeyCommands(users);
         levelCommands = new LevelCommands(directories);
         leaderChange = new LeaderChange(operations);
-        answers = new QueryHandler(directories, clock, new PresenceQueries(directories, presences, presenceChanges));
+        answers = new QueryHandler(directories, clock, new PresenceQueries(directories, presences, presenceChanges),
+            guilds.queries());
         nodes = new NodeView(directories.nodes(), clock, directories.settings().level());
         schema1 = new Schema1Log(directories, events.mailboxes(), clock, this::applyAtLevel);
         directories.tables().restoreLevel(FeatureLevel.FIRST);
@@ -182,6 +186,7 @@ public final class Engine
             mutes,
             blocks,
             presences,
+            guilds,
             presenceChanges,
             feed,
             stream);

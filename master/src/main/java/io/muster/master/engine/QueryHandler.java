@@ -1,5 +1,8 @@
 package io.muster.master.engine;
 
+import io.muster.codecs.FindGuildOffersDecoder;
+import io.muster.codecs.FindGuildRosterDecoder;
+import io.muster.codecs.FindGuildsDecoder;
 import io.muster.codecs.FindPresencesDecoder;
 import io.muster.codecs.FindRecordsDecoder;
 import io.muster.codecs.FindRoomsDecoder;
@@ -15,6 +18,7 @@ import io.muster.master.engine.directory.Directories;
 import io.muster.master.engine.directory.UserDirectory;
 import io.muster.master.engine.findrecords.FindRecordsHandler;
 import io.muster.master.engine.friend.PresenceQueries;
+import io.muster.master.engine.guild.GuildQueries;
 import io.muster.master.engine.list.RoomLists;
 import io.muster.master.engine.log.LogClock;
 import org.agrona.DirectBuffer;
@@ -30,6 +34,9 @@ final class QueryHandler
     private static final int HEADER_BYTES = MessageHeaderEncoder.ENCODED_LENGTH;
 
     private final MessageHeaderDecoder queryHeader = new MessageHeaderDecoder();
+    private final FindGuildsDecoder findGuilds = new FindGuildsDecoder();
+    private final FindGuildRosterDecoder findGuildRoster = new FindGuildRosterDecoder();
+    private final FindGuildOffersDecoder findGuildOffers = new FindGuildOffersDecoder();
     private final FindUserDecoder findUser = new FindUserDecoder();
     private final FindRecordsDecoder findRecords = new FindRecordsDecoder();
     private final FindRoomsDecoder findRooms = new FindRoomsDecoder();
@@ -44,9 +51,15 @@ final class QueryHandler
     private final PresenceQueries presences;
     private long position;
     private MutableDirectBuffer resultBuffer;
+    private final GuildQueries guilds;
 
-    QueryHandler(final Directories directories, final LogClock clock, final PresenceQueries presences)
+    QueryHandler(
+        final Directories directories,
+        final LogClock clock,
+        final PresenceQueries presences,
+        final GuildQueries guilds)
     {
+        this.guilds = guilds;
         this.directories = directories;
         this.presences = presences;
         records = new FindRecordsHandler(directories, clock);
@@ -74,6 +87,15 @@ final class QueryHandler
             case FindRecordsDecoder.TEMPLATE_ID -> on(findRecords.wrapAndApplyHeader(query, offset, queryHeader));
             case FindPresencesDecoder.TEMPLATE_ID ->
                 presences.run(findPresences.wrapAndApplyHeader(query, offset, queryHeader), position, result);
+            case FindGuildsDecoder.TEMPLATE_ID -> resultOfGuilds(
+                findGuilds.wrapAndApplyHeader(query, offset, queryHeader).queryId(),
+                guilds.run(findGuilds, position, result));
+            case FindGuildRosterDecoder.TEMPLATE_ID -> resultOfGuilds(
+                findGuildRoster.wrapAndApplyHeader(query, offset, queryHeader).queryId(),
+                guilds.run(findGuildRoster, position, result));
+            case FindGuildOffersDecoder.TEMPLATE_ID -> resultOfGuilds(
+                findGuildOffers.wrapAndApplyHeader(query, offset, queryHeader).queryId(),
+                guilds.run(findGuildOffers, position, result));
             case FindRoomsDecoder.TEMPLATE_ID -> on(findRooms.wrapAndApplyHeader(query, offset, queryHeader));
             default -> 0;
         };
@@ -82,7 +104,7 @@ final class QueryHandler
     /** Returns the number of records that all queries have read. */
     long recordsRead()
     {
-        return records.recordsRead() + rooms.recordsRead();
+        return records.recordsRead() + guilds.recordsRead() + rooms.recordsRead();
     }
 
     private int on(final FindUserDecoder query)
@@ -115,6 +137,11 @@ final class QueryHandler
     {
         final RefusalCode refusal = rooms.run(query, position, resultBuffer);
         return refusal == RefusalCode.NONE ? rooms.length() : refuse(query.queryId(), refusal, NOTHING);
+    }
+
+    private int resultOfGuilds(final long queryId, final RefusalCode refusal)
+    {
+        return refusal == RefusalCode.NONE ? guilds.length() : refuse(queryId, refusal, NOTHING);
     }
 
     private int refuse(final long queryId, final RefusalCode code, final byte[] known)

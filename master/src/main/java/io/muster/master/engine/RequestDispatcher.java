@@ -1,13 +1,18 @@
 package io.muster.master.engine;
 
+import io.muster.codecs.ChangeGuildDecoder;
 import io.muster.codecs.CreateDecoder;
 import io.muster.codecs.CreateRoomDecoder;
+import io.muster.codecs.DefineGuildRankDecoder;
+import io.muster.codecs.DescribeGuildDecoder;
 import io.muster.codecs.JoinDecoder;
 import io.muster.codecs.JoinRoomDecoder;
 import io.muster.codecs.LeaveDecoder;
 import io.muster.codecs.MessageHeaderDecoder;
+import io.muster.codecs.NameGuildDecoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.SetStatusDecoder;
+import io.muster.codecs.TransferGuildAssetDecoder;
 import io.muster.codecs.UserRequestDecoder;
 import io.muster.codecs.frame.Flow;
 import io.muster.master.engine.directory.Directories;
@@ -18,6 +23,7 @@ import io.muster.master.engine.event.MailboxEvents;
 import io.muster.master.engine.event.PlayerMessages;
 import io.muster.master.engine.event.UserEvents;
 import io.muster.master.engine.friend.Friends;
+import io.muster.master.engine.guild.Guilds;
 import io.muster.master.engine.seat.SeatRequests;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -37,6 +43,11 @@ final class RequestDispatcher
     private static final int UNANSWERED_MAX = 8;
 
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
+    private final NameGuildDecoder nameGuild = new NameGuildDecoder();
+    private final DescribeGuildDecoder describeGuild = new DescribeGuildDecoder();
+    private final DefineGuildRankDecoder defineGuildRank = new DefineGuildRankDecoder();
+    private final ChangeGuildDecoder changeGuild = new ChangeGuildDecoder();
+    private final TransferGuildAssetDecoder transferGuildAsset = new TransferGuildAssetDecoder();
     private final CreateDecoder create = new CreateDecoder();
     private final JoinDecoder join = new JoinDecoder();
     private final CreateRoomDecoder createRoom = new CreateRoomDecoder();
@@ -50,13 +61,16 @@ final class RequestDispatcher
     private final PlayerMessages players;
     private final Friends friends;
     private final SeatRequests seats;
+    private final Guilds guilds;
 
     RequestDispatcher(
         final Directories directories,
         final Events events,
         final Friends friends,
-        final SeatRequests seats)
+        final SeatRequests seats,
+        final Guilds guilds)
     {
+        this.guilds = guilds;
         users = directories.users();
         userEvents = events.users();
         mailboxes = events.mailboxes();
@@ -124,6 +138,16 @@ final class RequestDispatcher
             case CreateRoomDecoder.TEMPLATE_ID -> seats.on(user, createRoom.wrapAndApplyHeader(message, 0, header));
             case JoinRoomDecoder.TEMPLATE_ID -> seats.on(user, joinRoom.wrapAndApplyHeader(message, 0, header));
             case SetStatusDecoder.TEMPLATE_ID -> friends.on(user, setStatus.wrapAndApplyHeader(message, 0, header));
+            case NameGuildDecoder.TEMPLATE_ID ->
+                guilds.on(user, nameGuild.wrapAndApplyHeader(message, 0, header));
+            case DescribeGuildDecoder.TEMPLATE_ID ->
+                guilds.on(user, describeGuild.wrapAndApplyHeader(message, 0, header));
+            case DefineGuildRankDecoder.TEMPLATE_ID ->
+                guilds.on(user, defineGuildRank.wrapAndApplyHeader(message, 0, header));
+            case ChangeGuildDecoder.TEMPLATE_ID ->
+                guilds.on(user, changeGuild.wrapAndApplyHeader(message, 0, header));
+            case TransferGuildAssetDecoder.TEMPLATE_ID ->
+                guilds.on(user, transferGuildAsset.wrapAndApplyHeader(message, 0, header));
             case LeaveDecoder.TEMPLATE_ID -> seats.on(user, leave.wrapAndApplyHeader(message, 0, header));
             default -> players.refuse(user, RefusalCode.TEMPLATE_UNKNOWN);
         }

@@ -1,5 +1,8 @@
 package io.muster.master.outbound;
 
+import io.muster.codecs.FindGuildOffersDecoder;
+import io.muster.codecs.FindGuildRosterDecoder;
+import io.muster.codecs.FindGuildsDecoder;
 import io.muster.codecs.FindPresencesDecoder;
 import io.muster.codecs.FindRecordsDecoder;
 import io.muster.codecs.FindRoomsDecoder;
@@ -28,6 +31,9 @@ public final class PendingQuery
     private final UnsafeBuffer query = new UnsafeBuffer(new byte[QUERY_BYTES_MAX]);
     private final UnsafeBuffer result = new UnsafeBuffer(new byte[Engine.RESULT_BYTES_MAX]);
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
+    private final FindGuildsDecoder findGuilds = new FindGuildsDecoder();
+    private final FindGuildRosterDecoder findGuildRoster = new FindGuildRosterDecoder();
+    private final FindGuildOffersDecoder findGuildOffers = new FindGuildOffersDecoder();
     private final FindUserDecoder findUser = new FindUserDecoder();
     private final FindRecordsDecoder findRecords = new FindRecordsDecoder();
     private final FindRoomsDecoder findRooms = new FindRoomsDecoder();
@@ -78,6 +84,21 @@ public final class PendingQuery
             {
                 findPresences.wrapAndApplyHeader(query, 0, header);
                 return setHeader(findPresences.queryId(), findPresences.position(), findPresences.nodeId());
+            }
+            case FindGuildsDecoder.TEMPLATE_ID ->
+            {
+                findGuilds.wrapAndApplyHeader(query, 0, header);
+                return setHeader(findGuilds.queryId(), findGuilds.position(), findGuilds.nodeId());
+            }
+            case FindGuildRosterDecoder.TEMPLATE_ID ->
+            {
+                findGuildRoster.wrapAndApplyHeader(query, 0, header);
+                return setHeader(findGuildRoster.queryId(), findGuildRoster.position(), findGuildRoster.nodeId());
+            }
+            case FindGuildOffersDecoder.TEMPLATE_ID ->
+            {
+                findGuildOffers.wrapAndApplyHeader(query, 0, header);
+                return setHeader(findGuildOffers.queryId(), findGuildOffers.position(), findGuildOffers.nodeId());
             }
             case FindRoomsDecoder.TEMPLATE_ID ->
             {

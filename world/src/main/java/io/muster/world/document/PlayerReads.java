@@ -53,7 +53,7 @@ public final class PlayerReads
     }
 
     /** A start beyond the end is no error: the document has become shorter, and the new version shows that. */
-    private void replyWithPart(final Caller caller, final Document document, final int start)
+    public void replyWithPart(final Caller caller, final Document document, final int start)
     {
         final byte[] contents = document.contents();
         final int from = Math.min(start, contents.length);
@@ -70,7 +70,8 @@ public final class PlayerReads
             caller, state.documents().stream().filter((it) -> it.name().compareTo(afterName) > 0).toList()));
     }
 
-    private void replyWithPage(final Caller caller, final List<Document> left)
+    /** Replies with the first page of some documents. */
+    public void replyWithPage(final Caller caller, final List<Document> left)
     {
         final List<Document> page = left.subList(0, Math.min(PAGE_DOCUMENTS, left.size()));
         outbox.reply(caller, (buffer, header) ->
@@ -87,14 +88,19 @@ public final class PlayerReads
     public void on(final Caller caller, final ReadBalancesDecoder call)
     {
         final RefusalCode code = caller.accountId() == 0 ? RefusalCode.ACCOUNT_REQUIRED : RefusalCode.NONE;
-        read(caller, code, caller.accountId(), Set.of(), (state) -> outbox.reply(caller, (buffer, header) ->
+        read(caller, code, caller.accountId(), Set.of(), (state) -> replyWithBalances(caller, state));
+    }
+
+    public void replyWithBalances(final Caller caller, final OwnerState state)
+    {
+        outbox.reply(caller, (buffer, header) ->
         {
             final BalancesReadEncoder reply = new BalancesReadEncoder().wrapAndApplyHeader(buffer, 0, header);
             final BalancesReadEncoder.BalancesEncoder balances =
                 reply.callId(caller.callId()).balancesCount(state.balances().size());
             new TreeMap<>(state.balances()).forEach((asset, amount) -> balances.next().amount(amount).asset(asset));
             return reply.limit();
-        }));
+        });
     }
 
     private RefusalCode refusalOf(final Caller caller, final long owner, final long collection)
@@ -112,7 +118,7 @@ public final class PlayerReads
     }
 
     /** Reads the owner, or refuses the call if there is a code or the read fails. */
-    private void read(
+    public void read(
         final Caller caller,
         final RefusalCode code,
         final long owner,

@@ -31,7 +31,8 @@ public final class PlayerName
         return isText(name) ? RefusalCode.NONE : RefusalCode.NAME_MALFORMED;
     }
 
-    private static boolean isText(final DirectBuffer name)
+    /** True if a buffer has well-formed UTF-8 without control characters, of any length. */
+    public static boolean isText(final DirectBuffer name)
     {
         int index = 0;
         while (index < name.capacity())

@@ -11,6 +11,7 @@ import io.muster.codecs.StopInstanceEncoder;
 import io.muster.codecs.VacateSeatEncoder;
 import io.muster.master.engine.directory.Directories;
 import io.muster.master.engine.directory.GameTypeDirectory;
+import io.muster.master.engine.directory.GuildMembers;
 import io.muster.master.engine.directory.InstanceDirectory;
 import io.muster.master.engine.directory.Node;
 import io.muster.master.engine.directory.NodeDirectory;
@@ -30,6 +31,7 @@ public final class GameEvents
     private final NodeDirectory nodes;
     private final InstanceDirectory instances;
     private final UserDirectory users;
+    private final GuildMembers members;
     private final GameTypeDirectory gameTypes;
     private final OutboxWriter outboxes;
 
@@ -38,6 +40,7 @@ public final class GameEvents
         nodes = directories.nodes();
         instances = directories.instances();
         users = directories.users();
+        members = directories.guildMembers();
         gameTypes = directories.gameTypes();
         this.outboxes = outboxes;
     }
@@ -105,6 +108,7 @@ public final class GameEvents
         final long partyId,
         final long fence)
     {
+        final int member = members.byAccount(users.accountId(user));
         offerSeat.wrapAndApplyHeader(outboxes.scratch(), 0, outboxes.header())
             .instanceId(instances.id(instance))
             .userId(users.id(user))
@@ -114,6 +118,8 @@ public final class GameEvents
             .eventSeq(users.eventSeq(user))
             .accountId(users.accountId(user))
             .fence(fence)
+            .guildId(member == GuildMembers.NONE ? 0 : members.guildId(member))
+            .guildRank((short)(member == GuildMembers.NONE ? 0 : members.rank(member)))
             .putName(users.nameBuffer(user), users.nameOffset(user), users.nameLength(user))
             .putJoinData(joinData, 0, joinData.capacity())
             .putTicket(ticket, 0, ticket.capacity());

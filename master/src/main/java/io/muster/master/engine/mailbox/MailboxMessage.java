@@ -14,6 +14,9 @@ public final class MailboxMessage
     /** The topic of seats that were lost without a request. A new topic takes the next number, here. */
     public static final int SEAT_LOST = 1;
 
+    /** The topic of invitations and applications to guilds. */
+    public static final int GUILD_OFFER = 4;
+
     private final UnsafeBuffer buffer = new UnsafeBuffer(new byte[BYTES_MAX]);
     private long eventSeq;
     private long requestSeq;

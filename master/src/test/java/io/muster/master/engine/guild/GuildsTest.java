@@ -1,0 +1,199 @@
+package io.muster.master.engine.guild;
+
+import io.muster.codecs.ChangeGuildEncoder;
+import io.muster.codecs.ClusterSetting;
+import io.muster.codecs.FindGuildRosterEncoder;
+import io.muster.codecs.GuildAction;
+import io.muster.codecs.GuildAdmission;
+import io.muster.codecs.GuildRosterFoundDecoder;
+import io.muster.codecs.GuildStatesChangedDecoder;
+import io.muster.codecs.MessageHeaderDecoder;
+import io.muster.codecs.MessageHeaderEncoder;
+import io.muster.codecs.NameGuildEncoder;
+import io.muster.codecs.RefusalCode;
+import io.muster.codecs.RefusedDecoder;
+import io.muster.codecs.RevokeAccountEncoder;
+import io.muster.codecs.UserMessageDecoder;
+import io.muster.codecs.frame.FrameSchema;
+import io.muster.master.engine.Engine;
+import io.muster.master.engine.TestLog;
+import io.muster.master.engine.TestNode;
+import io.muster.master.engine.directory.Directories;
+import io.muster.master.engine.directory.GuildMembers;
+import io.muster.master.engine.log.LogClock;
+import io.muster.master.engine.settings.EngineSettings;
+import io.muster.master.engine.settings.FeatureLevel;
+import io.muster.master.engine.slab.Hash64;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.LongStream;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+class GuildsTest
+{
+    private static final int SIZE_MAX = 500;
+
+    private final MessageHeaderEncoder header = new MessageHeaderEncoder();
+    private final UnsafeBuffer request = new UnsafeBuffer(new byte[256]);
+    private final TestLog log = new TestLog(TestLog.SETTINGS.with(ClusterSetting.USERS_MAX, 600));
+    private final Map<Long, Long> requestSeqs = new HashMap<>();
+    private TestNode session;
+    private long guildId;
+
+    /** The accounts 1 to 4 are logged in as the users 1 to 4, and account 1 leads an open guild. */
+    @BeforeEach
+    void found()
+    {
+        log.raiseFeatureLevel(FeatureLevel.WORLD);
+        session = TestNode.session(log, 1).up();
+        LongStream.rangeClosed(1, 4).forEach(this::logIn);
+        guildId = log.timestampMs();
+        assertEquals(RefusalCode.NONE, name(1, 0, "owls"));
+        log.addRestoredReplica();
+    }
+
+    @Test
+    void shouldAdmitNobodyWithoutConsentAndLetOneOfAcceptAndWithdrawWin()
+    {
+        assertEquals(RefusalCode.GUILD_OFFER_UNKNOWN, change(1, GuildAction.ACCEPT_APPLICATION, 2, 0));
+        change(1, GuildAction.INVITE, 2, 0);
+        change(1, GuildAction.INVITE, 3, 0);
+        assertEquals(RefusalCode.NONE, change(1, GuildAction.WITHDRAW_INVITATION, 2, 0));
+        assertEquals(RefusalCode.GUILD_OFFER_UNKNOWN, change(2, GuildAction.ACCEPT_INVITATION, 0, 0));
+        assertEquals(RefusalCode.NONE, change(3, GuildAction.ACCEPT_INVITATION, 0, 0));
+        assertEquals(RefusalCode.GUILD_OFFER_UNKNOWN, change(1, GuildAction.WITHDRAW_INVITATION, 3, 0));
+        assertEquals(Map.of(1L, 0, 3L, 2), ranks());
+    }
+
+    @Test
+    void shouldLetNoRankActOnItsOwnOrAHigherRank()
+    {
+        LongStream.rangeClosed(2, 4).forEach((it) -> change(it, GuildAction.APPLY, 0, 0));
+        change(1, GuildAction.SET_RANK, 2, 1);
+        change(1, GuildAction.SET_RANK, 3, 1);
+        assertEquals(RefusalCode.GUILD_RANK_TOO_LOW, change(2, GuildAction.KICK, 3, 0));
+        assertEquals(RefusalCode.GUILD_RANK_TOO_LOW, change(2, GuildAction.SET_RANK, 4, 1));
+        assertEquals(RefusalCode.GUILD_RANK_TOO_LOW, change(1, GuildAction.SET_RANK, 4, 0));
+        assertEquals(RefusalCode.GUILD_PERMISSION_MISSING, change(2, GuildAction.DISBAND, 0, 0));
+        assertEquals(RefusalCode.NONE, change(2, GuildAction.KICK, 4, 0));
+        assertEquals(Map.of(1L, 0, 2L, 1, 3L, 1), ranks());
+    }
+
+    @Test
+    void shouldPassTheLeadByRankAndAgeWhenTheLeaderIsDeletedOrLeaves()
+    {
+        LongStream.rangeClosed(2, 4).forEach((it) -> change(it, GuildAction.APPLY, 0, 0));
+        change(1, GuildAction.SET_RANK, 4, 1);
+        TestNode.world(log, 3).up().send((it) -> it.add((buffer, offset) -> new RevokeAccountEncoder()
+            .wrapAndApplyHeader(buffer, offset, header).accountId(1).keyEpoch(1).code(RefusalCode.OWNER_DELETED)
+            .encodedLength()));
+        assertEquals(Map.of(2L, 2, 3L, 2, 4L, 0), ranks());
+        change(4, GuildAction.LEAVE, 0, 0);
+        assertEquals(Map.of(2L, 0, 3L, 2), ranks());
+    }
+
+    @Test
+    void shouldFreeANameAtARenameAndKeepItWhenTheLastMemberLeaves()
+    {
+        assertEquals(RefusalCode.GUILD_NAME_TAKEN, name(2, 0, "owls"));
+        assertEquals(RefusalCode.NONE, name(1, guildId, "larks"));
+        assertEquals(RefusalCode.NONE, name(2, 0, "owls"));
+        assertEquals(RefusalCode.NONE, change(1, GuildAction.LEAVE, 0, 0));
+        assertEquals(RefusalCode.GUILD_UNKNOWN, change(3, GuildAction.APPLY, 0, 0));
+        assertEquals(RefusalCode.GUILD_NAME_TAKEN, name(3, 0, "larks"));
+    }
+
+    @Test
+    void shouldStopAtTheLimitOfMembersAndAnnounceHundredsOfStatesInFewEvents()
+    {
+        LongStream.rangeClosed(5, SIZE_MAX + 1).forEach(this::logIn);
+        LongStream.rangeClosed(2, SIZE_MAX).forEach((it) -> change(it, GuildAction.APPLY, 0, 0));
+        assertEquals(RefusalCode.GUILD_FULL, change(SIZE_MAX + 1, GuildAction.APPLY, 0, 0));
+        assertEquals(SIZE_MAX, ranks().size());
+
+        LongStream.rangeClosed(2, SIZE_MAX).forEach((id) -> session.send((it) -> it.detach(id, id)));
+        log.advance(LogClock.TICK_MS);
+        assertEquals(List.of(100, 100, 100, 100, 99), session.receive(GuildStatesChangedDecoder.TEMPLATE_ID,
+            (buffer, offset) -> new GuildStatesChangedDecoder()
+            .wrapAndApplyHeader(buffer, offset, new MessageHeaderDecoder()).members().count()));
+    }
+
+    @Test
+    void shouldTakeAtMost100BytesForAMember()
+    {
+        final int count = 50_000;
+        final Directories directories =
+            new Directories(EngineSettings.DEFAULT.with(ClusterSetting.GUILD_MEMBERS_MAX, count));
+        final GuildMembers members = directories.guildMembers();
+        for (int i = 1; i <= count; i++)
+        {
+            members.add(Hash64.of(i) >>> 11, 1 + i / 20, i, 0);
+        }
+        assertTrue(members.table().bytes() <= 100L * count, members.table().bytes() / count + " bytes");
+    }
+
+    private void logIn(final long id)
+    {
+        session.send((it) -> it.enterAccount(id, id, 0, "player" + id));
+        replies();
+    }
+
+    private RefusalCode name(final long userId, final long id, final String name)
+    {
+        return send(userId, new NameGuildEncoder().wrapAndApplyHeader(request, 0, header).guildId(id)
+            .nameKeyHigh(name.hashCode()).nameKeyLow(1).admission(GuildAdmission.OPEN).name(name).folded(name).limit());
+    }
+
+    private RefusalCode change(final long userId, final GuildAction action, final long accountId, final int rank)
+    {
+        return send(userId, new ChangeGuildEncoder().wrapAndApplyHeader(request, 0, header).guildId(guildId)
+            .accountId(accountId).action(action).rank((short)rank).reason("").limit());
+    }
+
+    private RefusalCode send(final long userId, final int length)
+    {
+        session.send((it) -> it.request(userId, requestSeqs.merge(userId, 1L, Long::sum), request, length));
+        return replies().stream().filter((it) -> it != RefusalCode.NONE).findFirst().orElse(RefusalCode.NONE);
+    }
+
+    private List<RefusalCode> replies()
+    {
+        return session.receive(UserMessageDecoder.TEMPLATE_ID, (buffer, offset) ->
+        {
+            final UnsafeBuffer message = new UnsafeBuffer(0, 0);
+            new UserMessageDecoder().wrapAndApplyHeader(buffer, offset, new MessageHeaderDecoder())
+                .wrapMessage(message);
+            return FrameSchema.templateId(message, 0) != RefusedDecoder.TEMPLATE_ID ? RefusalCode.NONE :
+                new RefusedDecoder().wrapAndApplyHeader(message, 0, new MessageHeaderDecoder()).code();
+        });
+    }
+
+    /** Reads all pages of the roster. */
+    private Map<Long, Integer> ranks()
+    {
+        final Map<Long, Integer> ranks = new HashMap<>();
+        final UnsafeBuffer result = new UnsafeBuffer(new byte[Engine.RESULT_BYTES_MAX]);
+        final GuildRosterFoundDecoder page = new GuildRosterFoundDecoder();
+        long after = 0;
+        do
+        {
+            log.engine().query(request, 0, new FindGuildRosterEncoder().wrapAndApplyHeader(request, 0, header)
+                .userId(0).guildId(guildId).afterNumber(after).membersMax((short)50).limit(), 0, result);
+            page.wrapAndApplyHeader(result, 0, new MessageHeaderDecoder()).ranks().forEach((it) -> it.name());
+            page.members().forEach((it) -> assertNull(ranks.put(it.accountId(), (int)it.rank())));
+            after = page.afterNumber();
+        }
+        while (after != 0);
+        assertEquals(page.memberCount(), ranks.size());
+        assertEquals(0, ranks.get(page.leaderId()));
+        return ranks;
+    }
+}
