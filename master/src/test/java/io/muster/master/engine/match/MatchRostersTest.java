@@ -11,6 +11,7 @@ import io.muster.codecs.Keyword;
 import io.muster.codecs.MatchCommandAppliedDecoder;
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.MessageHeaderEncoder;
+import io.muster.codecs.MirrorBlocksEncoder;
 import io.muster.codecs.OfferSeatDecoder;
 import io.muster.codecs.PlaceMatchEncoder;
 import io.muster.codecs.PutQueueEncoder;
@@ -202,6 +203,49 @@ class MatchRostersTest
         assertEquals(List.of(1L, 2L), published());
         game.send((it) -> it.over(INSTANCE, SeatReason.INSTANCE_ENDED));
         assertEquals(List.of(0L), published());
+    }
+
+    @Test
+    void shouldFillNoSeatWithAnAccountThatAPlayerHasBlocked()
+    {
+        startAtLevel(5);
+        session.send((it) -> it.quit(1, 1, INSTANCE));
+        final long blocker = enterAccount(101);
+        assertEquals(RefusalCode.NONE, fillWith(blocker));
+        game.send((it) -> it.accepted(INSTANCE, blocker));
+        final long blocked = enterAccount(102);
+
+        mirrorBlocks(blocker, 102);
+        assertEquals(RefusalCode.FRIEND_BLOCKED, fillWith(blocked));
+        mirrorBlocks(blocker, 103);
+        assertEquals(RefusalCode.NONE, fillWith(blocked));
+    }
+
+    private long enterAccount(final long accountId)
+    {
+        users++;
+        session.send((it) -> it.enterAccount(users, accountId, 0, "account-" + accountId));
+        return users;
+    }
+
+    private RefusalCode fillWith(final long userId)
+    {
+        published();
+        place(INSTANCE, userId);
+        return match.receive(MatchCommandAppliedDecoder.TEMPLATE_ID, (buffer, offset) ->
+            new MatchCommandAppliedDecoder().wrapAndApplyHeader(buffer, offset, header).code()).get(0);
+    }
+
+    private void mirrorBlocks(final long userId, final long blockedId)
+    {
+        session.send((it) -> it.add((buffer, at) ->
+        {
+            final MirrorBlocksEncoder command = new MirrorBlocksEncoder()
+                .wrapAndApplyHeader(buffer, at, new MessageHeaderEncoder())
+                .userId(userId).afterId(0).lastId(Long.MAX_VALUE);
+            command.blockedCount(1).next().accountId(blockedId);
+            return command.encodedLength();
+        }));
     }
 
     @Test
