@@ -370,6 +370,45 @@
             <type name="length" primitiveType="uint16" maxValue="256"/>
             <type name="varData" length="0" primitiveType="uint8"/>
         </composite>
+        <composite name="scheduleString" description="The times at which seasons end, as five fields of cron, or empty; at most 64 bytes">
+            <type name="length" primitiveType="uint16" maxValue="64"/>
+            <type name="varData" length="0" primitiveType="uint8" characterEncoding="UTF-8"/>
+        </composite>
+        <composite name="zoneString" description="A time zone, such as Europe/Berlin; at most 48 bytes">
+            <type name="length" primitiveType="uint16" maxValue="48"/>
+            <type name="varData" length="0" primitiveType="uint8" characterEncoding="UTF-8"/>
+        </composite>
+        <composite name="rewardsString" description="The rewards of a season, such as 1:coins=100 2-10:coins=10; at most 248 bytes">
+            <type name="length" primitiveType="uint16" maxValue="248"/>
+            <type name="varData" length="0" primitiveType="uint8" characterEncoding="UTF-8"/>
+        </composite>
+        <composite name="cursorString" description="An opaque place in a leaderboard; at most 64 bytes">
+            <type name="length" primitiveType="uint16" maxValue="64"/>
+            <type name="varData" length="0" primitiveType="uint8" characterEncoding="UTF-8"/>
+        </composite>
+        <type name="ScheduleText" primitiveType="char" length="64" characterEncoding="UTF-8" description="A scheduleString, padded with zeros"/>
+        <type name="ZoneText" primitiveType="char" length="48" characterEncoding="UTF-8" description="A zoneString, padded with zeros"/>
+        <type name="RewardsText" primitiveType="char" length="248" characterEncoding="UTF-8" description="A rewardsString, padded with zeros"/>
+        <enum name="ScoreOperator" encodingType="uint8" description="The effect of a score on the entry of its account">
+            <validValue name="BEST" description="Keeps the better pair of values">1</validValue>
+            <validValue name="LAST" description="Replaces the values">2</validValue>
+            <validValue name="SUM" description="Adds to both values">3</validValue>
+        </enum>
+        <enum name="ScoreOrder" encodingType="uint8" description="The direction in which values rank">
+            <validValue name="DESCENDING" description="A higher value is better">1</validValue>
+            <validValue name="ASCENDING" description="A lower value is better">2</validValue>
+        </enum>
+        <enum name="LeaderboardChange" encodingType="uint8" description="An operator's change of a leaderboard">
+            <validValue name="STRIKE" description="Removes the entry of an account from the season that runs">1</validValue>
+            <validValue name="CLOSE" description="Closes the season now">2</validValue>
+            <validValue name="DELETE" description="Deletes the leaderboard">3</validValue>
+        </enum>
+        <enum name="LeaderboardView" encodingType="uint8" description="The entries of a page">
+            <validValue name="TOP" description="All, from the first rank">1</validValue>
+            <validValue name="AROUND" description="Those next to the entry of an account">2</validValue>
+            <validValue name="FRIENDS" description="Those of an account and its friends">3</validValue>
+            <validValue name="GUILD" description="Those of the members of the guild of an account">4</validValue>
+        </enum>
         <enum name="ChangeKind" encodingType="uint8" description="A part of a write">
             <validValue name="PUT" description="Stores a document">1</validValue>
             <validValue name="DELETE" description="Deletes a document">2</validValue>
@@ -659,6 +698,16 @@
             <validValue name="FRIEND_BLOCKED" description="The player has blocked this account; unblock it first">275</validValue>
             <validValue name="BLOCKS_FULL" description="The limit of blocks is reached">276</validValue>
             <validValue name="STATUSES_FULL" description="The cluster has reached its limit of players that are away or invisible">277</validValue>
+            <validValue name="LEADERBOARD_UNKNOWN" description="No leaderboard has this name">310</validValue>
+            <validValue name="LEADERBOARDS_FULL" description="The limit of leaderboards or of their seasons is reached">311</validValue>
+            <validValue name="LEADERBOARD_CONFLICT" description="The leaderboard exists with another operator or order">312</validValue>
+            <validValue name="LEADERBOARD_BUSY" description="A closed season of the leaderboard is being stored; retry later">313</validValue>
+            <validValue name="SCORES_FULL" description="The limit of entries of all leaderboards is reached">314</validValue>
+            <validValue name="SCORE_OUT_OF_RANGE" description="The value or the sum is beyond the range of scores">315</validValue>
+            <validValue name="SCORE_UNKNOWN" description="The account has no entry in the season">316</validValue>
+            <validValue name="SEASON_UNKNOWN" description="The leaderboard has no such season, or keeps it no longer">317</validValue>
+            <validValue name="SEASON_CLOSED" description="A closed season can only be read from the top">318</validValue>
+            <validValue name="SCORE_CURSOR_INVALID" description="The cursor is not from a page of this season">319</validValue>
             <validValue name="FEED_FULL" description="Too much waits for the world nodes or their store; retry later">330</validValue>
             <validValue name="MUTED" description="A moderator has muted the player">350</validValue>
             <validValue name="MUTES_FULL" description="The cluster has reached its limit of mutes">351</validValue>
@@ -2225,6 +2274,225 @@
     <sbe:message name="StatusRecord" id="594" semanticType="master>master" sinceVersion="5" description="An account that is away or invisible">
         <field name="accountId" id="1" type="int64"/>
         <field name="status" id="2" type="PresenceState"/>
+    </sbe:message>
+
+    <!-- Leaderboards -->
+    <sbe:message name="DefineLeaderboard" id="650" semanticType="game,world>master" sinceVersion="5" description="Creates a leaderboard, or changes its schedule and rewards. A game node changes no leaderboard that an operator has defined">
+        <field name="key" id="1" type="int64" description="Chosen by the world node. The master applies a key once, and replies with LeaderboardChanged. 0 from a game node"/>
+        <field name="board" id="2" type="Keyword"/>
+        <field name="scoreOperator" id="3" type="ScoreOperator"/>
+        <field name="order" id="4" type="ScoreOrder"/>
+        <field name="subOrder" id="5" type="ScoreOrder"/>
+        <data name="schedule" id="6" type="scheduleString"/>
+        <data name="zone" id="7" type="zoneString"/>
+        <data name="rewards" id="8" type="rewardsString"/>
+    </sbe:message>
+    <sbe:message name="ReportScore" id="651" semanticType="game,world>master" sinceVersion="5" description="Applies a score to the season that runs at the time of the log">
+        <field name="key" id="1" type="int64" description="Chosen by the world node. The master applies a key once, and replies with LeaderboardChanged. 0 from a game node"/>
+        <field name="board" id="2" type="Keyword"/>
+        <field name="accountId" id="3" type="int64"/>
+        <field name="value" id="4" type="int64"/>
+        <field name="instanceId" id="5" type="int64" description="The instance that has made the score, or 0"/>
+        <field name="tick" id="6" type="int64"/>
+        <field name="subValue" id="7" type="int32"/>
+    </sbe:message>
+    <sbe:message name="ChangeLeaderboard" id="652" semanticType="world>master" sinceVersion="5" description="An operator's change of a leaderboard">
+        <field name="key" id="1" type="int64" description="As in ReportScore"/>
+        <field name="board" id="2" type="Keyword"/>
+        <field name="accountId" id="3" type="int64" description="For STRIKE"/>
+        <field name="change" id="4" type="LeaderboardChange"/>
+    </sbe:message>
+    <sbe:message name="LeaderboardChanged" id="653" semanticType="master>world" sinceVersion="5" description="The reply to a command with a key">
+        <field name="key" id="1" type="int64"/>
+        <field name="archiveId" id="2" type="int64" description="Of the leaderboard"/>
+        <field name="value" id="3" type="int64" description="This and the next four fields describe the entry after a score or before a strike; otherwise they are 0"/>
+        <field name="instanceId" id="4" type="int64"/>
+        <field name="tick" id="5" type="int32"/>
+        <field name="subValue" id="6" type="int32"/>
+        <field name="rank" id="7" type="int32"/>
+        <field name="season" id="8" type="int32" description="The season that the command has changed"/>
+        <field name="code" id="9" type="RefusalCode" description="NONE if the command is applied"/>
+        <field name="isRepeated" id="10" type="BooleanType" description="TRUE if the key was applied before; then the fields before code are 0"/>
+    </sbe:message>
+    <sbe:message name="SeasonUnscheduled" id="654" semanticType="master>world" sinceVersion="5" description="The end of a season is not known. Repeated until ScheduleSeason arrives">
+        <field name="seasonId" id="1" type="int64"/>
+        <field name="afterMs" id="2" type="int64" description="The season ends at the first time of the schedule after this epoch time"/>
+        <field name="revision" id="3" type="int32" description="Counts the schedules of the season"/>
+        <data name="schedule" id="4" type="scheduleString"/>
+        <data name="zone" id="5" type="zoneString"/>
+    </sbe:message>
+    <sbe:message name="ScheduleSeason" id="655" semanticType="world>master" sinceVersion="5" description="Puts the end of a season into the log, so that no replica needs the rules of a time zone">
+        <field name="seasonId" id="1" type="int64"/>
+        <field name="endsMs" id="2" type="int64"/>
+        <field name="revision" id="3" type="int32" description="From SeasonUnscheduled"/>
+    </sbe:message>
+    <sbe:message name="SeasonClosed" id="656" semanticType="master>world" sinceVersion="5" description="The entries of a season are final. Repeated until ReleaseSeason arrives">
+        <field name="recordId" id="1" type="int64"/>
+        <field name="archiveId" id="2" type="int64"/>
+        <field name="board" id="3" type="Keyword"/>
+        <field name="startsMs" id="4" type="int64"/>
+        <field name="endsMs" id="5" type="int64"/>
+        <field name="season" id="6" type="int32"/>
+        <field name="total" id="7" type="int32" description="The number of entries"/>
+        <data name="rewards" id="8" type="rewardsString" description="As they were when the season closed"/>
+    </sbe:message>
+    <sbe:message name="ReleaseSeason" id="657" semanticType="world>master" sinceVersion="5" description="The store has a closed season, and its rewards are granted. The master removes the entries">
+        <field name="seasonId" id="1" type="int64"/>
+    </sbe:message>
+    <sbe:message name="FindLeaderboards" id="658" semanticType="world>replica" sinceVersion="5" description="Reads definitions; the result is LeaderboardsFound">
+        <field name="queryId" id="1" type="int64"/>
+        <field name="position" id="2" type="int64"/>
+        <field name="userId" id="3" type="int64" description="Unused"/>
+        <field name="nodeId" id="4" type="int32"/>
+        <field name="board" id="5" type="Keyword" description="The only one to read, or 0 for all"/>
+        <field name="afterId" id="6" type="int64" description="The last id of the previous page, or 0"/>
+    </sbe:message>
+    <sbe:message name="LeaderboardsFound" id="659" semanticType="replica>world" sinceVersion="5" description="A page of leaderboards in the order of their creation">
+        <field name="queryId" id="1" type="int64"/>
+        <field name="position" id="2" type="int64"/>
+        <field name="hasMore" id="3" type="BooleanType"/>
+        <group name="boards" id="4" dimensionType="groupSizeEncoding">
+            <field name="recordId" id="5" type="int64"/>
+            <field name="board" id="6" type="Keyword"/>
+            <field name="archiveId" id="7" type="int64"/>
+            <field name="startsMs" id="8" type="int64"/>
+            <field name="endsMs" id="9" type="int64" description="0 if the season has no end yet"/>
+            <field name="season" id="10" type="int32" description="The one that runs"/>
+            <field name="total" id="11" type="int32" description="Its entries"/>
+            <field name="scoreOperator" id="12" type="ScoreOperator"/>
+            <field name="order" id="13" type="ScoreOrder"/>
+            <field name="subOrder" id="14" type="ScoreOrder"/>
+            <data name="schedule" id="15" type="scheduleString"/>
+            <data name="zone" id="16" type="zoneString"/>
+            <data name="rewards" id="17" type="rewardsString"/>
+        </group>
+    </sbe:message>
+    <sbe:message name="FindScores" id="660" semanticType="world>replica" sinceVersion="5" description="Reads entries in the order of their ranks; the result is ScoresFound">
+        <field name="queryId" id="1" type="int64"/>
+        <field name="position" id="2" type="int64"/>
+        <field name="userId" id="3" type="int64" description="Unused"/>
+        <field name="nodeId" id="4" type="int32"/>
+        <field name="season" id="5" type="int32" description="0 for the one that runs"/>
+        <field name="board" id="6" type="Keyword"/>
+        <field name="accountId" id="7" type="int64" description="For AROUND and GUILD"/>
+        <field name="afterValue" id="8" type="int64" description="This and the next two fields come from the last entry of the previous page"/>
+        <field name="afterSequence" id="9" type="int64" description="0 for the first page"/>
+        <field name="afterSubValue" id="10" type="int32"/>
+        <field name="entriesMax" id="11" type="uint8"/>
+        <field name="entriesBefore" id="12" type="uint8" description="For AROUND: the entries before that of the account"/>
+        <field name="view" id="13" type="LeaderboardView"/>
+        <group name="accounts" id="14" dimensionType="groupSizeEncoding" description="For FRIENDS">
+            <field name="accountId" id="15" type="int64"/>
+        </group>
+    </sbe:message>
+    <sbe:message name="ScoresFound" id="661" semanticType="replica>world" sinceVersion="5" description="A page of entries. It has fewer than entriesMax if they do not fit into one message">
+        <field name="queryId" id="1" type="int64"/>
+        <field name="position" id="2" type="int64"/>
+        <field name="startsMs" id="3" type="int64"/>
+        <field name="endsMs" id="4" type="int64"/>
+        <field name="season" id="5" type="int32"/>
+        <field name="total" id="6" type="int32" description="All entries of the season"/>
+        <field name="hasMore" id="7" type="BooleanType"/>
+        <group name="entries" id="8" dimensionType="groupSizeEncoding">
+            <field name="accountId" id="9" type="int64"/>
+            <field name="value" id="10" type="int64"/>
+            <field name="sequence" id="11" type="int64" description="Rises with each change of the season, and decides ties"/>
+            <field name="timeMs" id="12" type="int64"/>
+            <field name="instanceId" id="13" type="int64"/>
+            <field name="subValue" id="14" type="int32"/>
+            <field name="tick" id="15" type="int32"/>
+            <field name="rank" id="16" type="int32"/>
+        </group>
+    </sbe:message>
+    <sbe:message name="ListLeaderboards" id="662" semanticType="player>world" sinceVersion="5" description="Lists all leaderboards. The reply is LeaderboardsListed">
+        <field name="callId" id="1" type="int64"/>
+        <field name="attempt" id="2" type="uint8"/>
+    </sbe:message>
+    <sbe:message name="LeaderboardsListed" id="663" semanticType="world>player" sinceVersion="5" description="All leaderboards, each with the season that runs">
+        <field name="callId" id="1" type="int64"/>
+        <group name="boards" id="2" dimensionType="groupSizeEncoding">
+            <field name="board" id="3" type="Keyword"/>
+            <field name="startsMs" id="4" type="int64"/>
+            <field name="endsMs" id="5" type="int64" description="0 if the season has no end"/>
+            <field name="season" id="6" type="int32"/>
+            <field name="total" id="7" type="int32" description="The entries of the season"/>
+        </group>
+    </sbe:message>
+    <sbe:message name="ReadLeaderboard" id="664" semanticType="player>world" sinceVersion="5" description="Reads a page of a leaderboard. The reply is LeaderboardRead">
+        <field name="callId" id="1" type="int64"/>
+        <field name="attempt" id="2" type="uint8"/>
+        <field name="board" id="3" type="Keyword"/>
+        <field name="season" id="4" type="int32" description="0 for the one that runs. A closed season has only the view TOP"/>
+        <field name="entriesMax" id="5" type="uint8" description="1 to 100"/>
+        <field name="view" id="6" type="LeaderboardView"/>
+        <data name="cursor" id="7" type="cursorString" description="The next of the previous page, or empty"/>
+    </sbe:message>
+    <sbe:message name="LeaderboardRead" id="665" semanticType="world>player" sinceVersion="5" description="A page of a leaderboard">
+        <field name="callId" id="1" type="int64"/>
+        <field name="startsMs" id="2" type="int64"/>
+        <field name="endsMs" id="3" type="int64" description="0 if the season has no end"/>
+        <field name="season" id="4" type="int32"/>
+        <field name="total" id="5" type="int32" description="All entries of the season"/>
+        <group name="entries" id="6" dimensionType="groupSizeEncoding">
+            <field name="accountId" id="7" type="int64"/>
+            <field name="value" id="8" type="int64"/>
+            <field name="timeMs" id="9" type="int64" description="The epoch time at which the entry got its values"/>
+            <field name="subValue" id="10" type="int32"/>
+            <field name="rank" id="11" type="int32" description="Among all entries of the season, from 1"/>
+            <data name="name" id="12" type="nameString" description="Empty for a deleted account"/>
+        </group>
+        <data name="next" id="13" type="cursorString" description="Empty on the last page"/>
+    </sbe:message>
+    <sbe:message name="GameScored" id="670" semanticType="game>game" sinceVersion="5" description="During the previous call the game made a score">
+        <field name="instanceId" id="1" type="int64"/>
+        <field name="step" id="2" type="int64"/>
+        <field name="tick" id="3" type="int64"/>
+        <field name="board" id="4" type="Keyword"/>
+        <field name="accountId" id="5" type="int64"/>
+        <field name="value" id="6" type="int64"/>
+        <field name="subValue" id="7" type="int32"/>
+    </sbe:message>
+    <sbe:message name="LeaderboardRecord" id="680" semanticType="master>master" sinceVersion="5" description="The definition of a leaderboard">
+        <field name="recordId" id="1" type="int64"/>
+        <field name="board" id="2" type="Keyword"/>
+        <field name="archiveId" id="3" type="int64" description="Names the closed seasons in the store. No earlier cluster on the same store has used the number"/>
+        <field name="seasonId" id="4" type="int64" description="The season that runs"/>
+        <field name="scoreOperator" id="5" type="ScoreOperator"/>
+        <field name="order" id="6" type="ScoreOrder"/>
+        <field name="subOrder" id="7" type="ScoreOrder"/>
+        <field name="isDeclared" id="8" type="uint8" description="1 until an operator defines the leaderboard"/>
+        <field name="schedule" id="9" type="ScheduleText" offset="40"/>
+        <field name="zone" id="10" type="ZoneText"/>
+        <field name="rewards" id="11" type="RewardsText"/>
+    </sbe:message>
+    <sbe:message name="SeasonRecord" id="681" semanticType="master>master" sinceVersion="5" description="A season whose entries are in the master">
+        <field name="recordId" id="1" type="int64"/>
+        <field name="board" id="2" type="Keyword"/>
+        <field name="startsMs" id="3" type="int64"/>
+        <field name="endsMs" id="4" type="int64"/>
+        <field name="afterMs" id="5" type="int64" description="As in SeasonUnscheduled"/>
+        <field name="remindMs" id="6" type="int64" description="The time at which a world node is asked again for its part, or 0 if it has none"/>
+        <field name="sequence" id="7" type="int64" description="Of the latest change"/>
+        <field name="season" id="8" type="int32"/>
+        <field name="revision" id="9" type="int32"/>
+        <field name="state" id="10" type="uint8" description="0 while it runs, 1 when it is closed, 2 while its entries are removed"/>
+        <field name="order" id="11" type="ScoreOrder"/>
+        <field name="subOrder" id="12" type="ScoreOrder"/>
+        <field name="rewards" id="13" type="RewardsText" offset="72" description="Set when the season closes"/>
+    </sbe:message>
+    <sbe:message name="ScoreRecord" id="682" semanticType="master>master" sinceVersion="5" description="The entry of an account in a season">
+        <field name="entryId" id="1" type="int64" description="The ranking and the account"/>
+        <field name="accountId" id="2" type="int64"/>
+        <field name="keyHigh" id="3" type="int64" description="With keyLow the value, the sub-value and the sequence, packed so that a lower key has a better rank"/>
+        <field name="keyLow" id="4" type="int64"/>
+        <field name="timeMs" id="5" type="int64"/>
+        <field name="instanceId" id="6" type="int64"/>
+        <field name="tick" id="7" type="int32"/>
+        <field name="ranking" id="8" type="int16" description="The slot of the SeasonRecord plus 1"/>
+    </sbe:message>
+    <sbe:message name="LeaderboardKeyRecord" id="683" semanticType="master>master" sinceVersion="5" description="The key of a command that was applied lately">
+        <field name="recordId" id="1" type="int64"/>
+        <field name="key" id="2" type="int64"/>
     </sbe:message>
 
     <!-- The feed: messages of the master that a world node must apply -->

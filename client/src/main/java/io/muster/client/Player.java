@@ -3,6 +3,7 @@ package io.muster.client;
 import io.muster.client.account.PlayerAccount;
 import io.muster.client.friend.PlayerFriends;
 import io.muster.client.guild.PlayerGuild;
+import io.muster.client.leaderboard.PlayerLeaderboards;
 import io.muster.client.profile.PlayerProfiles;
 import io.muster.client.request.InstanceOptions;
 import io.muster.client.request.RequestWriter;
@@ -227,6 +228,12 @@ public final class Player
     public PlayerStore store()
     {
         return facets.store;
+    }
+
+    /** Returns the leaderboards, which any player may read. */
+    public PlayerLeaderboards leaderboards()
+    {
+        return facets.leaderboards;
     }
 
     /**

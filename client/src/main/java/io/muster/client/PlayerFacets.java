@@ -5,6 +5,7 @@ import io.muster.client.call.PendingCalls;
 import io.muster.client.facet.Facet;
 import io.muster.client.friend.FriendSession;
 import io.muster.client.guild.GuildSession;
+import io.muster.client.leaderboard.LeaderboardCalls;
 import io.muster.client.profile.ProfileCalls;
 import io.muster.client.room.RoomSession;
 import io.muster.client.store.StoreCalls;
@@ -17,6 +18,7 @@ final class PlayerFacets
     final TicketSession tickets;
     final PendingCalls calls;
     final AccountCalls account;
+    final LeaderboardCalls leaderboards;
     final StoreCalls store;
     final FriendSession friends;
     final ProfileCalls profiles;
@@ -30,6 +32,7 @@ final class PlayerFacets
         tickets = new TicketSession(channel);
         calls = new PendingCalls(channel);
         account = new AccountCalls(session.account(), session, calls);
+        leaderboards = new LeaderboardCalls(calls);
         store = new StoreCalls(calls, writer);
         friends = new FriendSession(channel, calls, session.account(), writer);
         profiles = new ProfileCalls(calls);

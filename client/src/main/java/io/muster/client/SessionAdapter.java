@@ -24,6 +24,8 @@ import io.muster.codecs.GuildStatesChangedDecoder;
 import io.muster.codecs.GuildTransferEndedDecoder;
 import io.muster.codecs.GuildsFoundDecoder;
 import io.muster.codecs.Keyword;
+import io.muster.codecs.LeaderboardReadDecoder;
+import io.muster.codecs.LeaderboardsListedDecoder;
 import io.muster.codecs.MatchFoundDecoder;
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.MoveToNodeDecoder;
@@ -182,7 +184,8 @@ final class SessionAdapter
                 player.facets().friends.on(statusSet.wrapAndApplyHeader(frame, 0, header));
             case AccountAcceptedDecoder.TEMPLATE_ID -> session.on(accountAccepted.wrapAndApplyHeader(frame, 0, header));
             case CallRefusedDecoder.TEMPLATE_ID -> on(callRefused.wrapAndApplyHeader(frame, 0, header));
-            case AccountDescribedDecoder.TEMPLATE_ID, DocumentReadDecoder.TEMPLATE_ID,
+            case LeaderboardsListedDecoder.TEMPLATE_ID, LeaderboardReadDecoder.TEMPLATE_ID,
+                AccountDescribedDecoder.TEMPLATE_ID, DocumentReadDecoder.TEMPLATE_ID,
                 DocumentsListedDecoder.TEMPLATE_ID, BalancesReadDecoder.TEMPLATE_ID, ProfilesReadDecoder.TEMPLATE_ID,
                 DocumentWrittenDecoder.TEMPLATE_ID -> player.facets().calls.onReply(templateId, frame);
             default ->

@@ -25,6 +25,8 @@ import io.muster.codecs.GuildRosterFoundEncoder;
 import io.muster.codecs.GuildStatesChangedEncoder;
 import io.muster.codecs.GuildsFoundEncoder;
 import io.muster.codecs.Keyword;
+import io.muster.codecs.LeaderboardReadEncoder;
+import io.muster.codecs.LeaderboardsListedEncoder;
 import io.muster.codecs.ListedRoomEncoder;
 import io.muster.codecs.MatchFoundEncoder;
 import io.muster.codecs.MessageHeaderEncoder;
@@ -224,6 +226,8 @@ class SessionAdapterFuzzTest implements PlayerListener
             case AccountDescribedEncoder.TEMPLATE_ID, DocumentsListedEncoder.TEMPLATE_ID,
                 ProfilesReadEncoder.TEMPLATE_ID, BalancesReadEncoder.TEMPLATE_ID -> encodeListOfCall(templateId, seq);
             case FriendsListedEncoder.TEMPLATE_ID -> encodeFriends(seq);
+            case LeaderboardsListedEncoder.TEMPLATE_ID, LeaderboardReadEncoder.TEMPLATE_ID ->
+                encodeLeaderboard(templateId, seq);
             case ListedRoomEncoder.TEMPLATE_ID -> encodeRoom(buffer);
             case RoomsFoundEncoder.TEMPLATE_ID, RoomsChangedEncoder.TEMPLATE_ID -> encodeRooms(templateId, small);
             case GuildOfferChangedEncoder.TEMPLATE_ID -> new GuildOfferChangedEncoder()
@@ -235,6 +239,19 @@ class SessionAdapterFuzzTest implements PlayerListener
                 GuildAuditReadEncoder.TEMPLATE_ID -> encodeGuildList(templateId);
             default -> encodeBlock(templateId, seq);
         };
+    }
+
+    private int encodeLeaderboard(final int templateId, final long callId)
+    {
+        if (templateId == LeaderboardsListedEncoder.TEMPLATE_ID)
+        {
+            final LeaderboardsListedEncoder list = new LeaderboardsListedEncoder();
+            list.wrapAndApplyHeader(buffer, 0, header).callId(callId).boardsCount(1).next().board(14).season(1);
+            return list.limit();
+        }
+        final LeaderboardReadEncoder page = new LeaderboardReadEncoder().wrapAndApplyHeader(buffer, 0, header);
+        page.callId(callId).entriesCount(1).next().accountId(7).rank(1).name("ada");
+        return page.next("").limit();
     }
 
     private int encodeFriends(final long callId)

@@ -102,6 +102,12 @@ public interface GameType
         return List.of();
     }
 
+    /** Returns the leaderboards that a game node creates for {@link Stage#score}, unless they exist. */
+    default List<Leaderboard> leaderboards()
+    {
+        return List.of();
+    }
+
     /**
      * True if the game reads or writes balances or documents. Then the {@link Account} of a player is loaded before
      * {@link Game#joinAttempt}, and an account cannot join while the store is away. The default is true if the game

@@ -49,6 +49,11 @@ public final class Rehearsal extends LegacyRehearsal
     {
     }
 
+    /** A score that the game has made for an account. */
+    public record Score(long tick, String board, long accountId, long value, int subValue)
+    {
+    }
+
     private record Input(int seat, DirectBuffer payload)
     {
     }
@@ -60,6 +65,7 @@ public final class Rehearsal extends LegacyRehearsal
     private final Map<Long, Long> fences = new HashMap<>();
     private final List<Input> inputs = new ArrayList<>();
     private final List<Output> outputs = new ArrayList<>();
+    private final List<Score> scores = new ArrayList<>();
     private final DirectBuffer[][] states;
     private final DirectBuffer[] broadcastStates = new DirectBuffer[Stage.STATE_KEYS_MAX];
     private final List<RecordedEvent> recordedEvents = new ArrayList<>();
@@ -435,6 +441,12 @@ public final class Rehearsal extends LegacyRehearsal
         return resultByUser;
     }
 
+    /** Returns the scores that the game has made for accounts, in order. */
+    public List<Score> scores()
+    {
+        return List.copyOf(scores);
+    }
+
     /**
      * Returns a copy of the game that is restored from a snapshot, as on another machine. Both continue independently,
      * each with its own store. Recorded outputs and queued inputs are not copied.
@@ -547,6 +559,12 @@ public final class Rehearsal extends LegacyRehearsal
             {
                 broadcastStates[key] = BufferCopies.of(payload, offset, length);
             }
+        }
+
+        @Override
+        public void onScore(final String board, final long accountId, final long value, final int subValue)
+        {
+            scores.add(new Score(currentTick(), board, accountId, value, subValue));
         }
 
         @Override

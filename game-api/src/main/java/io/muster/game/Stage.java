@@ -26,6 +26,8 @@ public interface Stage extends LegacyStage
 
     /** Maximum number of changes of one {@link #write}. */
     int WRITE_CHANGES_MAX = 32;
+    /** Maximum number of {@link #score scores} of one tick. */
+    int SCORES_PER_TICK_MAX = 4_096;
 
     /** Maximum length of all documents and reasons of one {@link #write} together, in bytes. */
     int WRITE_BYTES_MAX = 116 * 1024;
@@ -226,6 +228,27 @@ public interface Stage extends LegacyStage
     default void result(final Map<Player, Integer> ranks)
     {
         throw new IllegalStateException("this stage takes no result by player");
+    }
+
+    /** Makes a {@link #score(Player, String, long, int) score} with the sub-value 0. */
+    default void score(final Player player, final String board, final long value)
+    {
+        score(player, board, value, 0);
+    }
+
+    /**
+     * Reports a score for the account of a player, who may have left. The master applies the score once, with this
+     * instance and tick as its origin. A score for a visitor or for an unknown leaderboard has no effect.
+     *
+     * @param board    one of {@link GameType#leaderboards}, or one that an operator has defined.
+     * @param subValue decides between equal values.
+     * @throws IllegalArgumentException if the name is not 1 to 12 of {@code a-z 0-9 - _ .}, or the magnitude of the
+     *                                  value is beyond {@link Leaderboard#VALUE_MAX}.
+     * @throws IllegalStateException    beyond {@link #SCORES_PER_TICK_MAX}.
+     */
+    default void score(final Player player, final String board, final long value, final int subValue)
+    {
+        throw new IllegalStateException("this stage takes no scores");
     }
 
     /**

@@ -13,9 +13,11 @@ import io.muster.codecs.DescribeAccountDecoder;
 import io.muster.codecs.FeedAppendedDecoder;
 import io.muster.codecs.FindProfileDecoder;
 import io.muster.codecs.GuildChangedDecoder;
+import io.muster.codecs.LeaderboardChangedDecoder;
 import io.muster.codecs.LinkCredentialDecoder;
 import io.muster.codecs.ListDocumentsDecoder;
 import io.muster.codecs.ListGuildDocumentsDecoder;
+import io.muster.codecs.ListLeaderboardsDecoder;
 import io.muster.codecs.LoadFriendsDecoder;
 import io.muster.codecs.LogOutEverywhereDecoder;
 import io.muster.codecs.LoginNotedDecoder;
@@ -28,10 +30,13 @@ import io.muster.codecs.ReadDocumentDecoder;
 import io.muster.codecs.ReadGuildAuditDecoder;
 import io.muster.codecs.ReadGuildBalancesDecoder;
 import io.muster.codecs.ReadGuildDocumentDecoder;
+import io.muster.codecs.ReadLeaderboardDecoder;
 import io.muster.codecs.ReadOwnerDecoder;
 import io.muster.codecs.ReadProfilesDecoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.ResultNotedDecoder;
+import io.muster.codecs.SeasonClosedDecoder;
+import io.muster.codecs.SeasonUnscheduledDecoder;
 import io.muster.codecs.UnlinkCredentialDecoder;
 import io.muster.codecs.WriteDocumentDecoder;
 import io.muster.codecs.WriteGuildDocumentDecoder;
@@ -48,6 +53,7 @@ import io.muster.world.feed.FeedReader;
 import io.muster.world.friend.FriendCalls;
 import io.muster.world.guild.GuildCalls;
 import io.muster.world.guild.GuildFeed;
+import io.muster.world.leaderboard.Leaderboards;
 import io.muster.world.link.Caller;
 import io.muster.world.link.Outbox;
 import io.muster.world.profile.ProfileCalls;
@@ -79,6 +85,7 @@ public final class WorldFeatures
     private final MasterEvents masterEvents;
     private final GameEvents gameEvents;
     private final FeedReader feed;
+    private final Leaderboards leaderboards;
     private final NodeRequests nodeRequests;
     private final PlayerReads playerReads;
     private final PlayerWrites playerWrites;
@@ -107,6 +114,7 @@ public final class WorldFeatures
         masterEvents = new MasterEvents(events);
         gameEvents = new GameEvents(events, outbox);
         feed = new FeedReader(this::onFeed, events::stored, outbox);
+        leaderboards = Leaderboards.of(store, outbox, accounts.profiles());
         nodeRequests = new NodeRequests(store, outbox);
         playerReads = new PlayerReads(store, outbox, collections);
         guildCalls = new GuildCalls(store, outbox, playerReads);
@@ -126,6 +134,11 @@ public final class WorldFeatures
     int poll(final long nowNs)
     {
         return feed.poll(nowNs) + events.poll(nowNs);
+    }
+
+    public Leaderboards leaderboards()
+    {
+        return leaderboards;
     }
 
     /** Applies an entry of the master's feed. {@link FeedReader} describes the future. */
@@ -159,6 +172,12 @@ public final class WorldFeatures
         {
             case FeedAppendedDecoder.TEMPLATE_ID ->
                 feed.on(new FeedAppendedDecoder().wrapAndApplyHeader(buffer, offset, header));
+            case LeaderboardChangedDecoder.TEMPLATE_ID ->
+                leaderboards.changes().on(new LeaderboardChangedDecoder().wrapAndApplyHeader(buffer, offset, header));
+            case SeasonUnscheduledDecoder.TEMPLATE_ID ->
+                leaderboards.seasons().on(new SeasonUnscheduledDecoder().wrapAndApplyHeader(buffer, offset, header));
+            case SeasonClosedDecoder.TEMPLATE_ID ->
+                leaderboards.seasons().on(new SeasonClosedDecoder().wrapAndApplyHeader(buffer, offset, header));
             case AccountRevokedDecoder.TEMPLATE_ID ->
                 accounts.on(new AccountRevokedDecoder().wrapAndApplyHeader(buffer, offset, header));
             case CollectionDeclaredDecoder.TEMPLATE_ID ->
@@ -224,6 +243,9 @@ public final class WorldFeatures
                 playerReads.on(caller, new ListDocumentsDecoder().wrapAndApplyHeader(call, 0, header));
             case ChangeFriendDecoder.TEMPLATE_ID ->
                 friends.on(caller, new ChangeFriendDecoder().wrapAndApplyHeader(call, 0, header));
+            case ListLeaderboardsDecoder.TEMPLATE_ID -> leaderboards.calls().onList(caller);
+            case ReadLeaderboardDecoder.TEMPLATE_ID ->
+                leaderboards.calls().on(caller, new ReadLeaderboardDecoder().wrapAndApplyHeader(call, 0, header));
             case ReadBalancesDecoder.TEMPLATE_ID ->
                 playerReads.on(caller, new ReadBalancesDecoder().wrapAndApplyHeader(call, 0, header));
             case ReadGuildDocumentDecoder.TEMPLATE_ID ->

@@ -60,6 +60,11 @@ public interface GameListener
     {
     }
 
+    /** The game has made a valid score for an account. */
+    default void onScore(final String board, final long accountId, final long value, final int subValue)
+    {
+    }
+
     /**
      * The game has made a valid write, possibly for an account that has left or never had a seat. The host passes the
      * outcome to {@link GameRunner#queueOutcome}.

@@ -1,11 +1,13 @@
 package io.muster.game.runner;
 
+import io.muster.game.AttributeSchema;
 import io.muster.game.Change;
 import io.muster.game.GameEvent;
 import io.muster.game.GameParameters;
 import io.muster.game.GameRandom;
 import io.muster.game.GameType;
 import io.muster.game.InstanceDescription;
+import io.muster.game.Leaderboard;
 import io.muster.game.Player;
 import io.muster.game.Room;
 import io.muster.game.Stage;
@@ -48,6 +50,7 @@ final class GameStage implements Stage
     private final String[] releaseTexts;
     private boolean hasRemovals;
     private boolean isEnding;
+    private int scoresOfTick;
     private long tick;
 
     GameStage(final GameSetup setup, final GameListener listener)
@@ -66,6 +69,7 @@ final class GameStage implements Stage
 
     void advance(final long newTick)
     {
+        scoresOfTick = 0;
         tick = newTick;
     }
 
@@ -369,6 +373,24 @@ final class GameStage implements Stage
     private static int betterRank(final int first, final int second)
     {
         return first == 0 || second == 0 ? first + second : Math.min(first, second);
+    }
+
+    @Override
+    public void score(final Player player, final String board, final long value, final int subValue)
+    {
+        if (!AttributeSchema.isWord(board) || value < -Leaderboard.VALUE_MAX || value > Leaderboard.VALUE_MAX)
+        {
+            throw new IllegalArgumentException("a score needs a leaderboard of 1 to 12 of a-z 0-9 - _ . and a value " +
+                "within Leaderboard.VALUE_MAX, not '" + board + "' and " + value);
+        }
+        if (++scoresOfTick > SCORES_PER_TICK_MAX)
+        {
+            throw new IllegalStateException("a tick has at most " + SCORES_PER_TICK_MAX + " scores");
+        }
+        if (player.hasAccount())
+        {
+            listener.onScore(board, player.accountId(), value, subValue);
+        }
     }
 
     @Override

@@ -28,6 +28,7 @@ final class AgentCommands
 
     private final GameTypeDeclarations declarations;
     private final CollectionDeclarations collections;
+    private final LeaderboardDeclarations leaderboards;
     private final int registeredCapacity;
     private int capacity;
     private int sentCapacity;
@@ -41,6 +42,7 @@ final class AgentCommands
         this.crashes = crashes;
         declarations = new GameTypeDeclarations(types);
         collections = new CollectionDeclarations(types);
+        leaderboards = new LeaderboardDeclarations(types);
         this.registeredCapacity = registeredCapacity;
         capacity = registeredCapacity;
         sentCapacity = registeredCapacity;
@@ -59,14 +61,16 @@ final class AgentCommands
     {
         declarations.markSent();
         collections.linkDown();
+        leaderboards.linkDown();
         abandoned.clear();
         isLinkUp = false;
     }
 
-    /** The cluster has a store, so the collections are declared. */
+    /** The cluster has a store, so the collections and the leaderboards are declared. */
     void onSlotsChanged()
     {
         collections.onSlotsChanged();
+        leaderboards.onSlotsChanged();
     }
 
     /** Sets the capacity to the registered one, or to 0, so that the master sends no new instances. */
@@ -106,7 +110,8 @@ final class AgentCommands
     /** Sends all pending commands. Returns false when the link's window is full; the caller retries later. */
     boolean send(final MasterPort master)
     {
-        return declarations.sendPending(master) && collections.sendPending(master) && sendCapacity(master) &&
+        return declarations.sendPending(master) && collections.sendPending(master) &&
+            leaderboards.sendPending(master) && sendCapacity(master) &&
             (!isLinkUp || crashes.send(master)) && sendAbandoned(master);
     }
 

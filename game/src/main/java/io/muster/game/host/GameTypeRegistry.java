@@ -128,6 +128,7 @@ public final class GameTypeRegistry
         try
         {
             GameTypeValidator.check(type);
+            LeaderboardDeclarations.check(type);
         }
         catch (final IllegalArgumentException ex)
         {

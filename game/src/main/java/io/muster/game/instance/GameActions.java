@@ -1,5 +1,6 @@
 package io.muster.game.instance;
 
+import io.muster.codecs.Keyword;
 import io.muster.game.GameEvent;
 import io.muster.game.LeaveReason;
 import io.muster.game.WriteOutcome;
@@ -123,6 +124,14 @@ final class GameActions implements GameListener
     public void onWriteRefused(final GameWrite write, final WriteOutcome.Cause cause)
     {
         game.recordWrite(write, cause);
+    }
+
+    @Override
+    public void onScore(final String board, final long accountId, final long value, final int subValue)
+    {
+        final long keyword = Keyword.of(board);
+        game.recordScore(keyword, accountId, value, subValue);
+        host.master().reportScore(id, runner.stage().tick(), keyword, accountId, value, subValue);
     }
 
     @Override

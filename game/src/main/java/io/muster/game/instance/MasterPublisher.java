@@ -10,6 +10,7 @@ import io.muster.codecs.Keyword;
 import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.ReportResultEncoder;
+import io.muster.codecs.ReportScoreEncoder;
 import io.muster.codecs.SeatAcceptedEncoder;
 import io.muster.codecs.SeatDeclinedEncoder;
 import io.muster.codecs.SeatReason;
@@ -57,6 +58,7 @@ public final class MasterPublisher
     private final SeatReleasedEncoder seatReleased = new SeatReleasedEncoder();
     private final InstanceEndedEncoder instanceEnded = new InstanceEndedEncoder();
     private final InstanceOverEncoder instanceOver = new InstanceOverEncoder();
+    private final ReportScoreEncoder reportScore = new ReportScoreEncoder();
     private final ReportResultEncoder reportResult = new ReportResultEncoder();
     private final DescribeInstanceEncoder describeInstance = new DescribeInstanceEncoder();
     private final UnsafeBuffer message = new UnsafeBuffer(new byte[MESSAGE_OFFSET + MESSAGE_BYTES_MAX]);
@@ -162,6 +164,15 @@ public final class MasterPublisher
     {
         instanceOver.wrapAndApplyHeader(message, MESSAGE_OFFSET, header).instanceId(instanceId).reason(reason);
         send(instanceOver.encodedLength());
+    }
+
+    /** Only an account has scores, so the master has the feature level that knows the command. */
+    void reportScore(final long instanceId, final long tick, final long board, final long accountId, final long value,
+        final int subValue)
+    {
+        reportScore.wrapAndApplyHeader(message, MESSAGE_OFFSET, header).key(0).board(board).accountId(accountId)
+            .value(value).instanceId(instanceId).tick(tick).subValue(subValue);
+        send(reportScore.encodedLength());
     }
 
     public void instanceEnded(final long instanceId, final SeatReason reason)

@@ -4,6 +4,7 @@ import io.muster.game.Attribute;
 import io.muster.game.DocumentCollection;
 import io.muster.game.Game;
 import io.muster.game.GameType;
+import io.muster.game.Leaderboard;
 import io.muster.game.runner.ContextLoaders;
 
 import java.util.List;
@@ -44,6 +45,7 @@ final class JarGameType implements GameType
             "ticksPerSecond " + type.ticksPerSecond(), "inputBytesMax " + type.inputBytesMax(),
             "startTimeoutMs " + type.startTimeoutMs(), "attributes " + type.attributes(), "tags " + type.tags(),
             "collections " + type.collections(), "usesStore " + type.usesStore(),
+            "leaderboards " + type.leaderboards(),
             "requiresAccount " + type.requiresAccount(), "spectatorsMax " + type.spectatorsMax());
     }
 
@@ -118,6 +120,12 @@ final class JarGameType implements GameType
     public List<DocumentCollection> collections()
     {
         return declared.collections();
+    }
+
+    @Override
+    public List<Leaderboard> leaderboards()
+    {
+        return declared.leaderboards();
     }
 
     @Override

@@ -6,6 +6,7 @@ import io.muster.codecs.GameRankedEncoder;
 import io.muster.codecs.GameRecordedEncoder;
 import io.muster.codecs.GameReleasedEncoder;
 import io.muster.codecs.GameSaidEncoder;
+import io.muster.codecs.GameScoredEncoder;
 import io.muster.codecs.GameStateSentEncoder;
 import io.muster.codecs.GameThrewEncoder;
 import io.muster.codecs.GameWroteEncoder;
@@ -27,6 +28,7 @@ final class JournalOutputWriter
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
     private final GameSaidEncoder output = new GameSaidEncoder();
     private final GameStateSentEncoder stateSent = new GameStateSentEncoder();
+    private final GameScoredEncoder scored = new GameScoredEncoder();
     private final GameWroteEncoder wrote = new GameWroteEncoder();
     private final GameReleasedEncoder released = new GameReleasedEncoder();
     private final GameDeclinedEncoder declined = new GameDeclinedEncoder();
@@ -81,6 +83,19 @@ final class JournalOutputWriter
         {
             recorded.encode(wrote.wrapAndApplyHeader(capture.buffer(), index, header)
                 .instanceId(cursor.instanceId).step(cursor.step).tick(cursor.tick));
+            capture.commit();
+        }
+    }
+
+    void scored(
+        final JournalCursor cursor, final long board, final long accountId, final long value, final int subValue)
+    {
+        final int index = cursor.claim(capture, GameScoredEncoder.BLOCK_LENGTH);
+        if (index > 0)
+        {
+            scored.wrapAndApplyHeader(capture.buffer(), index, header)
+                .instanceId(cursor.instanceId).step(cursor.step).tick(cursor.tick)
+                .board(board).accountId(accountId).value(value).subValue(subValue);
             capture.commit();
         }
     }

@@ -10,6 +10,7 @@ import io.muster.codecs.GameRankedDecoder;
 import io.muster.codecs.GameRecordedDecoder;
 import io.muster.codecs.GameReleasedDecoder;
 import io.muster.codecs.GameSaidDecoder;
+import io.muster.codecs.GameScoredDecoder;
 import io.muster.codecs.GameStateDecoder;
 import io.muster.codecs.GameStateSentDecoder;
 import io.muster.codecs.GameThrewDecoder;
@@ -41,6 +42,7 @@ public final class JournalReplay
     private final GameTickedDecoder any = new GameTickedDecoder();
     private final GameSaidDecoder output = new GameSaidDecoder();
     private final GameStateSentDecoder stateSent = new GameStateSentDecoder();
+    private final GameScoredDecoder scored = new GameScoredDecoder();
     private final GameReleasedDecoder released = new GameReleasedDecoder();
     private final GameDeclinedDecoder declined = new GameDeclinedDecoder();
     private final GameRecordedDecoder recorded = new GameRecordedDecoder();
@@ -154,6 +156,7 @@ public final class JournalReplay
     {
         return templateId == GameSaidDecoder.TEMPLATE_ID || templateId == GameStateSentDecoder.TEMPLATE_ID ||
             templateId == GameReleasedDecoder.TEMPLATE_ID || templateId == GameEndedDecoder.TEMPLATE_ID ||
+            templateId == GameScoredDecoder.TEMPLATE_ID ||
             templateId == GameThrewDecoder.TEMPLATE_ID || templateId == GameWroteDecoder.TEMPLATE_ID ||
             templateId == GameRecordedDecoder.TEMPLATE_ID ||
             templateId == GameDeclinedDecoder.TEMPLATE_ID || templateId == GameRankedDecoder.TEMPLATE_ID;
@@ -181,6 +184,8 @@ public final class JournalReplay
             case GameSaidDecoder.TEMPLATE_ID -> on(output.wrapAndApplyHeader(buffer, offset, header));
             case GameStateSentDecoder.TEMPLATE_ID -> on(stateSent.wrapAndApplyHeader(buffer, offset, header));
             case GameReleasedDecoder.TEMPLATE_ID -> on(released.wrapAndApplyHeader(buffer, offset, header));
+            case GameScoredDecoder.TEMPLATE_ID ->
+                output(outputs.compareScore(scored.wrapAndApplyHeader(buffer, offset, header)));
             case GameDeclinedDecoder.TEMPLATE_ID ->
                 output(outputs.compareDeclined(declined.wrapAndApplyHeader(buffer, offset, header).text()));
             case GameRankedDecoder.TEMPLATE_ID ->

@@ -60,6 +60,12 @@ public final class JournaledGame implements WrappingGame
         journal.outputs.wrote(cursor, write, cause);
     }
 
+    /** Records a score. @param board a keyword. */
+    public void recordScore(final long board, final long accountId, final long value, final int subValue)
+    {
+        journal.outputs.scored(cursor, board, accountId, value, subValue);
+    }
+
     /** Records that the game released a seat, or the place of a spectator. */
     public void recordRelease(final int place, final String text)
     {

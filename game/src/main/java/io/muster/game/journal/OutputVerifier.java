@@ -2,7 +2,9 @@ package io.muster.game.journal;
 
 import io.muster.codecs.GameRankedDecoder;
 import io.muster.codecs.GameRecordedDecoder;
+import io.muster.codecs.GameScoredDecoder;
 import io.muster.codecs.GameStateDecoder;
+import io.muster.codecs.Keyword;
 import io.muster.game.GameEvent;
 import io.muster.game.WriteOutcome;
 import io.muster.game.runner.GameListener;
@@ -25,7 +27,7 @@ final class OutputVerifier implements GameListener
 {
     private enum Kind
     {
-        EVENT, STATE, RELEASED, DECLINED, RECORDED, RESULT, ENDED, WRITE
+        EVENT, STATE, RELEASED, DECLINED, RECORDED, RESULT, SCORE, ENDED, WRITE
     }
 
     /** @param detail compared as a whole: a write, the text of a release or a refusal, or the ranks of a result. */
@@ -64,6 +66,7 @@ final class OutputVerifier implements GameListener
                 case DECLINED -> "a refusal with \"" + detail + '"';
                 case RECORDED -> "the recorded event " + detail;
                 case RESULT -> "the result " + detail;
+                case SCORE -> "the score " + detail;
                 case ENDED -> "the end of the game";
                 case WRITE -> detail.toString();
             };
@@ -115,6 +118,17 @@ final class OutputVerifier implements GameListener
     String compareWrite(final RecordedWrite write)
     {
         return compare(new Output(write));
+    }
+
+    String compareScore(final GameScoredDecoder message)
+    {
+        return compare(
+            scoreOf(Keyword.text(message.board()), message.accountId(), message.value(), message.subValue()));
+    }
+
+    private static Output scoreOf(final String board, final long accountId, final long value, final int subValue)
+    {
+        return new Output(Kind.SCORE, 0, value + "/" + subValue + " on " + board + " for account " + accountId);
     }
 
     String compareReleased(final int seat, final String text)
@@ -212,6 +226,12 @@ final class OutputVerifier implements GameListener
     public void onWriteRefused(final GameWrite write, final WriteOutcome.Cause cause)
     {
         outputs.add(new Output(RecordedWrite.of(write, cause)));
+    }
+
+    @Override
+    public void onScore(final String board, final long accountId, final long value, final int subValue)
+    {
+        outputs.add(scoreOf(board, accountId, value, subValue));
     }
 
     @Override

@@ -7,6 +7,7 @@ import io.muster.game.Attribute;
 import io.muster.game.Game;
 import io.muster.game.GameEvent;
 import io.muster.game.GameType;
+import io.muster.game.Leaderboard;
 import io.muster.game.LeaveReason;
 import io.muster.game.Player;
 import io.muster.game.Stage;
@@ -28,7 +29,8 @@ import java.util.List;
  * none of its inputs was lost or applied twice. The plane is a torus; clients compute the wrapped coordinates from the
  * sums.
  * <p>
- * An account earns one of the {@link Coins} for each {@link #MOVES_PER_COIN} applied moves.
+ * An account earns one of the {@link Coins} and a point on the {@link #LEADERBOARD} for each
+ * {@link #MOVES_PER_COIN} applied moves.
  */
 public final class Arena implements Game
 {
@@ -37,6 +39,8 @@ public final class Arena implements Game
 
     /** Number of moves that earn a coin. */
     public static final int MOVES_PER_COIN = 20;
+    /** The leaderboard that adds up the points. It has no seasons. */
+    public static final String LEADERBOARD = "arena";
 
     /** Describes the arena to its host. */
     public static final class Type implements GameType
@@ -81,6 +85,12 @@ public final class Arena implements Game
         public int spectatorsMax()
         {
             return 8;
+        }
+
+        @Override
+        public List<Leaderboard> leaderboards()
+        {
+            return List.of(Leaderboard.sum(LEADERBOARD));
         }
 
         @Override
@@ -170,6 +180,7 @@ public final class Arena implements Game
             if (moves[seat] % MOVES_PER_COIN == 0)
             {
                 Coins.grant(stage, seat, 1, "moves");
+                stage.score(stage.player(seat), LEADERBOARD, 1);
                 stage.record(walked.by(stage.player(seat)).with("moves", moves[seat]));
             }
         }

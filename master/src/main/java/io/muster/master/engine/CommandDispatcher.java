@@ -2,11 +2,13 @@ package io.muster.master.engine;
 
 import io.muster.codecs.AcknowledgeFeedDecoder;
 import io.muster.codecs.ChangeCapacityDecoder;
+import io.muster.codecs.ChangeLeaderboardDecoder;
 import io.muster.codecs.ChangeQueueDecoder;
 import io.muster.codecs.ChangeRangesDecoder;
 import io.muster.codecs.CommandPartDecoder;
 import io.muster.codecs.DeclareCollectionDecoder;
 import io.muster.codecs.DeclareGameTypeDecoder;
+import io.muster.codecs.DefineLeaderboardDecoder;
 import io.muster.codecs.DeregisterNodeDecoder;
 import io.muster.codecs.DescribeInstanceDecoder;
 import io.muster.codecs.EndGuildTransferDecoder;
@@ -25,12 +27,15 @@ import io.muster.codecs.ReadQueueDecoder;
 import io.muster.codecs.ReadResultsDecoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.RegisterNodeDecoder;
+import io.muster.codecs.ReleaseSeasonDecoder;
 import io.muster.codecs.ReportCrashDecoder;
 import io.muster.codecs.ReportDrainDecoder;
 import io.muster.codecs.ReportFriendChangeDecoder;
 import io.muster.codecs.ReportResultDecoder;
+import io.muster.codecs.ReportScoreDecoder;
 import io.muster.codecs.ReportTraceLineDecoder;
 import io.muster.codecs.RevokeAccountDecoder;
+import io.muster.codecs.ScheduleSeasonDecoder;
 import io.muster.codecs.SeatAcceptedDecoder;
 import io.muster.codecs.SeatDeclinedDecoder;
 import io.muster.codecs.SeatReleasedDecoder;
@@ -51,6 +56,7 @@ import io.muster.master.engine.directory.Node;
 import io.muster.master.engine.feed.Feed;
 import io.muster.master.engine.friend.Friends;
 import io.muster.master.engine.guild.Guilds;
+import io.muster.master.engine.leaderboard.Leaderboards;
 import io.muster.master.engine.match.Matchmaking;
 import io.muster.master.engine.moderation.Mutes;
 import io.muster.master.engine.stream.StreamEvents;
@@ -89,6 +95,11 @@ final class CommandDispatcher
     private final EndTicketDecoder endTicket = new EndTicketDecoder();
     private final StoreTicketDecoder storeTicket = new StoreTicketDecoder();
     private final ReportResultDecoder reportResult = new ReportResultDecoder();
+    private final DefineLeaderboardDecoder defineLeaderboard = new DefineLeaderboardDecoder();
+    private final ReportScoreDecoder reportScore = new ReportScoreDecoder();
+    private final ChangeLeaderboardDecoder changeLeaderboard = new ChangeLeaderboardDecoder();
+    private final ScheduleSeasonDecoder scheduleSeason = new ScheduleSeasonDecoder();
+    private final ReleaseSeasonDecoder releaseSeason = new ReleaseSeasonDecoder();
     private final OfferStoreDecoder offerStore = new OfferStoreDecoder();
     private final DeclareCollectionDecoder declareCollection = new DeclareCollectionDecoder();
     private final MuteAccountDecoder muteAccount = new MuteAccountDecoder();
@@ -104,6 +115,7 @@ final class CommandDispatcher
     private final RequestDispatcher requests;
     private final GameCommands games;
     private final DescriptionCommands descriptions;
+    private final Leaderboards leaderboards;
     private final Matchmaking matchmaking;
     private final World world;
     private final Mutes mutes;
@@ -119,6 +131,7 @@ final class CommandDispatcher
         final RequestDispatcher requests,
         final GameCommands games,
         final DescriptionCommands descriptions,
+        final Leaderboards leaderboards,
         final Mutes mutes,
         final Matchmaking matchmaking,
         final Crashes crashes,
@@ -134,6 +147,7 @@ final class CommandDispatcher
         this.requests = requests;
         this.games = games;
         this.descriptions = descriptions;
+        this.leaderboards = leaderboards;
         this.mutes = mutes;
         this.matchmaking = matchmaking;
         this.world = world;
@@ -199,6 +213,16 @@ final class CommandDispatcher
                 matchmaking.on(storeTicket.wrapAndApplyHeader(buffer, offset, header));
             case ReportResultDecoder.TEMPLATE_ID ->
                 matchmaking.on(from, reportResult.wrapAndApplyHeader(buffer, offset, header));
+            case DefineLeaderboardDecoder.TEMPLATE_ID ->
+                leaderboards.on(from, defineLeaderboard.wrapAndApplyHeader(buffer, offset, header));
+            case ReportScoreDecoder.TEMPLATE_ID ->
+                leaderboards.on(from, reportScore.wrapAndApplyHeader(buffer, offset, header));
+            case ChangeLeaderboardDecoder.TEMPLATE_ID ->
+                leaderboards.on(from, changeLeaderboard.wrapAndApplyHeader(buffer, offset, header));
+            case ScheduleSeasonDecoder.TEMPLATE_ID ->
+                leaderboards.on(scheduleSeason.wrapAndApplyHeader(buffer, offset, header));
+            case ReleaseSeasonDecoder.TEMPLATE_ID ->
+                leaderboards.on(releaseSeason.wrapAndApplyHeader(buffer, offset, header));
             case OfferStoreDecoder.TEMPLATE_ID -> on(from, offerStore.wrapAndApplyHeader(buffer, offset, header));
             case DeclareCollectionDecoder.TEMPLATE_ID ->
                 world.on(declareCollection.wrapAndApplyHeader(buffer, offset, header));

@@ -32,6 +32,7 @@ import io.muster.master.engine.friend.PresenceChanges;
 import io.muster.master.engine.friend.PresenceQueries;
 import io.muster.master.engine.friend.Presences;
 import io.muster.master.engine.guild.Guilds;
+import io.muster.master.engine.leaderboard.Leaderboards;
 import io.muster.master.engine.log.LogClock;
 import io.muster.master.engine.match.Matchmaking;
 import io.muster.master.engine.moderation.Mutes;
@@ -154,11 +155,12 @@ public final class Engine
         final Guilds guilds = new Guilds(directories, events, feed, blocks, presences, clock);
         final World world = new World(directories, store, events, nodeCommands, users, features, clock);
 
+        final Leaderboards leaderboards = new Leaderboards(directories, events, clock, world::isDeleted);
         final RequestDispatcher requests = new RequestDispatcher(
             directories, events, friends, new SeatRequests(directories, events, placement, seats, codes, clock),
             guilds);
         final CommandDispatcher commands = new CommandDispatcher(nodeCommands, users, requests, games,
-            new DescriptionCommands(directories, nodeCommands, features), mutes, matchmaking,
+            new DescriptionCommands(directories, nodeCommands, features), leaderboards, mutes, matchmaking,
             new Crashes(directories, clock), friends, feed, stream, world, guilds);
         links = new LinkReceiver(
             directories, new Incarnations(clock, directories.settings()), roles, commands, nodeCommands, events);
@@ -166,7 +168,8 @@ public final class Engine
         keyCommands = new KeyCommands(users);
         levelCommands = new LevelCommands(directories);
         leaderChange = new LeaderChange(operations);
-        answers = new QueryHandler(directories, clock, new PresenceQueries(directories, presences, presenceChanges),
+        answers = new QueryHandler(directories, leaderboards.queries(), clock, new PresenceQueries(directories,
+            presences, presenceChanges),
             guilds.queries());
         nodes = new NodeView(directories.nodes(), clock, directories.settings().level());
         schema1 = new Schema1Log(directories, events.mailboxes(), clock, this::applyAtLevel);
@@ -186,6 +189,7 @@ public final class Engine
             mutes,
             blocks,
             presences,
+            leaderboards,
             guilds,
             presenceChanges,
             feed,

@@ -3,9 +3,11 @@ package io.muster.master.engine;
 import io.muster.codecs.FindGuildOffersDecoder;
 import io.muster.codecs.FindGuildRosterDecoder;
 import io.muster.codecs.FindGuildsDecoder;
+import io.muster.codecs.FindLeaderboardsDecoder;
 import io.muster.codecs.FindPresencesDecoder;
 import io.muster.codecs.FindRecordsDecoder;
 import io.muster.codecs.FindRoomsDecoder;
+import io.muster.codecs.FindScoresDecoder;
 import io.muster.codecs.FindUserDecoder;
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.MessageHeaderEncoder;
@@ -19,6 +21,7 @@ import io.muster.master.engine.directory.UserDirectory;
 import io.muster.master.engine.findrecords.FindRecordsHandler;
 import io.muster.master.engine.friend.PresenceQueries;
 import io.muster.master.engine.guild.GuildQueries;
+import io.muster.master.engine.leaderboard.LeaderboardQueries;
 import io.muster.master.engine.list.RoomLists;
 import io.muster.master.engine.log.LogClock;
 import org.agrona.DirectBuffer;
@@ -38,6 +41,8 @@ final class QueryHandler
     private final FindGuildRosterDecoder findGuildRoster = new FindGuildRosterDecoder();
     private final FindGuildOffersDecoder findGuildOffers = new FindGuildOffersDecoder();
     private final FindUserDecoder findUser = new FindUserDecoder();
+    private final FindLeaderboardsDecoder findLeaderboards = new FindLeaderboardsDecoder();
+    private final FindScoresDecoder findScores = new FindScoresDecoder();
     private final FindRecordsDecoder findRecords = new FindRecordsDecoder();
     private final FindRoomsDecoder findRooms = new FindRoomsDecoder();
     private final FindPresencesDecoder findPresences = new FindPresencesDecoder();
@@ -45,6 +50,7 @@ final class QueryHandler
     private final UserFoundEncoder userFound = new UserFoundEncoder();
     private final QueryRefusedEncoder queryRefused = new QueryRefusedEncoder();
     private final Directories directories;
+    private final LeaderboardQueries leaderboards;
     private final FindRecordsHandler records;
 
     private final RoomLists rooms;
@@ -55,10 +61,12 @@ final class QueryHandler
 
     QueryHandler(
         final Directories directories,
+        final LeaderboardQueries leaderboards,
         final LogClock clock,
         final PresenceQueries presences,
         final GuildQueries guilds)
     {
+        this.leaderboards = leaderboards;
         this.guilds = guilds;
         this.directories = directories;
         this.presences = presences;
@@ -84,6 +92,9 @@ final class QueryHandler
         return switch (FrameSchema.templateId(query, offset))
         {
             case FindUserDecoder.TEMPLATE_ID -> on(findUser.wrapAndApplyHeader(query, offset, queryHeader));
+            case FindLeaderboardsDecoder.TEMPLATE_ID ->
+                on(findLeaderboards.wrapAndApplyHeader(query, offset, queryHeader));
+            case FindScoresDecoder.TEMPLATE_ID -> on(findScores.wrapAndApplyHeader(query, offset, queryHeader));
             case FindRecordsDecoder.TEMPLATE_ID -> on(findRecords.wrapAndApplyHeader(query, offset, queryHeader));
             case FindPresencesDecoder.TEMPLATE_ID ->
                 presences.run(findPresences.wrapAndApplyHeader(query, offset, queryHeader), position, result);
@@ -104,7 +115,7 @@ final class QueryHandler
     /** Returns the number of records that all queries have read. */
     long recordsRead()
     {
-        return records.recordsRead() + guilds.recordsRead() + rooms.recordsRead();
+        return leaderboards.recordsRead() + records.recordsRead() + guilds.recordsRead() + rooms.recordsRead();
     }
 
     private int on(final FindUserDecoder query)
@@ -131,6 +142,18 @@ final class QueryHandler
     {
         final RefusalCode refusal = records.run(query, position, resultBuffer);
         return refusal == RefusalCode.NONE ? records.length() : refuse(query.queryId(), refusal, records.known());
+    }
+
+    private int on(final FindLeaderboardsDecoder query)
+    {
+        final RefusalCode refusal = leaderboards.run(query, position, resultBuffer);
+        return refusal == RefusalCode.NONE ? leaderboards.length() : refuse(query.queryId(), refusal, NOTHING);
+    }
+
+    private int on(final FindScoresDecoder query)
+    {
+        final RefusalCode refusal = leaderboards.run(query, position, resultBuffer);
+        return refusal == RefusalCode.NONE ? leaderboards.length() : refuse(query.queryId(), refusal, NOTHING);
     }
 
     private int on(final FindRoomsDecoder query)

@@ -3,9 +3,11 @@ package io.muster.master.outbound;
 import io.muster.codecs.FindGuildOffersDecoder;
 import io.muster.codecs.FindGuildRosterDecoder;
 import io.muster.codecs.FindGuildsDecoder;
+import io.muster.codecs.FindLeaderboardsDecoder;
 import io.muster.codecs.FindPresencesDecoder;
 import io.muster.codecs.FindRecordsDecoder;
 import io.muster.codecs.FindRoomsDecoder;
+import io.muster.codecs.FindScoresDecoder;
 import io.muster.codecs.FindUserDecoder;
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.RefusalCode;
@@ -35,6 +37,8 @@ public final class PendingQuery
     private final FindGuildRosterDecoder findGuildRoster = new FindGuildRosterDecoder();
     private final FindGuildOffersDecoder findGuildOffers = new FindGuildOffersDecoder();
     private final FindUserDecoder findUser = new FindUserDecoder();
+    private final FindLeaderboardsDecoder findLeaderboards = new FindLeaderboardsDecoder();
+    private final FindScoresDecoder findScores = new FindScoresDecoder();
     private final FindRecordsDecoder findRecords = new FindRecordsDecoder();
     private final FindRoomsDecoder findRooms = new FindRoomsDecoder();
     private final FindPresencesDecoder findPresences = new FindPresencesDecoder();
@@ -74,6 +78,16 @@ public final class PendingQuery
             {
                 findUser.wrapAndApplyHeader(query, 0, header);
                 return setHeader(findUser.queryId(), findUser.position(), findUser.nodeId());
+            }
+            case FindLeaderboardsDecoder.TEMPLATE_ID ->
+            {
+                findLeaderboards.wrapAndApplyHeader(query, 0, header);
+                return setHeader(findLeaderboards.queryId(), findLeaderboards.position(), findLeaderboards.nodeId());
+            }
+            case FindScoresDecoder.TEMPLATE_ID ->
+            {
+                findScores.wrapAndApplyHeader(query, 0, header);
+                return setHeader(findScores.queryId(), findScores.position(), findScores.nodeId());
             }
             case FindRecordsDecoder.TEMPLATE_ID ->
             {

@@ -1,7 +1,7 @@
 package io.muster.master.engine.index;
 
 /** An index of records by one of their fields. Only {@code Table} adds and removes records. */
-public sealed interface Index permits UniqueIndex, UniqueTextIndex, GroupIndex, SortedIndex, BitmapIndex
+public sealed interface Index permits UniqueIndex, UniqueTextIndex, GroupIndex, SortedIndex, BitmapIndex, RankIndex
 {
     /** Adds the record at a slot, after its fields were set. */
     void link(int slot);

@@ -9,7 +9,7 @@ import java.util.List;
  *
  * @param kind   the queries that the index supports.
  * @param field  the field of the table that is indexed.
- * @param within the fields whose values are sorted separately; empty except for SORTED_WITHIN.
+ * @param within the fields whose values are sorted separately; for RANKED the key; otherwise empty.
  * @param level  the first feature level that has a GROUP, because its links are part of the records; else 0.
  */
 public record IndexDefinition(Kind kind, Field field, List<Field> within, int level)
@@ -85,6 +85,8 @@ public record IndexDefinition(Kind kind, Field field, List<Field> within, int le
          * gap. The rest of the word is unused.
          */
         SORTED_WITHIN,
+        /** All records with the same small number, counted and sorted by a unique key of two words. */
+        RANKED,
         /** All records with a tag. */
         BITMAP
     }

@@ -4,6 +4,7 @@ import io.muster.master.engine.index.BitmapIndex;
 import io.muster.master.engine.index.GroupIndex;
 import io.muster.master.engine.index.Index;
 import io.muster.master.engine.index.IndexDefinition;
+import io.muster.master.engine.index.RankIndex;
 import io.muster.master.engine.index.SortedIndex;
 import io.muster.master.engine.index.UniqueIndex;
 import io.muster.master.engine.index.UniqueTextIndex;
@@ -225,6 +226,22 @@ public final class Table
         }
     }
 
+    /** Changes two numbers that have the same indexes, and updates each index once. */
+    public void put(final int slot, final Field field, final long value, final Field other, final long otherValue)
+    {
+        final Index[] changed = indexesByOffset[field.offset()];
+        for (final Index index : changed)
+        {
+            index.unlink(slot);
+        }
+        slab.put(slot, field, value);
+        slab.put(slot, other, otherValue);
+        for (final Index index : changed)
+        {
+            index.link(slot);
+        }
+    }
+
     /** Returns the slot of the record with an id, or {@link Slab#NONE}. */
     public int find(final long id)
     {
@@ -318,6 +335,7 @@ public final class Table
             case SORTED -> new SortedIndex(slab, field, idField);
             case SORTED_NONZERO -> new SortedIndex(slab, field, idField, 0, true);
             case SORTED_WITHIN -> SortedIndex.ofPairs(slab, field, idField);
+            case RANKED -> new RankIndex(slab, field, declared.within().get(0), declared.within().get(1));
             case BITMAP -> new BitmapIndex(slab, field);
         };
     }

@@ -178,6 +178,15 @@ public final class TableDefinition
         return index;
     }
 
+    /** Declares an index of the kind {@link IndexDefinition.Kind#RANKED}. */
+    public IndexDefinition ranked(final Field ranking, final Field keyHigh, final Field keyLow)
+    {
+        final IndexDefinition index =
+            new IndexDefinition(IndexDefinition.Kind.RANKED, ranking, List.of(keyHigh, keyLow), 0);
+        indexes.add(index);
+        return index;
+    }
+
     /**
      * Declares an index of the kind {@link IndexDefinition.Kind#GROUP} over a field of an earlier feature level.
      * Replicas build it when the cluster reaches the level.

@@ -70,6 +70,12 @@ public final class World implements Feature
         slots.update();
     }
 
+    /** True if an account was deleted within the time for which revocations are kept. */
+    public boolean isDeleted(final long accountId)
+    {
+        return revocations.refusalOf(accountId, Integer.MIN_VALUE) == RefusalCode.OWNER_DELETED;
+    }
+
     /** Applies the login of an account, which a world node has authenticated. */
     public void on(final Node from, final UserEnterDecoder command)
     {

@@ -13,10 +13,22 @@ public final class SortedCursor
     /** Moves to the first record whose value and id are not below the given ones. */
     public void seek(final SortedTree tree, final long value, final long id)
     {
-        leaves = tree.leaves();
-        leaf = tree.leafFor(value, id);
+        final int found = tree.leafFor(value, id);
+        moveTo(tree.leaves(), found, tree.leaves().indexOf(found, value, id));
+    }
+
+    /** Moves to the record that has a number of records before it. */
+    public void seekRank(final SortedTree tree, final int rank)
+    {
+        tree.seekRank(this, rank);
+    }
+
+    void moveTo(final SortedLeaves newLeaves, final int newLeaf, final int index)
+    {
+        leaves = newLeaves;
+        leaf = newLeaf;
         size = leaves.size(leaf);
-        at = leaves.indexOf(leaf, value, id);
+        at = index;
         skipToEntry();
     }
 

@@ -17,7 +17,7 @@ public final class SortedTree
     private static final int BRANCH_GOOD = SortedBranches.CHILDREN_MAX * 3 / 4;
 
     private final SortedLeaves leaves;
-    private final SortedBranches branches = new SortedBranches();
+    private final SortedBranches branches;
     private final int[] path = new int[LEVELS_MAX];
     private final int[] pathIndexes = new int[LEVELS_MAX];
     /** Number of branch levels. At 0 the root is a leaf. */
@@ -28,8 +28,20 @@ public final class SortedTree
     /** Creates an empty tree. @param isNarrow true if all values fit into an int, which saves a fifth of the memory. */
     public SortedTree(final boolean isNarrow)
     {
-        leaves = new SortedLeaves(isNarrow);
+        this(new SortedLeaves(isNarrow), new SortedBranches());
+    }
+
+    private SortedTree(final SortedLeaves leaves, final SortedBranches branches)
+    {
+        this.leaves = leaves;
+        this.branches = branches;
         root = leaves.allocate();
+    }
+
+    /** Creates an empty tree that shares the pages of this tree, so that each reuses what the other has freed. */
+    public SortedTree newSibling()
+    {
+        return new SortedTree(leaves, branches);
     }
 
     /** Returns the number of entries. */
@@ -123,6 +135,23 @@ public final class SortedTree
         return node;
     }
 
+    /** Moves a cursor to the entry that has a number of entries below it, or behind the last entry. */
+    void seekRank(final SortedCursor cursor, final int rank)
+    {
+        int node = root;
+        int left = rank;
+        for (int level = height; level > 0; level--)
+        {
+            int at = 0;
+            for (; at < branches.size(node) - 1 && left >= branches.count(node, at); at++)
+            {
+                left -= branches.count(node, at);
+            }
+            node = branches.child(node, at);
+        }
+        cursor.moveTo(leaves, node, left);
+    }
+
     /** Fills an empty tree bottom-up with entries that are sorted. */
     public void build(final long[] values, final long[] ids, final int[] slots)
     {
@@ -167,7 +196,8 @@ public final class SortedTree
         return built;
     }
 
-    private int rank(final long value, final long id)
+    /** Returns the number of entries below a key. */
+    public int rank(final long value, final long id)
     {
         int below = 0;
         int node = root;

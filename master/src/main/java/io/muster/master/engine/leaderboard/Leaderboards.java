@@ -1,0 +1,285 @@
+package io.muster.master.engine.leaderboard;
+
+import io.muster.codecs.BooleanType;
+import io.muster.codecs.ChangeLeaderboardDecoder;
+import io.muster.codecs.DefineLeaderboardDecoder;
+import io.muster.codecs.Keyword;
+import io.muster.codecs.LeaderboardChangedEncoder;
+import io.muster.codecs.MessageHeaderEncoder;
+import io.muster.codecs.NodeKind;
+import io.muster.codecs.RefusalCode;
+import io.muster.codecs.ReleaseSeasonDecoder;
+import io.muster.codecs.ReportScoreDecoder;
+import io.muster.codecs.ScheduleSeasonDecoder;
+import io.muster.codecs.ScoreOperator;
+import io.muster.codecs.ScoreOrder;
+import io.muster.master.engine.directory.Directories;
+import io.muster.master.engine.directory.Node;
+import io.muster.master.engine.event.Events;
+import io.muster.master.engine.event.OutboxWriter;
+import io.muster.master.engine.feature.Feature;
+import io.muster.master.engine.log.LogClock;
+import io.muster.master.engine.log.RefusalCounts;
+import io.muster.master.engine.slab.Slab;
+import org.agrona.concurrent.UnsafeBuffer;
+
+import java.util.function.LongPredicate;
+
+/**
+ * Applies the commands about leaderboards. The link of a game node delivers each score once. A command of an operator
+ * may be repeated through another world node, so it has a key, and a reply.
+ */
+public final class Leaderboards implements Feature
+{
+    private final LeaderboardChangedEncoder reply = new LeaderboardChangedEncoder();
+    private final BoardDirectory boards;
+    private final SeasonDirectory seasons;
+    private final ScoreDirectory scores;
+    private final AppliedKeys keys;
+    private final SeasonCycle cycle;
+    private final LeaderboardQueries queries;
+    private final OutboxWriter outboxes;
+    private final RefusalCounts refusals;
+    private final LogClock clock;
+    private final LongPredicate isDeleted;
+    /** Closing a season sends events, so the reply has a buffer of its own until it is sent. */
+    private final UnsafeBuffer replyBuffer =
+        new UnsafeBuffer(new byte[MessageHeaderEncoder.ENCODED_LENGTH + LeaderboardChangedEncoder.BLOCK_LENGTH]);
+
+    /**
+     * @param directories receives the tables.
+     * @param isDeleted   true for an account that was deleted lately, and for which a game may still score.
+     */
+    public Leaderboards(
+        final Directories directories, final Events events, final LogClock clock, final LongPredicate isDeleted)
+    {
+        boards = new BoardDirectory(directories.tables());
+        seasons = new SeasonDirectory(directories.tables(), boards);
+        scores = new ScoreDirectory(directories.tables(), seasons);
+        keys = new AppliedKeys(directories.tables());
+        outboxes = events.outboxes();
+        refusals = events.refusals();
+        cycle = new SeasonCycle(boards, seasons, scores, directories.nodes(), outboxes, clock);
+        queries = new LeaderboardQueries(boards, seasons, scores, directories.guildMembers());
+        this.clock = clock;
+        this.isDeleted = isDeleted;
+    }
+
+    public LeaderboardQueries queries()
+    {
+        return queries;
+    }
+
+    @Override
+    public void tick()
+    {
+        cycle.tick();
+    }
+
+    /** A closed season keeps the entry, because a repeated attempt to store the season must find the same ranks. */
+    @Override
+    public void onAccountDeleted(final long accountId)
+    {
+        for (int board = boards.slab.next(0); board != Slab.NONE; board = boards.slab.next(board + 1))
+        {
+            final int entry = scores.find(cycle.advance(board), accountId);
+            if (entry != Slab.NONE)
+            {
+                scores.remove(entry);
+            }
+        }
+    }
+
+    public void on(final Node from, final DefineLeaderboardDecoder command)
+    {
+        if (begin(from, command.key()))
+        {
+            end(from, command.key(), define(command, from.kind() == NodeKind.GAME));
+        }
+    }
+
+    private RefusalCode define(final DefineLeaderboardDecoder command, final boolean isOfGame)
+    {
+        if (!Keyword.isKeyword(command.board()) || !isOrder(command.orderRaw()) || !isOrder(command.subOrderRaw()) ||
+            command.scoreOperatorRaw() < ScoreOperator.BEST.value() ||
+            command.scoreOperatorRaw() > ScoreOperator.SUM.value())
+        {
+            return RefusalCode.FRAME_MALFORMED;
+        }
+        int board = boards.byName(command.board());
+        if (board == Slab.NONE)
+        {
+            if (boards.slab.isFull() || seasons.slab.isFull())
+            {
+                return RefusalCode.LEADERBOARDS_FULL;
+            }
+            board = boards.add(command, clock.timestampMs());
+            seasons.open(board, 1, clock.timestampMs());
+        }
+        else if (!boards.hasRulesOf(board, command))
+        {
+            return RefusalCode.LEADERBOARD_CONFLICT;
+        }
+        else if (isOfGame && boards.slab.get(board, BoardDirectory.IS_DECLARED) == 0)
+        {
+            return RefusalCode.NONE;
+        }
+
+        describe(board, cycle.advance(board), Slab.NONE);
+        boards.slab.put(board, BoardDirectory.IS_DECLARED, isOfGame ? 1 : 0);
+        if (boards.setTexts(board, command))
+        {
+            cycle.schedule(board);
+        }
+        return RefusalCode.NONE;
+    }
+
+    private static boolean isOrder(final short order)
+    {
+        return order == ScoreOrder.DESCENDING.value() || order == ScoreOrder.ASCENDING.value();
+    }
+
+    public void on(final Node from, final ReportScoreDecoder command)
+    {
+        if (begin(from, command.key()))
+        {
+            end(from, command.key(), score(command));
+        }
+    }
+
+    private RefusalCode score(final ReportScoreDecoder command)
+    {
+        final int board = boards.byName(command.board());
+        if (board == Slab.NONE)
+        {
+            return RefusalCode.LEADERBOARD_UNKNOWN;
+        }
+        if (!ScoreDirectory.isAccount(command.accountId()) || isDeleted.test(command.accountId()))
+        {
+            return RefusalCode.ACCOUNT_UNKNOWN;
+        }
+        final int season = cycle.advance(board);
+        final RefusalCode code =
+            scores.apply(season, boards.slab.get(board, BoardDirectory.OPERATOR), command, clock.timestampMs());
+        if (code == RefusalCode.NONE && command.key() != 0)
+        {
+            describe(board, season, scores.find(season, command.accountId()));
+        }
+        return code;
+    }
+
+    public void on(final Node from, final ChangeLeaderboardDecoder command)
+    {
+        if (begin(from, command.key()))
+        {
+            final int board = boards.byName(command.board());
+            end(from, command.key(), board == Slab.NONE ? RefusalCode.LEADERBOARD_UNKNOWN : change(board, command));
+        }
+    }
+
+    private RefusalCode change(final int board, final ChangeLeaderboardDecoder command)
+    {
+        final int season = cycle.advance(board);
+        return switch (command.change())
+        {
+            case STRIKE -> strike(board, season, scores.find(season, command.accountId()));
+            case CLOSE -> close(board, season);
+            case DELETE -> delete(board, season);
+            default -> RefusalCode.FRAME_MALFORMED;
+        };
+    }
+
+    private RefusalCode strike(final int board, final int season, final int entry)
+    {
+        if (entry == Slab.NONE)
+        {
+            return RefusalCode.SCORE_UNKNOWN;
+        }
+        describe(board, season, entry);
+        scores.remove(entry);
+        return RefusalCode.NONE;
+    }
+
+    private RefusalCode close(final int board, final int season)
+    {
+        if (seasons.slab.isFull())
+        {
+            return RefusalCode.LEADERBOARDS_FULL;
+        }
+        describe(board, season, Slab.NONE);
+        cycle.close(board, Math.max(clock.timestampMs(), seasons.slab.get(season, SeasonDirectory.STARTS_MS)));
+        return RefusalCode.NONE;
+    }
+
+    /** A closed season must be stored first, or its rewards would be granted in part. */
+    private RefusalCode delete(final int board, final int season)
+    {
+        if (seasons.closedOf(board, 0) != Slab.NONE)
+        {
+            return RefusalCode.LEADERBOARD_BUSY;
+        }
+        describe(board, season, Slab.NONE);
+        seasons.slab.put(season, SeasonDirectory.STATE, SeasonDirectory.RELEASED);
+        boards.remove(board);
+        return RefusalCode.NONE;
+    }
+
+    public void on(final ScheduleSeasonDecoder command)
+    {
+        cycle.on(command);
+    }
+
+    public void on(final ReleaseSeasonDecoder command)
+    {
+        cycle.on(command);
+    }
+
+    /** Starts the reply to a command. @return false if the key was applied before; then the reply is sent. */
+    private boolean begin(final Node from, final long key)
+    {
+        replyBuffer.setMemory(0, replyBuffer.capacity(), (byte)0);
+        reply.wrapAndApplyHeader(replyBuffer, 0, outboxes.header()).key(key);
+        if (keys.contains(key))
+        {
+            reply.isRepeated(BooleanType.TRUE);
+            sendReply(from);
+            return false;
+        }
+        return true;
+    }
+
+    private void describe(final int board, final int season, final int entry)
+    {
+        reply.archiveId(boards.slab.get(board, BoardDirectory.ARCHIVE_ID))
+            .season((int)seasons.slab.get(season, SeasonDirectory.NUMBER));
+        if (entry != Slab.NONE)
+        {
+            reply.rank(scores.rank(entry)).value(scores.value(entry)).subValue(scores.subValue(entry))
+                .instanceId(scores.slab.get(entry, ScoreDirectory.INSTANCE))
+                .tick((int)scores.slab.get(entry, ScoreDirectory.TICK));
+        }
+    }
+
+    private void end(final Node from, final long key, final RefusalCode code)
+    {
+        if (code != RefusalCode.NONE)
+        {
+            refusals.count(code);
+        }
+        else if (key != 0)
+        {
+            keys.add(key);
+        }
+        reply.code(code);
+        sendReply(from);
+    }
+
+    private void sendReply(final Node to)
+    {
+        if (to.kind() == NodeKind.WORLD)
+        {
+            outboxes.scratch().putBytes(0, replyBuffer, 0, reply.limit());
+            outboxes.send(to, reply.limit());
+        }
+    }
+}

@@ -1,0 +1,169 @@
+package io.muster.master.engine.leaderboard;
+
+import io.muster.codecs.BooleanType;
+import io.muster.codecs.ChangeLeaderboardEncoder;
+import io.muster.codecs.DefineLeaderboardEncoder;
+import io.muster.codecs.FindScoresEncoder;
+import io.muster.codecs.Keyword;
+import io.muster.codecs.LeaderboardChange;
+import io.muster.codecs.LeaderboardView;
+import io.muster.codecs.MessageHeaderDecoder;
+import io.muster.codecs.MessageHeaderEncoder;
+import io.muster.codecs.OfferStoreEncoder;
+import io.muster.codecs.RefusalCode;
+import io.muster.codecs.ReleaseSeasonEncoder;
+import io.muster.codecs.ReportScoreEncoder;
+import io.muster.codecs.RevokeAccountEncoder;
+import io.muster.codecs.ScheduleSeasonEncoder;
+import io.muster.codecs.ScoreOperator;
+import io.muster.codecs.ScoreOrder;
+import io.muster.codecs.ScoresFoundDecoder;
+import io.muster.codecs.SeasonClosedDecoder;
+import io.muster.codecs.frame.FrameSchema;
+import io.muster.codecs.leaderboard.LeaderboardLimits;
+import io.muster.master.engine.Engine;
+import io.muster.master.engine.TestLog;
+import io.muster.master.engine.TestNode;
+import io.muster.master.engine.settings.FeatureLevel;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Test;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BinaryOperator;
+import java.util.stream.LongStream;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+class LeaderboardsTest
+{
+    private static final long BOARD = Keyword.of("laps");
+
+    private final MessageHeaderEncoder header = new MessageHeaderEncoder();
+    private final TestLog log = TestLog.atLevel(FeatureLevel.WORLD);
+    private final TestNode game = TestNode.game(log, 11, 4, "arena").up();
+    private final TestNode world = TestNode.world(log, 41).up();
+
+    LeaderboardsTest()
+    {
+        world.send((it) -> it.add((buffer, at) ->
+            new OfferStoreEncoder().wrapAndApplyHeader(buffer, at, header).storeId(1).encodedLength()));
+    }
+
+    @Test
+    void shouldRankAsAModelDoesAlsoAfterARestore()
+    {
+        define(ScoreOperator.BEST, "");
+        final Random random = new Random(1);
+        final Comparator<long[]> order = Comparator.<long[]>comparingLong((it) -> -it[1])
+            .thenComparingLong((it) -> it[2]).thenComparingLong((it) -> it[3]);
+        final Map<Long, long[]> model = new HashMap<>();
+        for (int i = 0; i < 1_500; i++)
+        {
+            final long[] score = { 1 + random.nextInt(300), random.nextInt(9) - 4, random.nextInt(3) - 1 << 30, i };
+            model.merge(score[0], score, BinaryOperator.minBy(order));
+            score(game, 0, score[0], score[1], (int)score[2]);
+        }
+        final List<String> expected =
+            model.values().stream().sorted(order).map((it) -> it[0] + "=" + it[1] + "/" + it[2]).toList();
+
+        assertEquals(expected, entries(log.engine(), 0));
+        assertEquals(expected, entries(log.addRestoredReplica(), 0));
+    }
+
+    @Test
+    void shouldAddARepeatedScoreOnceAndRefuseASumBeyondTheRange()
+    {
+        define(ScoreOperator.SUM, "");
+        score(game, 0, 7, 5, 1);
+        game.resend();
+        score(world, 99, 7, 10, 1);
+        score(world, 99, 7, 10, 1);
+        score(game, 0, 7, LeaderboardLimits.VALUE_MAX, 0);
+
+        assertEquals(List.of("7=15/2"), entries(log.engine(), 0));
+        assertEquals(1, log.engine().refusals(RefusalCode.SCORE_OUT_OF_RANGE));
+    }
+
+    @Test
+    void shouldCloseASeasonOnceAtItsBoundaryAndRemoveItAfterTheRelease()
+    {
+        define(ScoreOperator.LAST, "daily");
+        final long endsMs = log.timestampMs() + 500;
+        world.send((it) -> it.add((buffer, at) -> new ScheduleSeasonEncoder().wrapAndApplyHeader(buffer, at, header)
+            .seasonId(1).endsMs(endsMs).revision(1).encodedLength()));
+        log.advance(499);
+        score(game, 0, 7, 1, 0);
+        log.advance(1);
+        score(game, 0, 8, 2, 0);
+        log.advanceByOneTick(TimeUnit.DAYS.toMillis(3));
+
+        assertEquals(List.of(endsMs), world.receive(SeasonClosedDecoder.TEMPLATE_ID, (buffer, at) ->
+            new SeasonClosedDecoder().wrapAndApplyHeader(buffer, at, new MessageHeaderDecoder()).endsMs()));
+        assertEquals(List.of("7=1/0"), entries(log.engine(), 1));
+
+        world.send((it) -> it.add((buffer, at) ->
+            new ReleaseSeasonEncoder().wrapAndApplyHeader(buffer, at, header).seasonId(1).encodedLength()));
+        log.advance(100);
+        assertEquals(List.of(), entries(log.engine(), 1));
+        assertEquals(List.of("8=2/0"), entries(log.engine(), 2));
+    }
+
+    @Test
+    void shouldRemoveAStruckEntryAndADeletedAccount()
+    {
+        define(ScoreOperator.BEST, "");
+        LongStream.of(7, 8, 9).forEach((account) -> score(game, 0, account, 1, 0));
+        world.send((it) -> it.add((buffer, at) -> new ChangeLeaderboardEncoder().wrapAndApplyHeader(buffer, at, header)
+            .key(5).board(BOARD).accountId(7).change(LeaderboardChange.STRIKE).encodedLength()));
+        world.send((it) -> it.add((buffer, at) -> new RevokeAccountEncoder().wrapAndApplyHeader(buffer, at, header)
+            .commandId(1).accountId(8).keyEpoch(1).code(RefusalCode.OWNER_DELETED).encodedLength()));
+        score(game, 0, 8, 2, 0);
+
+        assertEquals(List.of("9=1/0"), entries(log.engine(), 0));
+    }
+
+    private void define(final ScoreOperator operator, final String schedule)
+    {
+        game.send((it) -> it.add((buffer, at) -> new DefineLeaderboardEncoder().wrapAndApplyHeader(buffer, at, header)
+            .board(BOARD).scoreOperator(operator).order(ScoreOrder.DESCENDING).subOrder(ScoreOrder.ASCENDING)
+            .schedule(schedule).zone("UTC").rewards("").encodedLength()));
+    }
+
+    private void score(final TestNode from, final long key, final long accountId, final long value, final int subValue)
+    {
+        from.send((it) -> it.add((buffer, at) -> new ReportScoreEncoder().wrapAndApplyHeader(buffer, at, header)
+            .key(key).board(BOARD).accountId(accountId).value(value).subValue(subValue).encodedLength()));
+    }
+
+    /** Reads all pages of a season. A refusal gives no entries. */
+    private List<String> entries(final Engine engine, final int season)
+    {
+        final UnsafeBuffer buffer = new UnsafeBuffer(new byte[128]);
+        final UnsafeBuffer result = new UnsafeBuffer(new byte[Engine.RESULT_BYTES_MAX]);
+        final FindScoresEncoder query = new FindScoresEncoder().wrapAndApplyHeader(buffer, 0, header).board(BOARD)
+            .season(season).entriesMax((short)100).view(LeaderboardView.TOP);
+        query.accountsCount(0);
+        final List<String> entries = new ArrayList<>();
+        boolean hasMore = true;
+        while (hasMore && engine.query(buffer, 0, query.limit(), 1, result) > 0 &&
+            FrameSchema.templateId(result, 0) == ScoresFoundDecoder.TEMPLATE_ID)
+        {
+            final ScoresFoundDecoder found =
+                new ScoresFoundDecoder().wrapAndApplyHeader(result, 0, new MessageHeaderDecoder());
+            for (final ScoresFoundDecoder.EntriesDecoder entry : found.entries())
+            {
+                entries.add(entry.accountId() + "=" + entry.value() + "/" + entry.subValue());
+                assertEquals(entries.size(), entry.rank());
+                query.afterValue(entry.value()).afterSubValue(entry.subValue()).afterSequence(entry.sequence());
+            }
+            hasMore = found.hasMore() == BooleanType.TRUE;
+        }
+        return entries;
+    }
+}

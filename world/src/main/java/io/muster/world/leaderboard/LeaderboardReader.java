@@ -1,0 +1,150 @@
+package io.muster.world.leaderboard;
+
+import io.muster.codecs.Keyword;
+import io.muster.codecs.LeaderboardView;
+import io.muster.codecs.RefusalCode;
+import io.muster.codecs.leaderboard.LeaderboardLimits;
+import io.muster.world.friend.FriendLists;
+import io.muster.world.leaderboard.RankQueries.ScoreSelection;
+import io.muster.world.link.ReadRefusal;
+import io.muster.world.link.ReplicaQueries;
+import io.muster.world.profile.Profiles;
+import io.muster.world.store.Store;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+
+/**
+ * Reads leaderboards from the replicas and from the store, with the names of the players. A future fails with a
+ * {@link ReadRefusal}, such as LEADERBOARD_UNKNOWN, SEASON_UNKNOWN, SCORE_CURSOR_INVALID or LIMIT_OUT_OF_RANGE.
+ */
+public final class LeaderboardReader
+{
+    private final RankQueries ranks;
+    private final SeasonArchive archive;
+    private final FriendLists friends;
+    private final Profiles profiles;
+
+    public LeaderboardReader(final ReplicaQueries queries, final Store store, final Profiles profiles)
+    {
+        ranks = new RankQueries(queries);
+        archive = new SeasonArchive(store);
+        friends = new FriendLists(store);
+        this.profiles = profiles;
+    }
+
+    /** Returns all leaderboards in the order of their creation. */
+    public CompletableFuture<List<Leaderboard>> list()
+    {
+        return ranks.boards(Keyword.NONE, 0);
+    }
+
+    public CompletableFuture<Leaderboard> board(final String name)
+    {
+        return keywordOf(name).thenCompose((board) -> ranks.boards(board, 0)).thenApply((found) -> found.get(0));
+    }
+
+    /** Returns the closed seasons that the store has, the latest first. */
+    public CompletableFuture<List<ClosedSeason>> seasons(final String name)
+    {
+        return board(name).thenCompose((board) -> archive.seasons(board.archiveId()));
+    }
+
+    /** @param season 0 for the one that runs. @param cursor {@link ScorePage#next}, or empty for the first page. */
+    public CompletableFuture<ScorePage> top(final String name, final int season, final String cursor, final int max)
+    {
+        return page(name, season, cursor, ScoreSelection.TOP, max);
+    }
+
+    /** Returns the entry of an account between its neighbours, or no entries if the account has none. */
+    public CompletableFuture<ScorePage> around(final String name, final long accountId, final int max)
+    {
+        return read(name, 0, "", LeaderboardView.AROUND, accountId, max);
+    }
+
+    /** Reads a view for an account. */
+    CompletableFuture<ScorePage> read(final String name, final int season, final String cursor,
+        final LeaderboardView view, final long accountId, final int max)
+    {
+        if (view != LeaderboardView.FRIENDS)
+        {
+            final boolean isTop = view == LeaderboardView.AROUND && !cursor.isEmpty();
+            return page(name, season, cursor,
+                isTop ? ScoreSelection.TOP : new ScoreSelection(view, accountId, List.of(), (max - 1) / 2), max);
+        }
+        return friends.friendsOf(accountId).thenCompose((ids) -> page(name, season, cursor,
+            new ScoreSelection(view, 0, Stream.concat(Stream.of(accountId), ids.stream()).toList(), 0), max));
+    }
+
+    private CompletableFuture<ScorePage> page(
+        final String name, final int season, final String text, final ScoreSelection selection, final int max)
+    {
+        if (max < 1 || max > LeaderboardLimits.PAGE_ENTRIES_MAX)
+        {
+            return refused(RefusalCode.LIMIT_OUT_OF_RANGE);
+        }
+        return keywordOf(name).thenCompose((board) ->
+        {
+            final ScoreCursor cursor = ScoreCursor.parse(season, text);
+            return ranked(board, selection, cursor, max).exceptionallyCompose((error) ->
+                ReadRefusal.codeOf(error, RefusalCode.NONE) == RefusalCode.SEASON_UNKNOWN ?
+                    stored(name, selection.view(), cursor, max) : CompletableFuture.failedFuture(error));
+        }).thenCompose(this::withNames);
+    }
+
+    /** Fills a page with several queries. An entry that moves between two of them is shown once. */
+    private CompletableFuture<ScorePage> ranked(
+        final long board, final ScoreSelection selection, final ScoreCursor cursor, final int max)
+    {
+        return ranks.scores(board, selection, cursor, max).thenCompose((page) ->
+            !page.hasMore() || page.entries().size() == max ? CompletableFuture.completedFuture(page) :
+                ranked(board, selection.view() == LeaderboardView.AROUND ? ScoreSelection.TOP : selection,
+                    ScoreCursor.parse(0, page.next()), max - page.entries().size())
+                    .thenApply((later) -> join(page, later)));
+    }
+
+    private static ScorePage join(final ScorePage page, final ScorePage later)
+    {
+        final Set<Long> shown = new HashSet<>();
+        return page.with(Stream.concat(page.entries().stream(), later.entries().stream())
+            .filter((entry) -> shown.add(entry.accountId())).toList(), later.hasMore());
+    }
+
+    private CompletableFuture<ScorePage> stored(
+        final String name, final LeaderboardView view, final ScoreCursor cursor, final int max)
+    {
+        return board(name).thenCompose((board) -> archive.seasons(board.archiveId()).thenCompose((seasons) ->
+        {
+            final ClosedSeason closed = seasons.stream().filter((it) -> it.season() == cursor.season()).findFirst()
+                .orElseThrow(() -> new ReadRefusal(RefusalCode.SEASON_UNKNOWN));
+            return view != LeaderboardView.TOP ? refused(RefusalCode.SEASON_CLOSED) :
+                archive.entries(board.archiveId(), closed.season(), cursor.rank(), max).thenApply((entries) ->
+                    new ScorePage(
+                        name, closed.season(), closed.startsMs(), closed.endsMs(), closed.total(), entries, "")
+                        .with(entries, cursor.rank() + entries.size() < closed.total()));
+        }));
+    }
+
+    /** A closed season keeps the rank of a deleted account, and shows no name for it. */
+    private CompletableFuture<ScorePage> withNames(final ScorePage page)
+    {
+        return page.entries().isEmpty() ? CompletableFuture.completedFuture(page) :
+            profiles.byIds(page.entries().stream().map(ScoreEntry::accountId).toList()).thenApply((found) ->
+                page.with(page.entries().stream().map((entry) -> found.containsKey(entry.accountId()) ?
+                    entry.withName(found.get(entry.accountId()).name()) : entry).toList(), page.hasMore()));
+    }
+
+    private static CompletableFuture<Long> keywordOf(final String name)
+    {
+        return Keyword.isKeyword(name) ?
+            CompletableFuture.completedFuture(Keyword.of(name)) : refused(RefusalCode.LEADERBOARD_UNKNOWN);
+    }
+
+    private static <T> CompletableFuture<T> refused(final RefusalCode code)
+    {
+        return CompletableFuture.failedFuture(new ReadRefusal(code));
+    }
+}

@@ -1,0 +1,17 @@
+package io.muster.world.leaderboard;
+
+import io.muster.world.link.Outbox;
+import io.muster.world.profile.Profiles;
+import io.muster.world.store.Store;
+
+/** The parts of leaderboards in a world node. */
+public record Leaderboards(
+    LeaderboardReader reader, LeaderboardCalls calls, LeaderboardChanges changes, SeasonKeeper seasons)
+{
+    public static Leaderboards of(final Store store, final Outbox outbox, final Profiles profiles)
+    {
+        final LeaderboardReader reader = new LeaderboardReader(outbox.queries(), store, profiles);
+        return new Leaderboards(reader, new LeaderboardCalls(reader, outbox), new LeaderboardChanges(store, outbox),
+            new SeasonKeeper(store, outbox));
+    }
+}
