@@ -409,6 +409,43 @@
             <validValue name="FRIENDS" description="Those of an account and its friends">3</validValue>
             <validValue name="GUILD" description="Those of the members of the guild of an account">4</validValue>
         </enum>
+        <composite name="partyBytes" description="Data that the leader shares with its party; at most 256 bytes">
+            <type name="length" primitiveType="uint16" maxValue="256"/>
+            <type name="varData" length="0" primitiveType="uint8"/>
+        </composite>
+        <type name="SharedBytes" primitiveType="char" length="256" characterEncoding="ISO-8859-1" description="The data of a party, padded with zeros"/>
+        <enum name="PartyAction" encodingType="uint8" description="A request of a member about its party">
+            <validValue name="LEAVE" description="The player leaves">1</validValue>
+            <validValue name="READY" description="The player is ready">2</validValue>
+            <validValue name="NOT_READY" description="The player is not ready">3</validValue>
+            <validValue name="CANCEL_TICKET" description="The ticket of the party ends">4</validValue>
+            <validValue name="KICK" description="The leader removes a member">5</validValue>
+            <validValue name="PROMOTE" description="The leader makes another member the leader">6</validValue>
+            <validValue name="WITHDRAW" description="The leader withdraws an invitation">7</validValue>
+            <validValue name="OPEN" description="The leader gives the party a new code">8</validValue>
+            <validValue name="CLOSE" description="The leader removes the code">9</validValue>
+        </enum>
+        <enum name="PartyChange" encodingType="uint8" description="The latest change of a party">
+            <validValue name="NONE" description="The state is sent again, after a reconnect or a delay">0</validValue>
+            <validValue name="CREATED" description="The user has created the party">1</validValue>
+            <validValue name="JOINED" description="The user has joined">2</validValue>
+            <validValue name="LEFT" description="The user has left">3</validValue>
+            <validValue name="KICKED" description="The leader has removed the user">4</validValue>
+            <validValue name="GONE" description="The user has logged out, or its grace time has ended">5</validValue>
+            <validValue name="PROMOTED" description="The user is the new leader">6</validValue>
+            <validValue name="READY" description="The user is ready, or no longer ready">7</validValue>
+            <validValue name="AWAY" description="The user has lost its connection">8</validValue>
+            <validValue name="BACK" description="The user is connected again">9</validValue>
+            <validValue name="SHARED" description="The leader has replaced the data">10</validValue>
+            <validValue name="CODE" description="The leader has opened or closed the party">11</validValue>
+            <validValue name="INVITED" description="The user is invited">12</validValue>
+            <validValue name="DECLINED" description="The user has declined its invitation">13</validValue>
+            <validValue name="WITHDRAWN" description="The invitation of the user is withdrawn, or has expired">14</validValue>
+            <validValue name="QUEUED" description="The leader has submitted a ticket">15</validValue>
+            <validValue name="TICKET_ENDED" description="The ticket has ended because of the user; the code has the reason">16</validValue>
+            <validValue name="SEATED" description="The user has a seat, which has ended the ticket and cleared the ready flags">17</validValue>
+            <validValue name="SEATS_REFUSED" description="No member gets a seat because of the user, or of the instance if the user is 0; the code has the reason">18</validValue>
+        </enum>
         <enum name="ChangeKind" encodingType="uint8" description="A part of a write">
             <validValue name="PUT" description="Stores a document">1</validValue>
             <validValue name="DELETE" description="Deletes a document">2</validValue>
@@ -667,13 +704,26 @@
             <validValue name="INSTANCE_CLOSED" description="An operator has closed the instance">201</validValue>
             <validValue name="KICKED" description="An operator has removed the player">202</validValue>
             <validValue name="INSTANCE_LOCKED" description="The game accepts no more players">203</validValue>
-            <validValue name="CODE_UNKNOWN" description="No room has this code">204</validValue>
-            <validValue name="CODES_TOO_MANY" description="Too many room codes were wrong; wait before the next one">205</validValue>
+            <validValue name="CODE_UNKNOWN" description="No room or party has this code">204</validValue>
+            <validValue name="CODES_TOO_MANY" description="Too many codes were wrong; wait before the next one">205</validValue>
             <validValue name="SPECTATORS_FULL" description="The game accepts no more spectators">206</validValue>
             <validValue name="SPECTATING" description="A spectator cannot send inputs">207</validValue>
             <validValue name="WATCHES_TOO_MANY" description="The limit of watched room lists is reached">208</validValue>
             <validValue name="TLS_MISMATCH" description="Only one of the client and the session node uses TLS">209</validValue>
             <validValue name="CERTIFICATE_UNTRUSTED" description="The certificate of the session node is not trusted, or is for another host">210</validValue>
+            <validValue name="NOT_IN_PARTY" description="The player is in no party">220</validValue>
+            <validValue name="ALREADY_IN_PARTY" description="The player is in a party already">221</validValue>
+            <validValue name="NOT_PARTY_LEADER" description="Only the leader of the party may do this">222</validValue>
+            <validValue name="PARTY_FULL" description="The party has reached its limit of members">223</validValue>
+            <validValue name="PARTIES_FULL" description="The cluster has reached a limit for parties">224</validValue>
+            <validValue name="PARTY_MEMBER_UNKNOWN" description="This user is no other member of the party">225</validValue>
+            <validValue name="PARTY_INVITATION_UNKNOWN" description="There is no such invitation; it may have expired or been withdrawn">226</validValue>
+            <validValue name="PARTY_INVITATIONS_FULL" description="The party, the invited player or the cluster has too many open invitations">227</validValue>
+            <validValue name="PARTY_MEMBER_BUSY" description="A member of the party is in a game">228</validValue>
+            <validValue name="PARTY_NOT_READY" description="A member of the party is not ready">229</validValue>
+            <validValue name="PARTY_TOO_LARGE" description="The room has too few free seats for the party">230</validValue>
+            <validValue name="PARTY_CHANGED" description="The members of the party have changed">231</validValue>
+            <validValue name="NO_ROOM_FOUND" description="No open room matches the conditions and has seats for the party">232</validValue>
             <validValue name="GUILD_UNKNOWN" description="There is no such guild">240</validValue>
             <validValue name="GUILD_NAME_TAKEN" description="Another guild has this name, or had it within the last day">241</validValue>
             <validValue name="GUILDS_FULL" description="The cluster has reached its limit of guilds or of their members">242</validValue>
@@ -2963,6 +3013,7 @@
         <field name="joinsExisting" id="4" type="BooleanType" description="TRUE for join or create: the player joins an open, listed room that was created with the same game, seats, attributes and parameters, if there is one"/>
         <field name="isUnlisted" id="5" type="BooleanType" description="TRUE if no list shows the new room"/>
         <field name="hasCode" id="6" type="BooleanType" description="TRUE if the new room gets a code. While such a room is unlisted, only its code admits players"/>
+        <field name="isForParty" id="13" type="BooleanType" description="TRUE if the leader of a party asks for all its members. All get a seat, or none"/>
         <group name="attributes" id="7" dimensionType="attributeGroup" description="As in Create">
             <field name="name" id="8" type="Keyword"/>
             <field name="value" id="9" type="int64"/>
@@ -2976,6 +3027,7 @@
         <field name="instanceId" id="2" type="int64" description="0 if the code names the room"/>
         <field name="code" id="3" type="Keyword" description="Six characters in lower case, or 0"/>
         <field name="isSpectator" id="4" type="BooleanType" description="TRUE to receive the broadcasts of the game without a seat. The number of the seat is then 254"/>
+        <field name="isForParty" id="6" type="BooleanType" description="As in CreateRoom; not for spectators"/>
         <data name="joinData" id="5" type="joinBytes" description="As in Join"/>
     </sbe:message>
     <sbe:message name="FindRooms" id="440" semanticType="player,session,world>replica" sinceVersion="5" description="Reads one page of the listed rooms of a game; the result is RoomsFound or Refused">
@@ -3131,6 +3183,142 @@
     <sbe:message name="GuessRecord" id="452" semanticType="master>master" sinceVersion="5" description="A user that has sent a wrong code of a room">
         <field name="userId" id="1" type="int64"/>
         <field name="untilMs" id="2" type="int64" description="The time up to which the user has used its rate of wrong codes"/>
+    </sbe:message>
+
+    <!-- Parties. Unless it asks for seats, the reply to a request is PartyRequestApplied or Refused -->
+    <sbe:message name="CreateParty" id="500" semanticType="player>master" sinceVersion="5" description="Creates a party with the player as its leader">
+        <field name="requestSeq" id="1" type="int64"/>
+        <field name="sizeMax" id="2" type="uint8" description="From 2 to the limit of the cluster; 0 for that limit"/>
+        <field name="isOpen" id="3" type="BooleanType" description="TRUE if the party gets a code, with which any player may join"/>
+        <field name="needsReady" id="4" type="BooleanType" description="TRUE if the leader gets seats and tickets only while all other members are ready"/>
+    </sbe:message>
+    <sbe:message name="InviteToParty" id="501" semanticType="player>master" sinceVersion="5" description="Invites a user for a minute. The first of the three fields that is not 0 or empty names the user">
+        <field name="requestSeq" id="1" type="int64"/>
+        <field name="userId" id="2" type="int64"/>
+        <field name="accountId" id="3" type="int64"/>
+        <data name="name" id="4" type="nameString"/>
+    </sbe:message>
+    <sbe:message name="AnswerPartyInvitation" id="502" semanticType="player>master" sinceVersion="5" description="Accepts or declines an invitation">
+        <field name="requestSeq" id="1" type="int64"/>
+        <field name="partyId" id="2" type="int64"/>
+        <field name="isAccepted" id="3" type="BooleanType"/>
+    </sbe:message>
+    <sbe:message name="JoinParty" id="503" semanticType="player>master,session" sinceVersion="5" description="Joins an open party">
+        <field name="requestSeq" id="1" type="int64"/>
+        <field name="code" id="2" type="Keyword" description="Six characters in lower case"/>
+    </sbe:message>
+    <sbe:message name="ChangeParty" id="504" semanticType="player>master" sinceVersion="5" description="Changes the party of the player">
+        <field name="requestSeq" id="1" type="int64"/>
+        <field name="userId" id="2" type="int64" description="For KICK, PROMOTE and WITHDRAW"/>
+        <field name="action" id="3" type="PartyAction"/>
+    </sbe:message>
+    <sbe:message name="ShareWithParty" id="505" semanticType="player>master" sinceVersion="5" description="Replaces the data of the party">
+        <field name="requestSeq" id="1" type="int64"/>
+        <data name="shared" id="2" type="partyBytes"/>
+    </sbe:message>
+    <sbe:message name="SubmitPartyTicket" id="506" semanticType="player>master" sinceVersion="5" description="Ends the tickets of all members, and gives the party a ticket. The client of each member then submits its part: see PartyChanged">
+        <field name="requestSeq" id="1" type="int64"/>
+        <group name="queues" id="2" dimensionType="queueGroup" description="At least one">
+            <field name="queue" id="3" type="Keyword"/>
+        </group>
+    </sbe:message>
+    <sbe:message name="JoinRoomByFilter" id="507" semanticType="player>master" sinceVersion="5" description="Seats the party in the oldest open room that matches and has seats for all members; the reply is SeatGranted or Refused">
+        <field name="requestSeq" id="1" type="int64"/>
+        <field name="gameType" id="2" type="GameType"/>
+        <group name="conditions" id="3" dimensionType="conditionGroup" description="As in FindRooms">
+            <field name="field" id="4" type="Keyword"/>
+            <field name="low" id="5" type="int64"/>
+            <field name="high" id="6" type="int64"/>
+            <field name="test" id="7" type="ConditionTest"/>
+        </group>
+        <data name="joinData" id="8" type="joinBytes" description="As in Join"/>
+    </sbe:message>
+    <sbe:message name="PartyRequestApplied" id="510" semanticType="master>player" sinceVersion="5" description="A request about a party was applied. Its effects were sent before">
+        <field name="requestSeq" id="1" type="int64"/>
+        <field name="eventSeq" id="2" type="int64"/>
+    </sbe:message>
+    <sbe:message name="PartyChanged" id="511" semanticType="master>player" sinceVersion="5" description="The whole state of the party: after each change, and after each Welcome. Without members it means that the player is in no party any more">
+        <field name="eventSeq" id="1" type="int64"/>
+        <field name="partyId" id="2" type="int64"/>
+        <field name="revision" id="3" type="int64" description="Rises by one with each change"/>
+        <field name="leaderId" id="4" type="int64"/>
+        <field name="code" id="5" type="Keyword" description="0 if the party is closed"/>
+        <field name="ticketId" id="6" type="int64" description="0 if the party has no ticket. Otherwise a client that receives this message after the last event of its Welcome sends SubmitTicket with this id, these queues, all members and its own attributes"/>
+        <field name="userId" id="7" type="int64" description="The user that the change concerns, or 0"/>
+        <field name="refusal" id="8" type="RefusalCode" description="For TICKET_ENDED and SEATS_REFUSED"/>
+        <field name="change" id="9" type="PartyChange"/>
+        <field name="sizeMax" id="10" type="uint8"/>
+        <field name="needsReady" id="11" type="BooleanType"/>
+        <group name="members" id="12" dimensionType="partyGroup" description="In the order in which they joined">
+            <field name="userId" id="13" type="int64"/>
+            <field name="isReady" id="14" type="BooleanType"/>
+            <field name="isAway" id="15" type="BooleanType"/>
+        </group>
+        <group name="invited" id="16" dimensionType="partyGroup">
+            <field name="userId" id="17" type="int64"/>
+        </group>
+        <group name="queues" id="18" dimensionType="queueGroup">
+            <field name="queue" id="19" type="Keyword"/>
+        </group>
+        <data name="shared" id="20" type="partyBytes"/>
+    </sbe:message>
+    <sbe:message name="PartyMembersNamed" id="512" semanticType="master>player" sinceVersion="5" description="The names of all members. Precedes each PartyChanged that may have a member whom the player does not know">
+        <field name="eventSeq" id="1" type="int64"/>
+        <group name="members" id="2" dimensionType="partyGroup">
+            <field name="userId" id="3" type="int64"/>
+            <field name="accountId" id="4" type="int64" description="0 for a visitor"/>
+            <data name="name" id="5" type="nameString"/>
+        </group>
+    </sbe:message>
+    <sbe:message name="PartyInvitationsChanged" id="513" semanticType="master>player" sinceVersion="5" description="All open invitations of the player: after each change, and after each Welcome if there are any">
+        <field name="eventSeq" id="1" type="int64"/>
+        <group name="invitations" id="2" dimensionType="partyGroup">
+            <field name="partyId" id="3" type="int64"/>
+            <field name="leaderId" id="4" type="int64"/>
+            <field name="leaderAccountId" id="5" type="int64" description="0 for a visitor"/>
+            <field name="expiresInMs" id="6" type="int32"/>
+            <data name="leaderName" id="7" type="nameString"/>
+        </group>
+    </sbe:message>
+    <sbe:message name="UserPartyChanged" id="514" semanticType="master>session" sinceVersion="5" description="The user has joined or left a party. Also follows the UserEntered of a member">
+        <field name="userId" id="1" type="int64"/>
+        <field name="partyId" id="2" type="int64" description="0 for none"/>
+    </sbe:message>
+    <sbe:message name="PartyRecord" id="520" semanticType="master>master" sinceVersion="5" description="A party, which has at least one member">
+        <field name="partyId" id="1" type="int64"/>
+        <field name="leaderId" id="2" type="int64"/>
+        <field name="code" id="3" type="Keyword" description="0 if the party is closed"/>
+        <field name="revision" id="4" type="int64"/>
+        <field name="ticketId" id="5" type="int64" description="0 if the party has no ticket"/>
+        <field name="firstQueue" id="6" type="Keyword" description="The queues of the ticket; 0 after the last one"/>
+        <field name="secondQueue" id="7" type="Keyword"/>
+        <field name="thirdQueue" id="8" type="Keyword"/>
+        <field name="fourthQueue" id="9" type="Keyword"/>
+        <field name="sharedBytes" id="10" type="int32"/>
+        <field name="sizeMax" id="11" type="int16"/>
+        <field name="needsReady" id="12" type="BooleanType"/>
+        <field name="reserved" id="13" type="uint8" description="0"/>
+        <field name="shared" id="14" type="SharedBytes"/>
+    </sbe:message>
+    <sbe:message name="PartyMemberRecord" id="521" semanticType="master>master" sinceVersion="5" description="A user that is in a party">
+        <field name="userId" id="1" type="int64"/>
+        <field name="partyId" id="2" type="int64"/>
+        <field name="isReady" id="3" type="BooleanType"/>
+        <field name="isAway" id="4" type="BooleanType"/>
+        <field name="isBehind" id="5" type="BooleanType" description="TRUE if the state of the party waits for room in the outbox of the session node"/>
+    </sbe:message>
+    <sbe:message name="PartyInvitationRecord" id="522" semanticType="master>master" sinceVersion="5" description="An open invitation">
+        <field name="recordId" id="1" type="int64"/>
+        <field name="partyId" id="2" type="int64"/>
+        <field name="userId" id="3" type="int64"/>
+        <field name="shownTo" id="4" type="int64" description="The same as userId, or 0 if a block hides the invitation"/>
+        <field name="untilMs" id="5" type="int64"/>
+    </sbe:message>
+    <sbe:message name="SeatGroupRecord" id="523" semanticType="master>master" sinceVersion="5" description="A user whose seat depends on those of others: the game must accept all of them">
+        <field name="userId" id="1" type="int64"/>
+        <field name="groupId" id="2" type="int64" description="The id of the first user of the group"/>
+        <field name="partyId" id="3" type="int64"/>
+        <field name="isCancelled" id="4" type="BooleanType" description="TRUE if the ticket of the user ends unless the user gets this seat"/>
     </sbe:message>
 
     <!-- Guilds -->

@@ -64,6 +64,26 @@ paths:
       x-table: instances
       parameters: *query
       responses: *records
+  /v1/parties:
+    get:
+      operationId: listParties
+      summary: Parties, with their leaders and sizes.
+      x-role: viewer
+      x-table: parties
+      parameters: *query
+      responses:
+        "200": {$ref: "#/components/responses/Records"}
+        default: {$ref: "#/components/responses/Problem"}
+  /v1/party-users:
+    get:
+      operationId: listPartyUsers
+      summary: The members of parties. The id is that of the user.
+      x-role: viewer
+      x-table: party-users
+      parameters: *query
+      responses:
+        "200": {$ref: "#/components/responses/Records"}
+        default: {$ref: "#/components/responses/Problem"}
   /v1/crashes:
     get:
       operationId: listCrashes

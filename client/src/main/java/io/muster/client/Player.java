@@ -4,6 +4,7 @@ import io.muster.client.account.PlayerAccount;
 import io.muster.client.friend.PlayerFriends;
 import io.muster.client.guild.PlayerGuild;
 import io.muster.client.leaderboard.PlayerLeaderboards;
+import io.muster.client.party.PlayerParty;
 import io.muster.client.profile.PlayerProfiles;
 import io.muster.client.request.InstanceOptions;
 import io.muster.client.request.RequestWriter;
@@ -192,6 +193,12 @@ public final class Player
     public PlayerRooms rooms()
     {
         return facets.rooms;
+    }
+
+    /** Returns the party of this player, and its invitations. */
+    public PlayerParty party()
+    {
+        return facets.party;
     }
 
     /** Returns the matchmaking of this player. */

@@ -6,6 +6,7 @@ import io.muster.client.facet.Facet;
 import io.muster.client.friend.FriendSession;
 import io.muster.client.guild.GuildSession;
 import io.muster.client.leaderboard.LeaderboardCalls;
+import io.muster.client.party.PartySession;
 import io.muster.client.profile.ProfileCalls;
 import io.muster.client.room.RoomSession;
 import io.muster.client.store.StoreCalls;
@@ -16,6 +17,7 @@ import io.muster.codecs.RefusalCode;
 final class PlayerFacets
 {
     final TicketSession tickets;
+    final PartySession party;
     final PendingCalls calls;
     final AccountCalls account;
     final LeaderboardCalls leaderboards;
@@ -30,6 +32,7 @@ final class PlayerFacets
     PlayerFacets(final PendingOperations channel, final PlayerSession session, final long writer)
     {
         tickets = new TicketSession(channel);
+        party = new PartySession(channel, tickets::submitForParty);
         calls = new PendingCalls(channel);
         account = new AccountCalls(session.account(), session, calls);
         leaderboards = new LeaderboardCalls(calls);
@@ -38,7 +41,7 @@ final class PlayerFacets
         profiles = new ProfileCalls(calls);
         rooms = new RoomSession(channel);
         guild = new GuildSession(channel, calls, writer);
-        inOrder = new Facet[]{ tickets, calls, rooms, friends, guild };
+        inOrder = new Facet[]{ tickets, calls, rooms, friends, guild, party };
     }
 
     void onWelcome(final long latestEventSeq)

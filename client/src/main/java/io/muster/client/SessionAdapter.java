@@ -30,6 +30,10 @@ import io.muster.codecs.MatchFoundDecoder;
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.MoveToNodeDecoder;
 import io.muster.codecs.OutputDecoder;
+import io.muster.codecs.PartyChangedDecoder;
+import io.muster.codecs.PartyInvitationsChangedDecoder;
+import io.muster.codecs.PartyMembersNamedDecoder;
+import io.muster.codecs.PartyRequestAppliedDecoder;
 import io.muster.codecs.PresenceChangedDecoder;
 import io.muster.codecs.ProfilesReadDecoder;
 import io.muster.codecs.RefusalCode;
@@ -84,6 +88,11 @@ final class SessionAdapter
     private final ResyncDecoder resync = new ResyncDecoder();
     private final TicketStatusDecoder ticketStatus = new TicketStatusDecoder();
     private final TicketRestoredDecoder ticketRestored = new TicketRestoredDecoder();
+    private final PartyRequestAppliedDecoder partyRequestApplied = new PartyRequestAppliedDecoder();
+    private final PartyChangedDecoder partyChanged = new PartyChangedDecoder();
+    private final PartyMembersNamedDecoder partyMembersNamed = new PartyMembersNamedDecoder();
+    private final PartyInvitationsChangedDecoder partyInvitationsChanged =
+        new PartyInvitationsChangedDecoder();
     private final MatchFoundDecoder matchFound = new MatchFoundDecoder();
     private final TicketEndedDecoder ticketEnded = new TicketEndedDecoder();
     private final FriendsListedDecoder friendsListed = new FriendsListedDecoder();
@@ -154,6 +163,14 @@ final class SessionAdapter
                 player.facets().tickets.on(ticketStatus.wrapAndApplyHeader(frame, 0, header));
             case TicketRestoredDecoder.TEMPLATE_ID ->
                 player.facets().tickets.on(ticketRestored.wrapAndApplyHeader(frame, 0, header));
+            case PartyRequestAppliedDecoder.TEMPLATE_ID ->
+                player.facets().party.on(partyRequestApplied.wrapAndApplyHeader(frame, 0, header));
+            case PartyChangedDecoder.TEMPLATE_ID ->
+                player.facets().party.on(partyChanged.wrapAndApplyHeader(frame, 0, header));
+            case PartyMembersNamedDecoder.TEMPLATE_ID ->
+                player.facets().party.on(partyMembersNamed.wrapAndApplyHeader(frame, 0, header));
+            case PartyInvitationsChangedDecoder.TEMPLATE_ID ->
+                player.facets().party.on(partyInvitationsChanged.wrapAndApplyHeader(frame, 0, header));
             case MatchFoundDecoder.TEMPLATE_ID -> on(matchFound.wrapAndApplyHeader(frame, 0, header));
             case TicketEndedDecoder.TEMPLATE_ID ->
                 player.facets().tickets.on(ticketEnded.wrapAndApplyHeader(frame, 0, header));

@@ -31,6 +31,9 @@ import io.muster.codecs.ListedRoomEncoder;
 import io.muster.codecs.MatchFoundEncoder;
 import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.codecs.OutputEncoder;
+import io.muster.codecs.PartyChangedEncoder;
+import io.muster.codecs.PartyInvitationsChangedEncoder;
+import io.muster.codecs.PartyMembersNamedEncoder;
 import io.muster.codecs.ProfilesReadEncoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.RefusedEncoder;
@@ -211,6 +214,8 @@ class SessionAdapterFuzzTest implements PlayerListener
                 .instanceId(INSTANCE).stateSeq(seq).putPayload(BYTES, 0, 3).limit();
             case TicketStatusEncoder.TEMPLATE_ID -> new TicketStatusEncoder().wrapAndApplyHeader(buffer, 0, header)
                 .ticketId(TICKET).matchId(small).code(code).state(TicketState.get((short)small)).detail("n").limit();
+            case PartyChangedEncoder.TEMPLATE_ID, PartyMembersNamedEncoder.TEMPLATE_ID,
+                PartyInvitationsChangedEncoder.TEMPLATE_ID -> encodeParty(templateId, seq);
             case TicketRestoredEncoder.TEMPLATE_ID -> encodeRestoredTicket(seq);
             case TicketEndedEncoder.TEMPLATE_ID -> new TicketEndedEncoder().wrapAndApplyHeader(buffer, 0, header)
                 .eventSeq(seq).ticketId(TICKET).code(code).text("no").limit();
@@ -298,6 +303,28 @@ class SessionAdapterFuzzTest implements PlayerListener
                 yield message.limit();
             }
         };
+    }
+
+    private int encodeParty(final int templateId, final long seq)
+    {
+        if (templateId == PartyMembersNamedEncoder.TEMPLATE_ID)
+        {
+            final PartyMembersNamedEncoder names = new PartyMembersNamedEncoder().wrapAndApplyHeader(buffer, 0, header);
+            names.eventSeq(seq).membersCount(1).next().userId(9).name("ada");
+            return names.limit();
+        }
+        if (templateId == PartyInvitationsChangedEncoder.TEMPLATE_ID)
+        {
+            final PartyInvitationsChangedEncoder list =
+                new PartyInvitationsChangedEncoder().wrapAndApplyHeader(buffer, 0, header);
+            list.eventSeq(seq).invitationsCount(1).next().partyId(seq).leaderName("bob");
+            return list.limit();
+        }
+        final PartyChangedEncoder state = new PartyChangedEncoder().wrapAndApplyHeader(buffer, 0, header);
+        state.eventSeq(seq).partyId(3).ticketId(TICKET).membersCount(1).next().userId(9);
+        state.invitedCount(1).next().userId(8);
+        state.queuesCount(1).next().queue(Keyword.of("duel"));
+        return state.putShared(BYTES, 0, 3).limit();
     }
 
     private int encodeRestoredTicket(final long seq)

@@ -34,6 +34,7 @@ import io.muster.codecs.UserLeftDecoder;
 import io.muster.codecs.UserMessageDecoder;
 import io.muster.codecs.UserMovedDecoder;
 import io.muster.codecs.UserMuteChangedDecoder;
+import io.muster.codecs.UserPartyChangedDecoder;
 import io.muster.codecs.UserRefusedDecoder;
 import io.muster.codecs.UserSeatedDecoder;
 import io.muster.codecs.UserUnseatedDecoder;
@@ -76,6 +77,7 @@ final class BackendMessageDispatcher implements BackendListener
     private final SeatRefusedDecoder seatRefused = new SeatRefusedDecoder();
     private final SeatFlushedDecoder seatFlushed = new SeatFlushedDecoder();
     private final QueueChangedDecoder queueChanged = new QueueChangedDecoder();
+    private final UserPartyChangedDecoder userPartyChanged = new UserPartyChangedDecoder();
     private final LogTimeDecoder logTime = new LogTimeDecoder();
     private final StoredTicketDecoder storedTicket = new StoredTicketDecoder();
     private final TicketChangedDecoder ticketChanged = new TicketChangedDecoder();
@@ -134,6 +136,8 @@ final class BackendMessageDispatcher implements BackendListener
                 features.friends.on(friendsChanged.wrapAndApplyHeader(buffer, offset, header));
             case QueueChangedDecoder.TEMPLATE_ID ->
                 features.tickets.on(queueChanged.wrapAndApplyHeader(buffer, offset, header));
+            case UserPartyChangedDecoder.TEMPLATE_ID ->
+                features.parties.on(userPartyChanged.wrapAndApplyHeader(buffer, offset, header));
             case LogTimeDecoder.TEMPLATE_ID -> features.tickets.on(logTime.wrapAndApplyHeader(buffer, offset, header));
             case StoredTicketDecoder.TEMPLATE_ID ->
                 features.tickets.on(storedTicket.wrapAndApplyHeader(buffer, offset, header));

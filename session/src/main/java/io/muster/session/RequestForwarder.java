@@ -1,5 +1,6 @@
 package io.muster.session;
 
+import io.muster.codecs.JoinPartyDecoder;
 import io.muster.codecs.JoinRoomDecoder;
 import io.muster.codecs.LeaveDecoder;
 import io.muster.codecs.MessageHeaderDecoder;
@@ -28,8 +29,8 @@ import java.nio.ByteOrder;
  * A player may have eight pending requests, which are sent in order. After a loss of the link they are sent again once
  * the user is attached, except for those that the master has already applied.
  * <p>
- * Only two requests are read. A Leave waits at the {@link SeatBarrier}, and all later requests wait behind it. A
- * JoinRoom with a code counts towards the {@link WrongCodes} of its network.
+ * Only three requests are read. A Leave waits at the {@link SeatBarrier}, and all later requests wait behind it. A
+ * JoinParty, and a JoinRoom with a code, count towards the {@link WrongCodes} of their network.
  */
 final class RequestForwarder implements Feature
 {
@@ -74,7 +75,9 @@ final class RequestForwarder implements Feature
             publisher.requestRefused(player, code, requestSeq);
             return;
         }
-        final boolean hasCode = FrameSchema.templateId(buffer, offset) == JoinRoomDecoder.TEMPLATE_ID &&
+        final int templateId = FrameSchema.templateId(buffer, offset);
+        final boolean hasCode = templateId == JoinPartyDecoder.TEMPLATE_ID ||
+            templateId == JoinRoomDecoder.TEMPLATE_ID &&
             joinRoom.wrapAndApplyHeader(buffer, offset, header).code() != 0;
         if (hasCode && !wrongCodes.admit(player.network, clock.nanoTime()))
         {

@@ -21,6 +21,7 @@ import io.muster.session.limit.WrongCodes;
 import io.muster.session.list.RoomWatches;
 import io.muster.session.match.TicketHandler;
 import io.muster.session.moderation.MutedPlayers;
+import io.muster.session.party.PartyMembers;
 import io.muster.session.player.Player;
 import io.muster.session.player.PlayerPublisher;
 import io.muster.session.player.Players;
@@ -57,6 +58,7 @@ final class SessionFeatures
     final RoomWatches watches;
     final ConnectedMembers guilds;
     final GuildNames guildNames;
+    final PartyMembers parties;
     final MutedPlayers mutes;
     private final Feature[] inOrder;
 
@@ -98,6 +100,7 @@ final class SessionFeatures
         tickets = new TicketHandler(clock, players, publisher, keys, backend, nodeId, counters.tickets);
         presences = new PresenceWatches(clock, players, publisher, backend, nodeId);
         friends = new FriendHandler(clock, players, publisher, world, backend, presences, tickets::onBlocksChanged);
+        parties = new PartyMembers(players);
         watches = new RoomWatches(settings.lists, clock, players, publisher, backend, nodeId, counters.roomWatches);
         guilds = new ConnectedMembers(players, publisher);
         guildNames = new GuildNames(logins.names(), publisher);
@@ -106,7 +109,7 @@ final class SessionFeatures
         // A new feature goes last, so that it sees the user, its seat and its requests up to date.
         inOrder = new Feature[]{
             nodes, users, seats, logins, requests, acks, drain, friends, presences, tickets, world, barrier,
-            watches, mutes, guilds };
+            watches, mutes, guilds, parties };
     }
 
     void onRegistered()

@@ -231,9 +231,19 @@ class RequestForwarderTest
         new MessageHeaderEncoder().wrap(buffer, 0).blockLength(FRAMES.blockLength(templateId, version))
             .templateId(templateId).schemaId(MessageHeaderEncoder.SCHEMA_ID).version(version);
         buffer.putLong(MessageHeaderEncoder.ENCODED_LENGTH, requestSeq, ByteOrder.LITTLE_ENDIAN);
-        final int length = IntStream.range(0, buffer.capacity()).filter((it) -> FRAMES.isWhole(buffer, 0, it))
-            .findFirst().orElseThrow(() -> new AssertionError("encode the groups of " + FRAMES.nameOf(templateId)));
-        return Arrays.copyOf(buffer.byteArray(), length);
+        final int groupOffset = MessageHeaderEncoder.ENCODED_LENGTH + FRAMES.blockLength(templateId, version);
+        for (int entryBytes = 0; entryBytes < Byte.MAX_VALUE; entryBytes++) // Even an empty group needs its length.
+        {
+            buffer.putByte(groupOffset, (byte)entryBytes);
+            for (int length = 0; length < buffer.capacity(); length++)
+            {
+                if (FRAMES.isWhole(buffer, 0, length))
+                {
+                    return Arrays.copyOf(buffer.byteArray(), length);
+                }
+            }
+        }
+        throw new AssertionError("encode the groups of " + FRAMES.nameOf(templateId));
     }
 
     private UserRequestDecoder request()

@@ -26,6 +26,18 @@ public final class RequestWriter
     private final JoinEncoder join = new JoinEncoder();
     private final LeaveEncoder leave = new LeaveEncoder();
     private final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer(0);
+    private final BooleanType isForParty;
+
+    public RequestWriter()
+    {
+        this(false);
+    }
+
+    /** @param isForParty true if the requests for rooms are for the whole party of the player. */
+    public RequestWriter(final boolean isForParty)
+    {
+        this.isForParty = of(isForParty);
+    }
 
     /** Returns the last message, without its number. The methods that encode a message return its length. */
     public DirectBuffer message()
@@ -58,7 +70,8 @@ public final class RequestWriter
         final boolean hasCode)
     {
         final CreateRoomEncoder message = new CreateRoomEncoder().wrapAndApplyHeader(buffer, 0, header)
-            .putGameType(gameType, 0).joinsExisting(of(joinsExisting)).isUnlisted(of(isUnlisted)).hasCode(of(hasCode));
+            .putGameType(gameType, 0).joinsExisting(of(joinsExisting)).isUnlisted(of(isUnlisted)).hasCode(of(hasCode))
+            .isForParty(isForParty);
         options.encode(message);
         return message.limit();
     }
@@ -71,7 +84,7 @@ public final class RequestWriter
             throw new IllegalArgumentException("data of a player who joins has at most 256 bytes");
         }
         return new JoinRoomEncoder().wrapAndApplyHeader(buffer, 0, header).instanceId(instanceId).code(code)
-            .isSpectator(of(isSpectator)).putJoinData(joinData, 0, joinData.length).limit();
+            .isSpectator(of(isSpectator)).isForParty(isForParty).putJoinData(joinData, 0, joinData.length).limit();
     }
 
     private static BooleanType of(final boolean value)

@@ -5,6 +5,7 @@ import io.muster.codecs.ConditionGroupEncoder;
 import io.muster.codecs.ConditionTest;
 import io.muster.codecs.FindRoomsEncoder;
 import io.muster.codecs.GameTypes;
+import io.muster.codecs.JoinRoomByFilterEncoder;
 import io.muster.codecs.Keyword;
 import io.muster.codecs.MessageHeaderEncoder;
 import io.muster.codecs.WatchRoomsEncoder;
@@ -112,6 +113,15 @@ public final class RoomQuery
         final WatchRoomsEncoder.ConditionsEncoder group = message.conditionsCount(conditions.size());
         conditions.forEach((it) -> group.next().field(it.field).low(it.low).high(it.high).test(it.test));
         return message.limit();
+    }
+
+    int encodeJoin(final MutableDirectBuffer buffer, final byte[] joinData)
+    {
+        final JoinRoomByFilterEncoder message = new JoinRoomByFilterEncoder()
+            .wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder()).putGameType(gameType, 0);
+        final JoinRoomByFilterEncoder.ConditionsEncoder group = message.conditionsCount(conditions.size());
+        conditions.forEach((it) -> group.next().field(it.field).low(it.low).high(it.high).test(it.test));
+        return message.putJoinData(joinData, 0, joinData.length).limit();
     }
 
     private RoomQuery with(final RoomCondition condition)

@@ -154,7 +154,8 @@ public final class RoomSession implements PlayerRooms, Facet
         }
     }
 
-    private static long codeOf(final String typed)
+    /** Returns a code as the master knows it. A text that cannot be a code becomes a code that nobody has. */
+    public static long codeOf(final String typed)
     {
         final String code = typed.replaceAll("(?U)[\\s-]", "").toLowerCase(Locale.ROOT);
         return code.length() == RoomLimits.CODE_LENGTH && Keyword.isKeyword(code) ? Keyword.of(code) : NO_ROOM_CODE;

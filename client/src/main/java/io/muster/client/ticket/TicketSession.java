@@ -102,6 +102,31 @@ public final class TicketSession implements PlayerTickets, Facet
         return true;
     }
 
+    /**
+     * Submits this player's part of its party's ticket, or continues that part if it was restored. The master has
+     * ended all earlier tickets. A later ticket of the application is cancelled, which ends the party's ticket too.
+     */
+    public void submitForParty(final TicketRequest request, final TicketListener newListener)
+    {
+        if (isOpen() && ticket.id() != request.id() && mayHaveMissedEnd)
+        {
+            end(RefusalCode.TICKET_STALE);
+        }
+
+        if (!isOpen())
+        {
+            submit(request, newListener);
+        }
+        else if (ticket.id() == request.id())
+        {
+            listener = newListener;
+        }
+        else
+        {
+            cancel();
+        }
+    }
+
     private void open(final EncodedTicket newTicket, final long newEventSeq)
     {
         ticket = newTicket;

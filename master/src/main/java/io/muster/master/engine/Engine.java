@@ -42,6 +42,7 @@ import io.muster.master.engine.operation.NodeDrains;
 import io.muster.master.engine.operation.OperationCommands;
 import io.muster.master.engine.operation.OperationDirectory;
 import io.muster.master.engine.operation.OperationReply;
+import io.muster.master.engine.party.Parties;
 import io.muster.master.engine.role.GameRole;
 import io.muster.master.engine.role.MatchRole;
 import io.muster.master.engine.role.NodeRoles;
@@ -109,6 +110,7 @@ public final class Engine
     private final LeaderChange leaderChange;
     private final QueryHandler answers;
     private final NodeView nodes;
+    private final Parties parties;
     private final StoreDirectory store;
     private final Schema1Log schema1;
     private SnapshotReader snapshot;
@@ -156,9 +158,11 @@ public final class Engine
         final World world = new World(directories, store, events, nodeCommands, users, features, clock);
 
         final Leaderboards leaderboards = new Leaderboards(directories, events, clock, world::isDeleted);
+        final SeatRequests seatRequests = new SeatRequests(directories, events, placement, seats, codes, clock);
+        parties = new Parties(directories, events, matchmaking, seatRequests, blocks, presences, clock);
+
         final RequestDispatcher requests = new RequestDispatcher(
-            directories, events, friends, new SeatRequests(directories, events, placement, seats, codes, clock),
-            guilds);
+            directories, events, parties, friends, seatRequests, guilds);
         final CommandDispatcher commands = new CommandDispatcher(nodeCommands, users, requests, games,
             new DescriptionCommands(directories, nodeCommands, features), leaderboards, mutes, matchmaking,
             new Crashes(directories, clock), friends, feed, stream, world, guilds);
@@ -186,6 +190,7 @@ public final class Engine
             seats,
             codes,
             kicks,
+            parties,
             mutes,
             blocks,
             presences,
@@ -391,6 +396,7 @@ public final class Engine
         schema1.end();
         beginEntry(timestampMs, position);
         directories.settings().beginHistory(historyId);
+        parties.skipIds(IDS_SKIPPED);
         for (final Table table : List.of(directories.users().table(), directories.instances().table()))
         {
             table.restoreNextId(table.nextId() + IDS_SKIPPED);

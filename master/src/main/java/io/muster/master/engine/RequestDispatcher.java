@@ -1,17 +1,26 @@
 package io.muster.master.engine;
 
+import io.muster.codecs.AnswerPartyInvitationDecoder;
+import io.muster.codecs.BooleanType;
 import io.muster.codecs.ChangeGuildDecoder;
+import io.muster.codecs.ChangePartyDecoder;
 import io.muster.codecs.CreateDecoder;
+import io.muster.codecs.CreatePartyDecoder;
 import io.muster.codecs.CreateRoomDecoder;
 import io.muster.codecs.DefineGuildRankDecoder;
 import io.muster.codecs.DescribeGuildDecoder;
+import io.muster.codecs.InviteToPartyDecoder;
 import io.muster.codecs.JoinDecoder;
+import io.muster.codecs.JoinPartyDecoder;
+import io.muster.codecs.JoinRoomByFilterDecoder;
 import io.muster.codecs.JoinRoomDecoder;
 import io.muster.codecs.LeaveDecoder;
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.NameGuildDecoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.SetStatusDecoder;
+import io.muster.codecs.ShareWithPartyDecoder;
+import io.muster.codecs.SubmitPartyTicketDecoder;
 import io.muster.codecs.TransferGuildAssetDecoder;
 import io.muster.codecs.UserRequestDecoder;
 import io.muster.codecs.frame.Flow;
@@ -24,6 +33,7 @@ import io.muster.master.engine.event.PlayerMessages;
 import io.muster.master.engine.event.UserEvents;
 import io.muster.master.engine.friend.Friends;
 import io.muster.master.engine.guild.Guilds;
+import io.muster.master.engine.party.Parties;
 import io.muster.master.engine.seat.SeatRequests;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -52,6 +62,15 @@ final class RequestDispatcher
     private final JoinDecoder join = new JoinDecoder();
     private final CreateRoomDecoder createRoom = new CreateRoomDecoder();
     private final JoinRoomDecoder joinRoom = new JoinRoomDecoder();
+    private final CreatePartyDecoder createParty = new CreatePartyDecoder();
+    private final InviteToPartyDecoder inviteToParty = new InviteToPartyDecoder();
+    private final AnswerPartyInvitationDecoder answerPartyInvitation =
+        new AnswerPartyInvitationDecoder();
+    private final JoinPartyDecoder joinParty = new JoinPartyDecoder();
+    private final ChangePartyDecoder changeParty = new ChangePartyDecoder();
+    private final ShareWithPartyDecoder shareWithParty = new ShareWithPartyDecoder();
+    private final SubmitPartyTicketDecoder submitPartyTicket = new SubmitPartyTicketDecoder();
+    private final JoinRoomByFilterDecoder joinRoomByFilter = new JoinRoomByFilterDecoder();
     private final LeaveDecoder leave = new LeaveDecoder();
     private final SetStatusDecoder setStatus = new SetStatusDecoder();
     private final UnsafeBuffer message = new UnsafeBuffer(0, 0);
@@ -59,6 +78,7 @@ final class RequestDispatcher
     private final UserEvents userEvents;
     private final MailboxEvents mailboxes;
     private final PlayerMessages players;
+    private final Parties parties;
     private final Friends friends;
     private final SeatRequests seats;
     private final Guilds guilds;
@@ -66,6 +86,7 @@ final class RequestDispatcher
     RequestDispatcher(
         final Directories directories,
         final Events events,
+        final Parties parties,
         final Friends friends,
         final SeatRequests seats,
         final Guilds guilds)
@@ -75,6 +96,7 @@ final class RequestDispatcher
         userEvents = events.users();
         mailboxes = events.mailboxes();
         players = events.players();
+        this.parties = parties;
         this.friends = friends;
         this.seats = seats;
     }
@@ -134,9 +156,25 @@ final class RequestDispatcher
         switch (header.templateId())
         {
             case CreateDecoder.TEMPLATE_ID -> seats.on(user, create.wrapAndApplyHeader(message, 0, header));
+            case CreatePartyDecoder.TEMPLATE_ID ->
+                parties.on(user, createParty.wrapAndApplyHeader(message, 0, header));
+            case InviteToPartyDecoder.TEMPLATE_ID ->
+                parties.on(user, inviteToParty.wrapAndApplyHeader(message, 0, header));
+            case AnswerPartyInvitationDecoder.TEMPLATE_ID ->
+                parties.on(user, answerPartyInvitation.wrapAndApplyHeader(message, 0, header));
+            case JoinPartyDecoder.TEMPLATE_ID ->
+                parties.on(user, joinParty.wrapAndApplyHeader(message, 0, header));
+            case ChangePartyDecoder.TEMPLATE_ID ->
+                parties.on(user, changeParty.wrapAndApplyHeader(message, 0, header));
+            case ShareWithPartyDecoder.TEMPLATE_ID ->
+                parties.on(user, shareWithParty.wrapAndApplyHeader(message, 0, header));
+            case SubmitPartyTicketDecoder.TEMPLATE_ID ->
+                parties.on(user, submitPartyTicket.wrapAndApplyHeader(message, 0, header));
+            case JoinRoomByFilterDecoder.TEMPLATE_ID ->
+                parties.on(user, joinRoomByFilter.wrapAndApplyHeader(message, 0, header));
             case JoinDecoder.TEMPLATE_ID -> seats.on(user, join.wrapAndApplyHeader(message, 0, header));
-            case CreateRoomDecoder.TEMPLATE_ID -> seats.on(user, createRoom.wrapAndApplyHeader(message, 0, header));
-            case JoinRoomDecoder.TEMPLATE_ID -> seats.on(user, joinRoom.wrapAndApplyHeader(message, 0, header));
+            case CreateRoomDecoder.TEMPLATE_ID -> on(user, createRoom.wrapAndApplyHeader(message, 0, header));
+            case JoinRoomDecoder.TEMPLATE_ID -> on(user, joinRoom.wrapAndApplyHeader(message, 0, header));
             case SetStatusDecoder.TEMPLATE_ID -> friends.on(user, setStatus.wrapAndApplyHeader(message, 0, header));
             case NameGuildDecoder.TEMPLATE_ID ->
                 guilds.on(user, nameGuild.wrapAndApplyHeader(message, 0, header));
@@ -150,6 +188,30 @@ final class RequestDispatcher
                 guilds.on(user, transferGuildAsset.wrapAndApplyHeader(message, 0, header));
             case LeaveDecoder.TEMPLATE_ID -> seats.on(user, leave.wrapAndApplyHeader(message, 0, header));
             default -> players.refuse(user, RefusalCode.TEMPLATE_UNKNOWN);
+        }
+    }
+
+    private void on(final int user, final CreateRoomDecoder request)
+    {
+        if (request.isForParty() == BooleanType.TRUE)
+        {
+            parties.on(user, request);
+        }
+        else
+        {
+            seats.on(user, request);
+        }
+    }
+
+    private void on(final int user, final JoinRoomDecoder request)
+    {
+        if (request.isForParty() == BooleanType.TRUE)
+        {
+            parties.on(user, request);
+        }
+        else
+        {
+            seats.on(user, request);
         }
     }
 }

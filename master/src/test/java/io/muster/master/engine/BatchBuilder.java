@@ -265,7 +265,8 @@ public final class BatchBuilder
         final int message = request(userId, requestSeq, 0);
         final CreateRoomEncoder room = new CreateRoomEncoder().wrapAndApplyHeader(buffer, message, header)
             .requestSeq(requestSeq).putGameType(GameTypes.bytesOf(game), 0).seatsMax((short)0)
-            .joinsExisting(BooleanType.FALSE).isUnlisted(BooleanType.FALSE).hasCode(BooleanType.FALSE);
+            .joinsExisting(BooleanType.FALSE).isUnlisted(BooleanType.FALSE).hasCode(BooleanType.FALSE)
+            .isForParty(BooleanType.FALSE);
         options.accept(room);
         room.attributesCount(0);
         room.putParameters(parameters.getBytes(StandardCharsets.US_ASCII), 0, parameters.length());
@@ -279,7 +280,7 @@ public final class BatchBuilder
         final int message = request(userId, requestSeq, 0);
         return addRequest(message, new JoinRoomEncoder().wrapAndApplyHeader(buffer, message, header)
             .requestSeq(requestSeq).instanceId(instanceId).code(code)
-            .isSpectator(isSpectator ? BooleanType.TRUE : BooleanType.FALSE)
+            .isSpectator(isSpectator ? BooleanType.TRUE : BooleanType.FALSE).isForParty(BooleanType.FALSE)
             .putJoinData(NO_BYTES, 0, 0).encodedLength());
     }
 

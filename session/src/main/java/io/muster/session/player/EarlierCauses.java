@@ -7,7 +7,9 @@ import io.muster.codecs.SeatClosedEncoder;
 import io.muster.codecs.SeatReason;
 import io.muster.codecs.TicketEndedEncoder;
 import io.muster.codecs.frame.FrameSchema;
+import io.muster.codecs.frame.MusterFrames;
 import io.muster.codecs.seat.Causes;
+import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 
 import java.nio.ByteOrder;
@@ -28,6 +30,16 @@ final class EarlierCauses
     static RefusalCode codeFor(final Player player, final RefusalCode code)
     {
         return player.schemaVersion < Causes.SINCE_VERSION ? Causes.earlier(code) : code;
+    }
+
+    /**
+     * True if a client before version 5 would disconnect because of a mailbox message of that version. Other players
+     * can cause such a message, such as an invitation to a party.
+     */
+    static boolean isUnknown(final Player player, final DirectBuffer buffer, final int offset)
+    {
+        return player.schemaVersion < Causes.SINCE_VERSION &&
+            MusterFrames.FRAMES.sinceVersion(FrameSchema.templateId(buffer, offset)) >= Causes.SINCE_VERSION;
     }
 
     /** Replaces the cause in a mailbox message, if the player does not know it. */

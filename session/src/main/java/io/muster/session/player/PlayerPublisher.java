@@ -154,11 +154,11 @@ public final class PlayerPublisher
     public void forward(final Player player, final UserMessageDecoder event)
     {
         final int length = event.messageLength();
-        final int index = claim(player, length);
+        final int offset = event.limit() + UserMessageDecoder.messageHeaderLength();
+        final int index = EarlierCauses.isUnknown(player, event.buffer(), offset) ? 0 : claim(player, length);
         if (index > 0)
         {
-            outbound.buffer().putBytes(
-                index, event.buffer(), event.limit() + UserMessageDecoder.messageHeaderLength(), length);
+            outbound.buffer().putBytes(index, event.buffer(), offset, length);
             EarlierCauses.rewrite(player, outbound.buffer(), index);
             outbound.commit();
         }

@@ -52,7 +52,7 @@ final class RandomRoomCommands
         final CreateRoomEncoder create = new CreateRoomEncoder()
             .wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder())
             .putGameType(GameTypes.bytesOf("arena"), 0).seatsMax((short)(2 * random.nextInt(3)))
-            .joinsExisting(oneIn(2)).isUnlisted(oneIn(5)).hasCode(oneIn(2));
+            .joinsExisting(oneIn(2)).isUnlisted(oneIn(5)).hasCode(oneIn(2)).isForParty(BooleanType.FALSE);
         create.attributesCount(0);
         return create.putParameters(BYTES, 0, random.nextInt(5) / 4).putJoinData(BYTES, 0, random.nextInt(16)).limit();
     }
@@ -62,6 +62,7 @@ final class RandomRoomCommands
         final ModelInstance instance = model.instance(instanceId);
         final long code = instance == null ? Keyword.of("wrong") : random.nextBoolean() ? instance.code : 0;
         return new JoinRoomEncoder().wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder())
+            .isForParty(BooleanType.FALSE)
             .instanceId(instanceId).code(code).isSpectator(oneIn(2)).putJoinData(BYTES, 0, random.nextInt(16)).limit();
     }
 

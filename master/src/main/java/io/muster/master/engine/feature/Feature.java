@@ -84,6 +84,20 @@ public interface Feature
     {
     }
 
+    /** A user was sent SeatGranted, and so were the users that are seated together with it. */
+    default void onSeatGranted(final int user)
+    {
+    }
+
+    /**
+     * The members of a party are about to be refused the seats that they wait for.
+     *
+     * @param userId the member that is the cause, or 0 if the instance is.
+     */
+    default void onPartyRefused(final long partyId, final long userId, final RefusalCode code)
+    {
+    }
+
     /** A player, but no spectator, does not get the seat that it waits for: it is declined, or the instance ends. */
     default void onSeatRefused(
         final int user, final int instance, final SeatReason reason, final RefusalCode code, final DirectBuffer text)

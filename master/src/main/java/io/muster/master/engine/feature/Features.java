@@ -151,6 +151,24 @@ public final class Features implements Feature
     }
 
     @Override
+    public void onSeatGranted(final int user)
+    {
+        for (final Feature feature : features)
+        {
+            feature.onSeatGranted(user);
+        }
+    }
+
+    @Override
+    public void onPartyRefused(final long partyId, final long userId, final RefusalCode code)
+    {
+        for (final Feature feature : features)
+        {
+            feature.onPartyRefused(partyId, userId, code);
+        }
+    }
+
+    @Override
     public void onSeatRefused(
         final int user, final int instance, final SeatReason reason, final RefusalCode code, final DirectBuffer text)
     {

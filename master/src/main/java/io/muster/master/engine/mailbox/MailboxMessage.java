@@ -13,6 +13,12 @@ public final class MailboxMessage
 
     /** The topic of seats that were lost without a request. A new topic takes the next number, here. */
     public static final int SEAT_LOST = 1;
+    /** The topic of the state of the user's party. */
+    public static final int PARTY = 2;
+    /** The topic of the user's invitations to parties. */
+    public static final int PARTY_INVITATIONS = 3;
+    /** The topic of the names in the user's party. */
+    public static final int PARTY_NAMES = 7;
 
     /** The topic of invitations and applications to guilds. */
     public static final int GUILD_OFFER = 4;

@@ -28,6 +28,7 @@ final class MatchPlacer
     private final UnsafeBuffer parameters = new UnsafeBuffer(0, 0);
     private final UnsafeBuffer attributes = new UnsafeBuffer(0, 0);
     private final TicketContents contents = new TicketContents();
+    private final PlacedParties parties = new PlacedParties();
     private final Directories directories;
     private final TicketEpochs tickets;
     private final MatchDirectory matches;
@@ -80,8 +81,13 @@ final class MatchPlacer
             {
                 contents.read(attributes);
             }
+            final int firstOfParty = parties.firstOfParty(i);
+            if (firstOfParty != UserDirectory.NONE)
+            {
+                seats.groups().add(roster[i], firstOfParty, parties.partyId(i));
+            }
             seats.offer(roster[i], instance, contents.joinData(), contents.attributes(), player.team(),
-                player.partyId());
+                parties.partyId(i));
             matches.addPlayer(roster[i], player, attributes);
         }
         return RefusalCode.NONE;
@@ -90,6 +96,7 @@ final class MatchPlacer
     private RefusalCode refusalOf(final PlaceMatchDecoder.PlayersDecoder player)
     {
         RefusalCode first = RefusalCode.NONE;
+        parties.reset(tickets.parties());
         for (players = 0; player.hasNext(); players++)
         {
             final int user = directories.users().byId(player.next().userId());
@@ -102,6 +109,10 @@ final class MatchPlacer
             {
                 refused.addLong(player.userId());
                 first = first == RefusalCode.NONE ? refusal : first;
+            }
+            else
+            {
+                parties.add(user, player.partyId());
             }
             roster[players] = user;
             player.skipAttributes();
@@ -119,7 +130,7 @@ final class MatchPlacer
         {
             return state == QueueState.PAUSED ? RefusalCode.QUEUE_PAUSED : RefusalCode.QUEUE_UNKNOWN;
         }
-        if (!matches.hasRoomFor(players))
+        if (!matches.hasRoomFor(players) || !seats.groups().hasRoomFor(parties.members()))
         {
             return RefusalCode.INSTANCES_FULL;
         }

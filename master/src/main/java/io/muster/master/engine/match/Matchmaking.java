@@ -9,6 +9,7 @@ import io.muster.codecs.MatchCommandAppliedEncoder;
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.PlaceMatchDecoder;
 import io.muster.codecs.PutQueueDecoder;
+import io.muster.codecs.QueueState;
 import io.muster.codecs.ReadQueueDecoder;
 import io.muster.codecs.ReadResultsDecoder;
 import io.muster.codecs.RefusalCode;
@@ -20,6 +21,7 @@ import io.muster.codecs.frame.FrameSchema;
 import io.muster.master.engine.directory.Directories;
 import io.muster.master.engine.directory.InstanceDirectory;
 import io.muster.master.engine.directory.Node;
+import io.muster.master.engine.event.CauseText;
 import io.muster.master.engine.event.Events;
 import io.muster.master.engine.event.OutboxWriter;
 import io.muster.master.engine.feature.Feature;
@@ -29,6 +31,7 @@ import io.muster.master.engine.log.RefusalCounts;
 import io.muster.master.engine.match.StoredBytes.BytesPurpose;
 import io.muster.master.engine.seat.Placement;
 import io.muster.master.engine.seat.SeatAssigner;
+import io.muster.master.engine.seat.SeatGroups;
 import io.muster.master.engine.stream.ResultEvents;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
@@ -65,6 +68,7 @@ public final class Matchmaking implements Feature
     private final ResultLog results;
     private final StreamedResults streamedResults;
     private final MatchPlacer placer;
+    private final SeatGroups groups;
 
     /**
      * @param directories receives the tables of matchmaking.
@@ -93,6 +97,35 @@ public final class Matchmaking implements Feature
         streamedResults = new StreamedResults(directories, resultEvents);
         placer = new MatchPlacer(
             directories, tickets, matches, placement, seats, blocks, events.games(), clock);
+        groups = seats.groups();
+    }
+
+    /** Sets the parties, before the engine applies anything. */
+    public void serve(final QueuedParties parties)
+    {
+        tickets.serve(parties);
+    }
+
+    /** True if a queue exists, open or paused. */
+    public boolean hasQueue(final long queue)
+    {
+        return queues.stateOf(queue) != QueueState.DELETED;
+    }
+
+    /**
+     * Ends any ticket that a user without a seat may have. A match that has come first keeps the user: a ticket has
+     * only one outcome. If the user waits with its party and that match fails, then the ticket ends.
+     */
+    public void endTicket(final int user, final long ticketId, final RefusalCode code)
+    {
+        if (tickets.isBeingPlaced(user))
+        {
+            groups.cancel(user);
+        }
+        else
+        {
+            tickets.end(user, ticketId, code, CauseText.NONE);
+        }
     }
 
     @Override
@@ -154,9 +187,13 @@ public final class Matchmaking implements Feature
     {
         if (isMatched(instance))
         {
-            if (reason == SeatReason.REMOVED_BY_GAME)
+            if (reason == SeatReason.REMOVED_BY_GAME && onDeclined(user, instances.id(instance), code))
             {
-                onDeclined(user, instances.id(instance), code, text);
+                tickets.end(user, 0, code, text);
+            }
+            else if (groups.isCancelled(user))
+            {
+                tickets.end(user, 0, RefusalCode.TICKET_CANCELLED, CauseText.NONE);
             }
             tickets.onReturned(user);
         }
@@ -166,17 +203,17 @@ public final class Matchmaking implements Feature
      * A player that a running game declines waits for another match. A player that a new game declines would spoil
      * every further match. So would a player that the game node declines with a reason of its own, such as a store that
      * is away. A game that has just locked or ended has nothing against the player, and the master learns that soon.
+     *
+     * @return true if the ticket must end.
      */
-    private void onDeclined(final int user, final long instanceId, final RefusalCode code, final DirectBuffer text)
+    private boolean onDeclined(final int user, final long instanceId, final RefusalCode code)
     {
         if (code == RefusalCode.SEAT_DECLINED && matches.wasOpen(instanceId))
         {
             matches.onDeclined(user);
+            return false;
         }
-        else if (!takesNobody(code) || !matches.wasOpen(instanceId))
-        {
-            tickets.end(user, 0, code, text);
-        }
+        return !takesNobody(code) || !matches.wasOpen(instanceId);
     }
 
     private static boolean takesNobody(final RefusalCode code)

@@ -38,6 +38,7 @@ final class TicketEpochs
     private final PlayerMessages players;
     private final OutboxWriter outboxes;
     private final FeatureLevel level;
+    private QueuedParties parties;
 
     TicketEpochs(final Directories directories, final QueueDirectory queues, final StoredTickets stored,
         final Events events)
@@ -50,6 +51,16 @@ final class TicketEpochs
         instances = directories.instances();
         nodes = directories.nodes();
         level = directories.settings().level();
+    }
+
+    void serve(final QueuedParties newParties)
+    {
+        parties = newParties;
+    }
+
+    QueuedParties parties()
+    {
+        return parties;
     }
 
     /** Returns the reason why the ticket of a user, which may not exist, cannot be placed. */
@@ -119,6 +130,7 @@ final class TicketEpochs
         ended.wrapAndApplyHeader(players.buffer(), 0, players.header()).ticketId(ticketId).code(code)
             .putText(text, 0, text.capacity());
         players.notify(user, MailboxMessage.ORDERED, TicketEndedEncoder.eventSeqEncodingOffset(), ended.limit());
+        parties.onTicketEnded(user, code);
     }
 
     void onPlaced(final int user, final PlaceMatchDecoder match, final long instanceId, final int team,

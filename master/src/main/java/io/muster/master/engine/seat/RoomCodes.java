@@ -17,9 +17,11 @@ import io.muster.master.engine.slab.Slab;
 import io.muster.master.engine.table.Table;
 import io.muster.master.engine.table.TableDefinition;
 
+import java.util.function.LongPredicate;
+
 /**
- * Draws the codes of rooms, finds rooms by them, and limits how often a user may guess: five wrong codes at once, and
- * one in ten seconds on average. Beyond that rate a right code is refused too, or the limit would hide nothing.
+ * Draws the codes of rooms and parties, and limits how often a user may guess: five wrong codes at once, and one in ten
+ * seconds on average. Beyond that rate a right code is refused too, or the limit would hide nothing.
  */
 public final class RoomCodes implements Feature
 {
@@ -44,6 +46,7 @@ public final class RoomCodes implements Feature
     private final RoomDirectory rooms;
     private final Table guesses;
     private final LogClock clock;
+    private final LongPredicate isOfRoom;
 
     /** @param directories receives the table of guesses. */
     public RoomCodes(final Directories directories, final LogClock clock)
@@ -52,22 +55,31 @@ public final class RoomCodes implements Feature
         rooms = directories.rooms();
         guesses = directories.tables().add(GUESSES);
         this.clock = clock;
+        isOfRoom = (code) -> rooms.byCode(code) != InstanceDirectory.NONE;
+    }
+
+    /** Returns a code that no room has. */
+    long draw(final int creator, final long instanceId)
+    {
+        return draw(creator, instanceId, isOfRoom);
     }
 
     /**
-     * Returns a code that no room has. Replicas have no random numbers of their own. So the code derives from the
+     * Returns a code that is not taken. Replicas have no random numbers of their own. So the code derives from the
      * random number that a session node drew for the keys of the creator, which no other player knows.
+     *
+     * @param salt differs between the codes that one user draws at the same time.
      */
-    long draw(final int creator, final long instanceId)
+    public long draw(final int creator, final long salt, final LongPredicate isTaken)
     {
         long random = Hash64.of(users.table().slab().get(creator, UserFields.KEY_GENERATION), clock.timestampMs());
         long code;
         do
         {
-            random = Hash64.of(random, instanceId);
+            random = Hash64.of(random, salt);
             code = codeOf(random >>> 1);
         }
-        while (rooms.byCode(code) != InstanceDirectory.NONE);
+        while (isTaken.test(code));
         return code;
     }
 
@@ -81,7 +93,8 @@ public final class RoomCodes implements Feature
         return Keyword.of(text);
     }
 
-    boolean mayGuess(final int user)
+    /** True unless the user has sent too many wrong codes. */
+    public boolean mayGuess(final int user)
     {
         final int slot = guesses.find(users.id(user));
         return slot == Slab.NONE ||
@@ -94,12 +107,18 @@ public final class RoomCodes implements Feature
         final int instance = rooms.byCode(code);
         if (instance == InstanceDirectory.NONE)
         {
-            final int known = guesses.find(users.id(user));
-            final int slot = known == Slab.NONE ? add(users.id(user)) : known;
-            guesses.slab().put(
-                slot, UNTIL_MS, Math.max(guesses.slab().get(slot, UNTIL_MS), clock.nowMs()) + GUESS_INTERVAL_MS);
+            countWrongGuess(user);
         }
         return instance;
+    }
+
+    /** Counts a wrong code of a user. */
+    public void countWrongGuess(final int user)
+    {
+        final int known = guesses.find(users.id(user));
+        final int slot = known == Slab.NONE ? add(users.id(user)) : known;
+        guesses.slab().put(
+            slot, UNTIL_MS, Math.max(guesses.slab().get(slot, UNTIL_MS), clock.nowMs()) + GUESS_INTERVAL_MS);
     }
 
     private int add(final long userId)

@@ -18,6 +18,7 @@ import io.muster.master.engine.log.LogClock;
 import io.muster.master.engine.operation.OperationDirectory;
 import io.muster.master.engine.settings.FeatureLevel;
 import org.agrona.DirectBuffer;
+import org.agrona.collections.IntArrayList;
 import org.agrona.concurrent.UnsafeBuffer;
 
 import java.util.function.LongSupplier;
@@ -29,6 +30,9 @@ import java.util.function.LongSupplier;
  * A game with users ends in two steps, so that no closed seat overtakes its last outputs. First the game is over, and
  * the instance takes nobody. Then the game node releases each seat when its player has acknowledged the outputs. If the
  * game node does not end a game in time, the master closes all seats itself.
+ * <p>
+ * The game decides on each player alone. So the users of a {@link SeatGroups group} get their seats only after the game
+ * has accepted all of them. If one of them loses its offer, the others are removed from the game too.
  */
 public final class SeatAssigner implements Feature
 {
@@ -48,6 +52,7 @@ public final class SeatAssigner implements Feature
     private final GameEvents gameEvents;
     private final Features features;
     private final LongSupplier fences;
+    private final SeatGroups groups;
 
     /** @param fences returns the fence for the next seat of an account. */
     public SeatAssigner(
@@ -68,6 +73,13 @@ public final class SeatAssigner implements Feature
         userEvents = events.users();
         gameEvents = events.games();
         this.features = features;
+        groups = new SeatGroups(directories);
+    }
+
+    /** Returns the users that wait for their seats together. */
+    public SeatGroups groups()
+    {
+        return groups;
     }
 
     @Override
@@ -131,12 +143,43 @@ public final class SeatAssigner implements Feature
     /** Handles the game's acceptance. The user is notified once the instance is running. */
     public void accept(final int user, final int instance)
     {
-        users.accept(user, instances.isRunning(instance));
+        users.accept(user, instances.isRunning(instance) && !groups.contains(user));
         if (users.isSeated(user))
         {
-            features.onSeated(user);
-            userEvents.userSeated(user);
+            grant(user);
+            features.onSeatGranted(user);
         }
+        else if (instances.isRunning(instance))
+        {
+            grantIfAllAccepted(groups.membersWith(user));
+        }
+    }
+
+    private void grantIfAllAccepted(final IntArrayList members)
+    {
+        for (int i = 0; i < members.size(); i++)
+        {
+            if (!users.isAccepted(members.getInt(i)))
+            {
+                return;
+            }
+        }
+        for (int i = 0; i < members.size(); i++)
+        {
+            groups.remove(members.getInt(i));
+            users.accept(members.getInt(i), true);
+            grant(members.getInt(i));
+        }
+        for (int i = 0; i < members.size(); i++)
+        {
+            features.onSeatGranted(members.getInt(i));
+        }
+    }
+
+    private void grant(final int user)
+    {
+        features.onSeated(user);
+        userEvents.userSeated(user);
     }
 
     /** Marks an instance as running and notifies the users whom the game has accepted. */
@@ -146,7 +189,7 @@ public final class SeatAssigner implements Feature
         int user = users.firstIn(instances.id(instance));
         while (user != UserDirectory.NONE)
         {
-            if (users.isAccepted(user))
+            if (users.isAccepted(user) && users.isPending(user))
             {
                 accept(user, instance);
             }
@@ -158,6 +201,7 @@ public final class SeatAssigner implements Feature
     public void giveUp(final int user, final SeatReason reason)
     {
         final int instance = instances.byId(users.instanceId(user));
+        refuseCompanions(user, instance, reason, RefusalCode.PARTY_CHANGED, CauseText.NONE);
         gameEvents.vacateSeat(user, instance, reason);
         free(user, instance);
     }
@@ -166,8 +210,33 @@ public final class SeatAssigner implements Feature
     public void revoke(
         final int user, final int instance, final SeatReason reason, final RefusalCode code, final DirectBuffer text)
     {
-        notifyLost(user, instance, reason, code, text.capacity() > 0 ? text : operatorText(instance, reason));
+        final DirectBuffer cause = text.capacity() > 0 ? text : operatorText(instance, reason);
+        refuseCompanions(user, instance, reason, code, cause);
+        notifyLost(user, instance, reason, code, cause);
         free(user, instance);
+    }
+
+    /** Withdraws the offers of the other users of a user's group, if there is one. */
+    private void refuseCompanions(
+        final int user, final int instance, final SeatReason reason, final RefusalCode code, final DirectBuffer text)
+    {
+        if (!groups.contains(user))
+        {
+            return;
+        }
+
+        features.onPartyRefused(groups.partyId(user), users.id(user), code);
+        final IntArrayList members = groups.membersWith(user);
+        for (int i = 0; i < members.size(); i++)
+        {
+            final int companion = members.getInt(i);
+            if (companion != user)
+            {
+                gameEvents.vacateSeat(companion, instance, SeatReason.LEFT);
+                notifyLost(companion, instance, reason, code, text);
+                leave(companion, instance);
+            }
+        }
     }
 
     private void free(final int user, final int instance)
@@ -192,6 +261,7 @@ public final class SeatAssigner implements Feature
         {
             features.onUnseated(user, instance);
         }
+        groups.remove(user);
         users.unseat(user);
         if (isSpectator)
         {
@@ -263,6 +333,10 @@ public final class SeatAssigner implements Feature
         while (user != UserDirectory.NONE)
         {
             final int next = users.nextIn(user);
+            if (groups.isFirst(user))
+            {
+                features.onPartyRefused(groups.partyId(user), 0, code);
+            }
             notifyLost(user, instance, reason, code, operatorText(instance, reason));
             leave(user, instance);
             user = next;

@@ -31,6 +31,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 /**
  * Handles the requests of players for seats. The reply to a Create or Join waits for the game. Meanwhile further
  * requests for seats are refused, and all other requests get their replies at once.
+ * <p>
+ * A request with {@link Companions} is for a whole party. The caller has checked that no companion has a seat.
  */
 public final class SeatRequests
 {
@@ -53,6 +55,8 @@ public final class SeatRequests
     private final UserEvents userEvents;
     private final GameEvents gameEvents;
     private final LogClock clock;
+    /** Of the request that is being handled. */
+    private Companions companions = Companions.NONE;
 
     public SeatRequests(
         final Directories directories,
@@ -78,8 +82,15 @@ public final class SeatRequests
         this.clock = clock;
     }
 
+    /** Returns the codes, which parties share with rooms. */
+    public RoomCodes codes()
+    {
+        return codes;
+    }
+
     public void on(final int user, final CreateDecoder request)
     {
+        companions = Companions.NONE;
         wanted.read(request);
         final RefusalCode refusal = refusalOfCreate(user);
         if (refusal == RefusalCode.NONE)
@@ -94,6 +105,12 @@ public final class SeatRequests
 
     public void on(final int user, final CreateRoomDecoder request)
     {
+        on(user, request, Companions.NONE);
+    }
+
+    public void on(final int user, final CreateRoomDecoder request, final Companions party)
+    {
+        companions = party;
         wanted.read(request);
         final RefusalCode refusal = level.hasRooms() ? refusalOfCreate(user) : RefusalCode.TEMPLATE_UNKNOWN;
         if (refusal != RefusalCode.NONE)
@@ -126,7 +143,7 @@ public final class SeatRequests
         int instance = rooms.openAfter(key, 0);
         for (int tried = 0; instance != InstanceDirectory.NONE && tried < ROOMS_TRIED_MAX; tried++)
         {
-            if (instances.type(instance) == type && refusalOfNode(instance) == RefusalCode.NONE)
+            if (instances.type(instance) == type && hasSeats(instance) && refusalOfNode(instance) == RefusalCode.NONE)
             {
                 return instance;
             }
@@ -137,8 +154,7 @@ public final class SeatRequests
 
     private void create(final int user, final boolean isUnlisted, final boolean hasCode)
     {
-        final RefusalCode refusal = rate.mayCreate(user, clock.nowMs()) ?
-            placement.find(wanted.typeHead(), wanted.typeTail(), wanted.seats()) : RefusalCode.RATE_LIMITED;
+        final RefusalCode refusal = rate.mayCreate(user, clock.nowMs()) ? place() : RefusalCode.RATE_LIMITED;
         if (refusal != RefusalCode.NONE)
         {
             players.refuse(user, refusal);
@@ -156,6 +172,13 @@ public final class SeatRequests
         offer(user, instance, wanted.joinData());
     }
 
+    private RefusalCode place()
+    {
+        final RefusalCode refusal = placement.find(wanted.typeHead(), wanted.typeTail(), wanted.seats());
+        return refusal == RefusalCode.NONE && placement.seats() < companions.seats() ?
+            RefusalCode.PARTY_TOO_LARGE : refusal;
+    }
+
     private int open()
     {
         return instances.open(placement.node(), placement.type(), placement.seats(), clock.nowMs());
@@ -171,12 +194,19 @@ public final class SeatRequests
 
     public void on(final int user, final JoinDecoder request)
     {
+        companions = Companions.NONE;
         request.wrapJoinData(joinData);
         joinById(user, request.instanceId(), false);
     }
 
     public void on(final int user, final JoinRoomDecoder request)
     {
+        on(user, request, Companions.NONE);
+    }
+
+    public void on(final int user, final JoinRoomDecoder request, final Companions party)
+    {
+        companions = party;
         final boolean isSpectator = request.isSpectator() == BooleanType.TRUE;
         request.wrapJoinData(joinData);
         if (!level.hasRooms())
@@ -191,6 +221,23 @@ public final class SeatRequests
         {
             joinByCode(user, request.code(), isSpectator);
         }
+    }
+
+    /**
+     * Requests seats in an instance if it has room for the whole party.
+     *
+     * @param user without a seat.
+     * @return false if the instance cannot take the party. Then the request has no reply yet.
+     */
+    public boolean tryJoin(final int user, final int instance, final DirectBuffer playerBytes, final Companions party)
+    {
+        companions = party;
+        final boolean isJoined = !rooms.isOver(instance) && refusalOfPlayer(instance) == RefusalCode.NONE;
+        if (isJoined)
+        {
+            offer(user, instance, playerBytes);
+        }
+        return isJoined;
     }
 
     /** Ids are easy to guess, so an unlisted room with a code is unknown to those who only have its id. */
@@ -263,7 +310,16 @@ public final class SeatRequests
         {
             return RefusalCode.INSTANCE_FULL;
         }
+        if (companions.count() > 0 && !hasSeats(instance))
+        {
+            return RefusalCode.PARTY_TOO_LARGE;
+        }
         return rooms.isLocked(instance) ? RefusalCode.INSTANCE_LOCKED : refusalOfNode(instance);
+    }
+
+    private boolean hasSeats(final int instance)
+    {
+        return instances.seatsTakenCount(instance) + companions.seats() <= instances.seatsMax(instance);
     }
 
     /** The limit 0 may mean that the description has not arrived yet. The game node then decides. */
@@ -293,7 +349,26 @@ public final class SeatRequests
     private void offer(final int user, final int instance, final DirectBuffer playerBytes)
     {
         users.replies().setSeatRequest(user, users.requestSeq(user));
-        seats.offer(user, instance, playerBytes, SeatAssigner.NO_TICKET, (short)0, 0);
+        offer(user, user, instance, playerBytes);
+        for (int i = 0; i < companions.count(); i++)
+        {
+            offer(companions.get(i), user, instance, playerBytes);
+        }
+    }
+
+    private void offer(final int user, final int requester, final int instance, final DirectBuffer playerBytes)
+    {
+        if (companions.partyId() != 0)
+        {
+            seats.groups().add(user, requester, companions.partyId());
+        }
+        seats.offer(user, instance, playerBytes, SeatAssigner.NO_TICKET, (short)0, companions.partyId());
+    }
+
+    /** True if so many further members of parties can wait for their seats. */
+    public boolean hasRoomForParty(final int size)
+    {
+        return seats.groups().hasRoomFor(size);
     }
 
     public void on(final int user, final LeaveDecoder request)

@@ -1,0 +1,257 @@
+package io.muster.master.engine.party;
+
+import io.muster.codecs.AnswerPartyInvitationDecoder;
+import io.muster.codecs.BooleanType;
+import io.muster.codecs.ChangePartyDecoder;
+import io.muster.codecs.CreatePartyDecoder;
+import io.muster.codecs.CreateRoomDecoder;
+import io.muster.codecs.InviteToPartyDecoder;
+import io.muster.codecs.JoinPartyDecoder;
+import io.muster.codecs.JoinRoomByFilterDecoder;
+import io.muster.codecs.JoinRoomDecoder;
+import io.muster.codecs.PartyChange;
+import io.muster.codecs.RefusalCode;
+import io.muster.codecs.ShareWithPartyDecoder;
+import io.muster.codecs.SubmitPartyTicketDecoder;
+import io.muster.master.engine.directory.Directories;
+import io.muster.master.engine.directory.UserDirectory;
+import io.muster.master.engine.event.Events;
+import io.muster.master.engine.feature.Feature;
+import io.muster.master.engine.friend.Blocks;
+import io.muster.master.engine.friend.Presences;
+import io.muster.master.engine.log.LogClock;
+import io.muster.master.engine.match.Matchmaking;
+import io.muster.master.engine.seat.SeatRequests;
+import io.muster.master.engine.slab.Slab;
+
+/**
+ * The master's part of parties. It handles the requests of players, and follows their connections and seats. A party
+ * belongs to users and not to connections, so a member stays until the master removes its user.
+ */
+public final class Parties implements Feature
+{
+    private final UserDirectory users;
+    private final PartyDirectory parties;
+    private final MemberDirectory members;
+    private final PartyPublisher publisher;
+    private final PartyTickets tickets;
+    private final Membership membership;
+    private final Invitations invitations;
+    private final PartyRequests requests;
+    private final PartySeats seats;
+
+    /** @param directories receives the tables of parties. */
+    public Parties(
+        final Directories directories,
+        final Events events,
+        final Matchmaking matchmaking,
+        final SeatRequests seatRequests,
+        final Blocks blocks,
+        final Presences presences,
+        final LogClock clock)
+    {
+        users = directories.users();
+        parties = new PartyDirectory(directories.tables(), users);
+        members = parties.members;
+        publisher = new PartyPublisher(directories, events, parties, clock);
+        tickets = new PartyTickets(users, parties, matchmaking, publisher);
+        membership = new Membership(users, parties, tickets, publisher);
+        invitations = new Invitations(users, parties, membership, publisher, blocks, presences, clock);
+        requests = new PartyRequests(
+            directories, parties, membership, invitations, tickets, publisher, seatRequests.codes());
+        seats = new PartySeats(directories, parties, seatRequests, publisher);
+        matchmaking.serve(tickets);
+    }
+
+    public void on(final int user, final CreatePartyDecoder request)
+    {
+        publisher.reply(user, requests.create(user, request));
+    }
+
+    public void on(final int user, final InviteToPartyDecoder request)
+    {
+        final RefusalCode refusal = requests.refusalOfLeader(user);
+        publisher.reply(user, refusal == RefusalCode.NONE ? invitations.invite(parties.of(user), request) : refusal);
+    }
+
+    public void on(final int user, final AnswerPartyInvitationDecoder request)
+    {
+        publisher.reply(user, invitations.answer(user, request));
+    }
+
+    public void on(final int user, final JoinPartyDecoder request)
+    {
+        publisher.reply(user, requests.join(user, request.code()));
+    }
+
+    public void on(final int user, final ChangePartyDecoder request)
+    {
+        publisher.reply(user, requests.change(user, request));
+    }
+
+    public void on(final int user, final ShareWithPartyDecoder request)
+    {
+        publisher.reply(user, requests.share(user, request));
+    }
+
+    public void on(final int user, final SubmitPartyTicketDecoder request)
+    {
+        if (admitToPlay(user))
+        {
+            publisher.reply(user, tickets.submit(parties.of(user), request.queues()));
+        }
+    }
+
+    public void on(final int user, final CreateRoomDecoder request)
+    {
+        if (admitToPlay(user))
+        {
+            seats.on(user, request);
+        }
+    }
+
+    public void on(final int user, final JoinRoomDecoder request)
+    {
+        if (request.isSpectator() == BooleanType.TRUE)
+        {
+            publisher.reply(user, RefusalCode.FRAME_MALFORMED);
+        }
+        else if (admitToPlay(user))
+        {
+            seats.on(user, request);
+        }
+    }
+
+    public void on(final int user, final JoinRoomByFilterDecoder request)
+    {
+        if (admitToPlay(user))
+        {
+            seats.on(user, request);
+        }
+    }
+
+    /** Returns true if a user leads a party whose members can all take a seat. Otherwise refuses the request. */
+    private boolean admitToPlay(final int user)
+    {
+        RefusalCode refusal = requests.refusalOfLeader(user);
+        refusal = refusal == RefusalCode.NONE ? seats.checkMembers(user, parties.of(user)) : refusal;
+        if (refusal != RefusalCode.NONE)
+        {
+            publisher.reply(user, refusal);
+        }
+        return refusal == RefusalCode.NONE;
+    }
+
+    /** Leaves out ids that an earlier history of the cluster may have used. They name channels of the chat too. */
+    public void skipIds(final long count)
+    {
+        parties.skipIds(count);
+    }
+
+    @Override
+    public void tick()
+    {
+        invitations.expire();
+        publisher.tick();
+    }
+
+    @Override
+    public void onUserEntered(final int user)
+    {
+        final int member = members.of(user);
+        if (member != Slab.NONE)
+        {
+            publisher.notifySession(user, members.partyId(member));
+        }
+    }
+
+    /**
+     * Sends the party and the invitations again, since the client may have restarted. If the mailbox has dropped
+     * messages, the end of the party or of the last invitation may be among them.
+     */
+    @Override
+    public void onUserResumed(final int user)
+    {
+        if (!parties.wasUsed())
+        {
+            return;
+        }
+
+        final boolean hasLostMessages = users.replies().resyncSeq(user) != 0;
+        final int member = members.of(user);
+        if (member != Slab.NONE && members.isAway(member))
+        {
+            members.setAway(member, false);
+            publisher.changed(parties.of(user), PartyChange.BACK, users.id(user));
+        }
+        else if (member != Slab.NONE)
+        {
+            publisher.resend(member);
+        }
+        else if (hasLostMessages)
+        {
+            publisher.sendLeft(user, 0, PartyChange.NONE);
+        }
+        if (hasLostMessages || parties.invitations.countShownTo(users.id(user)) > 0)
+        {
+            publisher.sendInvitations(user);
+        }
+    }
+
+    @Override
+    public void onUserDetached(final int user)
+    {
+        final int member = members.of(user);
+        if (member != Slab.NONE)
+        {
+            members.setAway(member, true);
+            members.setBehind(member, false);
+            publisher.changed(parties.of(user), PartyChange.AWAY, users.id(user));
+        }
+    }
+
+    @Override
+    public void onUserRemoved(final int user)
+    {
+        final int party = parties.of(user);
+        if (party != PartyDirectory.NONE)
+        {
+            membership.remove(user, party, PartyChange.GONE);
+        }
+        invitations.removeAllOf(user);
+    }
+
+    /** The members that are seated together all have their seats by now, so only the first call finds a change. */
+    @Override
+    public void onSeatGranted(final int user)
+    {
+        final int party = parties.of(user);
+        if (party == PartyDirectory.NONE)
+        {
+            return;
+        }
+
+        final boolean wasQueued = tickets.end(party, RefusalCode.PARTY_MEMBER_BUSY, UserDirectory.NONE);
+        if (membership.clearReady(party) || wasQueued)
+        {
+            publisher.changed(party, PartyChange.SEATED, users.id(user));
+        }
+    }
+
+    @Override
+    public void onPartyRefused(final long partyId, final long userId, final RefusalCode code)
+    {
+        final int party = parties.byId(partyId);
+        if (party != PartyDirectory.NONE)
+        {
+            publisher.changed(party, PartyChange.SEATS_REFUSED, userId, code);
+        }
+    }
+
+    @Override
+    public void onBlocked(final long accountId, final long blockedId)
+    {
+        invitations.hideBlocked(accountId);
+        invitations.hideBlocked(blockedId);
+    }
+}
