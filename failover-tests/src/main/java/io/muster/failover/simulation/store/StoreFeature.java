@@ -9,6 +9,8 @@ import io.muster.failover.simulation.runtime.SeededRandom;
 import io.muster.failover.simulation.world.SimulatedFeature;
 import io.muster.failover.simulation.world.SimulatedWorld;
 import io.muster.game.GameType;
+import io.muster.game.Leaderboard;
+import io.muster.game.Stage;
 import io.muster.world.WorldFeatures;
 import io.muster.world.store.MemoryStore;
 
@@ -17,6 +19,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Consumer;
 
 /** The store in the simulated world: two world nodes, their database with its faults, and players with accounts. */
 public final class StoreFeature implements SimulatedFeature
@@ -27,6 +30,8 @@ public final class StoreFeature implements SimulatedFeature
     private static final long SETTLE_MAX_MS = 30_000;
 
     final List<SimulatedWorldNode> worldNodes = new ArrayList<>();
+    final List<Leaderboard> leaderboards = new ArrayList<>();
+    final List<Consumer<Stage>> tickActions = new ArrayList<>();
     final List<SimulatedGameNode> gameNodes = new ArrayList<>();
     /** The latest seat of each account. */
     final Map<Long, VaultSeat> seats = new HashMap<>();
@@ -38,6 +43,7 @@ public final class StoreFeature implements SimulatedFeature
 
     private final List<AccountFacet> players = new ArrayList<>();
     private SeededRandom random;
+    private WorldFeatures latestWorld;
     private int typesCreated;
     private boolean isHealed;
 
@@ -67,7 +73,7 @@ public final class StoreFeature implements SimulatedFeature
         for (int i = 0; i < NODES; i++)
         {
             worldNodes.add(new SimulatedWorldNode(FIRST_NODE_ID + i, world.context(), world.splitRandom(),
-                (outbox) -> new WorldFeatures(outbox, store, new SimulatedLogins(outbox))));
+                (outbox) -> started(new WorldFeatures(outbox, store, new SimulatedLogins(outbox)))));
         }
         worldNodes.forEach(world::add);
         world.players().addFacet((player) ->
@@ -154,6 +160,25 @@ public final class StoreFeature implements SimulatedFeature
             return gameNodes.stream().allMatch(SimulatedGameNode::isSpoolEmpty);
         }, "a spool still has writes, " + SETTLE_MAX_MS + " ms after the last fault");
         store.effectOnce.checkComplete();
+    }
+
+    private WorldFeatures started(final WorldFeatures features)
+    {
+        latestWorld = features;
+        return features;
+    }
+
+    /** Returns the features of the world node that has started last. */
+    public WorldFeatures latestWorld()
+    {
+        return latestWorld;
+    }
+
+    /** Makes the game of the accounts declare a leaderboard, and run an action in each tick. */
+    public void addToGame(final Leaderboard board, final Consumer<Stage> tickAction)
+    {
+        leaderboards.add(board);
+        tickActions.add(tickAction);
     }
 
     /** Returns the rows of the database, for the invariants of other features. Their futures are complete at once. */

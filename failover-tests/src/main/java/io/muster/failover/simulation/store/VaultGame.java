@@ -6,6 +6,7 @@ import io.muster.game.Change;
 import io.muster.game.DocumentCollection;
 import io.muster.game.Game;
 import io.muster.game.GameType;
+import io.muster.game.Leaderboard;
 import io.muster.game.LeaveReason;
 import io.muster.game.Player;
 import io.muster.game.Stage;
@@ -69,6 +70,12 @@ final class VaultGame implements Game
         }
 
         @Override
+        public List<Leaderboard> leaderboards()
+        {
+            return feature.leaderboards;
+        }
+
+        @Override
         public Game newGame()
         {
             return new VaultGame(feature, feature.gameNodes.get(nodeIndex));
@@ -120,6 +127,7 @@ final class VaultGame implements Game
     public void tick(final long tick)
     {
         inner.tick(tick);
+        feature.tickActions.forEach((action) -> action.accept(stage));
         for (int seat = 0; seat < stage.seatsMax(); seat++)
         {
             writeSometimes(stage.player(seat), true);

@@ -1,0 +1,140 @@
+package io.muster.failover.simulation.leaderboard;
+
+import io.muster.codecs.ChangeLeaderboardEncoder;
+import io.muster.codecs.Keyword;
+import io.muster.codecs.LeaderboardChange;
+import io.muster.codecs.leaderboard.LeaderboardLimits;
+import io.muster.failover.simulation.runtime.InvariantViolation;
+import io.muster.failover.simulation.runtime.SeededRandom;
+import io.muster.failover.simulation.store.StoreFeature;
+import io.muster.failover.simulation.world.SimulatedFeature;
+import io.muster.failover.simulation.world.SimulatedWorld;
+import io.muster.game.Leaderboard;
+import io.muster.game.Player;
+import io.muster.game.Stage;
+import io.muster.world.leaderboard.ClosedSeason;
+import io.muster.world.leaderboard.LeaderboardReader;
+import io.muster.world.leaderboard.ScorePage;
+
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+
+/** The game of the accounts scores on a leaderboard whose seasons end each minute, and when an operator closes them. */
+public final class LeaderboardFeature implements SimulatedFeature
+{
+    static final String BOARD = "points";
+
+    private static final long SETTLE_MAX_MS = 30_000;
+    private static final int SCORE_PER_MILLE = 100;
+    /** The closings of an operator, which stay below the number of seasons that the store keeps. */
+    private static final int CLOSINGS_MAX = 8;
+
+    int lostScores;
+
+    private final ScoreOnce scoreOnce = new ScoreOnce();
+    private final StoreFeature store;
+
+    private SimulatedWorld world;
+    private SeededRandom random;
+    private int closings;
+    private boolean isScoring;
+
+    public LeaderboardFeature(final StoreFeature store)
+    {
+        this.store = store;
+    }
+
+    @Override
+    public List<String> invariantNames()
+    {
+        return List.of(ScoreOnce.NAME, SeasonClosedOnce.NAME);
+    }
+
+    @Override
+    public void join(final SimulatedWorld newWorld)
+    {
+        world = newWorld;
+        random = world.splitRandom();
+        store.addToGame(Leaderboard.sum(BOARD).withSeasons("* * * * *", "Europe/Berlin")
+            .withRewards("1-" + SeasonClosedOnce.REWARDED_RANKS + ":" + SeasonClosedOnce.TROPHY + "=1"), this::score);
+    }
+
+    private void score(final Stage stage)
+    {
+        for (int seat = 0; isScoring && seat < stage.seatsMax(); seat++)
+        {
+            final Player player = stage.player(seat);
+            if (player != null && player.hasAccount() && random.perMille(SCORE_PER_MILLE))
+            {
+                stage.score(player, BOARD, scoreOnce.next(stage, player.accountId()));
+            }
+        }
+    }
+
+    @Override
+    public void start()
+    {
+        isScoring = true;
+        closeLater();
+    }
+
+    /** The command is lost if its world node is down. */
+    private void closeLater()
+    {
+        world.schedule().schedule(random.between(500 * SimulatedWorld.MS, 6_000 * SimulatedWorld.MS), () ->
+        {
+            final long key = ++closings;
+            if (isScoring && key <= CLOSINGS_MAX)
+            {
+                store.latestWorld().leaderboards().changes().send(key, (buffer, header) ->
+                    new ChangeLeaderboardEncoder().wrapAndApplyHeader(buffer, 0, header).key(key)
+                        .board(Keyword.of(BOARD)).accountId(0).change(LeaderboardChange.CLOSE).limit());
+                closeLater();
+            }
+        });
+    }
+
+    @Override
+    public void heal()
+    {
+        isScoring = false;
+    }
+
+    /** Starts again if a season ends meanwhile, since the rewards would then be ahead of the seasons that were read. */
+    @Override
+    public void settle()
+    {
+        final int running = read((reader) -> reader.board(BOARD)).season();
+        final List<Integer> closed = IntStream.range(1, running).boxed().toList();
+        world.await(SeasonClosedOnce.NAME, SETTLE_MAX_MS, () -> read((reader) -> reader.seasons(BOARD)).stream()
+            .map(ClosedSeason::season).toList().containsAll(closed), "a closed season is not in the store");
+        final List<ScorePage> seasons = IntStream.rangeClosed(1, running).mapToObj((season) ->
+            read((reader) -> reader.top(BOARD, season, "", LeaderboardLimits.PAGE_ENTRIES_MAX))).toList();
+        if (read((reader) -> reader.board(BOARD)).season() != running)
+        {
+            settle();
+            return;
+        }
+        lostScores = scoreOnce.check(seasons);
+        SeasonClosedOnce.check(seasons, store.rows());
+    }
+
+    /** Reads through a world node, and retries until there is a result. */
+    <T> T read(final Function<LeaderboardReader, CompletableFuture<T>> call)
+    {
+        final long endMs = world.nowMs() + SETTLE_MAX_MS;
+        while (true)
+        {
+            final CompletableFuture<T> result = call.apply(store.latestWorld().leaderboards().reader());
+            world.await("Convergence", SETTLE_MAX_MS, result::isDone, "a read of a leaderboard has no result");
+            if (!result.isCompletedExceptionally())
+            {
+                return result.join();
+            }
+            InvariantViolation.check(world.nowMs() < endMs, "Convergence", "a leaderboard cannot be read: " + result);
+            world.run(100);
+        }
+    }
+}
