@@ -62,6 +62,11 @@ public final class DirectoryCommand implements MusterCommand
             " (default, with ten million users: benchmarks/results/directory.svg)")
     private Path plot;
 
+    @Option(
+        names = "--leaderboard",
+        description = "measure a leaderboard with an entry for each user instead, against a sorted set of Redis")
+    private boolean isLeaderboard;
+
     @Mixin
     private JsonFileOption json;
 
@@ -80,6 +85,12 @@ public final class DirectoryCommand implements MusterCommand
     @Override
     public Integer call()
     {
+        if (isLeaderboard)
+        {
+            json.write(new LeaderboardBenchmark(users).run(System.out));
+            return 0;
+        }
+
         final Set<EngineKind> kinds = kinds();
         final boolean isTenMillion =
             !isSmall && users >= TEN_MILLION_FROM_USERS && kinds.contains(EngineKind.MUSTER);
