@@ -34,8 +34,10 @@ record WorldEndpoints(WorldCalls calls)
     {
         final ObjectNode arguments =
             request.body().isObject() ? request.body().deepCopy() : JsonNodeFactory.instance.objectNode();
-        Stream.of("id", "limit", "after").filter(request.parameters()::containsKey)
+        Stream.of("id", "season", "around", "limit", "after").filter(request.parameters()::containsKey)
             .forEach((name) -> arguments.put(name, numberOf(request, name)));
+        Stream.of("board", "cursor").filter(request.parameters()::containsKey)
+            .forEach((name) -> arguments.put(name, request.parameter(name, "")));
         return arguments;
     }
 

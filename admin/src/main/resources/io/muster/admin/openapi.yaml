@@ -787,6 +787,179 @@ paths:
       responses:
         "200": {$ref: "#/components/responses/Record"}
         default: {$ref: "#/components/responses/Problem"}
+  /v1/leaderboards:
+    get:
+      operationId: listLeaderboards
+      summary: All leaderboards, each with the season that runs.
+      x-role: viewer
+      responses:
+        "200": {$ref: "#/components/responses/Records"}
+        default: {$ref: "#/components/responses/Problem"}
+  /v1/leaderboards/{board}:
+    get:
+      operationId: getLeaderboard
+      summary: A leaderboard with the season that runs.
+      x-role: viewer
+      parameters:
+        - {$ref: "#/components/parameters/board"}
+      responses:
+        "200": {$ref: "#/components/responses/Record"}
+        default: {$ref: "#/components/responses/Problem"}
+  /v1/leaderboards/{board}/entries:
+    get:
+      operationId: listScores
+      summary: At most 100 entries of a season, in the order of their ranks.
+      x-role: viewer
+      parameters:
+        - {$ref: "#/components/parameters/board"}
+        - {$ref: "#/components/parameters/limit"}
+        - name: season
+          in: query
+          description: The number of a season. The default is the season that runs.
+          schema: {type: integer, minimum: 1, maximum: 2147483647}
+        - name: cursor
+          in: query
+          description: The value `next` of the previous page.
+          schema: {type: string, maxLength: 64}
+        - name: around
+          in: query
+          description: The id of an account, for its entry and its neighbours in the season that runs.
+          schema: {type: string, pattern: "^[1-9][0-9]{0,17}$"}
+      responses:
+        "200": {$ref: "#/components/responses/Record"}
+        default: {$ref: "#/components/responses/Problem"}
+  /v1/leaderboards/{board}/seasons:
+    get:
+      operationId: listSeasons
+      summary: The closed seasons that the store has, the latest first.
+      x-role: viewer
+      parameters:
+        - {$ref: "#/components/parameters/board"}
+      responses:
+        "200": {$ref: "#/components/responses/Records"}
+        default: {$ref: "#/components/responses/Problem"}
+  /v1/leaderboards/{board}/define:
+    post:
+      operationId: putLeaderboard
+      summary: Creates a leaderboard, or replaces its schedule, zone and rewards.
+      x-role: admin
+      parameters:
+        - {$ref: "#/components/parameters/board"}
+        - {$ref: "#/components/parameters/key"}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              properties:
+                operator: {type: string, enum: [best, last, sum]}
+                order: {type: string, enum: [descending, ascending]}
+                subOrder: {type: string, enum: [descending, ascending]}
+                schedule: {type: string, maxLength: 64}
+                zone: {type: string, maxLength: 48}
+                rewards: {type: string, maxLength: 248}
+                reason: {$ref: "#/components/schemas/Reason"}
+            examples:
+              put: {value: {operator: sum, schedule: weekly, zone: Europe/Berlin, rewards: "1:coins=100"}}
+      responses:
+        "200": {$ref: "#/components/responses/Record"}
+        default: {$ref: "#/components/responses/Problem"}
+  /v1/leaderboards/{board}/scores:
+    post:
+      operationId: writeScore
+      summary: Applies a score, once for each Idempotency-Key.
+      x-role: operator
+      parameters:
+        - {$ref: "#/components/parameters/board"}
+        - {$ref: "#/components/parameters/key"}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              required: [id, value]
+              properties:
+                id: {type: integer, minimum: 1, maximum: 9007199254740991, description: The account.}
+                value: {type: integer, minimum: -9007199254740991, maximum: 9007199254740991}
+                subValue: {type: integer, minimum: -2147483648, maximum: 2147483647}
+                reason: {$ref: "#/components/schemas/Reason"}
+            examples:
+              score: {value: {id: 1, value: 100}}
+      responses:
+        "200": {$ref: "#/components/responses/Record"}
+        default: {$ref: "#/components/responses/Problem"}
+  /v1/leaderboards/{board}/strike:
+    post:
+      operationId: strikeScore
+      summary: Removes the entry of an account from the season that runs. The audit keeps the entry.
+      x-role: operator
+      parameters:
+        - {$ref: "#/components/parameters/board"}
+        - {$ref: "#/components/parameters/key"}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              required: [id]
+              properties:
+                id: {type: integer, minimum: 1, maximum: 9007199254740991, description: The account.}
+                reason: {$ref: "#/components/schemas/Reason"}
+            examples:
+              strike: {value: {id: 1, reason: cheat}}
+      responses:
+        "200": {$ref: "#/components/responses/Record"}
+        default: {$ref: "#/components/responses/Problem"}
+  /v1/leaderboards/{board}/close:
+    post:
+      operationId: closeSeason
+      summary: Closes the season now, and grants its rewards.
+      x-role: admin
+      parameters:
+        - {$ref: "#/components/parameters/board"}
+        - {$ref: "#/components/parameters/key"}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              properties:
+                reason: {$ref: "#/components/schemas/Reason"}
+            examples:
+              close: {value: {reason: event is over}}
+      responses:
+        "200": {$ref: "#/components/responses/Record"}
+        default: {$ref: "#/components/responses/Problem"}
+  /v1/leaderboards/{board}/delete:
+    post:
+      operationId: deleteLeaderboard
+      summary: Deletes a leaderboard with all its seasons.
+      x-role: admin
+      parameters:
+        - {$ref: "#/components/parameters/board"}
+        - {$ref: "#/components/parameters/key"}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              properties:
+                reason: {$ref: "#/components/schemas/Reason"}
+            examples:
+              delete: {value: {reason: not used}}
+      responses:
+        "200": {$ref: "#/components/responses/Record"}
+        default: {$ref: "#/components/responses/Problem"}
   /v1/store:
     get:
       operationId: getStore
@@ -900,6 +1073,12 @@ components:
       required: true
       schema: {type: string, pattern: "^[1-9][0-9]{0,17}$"}
       example: "1"
+    board:
+      name: board
+      in: path
+      required: true
+      schema: {type: string, pattern: "^[a-z0-9._-]{1,12}$"}
+      example: arena
     explain:
       name: explain
       in: query

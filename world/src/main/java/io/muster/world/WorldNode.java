@@ -28,6 +28,7 @@ import io.muster.world.account.Accounts;
 import io.muster.world.link.AeronWorldBackend;
 import io.muster.world.link.Outbox;
 import io.muster.world.operator.AccountPages;
+import io.muster.world.operator.LeaderboardPages;
 import io.muster.world.operator.OperatorPages;
 import io.muster.world.operator.StorePages;
 import io.muster.world.operator.StreamPages;
@@ -110,6 +111,8 @@ public final class WorldNode implements Node
         final StatusPage page = resources.add(new StatusPage(node.status, counters, agent::isRegistered));
         final OperatorPages commands = new OperatorPages(page, agent::wasAccepted);
         new AccountPages(accounts.operations(), store, events).addTo(commands);
+        new LeaderboardPages(features.leaderboards().reader(), features.leaderboards().changes(), accounts.operations())
+            .addTo(commands);
         new StorePages(store, accounts::isAway).addTo(commands);
         new StreamPages(stream).addTo(commands);
         page.settings(node.all::describe).node(new NodeMetrics(node, threads.watch())).metrics(store::writeTo)

@@ -21,6 +21,12 @@ final class AccountArgument
      */
     ObjectNode resolve(final WorldOptions options)
     {
+        return resolve(options, text);
+    }
+
+    /** Resolves an account that is not the first parameter of its command. */
+    static ObjectNode resolve(final WorldOptions options, final String text)
+    {
         final List<String> ids = options.call(WorldCall.FIND, Cluster.arguments().put("text", text)).path("items")
             .valueStream().map((match) -> match.path("id").asText()).toList();
         if (!ids.contains(text) && ids.size() != 1)

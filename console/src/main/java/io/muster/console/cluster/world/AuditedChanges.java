@@ -93,15 +93,18 @@ final class AuditedChanges
         final OperationKind kind = switch (call)
         {
             case EXPORT -> OperationKind.EXPORT_ACCOUNT;
+            case LEADERBOARD_PUT, LEADERBOARD_CLOSE, LEADERBOARD_DELETE -> OperationKind.CHANGE_SETTING;
             case RETRY, SKIP -> OperationKind.CHANGE_SPOOL;
             default -> OperationKind.CHANGE_ACCOUNT;
         };
         final StringBuilder summary = new StringBuilder(call.word());
+        arguments.optional("board").ifPresent((board) -> summary.append(' ').append(board.asText()));
         arguments.path("assets").forEachEntry((asset, amount) -> summary.append(' ' + asset + '=' + amount));
         arguments.optional("untilMs")
             .ifPresent((end) -> summary.append(" until=").append(Instant.ofEpochMilli(end.asLong())));
         return OperationRequest
-            .of(kind, new OperationTarget(TargetKind.ACCOUNT, arguments.path("id").asLong()), reasonOf(arguments))
+            .of(kind, new OperationTarget(kind == OperationKind.CHANGE_SETTING ? TargetKind.CLUSTER :
+                TargetKind.ACCOUNT, arguments.path("id").asLong()), reasonOf(arguments))
             .withBy(requester.name()).withTimeout(TIMEOUT)
             .withParameters(OperationText.shorten(OperationText.printable(summary.toString()), SUMMARY_BYTES_MAX) +
                 " " + requester.channel() + " request=" + digestOf(call, arguments));

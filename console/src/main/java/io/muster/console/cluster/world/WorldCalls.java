@@ -52,6 +52,11 @@ public final class WorldCalls
                 () -> worldNodes.ask(page, arguments.deepCopy().put("keyHash", requester.keyHash())));
             case BAN, UNBAN, LOGOUT, PASSWORD, EXPORT, DELETE ->
                 changes.run(call, arguments, requester, () -> worldNodes.ask(page, arguments));
+            case LEADERBOARD_LIST, LEADERBOARD_SHOW, LEADERBOARD_ENTRIES, LEADERBOARD_SEASONS ->
+                worldNodes.ask("/" + call.word().replace('_', '/'), arguments);
+            case LEADERBOARD_PUT, LEADERBOARD_SCORE, LEADERBOARD_STRIKE, LEADERBOARD_CLOSE, LEADERBOARD_DELETE ->
+                changes.run(call, arguments, requester, () -> worldNodes.ask(
+                    "/" + call.word().replace('_', '/'), arguments.deepCopy().put("keyHash", requester.keyHash())));
             case STATUS -> status();
             case EVENTS -> eventStream();
             case AUDIT -> worldNodes.ask("/store/audit", arguments);

@@ -1,0 +1,205 @@
+package io.muster.world.operator;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.muster.codecs.ChangeLeaderboardEncoder;
+import io.muster.codecs.DefineLeaderboardEncoder;
+import io.muster.codecs.Keyword;
+import io.muster.codecs.LeaderboardChange;
+import io.muster.codecs.RefusalCode;
+import io.muster.codecs.ReportScoreEncoder;
+import io.muster.codecs.ScoreOperator;
+import io.muster.codecs.ScoreOrder;
+import io.muster.codecs.frame.RefusalSentences;
+import io.muster.codecs.leaderboard.SeasonRewards;
+import io.muster.codecs.leaderboard.SeasonSchedule;
+import io.muster.node.error.CodedException;
+import io.muster.node.error.ErrorCode;
+import io.muster.world.account.Account;
+import io.muster.world.account.AccountOperations;
+import io.muster.world.account.AccountState;
+import io.muster.world.leaderboard.Leaderboard;
+import io.muster.world.leaderboard.LeaderboardChanges;
+import io.muster.world.leaderboard.LeaderboardChanges.ChangedScore;
+import io.muster.world.leaderboard.LeaderboardReader;
+import io.muster.world.leaderboard.ScorePage;
+import io.muster.world.link.ReadRefusal;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+import static io.muster.codecs.leaderboard.LeaderboardLimits.PAGE_ENTRIES_MAX;
+
+/** The commands that read and change leaderboards. The master recognizes a repeated change by its {@code keyHash}. */
+public record LeaderboardPages(LeaderboardReader reader, LeaderboardChanges changes, AccountOperations accounts)
+{
+    private static final ObjectMapper JSON = new ObjectMapper();
+    /** Below the time for which callers wait, so that they learn the cause. */
+    private static final int WAIT_S = 10;
+
+    public void addTo(final OperatorPages pages)
+    {
+        pages.add("/leaderboard/list", (arguments) ->
+            itemsOf(await(reader.list()).stream().map(LeaderboardPages::jsonOf).toList()));
+        pages.add("/leaderboard/show", (arguments) -> jsonOf(await(reader.board(nameOf(arguments)))));
+        pages.add("/leaderboard/seasons", (arguments) -> itemsOf(await(reader.seasons(nameOf(arguments)))));
+        pages.add("/leaderboard/entries", this::entries);
+        pages.add("/leaderboard/put", this::put);
+        pages.add("/leaderboard/score", this::score);
+        pages.add("/leaderboard/strike", (arguments) ->
+            resultOf("struck", change(arguments, LeaderboardChange.STRIKE)));
+        pages.add("/leaderboard/close", (arguments) -> resultOf("closed", change(arguments, LeaderboardChange.CLOSE)));
+        pages.add("/leaderboard/delete", this::delete);
+    }
+
+    private static ObjectNode itemsOf(final List<?> items)
+    {
+        return JSON.createObjectNode().set("items", JSON.valueToTree(items));
+    }
+
+    private static ObjectNode jsonOf(final Leaderboard board)
+    {
+        final ObjectNode json = JSON.valueToTree(board);
+        Stream.of("operator", "order", "subOrder")
+            .forEach((field) -> json.put(field, json.get(field).asText().toLowerCase(Locale.ROOT)));
+        return json.without("archiveId");
+    }
+
+    private ObjectNode entries(final JsonNode arguments)
+    {
+        final int limit = (int)Math.min(arguments.path("limit").asLong(Long.MAX_VALUE), PAGE_ENTRIES_MAX);
+        final ScorePage page = await(arguments.has("around") ?
+            reader.around(nameOf(arguments), arguments.path("around").asLong(), limit) :
+            reader.top(nameOf(arguments), arguments.path("season").asInt(), arguments.path("cursor").asText(), limit));
+        final ObjectNode json = itemsOf(page.entries()).put("season", page.season()).put("startsMs", page.startsMs())
+            .put("endsMs", page.endsMs()).put("total", page.total());
+        return page.next().isEmpty() ? json : json.put("next", page.next());
+    }
+
+    private ObjectNode put(final JsonNode arguments)
+    {
+        final String schedule = arguments.path("schedule").asText();
+        final String zone = arguments.path("zone").asText("UTC");
+        final String rewards = arguments.path("rewards").asText();
+        final long key = arguments.path("keyHash").asLong();
+        try
+        {
+            SeasonSchedule.of(schedule.isEmpty() ? "daily" : schedule, zone);
+            SeasonRewards.of(rewards);
+            final long board = Keyword.of(nameOf(arguments));
+            final ScoreOperator operator = ScoreOperator.valueOf(wordOf(arguments, "operator", "best", "last", "sum"));
+            final ScoreOrder order = ScoreOrder.valueOf(wordOf(arguments, "order", "descending", "ascending"));
+            final ScoreOrder subOrder = ScoreOrder.valueOf(wordOf(arguments, "subOrder", "descending", "ascending"));
+            return resultOf("defined", await(changes.send(key, (buffer, header) -> new DefineLeaderboardEncoder()
+                .wrapAndApplyHeader(buffer, 0, header).key(key).board(board).scoreOperator(operator).order(order)
+                .subOrder(subOrder).schedule(schedule).zone(zone).rewards(rewards).limit())));
+        }
+        catch (final IllegalArgumentException ex)
+        {
+            throw ErrorCode.OPTION_INVALID.exception(ex.getMessage() + "; nothing was changed", ex);
+        }
+    }
+
+    /** Returns one of some words in capitals. The first word is the default. */
+    private static String wordOf(final JsonNode arguments, final String field, final String... words)
+    {
+        final String word = arguments.path(field).asText(words[0]);
+        if (!List.of(words).contains(word))
+        {
+            throw new IllegalArgumentException(field + " is one of " + String.join(", ", words));
+        }
+        return word.toUpperCase(Locale.ROOT);
+    }
+
+    private ObjectNode score(final JsonNode arguments)
+    {
+        final long key = arguments.path("keyHash").asLong();
+        final long board = boardOf(arguments);
+        final Account account = OperatorPages.await(accounts.describe(arguments.path("id").asLong()));
+        if (account.state() != AccountState.ACTIVE && account.state() != AccountState.BANNED)
+        {
+            throw OperatorPages.errorOf(RefusalCode.OWNER_DELETED);
+        }
+        return resultOf("scored", await(changes.send(key, (buffer, header) -> new ReportScoreEncoder()
+            .wrapAndApplyHeader(buffer, 0, header).key(key).board(board).accountId(account.id()).instanceId(0).tick(0)
+            .value(arguments.path("value").asLong()).subValue(arguments.path("subValue").asInt()).limit())));
+    }
+
+    private ObjectNode delete(final JsonNode arguments)
+    {
+        final ChangedScore changed = change(arguments, LeaderboardChange.DELETE);
+        if (!changed.isRepeated())
+        {
+            await(changes.eraseSeasons(changed.archiveId()));
+        }
+        return resultOf("deleted", changed);
+    }
+
+    private ChangedScore change(final JsonNode arguments, final LeaderboardChange change)
+    {
+        final long key = arguments.path("keyHash").asLong();
+        final long board = boardOf(arguments);
+        return await(changes.send(key, (buffer, header) -> new ChangeLeaderboardEncoder()
+            .wrapAndApplyHeader(buffer, 0, header).key(key).board(board).accountId(arguments.path("id").asLong())
+            .change(change).limit()));
+    }
+
+    /** The outcome goes into the audit, which so keeps a struck score with its origin. */
+    private static ObjectNode resultOf(final String outcome, final ChangedScore changed)
+    {
+        final ObjectNode json = JSON.createObjectNode();
+        if (changed.isRepeated())
+        {
+            return json.put("outcome", "repeated");
+        }
+        json.put("outcome", outcome).put("season", changed.season());
+        return changed.rank() == 0 ? json : json.put("rank", changed.rank()).put("value", changed.value())
+            .put("subValue", changed.subValue()).put("instanceId", changed.instanceId()).put("tick", changed.tick())
+            .put("outcome", outcome + " " + changed.value() + "/" + changed.subValue() + " at rank " + changed.rank() +
+                (changed.instanceId() == 0 ? "" : " of instance " + changed.instanceId() + " tick " + changed.tick()));
+    }
+
+    private static String nameOf(final JsonNode arguments)
+    {
+        return arguments.path("board").asText();
+    }
+
+    private static long boardOf(final JsonNode arguments)
+    {
+        if (!Keyword.isKeyword(nameOf(arguments)))
+        {
+            throw errorOf(RefusalCode.LEADERBOARD_UNKNOWN);
+        }
+        return Keyword.of(nameOf(arguments));
+    }
+
+    private static <T> T await(final CompletableFuture<T> result)
+    {
+        try
+        {
+            return result.orTimeout(WAIT_S, TimeUnit.SECONDS).join();
+        }
+        catch (final CompletionException ex)
+        {
+            throw errorOf(ReadRefusal.codeOf(ex, RefusalCode.MASTER_UNAVAILABLE));
+        }
+    }
+
+    private static CodedException errorOf(final RefusalCode code)
+    {
+        final ErrorCode error = switch (code)
+        {
+            case LEADERBOARD_UNKNOWN, SEASON_UNKNOWN, SCORE_UNKNOWN -> ErrorCode.LEADERBOARD_NOT_FOUND;
+            case SCORE_CURSOR_INVALID, LIMIT_OUT_OF_RANGE -> ErrorCode.OPTION_INVALID;
+            case STORE_AWAY, ACCOUNTS_AWAY, AUTH_BUSY, MASTER_UNAVAILABLE, QUERIES_FULL ->
+                ErrorCode.WORLD_DATABASE_AWAY;
+            default -> ErrorCode.LEADERBOARD_CHANGE_REFUSED;
+        };
+        return error.exception(RefusalSentences.of(code) + " (" + code + ")");
+    }
+}
