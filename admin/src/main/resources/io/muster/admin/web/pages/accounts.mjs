@@ -36,7 +36,8 @@ export function view({ open, params })
     return html`${head(title, 'Players that Muster remembers, and the store that keeps what they own.')}
         ${withDetail([panel('Find an account', forOperators(search)),
             hasData && panel('Documents', loaded(ofAccount(id, '/documents'), documents)),
-            hasData && ledgerPanel(id, params.after), storePanel()],
+            hasData && ledgerPanel(id, params.after),
+            hasData && panel('Friends and blocks', loaded(ofAccount(id, '/friends'), friends)), storePanel()],
         id && detail(html`Account ${copyable(id)}`, loaded(account, describe)))}`;
 }
 
@@ -125,6 +126,11 @@ const ledger = ({ items }) => table('Ledger', [
     ['Balance', entry => number(entry.balance), 'num'],
     ['Reason', entry => entry.reason, 'text'],
     ['Instance', ({ instanceId }) => instanceId ? link(href('instances/' + instanceId), instanceId) : '–', 'p2']
+], items);
+
+const friends = ({ items }) => table('Friends and blocks', [
+    ['Account', other => link(href('accounts/' + other.id), other.id)],
+    ['Relation', other => other.relation]
 ], items);
 
 export const actions = { ...changes, findAccounts, showDocument };
