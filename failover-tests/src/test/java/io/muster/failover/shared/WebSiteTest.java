@@ -4,6 +4,7 @@ import io.muster.client.Player;
 import io.muster.client.account.Credential;
 import io.muster.client.request.InstanceOptions;
 import io.muster.client.store.PlayerStore;
+import io.muster.codecs.GuildAdmission;
 import io.muster.console.local.ProcessKind;
 import io.muster.failover.node.TestPlayer;
 import io.muster.game.samples.HeroHall;
@@ -26,6 +27,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** The read API of a world node, as a web site uses it. Each reply is validated against the served contract. */
@@ -63,6 +65,15 @@ class WebSiteTest
             first(get("/v1/rooms?game=hero-hall&full=true&cursor=" + (player.instanceId() - 1), "RoomPage"))
             .getString("id"));
         assertTrue(get("/v1/counts", "Counts").getLong("players") > 0);
+        assertFalse(get("/v1/leaderboards", "Leaderboards").getJsonArray("items").isEmpty());
+        assertEquals(1, get("/v1/leaderboards/arena/entries", "EntryPage").getInteger("season"));
+        assertTrue(get("/v1/leaderboards/arena/seasons", "Seasons").getJsonArray("items").isEmpty());
+        assertEquals("M1022", get("/v1/leaderboards/none/entries", "Problem").getString("code"));
+        resultOf(player.guild().create("Web Weavers", GuildAdmission.OPEN));
+        final JsonObject guild = first(get("/v1/guilds?name=web+w", "GuildPage"));
+        assertEquals(guild, get("/v1/guilds/" + guild.getString("id"), "Guild"));
+        assertEquals("Webster",
+            first(get("/v1/guilds/" + guild.getString("id") + "/members", "MemberPage")).getString("name"));
         cluster.players.logOut();
 
         final String documents = "/v1/profiles/" + id + "/documents/";

@@ -48,12 +48,7 @@ record ProfileReads(Profiles profiles, Store store, DeclaredCollections collecti
             profiles.byName(call.text("name")).thenApply(Optional::stream) :
             profiles.byIds(Stream.of(call.text("ids").split(",")).map(Long::valueOf).toList())
             .thenApply((byId) -> byId.values().stream());
-        return found.thenApply((all) ->
-        {
-            final ObjectNode result = JsonNodeFactory.instance.objectNode();
-            all.map(ProfileReads::jsonOf).forEach(result.putArray("items")::add);
-            return result;
-        });
+        return found.thenApply((all) -> ReadCall.list(all.map(ProfileReads::jsonOf)));
     }
 
     private CompletableFuture<Profile> profile(final ReadCall call)

@@ -159,8 +159,9 @@ final class ReadApi
     {
         return switch (code)
         {
-            case OWNER_DELETED, GAME_TYPE_UNKNOWN -> ErrorCode.READ_NOT_FOUND;
-            case QUERY_MALFORMED, FIELD_UNKNOWN, QUERY_TOO_DEAR -> ErrorCode.READ_INVALID;
+            case OWNER_DELETED, GAME_TYPE_UNKNOWN, GUILD_UNKNOWN, LEADERBOARD_UNKNOWN, SEASON_UNKNOWN ->
+                ErrorCode.READ_NOT_FOUND;
+            case QUERY_MALFORMED, FIELD_UNKNOWN, QUERY_TOO_DEAR, SCORE_CURSOR_INVALID -> ErrorCode.READ_INVALID;
             default -> ErrorCode.READ_UNAVAILABLE;
         };
     }

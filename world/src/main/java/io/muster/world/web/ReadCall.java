@@ -6,6 +6,7 @@ import io.muster.node.error.ErrorCode;
 
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** An operation of the contract with its checked parameters and their defaults. Equal calls have equal results. */
 record ReadCall(String operation, Map<String, String> parameters)
@@ -35,6 +36,14 @@ record ReadCall(String operation, Map<String, String> parameters)
             throw ErrorCode.READ_INVALID.exception("the cursor is not the next of a page of this path");
         }
         return text("cursor");
+    }
+
+    /** Returns all results at once. */
+    static ObjectNode list(final Stream<ObjectNode> items)
+    {
+        final ObjectNode list = JsonNodeFactory.instance.objectNode();
+        items.forEach(list.putArray("items")::add);
+        return list;
     }
 
     /** Returns a page of results. @param next the cursor of the following page, or null. */

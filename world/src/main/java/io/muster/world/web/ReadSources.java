@@ -1,6 +1,7 @@
 package io.muster.world.web;
 
 import io.muster.world.document.DeclaredCollections;
+import io.muster.world.leaderboard.LeaderboardReader;
 import io.muster.world.link.ReplicaQueries;
 import io.muster.world.profile.Profiles;
 import io.muster.world.store.Store;
@@ -17,6 +18,8 @@ public record ReadSources(Profiles profiles, Store store, DeclaredCollections co
         final Map<String, ReadOperation> all = new HashMap<>();
         all.putAll(new ProfileReads(profiles, store, collections).operations());
         all.putAll(new RoomReads(queries).operations());
+        all.putAll(new GuildReads(queries, profiles).operations());
+        all.putAll(new LeaderboardReads(new LeaderboardReader(queries, store, profiles)).operations());
         return all;
     }
 }
