@@ -104,7 +104,7 @@ public final class WorldNode implements Node
         {
             resources.add(new ReadApiServer(readApi,
                 new ReadSources(accounts.messages().profiles(), store, features.collections(), outbox.queries()),
-                agent::wasAccepted, counters));
+                agent::wasAccepted, counters, SystemNanoClock.INSTANCE));
         }
         resources.add(stream::awaitStored);
         stream.start(agent::isShipper, onFailure);

@@ -29,7 +29,7 @@ record GuildReads(ReplicaQueries queries, Profiles profiles)
 {
     private static final int PAGE_MAX = 50;
 
-    Map<String, ReadOperation> operations()
+    Map<String, ReadHandler> operations()
     {
         return Map.of(
             "listGuilds", this::list,

@@ -15,7 +15,7 @@ import java.util.concurrent.CompletableFuture;
 /** Reads leaderboards, with their running and closed seasons. The origin of a score is not public. */
 record LeaderboardReads(LeaderboardReader boards)
 {
-    Map<String, ReadOperation> operations()
+    Map<String, ReadHandler> operations()
     {
         return Map.of(
             "listLeaderboards",

@@ -29,7 +29,7 @@ record ProfileReads(Profiles profiles, Store store, DeclaredCollections collecti
 {
     private static final Pattern CONTROL_CHARACTER = Pattern.compile("[\\p{Cntrl}&&[^\t\r\n]]");
 
-    Map<String, ReadOperation> operations()
+    Map<String, ReadHandler> operations()
     {
         return Map.of(
             "findProfiles", this::find,

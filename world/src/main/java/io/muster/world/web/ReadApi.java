@@ -30,7 +30,7 @@ final class ReadApi
     private static final byte[] NO_BODY = {};
 
     private final ReadContract contract = new ReadContract();
-    private final Map<String, ReadOperation> operations = new HashMap<>(contract.operations());
+    private final Map<String, ReadHandler> operations = new HashMap<>(contract.operations());
     private final Semaphore permits = new Semaphore(READS_MAX);
     private final ReadApiSettings settings;
     private final AddressRates rates;

@@ -14,6 +14,7 @@ import io.netty.channel.socket.SocketChannel;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.handler.codec.http.HttpServerCodec;
 import io.netty.util.concurrent.DefaultThreadFactory;
+import org.agrona.concurrent.NanoClock;
 
 import java.util.HashMap;
 import java.util.Map;
@@ -28,6 +29,7 @@ public final class ReadApiServer implements AutoCloseable
 
     private final Map<Long, Integer> connectionsByNetwork = new HashMap<>();
     private final ReadApiSettings settings;
+    private final NanoClock clock;
     private final ReadApi api;
     private final EventLoopGroup loop;
 
@@ -37,16 +39,19 @@ public final class ReadApiServer implements AutoCloseable
      * Binds the port, and serves requests.
      *
      * @param isServing true when the master has accepted the databases of this node.
+     * @param clock     of the rates and the cache.
      * @throws CodedException PORT_IN_USE, HOST_UNKNOWN or PORT_FORBIDDEN.
      */
     public ReadApiServer(
         final ReadApiSettings settings,
         final ReadSources sources,
         final BooleanSupplier isServing,
-        final Counters counters)
+        final Counters counters,
+        final NanoClock clock)
     {
         Preflight.checkTcpPort(settings.host, settings.port);
         this.settings = settings;
+        this.clock = clock;
         api = new ReadApi(settings, sources, isServing, counters);
         loop = new MultiThreadIoEventLoopGroup(
             1, new DefaultThreadFactory("read-api", true), NioIoHandler.newFactory());
@@ -87,7 +92,7 @@ public final class ReadApiServer implements AutoCloseable
                 connectionsByNetwork.compute(network, (key, count) -> count == 1 ? null : count - 1);
             });
             channel.pipeline().addLast(new HttpServerCodec(LINE_BYTES_MAX, HEADER_BYTES_MAX, HEADER_BYTES_MAX),
-                new ReadConnection(api, settings.proxies));
+                new ReadConnection(api, settings.proxies, clock));
         }
     }
 }

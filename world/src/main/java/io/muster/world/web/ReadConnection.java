@@ -13,6 +13,7 @@ import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.HttpVersion;
 import io.netty.util.NetUtil;
 import io.netty.util.concurrent.ScheduledFuture;
+import org.agrona.concurrent.NanoClock;
 
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -32,6 +33,7 @@ final class ReadConnection extends SimpleChannelInboundHandler<HttpObject>
     private final Queue<WaitingRequest> waiting = new ArrayDeque<>();
     private final ReadApi api;
     private final int proxies;
+    private final NanoClock clock;
 
     private ScheduledFuture<?> deadline;
     private boolean isInputOver;
@@ -40,10 +42,11 @@ final class ReadConnection extends SimpleChannelInboundHandler<HttpObject>
     {
     }
 
-    ReadConnection(final ReadApi api, final int proxies)
+    ReadConnection(final ReadApi api, final int proxies, final NanoClock clock)
     {
         this.api = api;
         this.proxies = proxies;
+        this.clock = clock;
     }
 
     @Override
@@ -98,7 +101,7 @@ final class ReadConnection extends SimpleChannelInboundHandler<HttpObject>
     private void serveNext(final ChannelHandlerContext context)
     {
         final WaitingRequest next = waiting.element();
-        api.replyTo(next.request, System.nanoTime()).thenAcceptAsync((reply) ->
+        api.replyTo(next.request, clock.nanoTime()).thenAcceptAsync((reply) ->
             context.writeAndFlush(responseOf(reply, next.isKeptAlive))
             .addListener((written) -> onWritten(context, written.isSuccess() && next.isKeptAlive)), context.executor());
     }

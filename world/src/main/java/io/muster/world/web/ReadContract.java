@@ -35,7 +35,7 @@ final class ReadContract
         }
     }
 
-    Map<String, ReadOperation> operations()
+    Map<String, ReadHandler> operations()
     {
         final ObjectNode index = JsonNodeFactory.instance.objectNode();
         document.get("paths").fieldNames().forEachRemaining(index.putArray("paths")::add);

@@ -13,9 +13,9 @@ import java.util.Map;
 public record ReadSources(Profiles profiles, Store store, DeclaredCollections collections, ReplicaQueries queries)
 {
     /** Returns the operations by their ids in the contract. */
-    Map<String, ReadOperation> operations()
+    Map<String, ReadHandler> operations()
     {
-        final Map<String, ReadOperation> all = new HashMap<>();
+        final Map<String, ReadHandler> all = new HashMap<>();
         all.putAll(new ProfileReads(profiles, store, collections).operations());
         all.putAll(new RoomReads(queries).operations());
         all.putAll(new GuildReads(queries, profiles).operations());

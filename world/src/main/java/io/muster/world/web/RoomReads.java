@@ -26,7 +26,7 @@ import java.util.concurrent.CompletableFuture;
 /** Reads room lists, with the query that players use, and the counts of players and instances. */
 record RoomReads(ReplicaQueries queries)
 {
-    Map<String, ReadOperation> operations()
+    Map<String, ReadHandler> operations()
     {
         return Map.of("listRooms", this::list, "readCounts", (call) -> loadOf("session", null)
             .thenCombine(loadOf("game", null), (players, instances) ->

@@ -5,9 +5,9 @@ import io.muster.node.error.CodedException;
 
 import java.util.concurrent.CompletableFuture;
 
-/** An operation of the read API. It must not block, and refuses with a {@link CodedException}, at once or later. */
+/** The code of one operation. It must not block, and refuses with a {@link CodedException}, at once or later. */
 @FunctionalInterface
-interface ReadOperation
+interface ReadHandler
 {
     CompletableFuture<? extends JsonNode> read(ReadCall call);
 }
