@@ -42,6 +42,7 @@ import io.muster.failover.fault.store.AddShard;
 import io.muster.failover.fault.store.DatabaseOutage;
 import io.muster.failover.fault.store.FullStoreDisk;
 import io.muster.failover.fault.store.KillWorldNode;
+import io.muster.failover.fault.store.SinkOutage;
 
 import java.util.List;
 import java.util.Optional;
@@ -80,6 +81,7 @@ final class FaultCatalog
         DatabaseOutage.ofAccounts(),
         new FullStoreDisk(),
         new AddShard(),
+        new SinkOutage(),
         RollNodes.uninterrupted(),
         RollNodes.withLostConsole(),
         NetworkPartition.leader(),

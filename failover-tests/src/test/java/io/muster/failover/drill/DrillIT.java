@@ -104,6 +104,12 @@ class DrillIT
         assertNothingIsLost(drill(fault));
     }
 
+    @Test
+    void shouldDeliverEveryEventAfterTheOutageOfASink() throws Exception
+    {
+        assertNothingIsLost(drill("sink-away"));
+    }
+
     private static void assertNothingIsLost(final JsonNode row)
     {
         assertEquals("ok", row.path("verdict").asText(), row::toPrettyString);

@@ -5,8 +5,12 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import org.agrona.CloseHelper;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
 
@@ -14,25 +18,41 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** Runs the SDK of AWS against a stand-in on loopback that throttles, and refuses 30 % of the records. */
+/** Runs the SDK of AWS against Kinesalite, behind a stand-in that throttles, and refuses 30 % of the records. */
 @Tag("databases")
 class KinesisSinkIT
 {
     private final Random random = new Random(1);
-    private final Map<String, Set<Long>> storedByKey = new ConcurrentHashMap<>();
     private final AtomicInteger refusals = new AtomicInteger();
+
+    private Kinesalite kinesis;
+
+    @BeforeEach
+    void start(@TempDir final Path folder) throws IOException, InterruptedException
+    {
+        kinesis = new Kinesalite(folder);
+    }
+
+    @AfterEach
+    void stop()
+    {
+        CloseHelper.close(kinesis);
+    }
 
     @Test
     void shouldKeepTheOrderOfEachKeyThroughPartialFailures() throws IOException
@@ -40,7 +60,7 @@ class KinesisSinkIT
         final HttpServer server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
         server.createContext("/", this::putRecords);
         server.start();
-        try (EventSink sink = new KinesisSink("events", "eu-west-1",
+        try (EventSink sink = new KinesisSink(Kinesalite.STREAM, "eu-west-1",
             URI.create("http://127.0.0.1:" + server.getAddress().getPort()),
             StaticCredentialsProvider.create(AwsBasicCredentials.create("test", "test"))))
         {
@@ -55,6 +75,7 @@ class KinesisSinkIT
             server.stop(0);
         }
 
+        final Map<String, Set<Long>> storedByKey = sequencesByKey();
         assertTrue(refusals.get() > 100);
         for (long key = 0; key < 600; key++)
         {
@@ -82,23 +103,43 @@ class KinesisSinkIT
         exchange.close();
     }
 
-    private void store(final JsonNode records, final ArrayNode results) throws IOException
+    private void store(final JsonNode records, final ArrayNode results)
     {
+        final List<JsonNode> passed = new ArrayList<>();
         for (final JsonNode entry : records)
         {
             if (random.nextInt(10) < 3)
             {
                 refusals.incrementAndGet();
                 results.addObject().put("ErrorCode", "InternalFailure");
-                continue;
             }
+            else
+            {
+                passed.add(entry);
+                results.addObject().put("SequenceNumber", "1");
+            }
+        }
 
-            results.addObject().put("SequenceNumber", "1");
+        // Kinesis keeps no order within a request.
+        Collections.shuffle(passed, random);
+        if (!passed.isEmpty())
+        {
+            kinesis.call("PutRecords", Map.of("StreamName", Kinesalite.STREAM, "Records", passed));
+        }
+    }
+
+    private Map<String, Set<Long>> sequencesByKey() throws IOException
+    {
+        final Map<String, Set<Long>> byKey = new HashMap<>();
+        for (final JsonNode entry : kinesis.records())
+        {
             for (final String line : new String(entry.path("Data").binaryValue(), StandardCharsets.UTF_8).split("\n"))
             {
-                storedByKey.computeIfAbsent(entry.path("PartitionKey").asText(), (key) -> new LinkedHashSet<>())
+                byKey.computeIfAbsent(entry.path("PartitionKey").asText(), (key) -> new LinkedHashSet<>())
                     .add(CloudEvent.JSON.readTree(line).path("sequence").asLong());
             }
         }
+
+        return byKey;
     }
 }

@@ -42,6 +42,7 @@ public final class StoreFeature implements SimulatedFeature
     int writePercent;
 
     private final List<AccountFacet> players = new ArrayList<>();
+    private SimulatedStream stream;
     private SeededRandom random;
     private WorldFeatures latestWorld;
     private int typesCreated;
@@ -50,7 +51,8 @@ public final class StoreFeature implements SimulatedFeature
     @Override
     public List<String> invariantNames()
     {
-        return List.of("EffectOnce", "OwnerOrder", "LedgerSumsToZero", "NoStaleSave", "SpoolsEmpty");
+        return List.of("EffectOnce", "OwnerOrder", "LedgerSumsToZero", "NoStaleSave", "SpoolsEmpty",
+            "GapsAnnounced", "FeedComplete");
     }
 
     /** The world calls this once for each game node, in their order. */
@@ -66,6 +68,8 @@ public final class StoreFeature implements SimulatedFeature
         world = newWorld;
         random = world.splitRandom();
         store = new SimulatedStore(world);
+        stream = new SimulatedStream(world, store);
+        world.checker().add(stream);
         innerType = new LedgerGameType(VaultGame.NAME, VaultGame.Type.SEATS, false, world.counters(),
             world.arrivals());
         world.nodes().stream().filter(SimulatedGameNode.class::isInstance).map(SimulatedGameNode.class::cast)
@@ -73,7 +77,8 @@ public final class StoreFeature implements SimulatedFeature
         for (int i = 0; i < NODES; i++)
         {
             worldNodes.add(new SimulatedWorldNode(FIRST_NODE_ID + i, world.context(), world.splitRandom(),
-                (outbox) -> started(new WorldFeatures(outbox, store, new SimulatedLogins(outbox)))));
+                (outbox) -> started(
+                    new WorldFeatures(outbox, store, new SimulatedLogins(outbox), stream.newPublisher(outbox)))));
         }
         worldNodes.forEach(world::add);
         world.players().addFacet((player) ->
@@ -160,6 +165,7 @@ public final class StoreFeature implements SimulatedFeature
             return gameNodes.stream().allMatch(SimulatedGameNode::isSpoolEmpty);
         }, "a spool still has writes, " + SETTLE_MAX_MS + " ms after the last fault");
         store.effectOnce.checkComplete();
+        stream.settle(SETTLE_MAX_MS);
     }
 
     private WorldFeatures started(final WorldFeatures features)

@@ -5,6 +5,7 @@ import io.muster.failover.simulation.node.SimulatedGameNode;
 import io.muster.game.Change;
 import io.muster.game.DocumentCollection;
 import io.muster.game.Game;
+import io.muster.game.GameEvent;
 import io.muster.game.GameType;
 import io.muster.game.Leaderboard;
 import io.muster.game.LeaveReason;
@@ -33,6 +34,9 @@ final class VaultGame implements Game
 
     private static final int COINS_MAX = 20;
 
+    private static final String TOO_LONG = "x".repeat(GameEvent.FIELDS_LENGTH_MAX);
+
+    private final GameEvent wrote = new GameEvent("wrote");
     private final StoreFeature feature;
     private final SimulatedGameNode node;
     private final Game inner;
@@ -170,6 +174,7 @@ final class VaultGame implements Game
         {
             changes.add(coins > 0 ? Change.grant(COINS, coins, id) : Change.spend(COINS, -coins, id));
         }
+        stage.record(wrote.by(player).with("effect", coins == COINS_MAX ? TOO_LONG : id));
         byNumber.put(stage.write(player, changes.toArray(Change[]::new)), effect);
         return effect;
     }
