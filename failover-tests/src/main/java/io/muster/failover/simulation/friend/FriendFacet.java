@@ -55,6 +55,8 @@ final class FriendFacet implements PlayerFacet
     private FriendAction action;
     private long otherId;
     private int polls;
+    /** True while the player accepts each request at once, so that a short run has many friendships. */
+    private boolean acceptsRequests;
 
     FriendFacet(final SimulatedPlayer player, final long accountId, final FriendFeature feature)
     {
@@ -66,11 +68,12 @@ final class FriendFacet implements PlayerFacet
     @Override
     public void act(final SeededRandom random)
     {
-        if (random.below(8) == 0)
+        acceptsRequests = random.below(4) != 0;
+        if (random.below(3) == 0)
         {
             setStatus(STATUSES.get(random.below(STATUSES.size())));
         }
-        else if (changeCallId == 0)
+        if (changeCallId == 0)
         {
             change(ACTIONS.get(random.below(ACTIONS.size())),
                 feature.facets.get(random.below(Math.min(PARTNERS, feature.facets.size()))).accountId);
@@ -166,6 +169,11 @@ final class FriendFacet implements PlayerFacet
         listCallId = message.callId() == listCallId ? 0 : listCallId;
         changeCallId = message.callId() == changeCallId ? 0 : changeCallId;
         feature.mutual.check(accountId);
+        if (acceptsRequests && changeCallId == 0)
+        {
+            relations.keySet().stream().filter((id) -> relations.get(id) == FriendRelation.INCOMING).findFirst()
+                .ifPresent((id) -> change(FriendAction.ACCEPT, id));
+        }
     }
 
     private void on(final PresenceChangedDecoder message)
