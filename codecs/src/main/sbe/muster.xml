@@ -451,6 +451,29 @@
             <validValue name="DELETE" description="Deletes a document">2</validValue>
             <validValue name="ADD" description="Adds to a balance, or takes from it">3</validValue>
         </enum>
+        <composite name="sentChatText" semanticType="CHAT_TEXT_TOO_LONG" description="A player's message: at most 500 bytes of UTF-8">
+            <type name="length" primitiveType="uint16" maxValue="500"/>
+            <type name="varData" length="0" primitiveType="uint8" characterEncoding="UTF-8"/>
+        </composite>
+        <composite name="chatText" semanticType="CHAT_TEXT_TOO_LONG" description="A message of a player or of the studio: at most 2,000 bytes of UTF-8">
+            <type name="length" primitiveType="uint16" maxValue="2000"/>
+            <type name="varData" length="0" primitiveType="uint8" characterEncoding="UTF-8"/>
+        </composite>
+        <enum name="ChatKind" encodingType="uint8" description="The kind of a chat channel">
+            <validValue name="NAMED" description="Open to all players, by its name">1</validValue>
+            <validValue name="GUILD" description="For the members of the guild that the key names">2</validValue>
+            <validValue name="PARTY" description="For the members of the party that the key names">3</validValue>
+            <validValue name="INSTANCE" description="For the players of the instance that the key names">4</validValue>
+            <validValue name="INBOX" description="The private messages to an account">5</validValue>
+            <validValue name="SENT" description="The private messages from an account">6</validValue>
+            <validValue name="NOTIFICATIONS" description="The studio's messages to an account">7</validValue>
+            <validValue name="ANNOUNCEMENTS" description="The studio's messages to all players">8</validValue>
+        </enum>
+        <enum name="ChatEntryKind" encodingType="uint8" description="The kind of an entry of a chat channel">
+            <validValue name="TEXT" description="A message">1</validValue>
+            <validValue name="REMOVED" description="A message whose text a moderator has deleted">2</validValue>
+            <validValue name="REMOVAL" description="The notice that the message with the number in subject was removed">3</validValue>
+        </enum>
         <enum name="WriteResult" encodingType="uint8" description="The result of a write">
             <validValue name="STORED" description="All changes were applied">1</validValue>
             <validValue name="DUPLICATE" description="The write had been stored before">2</validValue>
@@ -748,6 +771,15 @@
             <validValue name="FRIEND_BLOCKED" description="The player has blocked this account; unblock it first">275</validValue>
             <validValue name="BLOCKS_FULL" description="The limit of blocks is reached">276</validValue>
             <validValue name="STATUSES_FULL" description="The cluster has reached its limit of players that are away or invisible">277</validValue>
+            <validValue name="CHAT_NOT_MEMBER" description="The player is not in the guild, party or instance of this channel">290</validValue>
+            <validValue name="CHAT_READ_ONLY" description="The player may read this channel, but not change it">291</validValue>
+            <validValue name="CHAT_CHANNELS_TOO_MANY" description="The limit of joined channels is reached">292</validValue>
+            <validValue name="CHAT_TEXT_TOO_LONG" description="The message has more than 500 bytes or 200 characters">293</validValue>
+            <validValue name="CHAT_TEXT_MALFORMED" description="The message is blank, has a control character, or is not UTF-8">294</validValue>
+            <validValue name="CHAT_TOO_FAST" description="Too many messages; wait before the next one">295</validValue>
+            <validValue name="CHAT_REPEATED" description="The same text was sent twice just before">296</validValue>
+            <validValue name="CHAT_STRANGERS_TOO_MANY" description="Too many private messages to accounts that are not friends; wait before the next one">297</validValue>
+            <validValue name="CHAT_MESSAGE_UNKNOWN" description="The channel has no message with this number">298</validValue>
             <validValue name="LEADERBOARD_UNKNOWN" description="No leaderboard has this name">310</validValue>
             <validValue name="LEADERBOARDS_FULL" description="The limit of leaderboards or of their seasons is reached">311</validValue>
             <validValue name="LEADERBOARD_CONFLICT" description="The leaderboard exists with another operator or order">312</validValue>
@@ -3572,6 +3604,144 @@
         <field name="senderId" id="4" type="int64"/>
         <field name="expiresS" id="5" type="int32" description="The time at which the record is removed, in seconds"/>
         <field name="kind" id="6" type="GuildAction" description="INVITE or APPLY"/>
+    </sbe:message>
+
+    <!-- Chat. The messages of players are calls, which the session node checks before it passes them on -->
+    <sbe:message name="FollowChat" id="610" semanticType="player>session" sinceVersion="5" description="Lets this connection receive a channel. After the reply ChatFollowed, ReadChat finds the earlier entries">
+        <field name="callId" id="1" type="int64"/>
+        <field name="attempt" id="2" type="uint8"/>
+        <field name="key" id="3" type="int64" description="The id of the guild, party or instance; in a send to INBOX the recipient; otherwise 0"/>
+        <field name="kind" id="4" type="ChatKind"/>
+        <data name="name" id="5" type="givenNameString" description="Of a named channel; otherwise empty"/>
+    </sbe:message>
+    <sbe:message name="UnfollowChat" id="611" semanticType="player>session" sinceVersion="5" description="Ends a FollowChat. The reply is ChatFollowed">
+        <field name="callId" id="1" type="int64"/>
+        <field name="attempt" id="2" type="uint8"/>
+        <field name="channelId" id="3" type="int64"/>
+    </sbe:message>
+    <sbe:message name="ChatFollowed" id="612" semanticType="session>player" sinceVersion="5" description="The reply to FollowChat and UnfollowChat">
+        <field name="callId" id="1" type="int64"/>
+        <field name="channelId" id="2" type="int64"/>
+    </sbe:message>
+    <sbe:message name="SendChat" id="613" semanticType="player>session" sinceVersion="5" description="Stores a message once. The reply is ChatStored">
+        <field name="callId" id="1" type="int64"/>
+        <field name="attempt" id="2" type="uint8"/>
+        <field name="messageId" id="3" type="int64" description="Random for the first message of a client. A repeat has the same id"/>
+        <field name="key" id="4" type="int64" description="The id of the guild, party or instance; in a send to INBOX the recipient; otherwise 0"/>
+        <field name="kind" id="5" type="ChatKind"/>
+        <data name="name" id="6" type="givenNameString" description="Of a named channel; otherwise empty"/>
+        <data name="text" id="7" type="sentChatText"/>
+    </sbe:message>
+    <sbe:message name="ReadChat" id="614" semanticType="player>session" sinceVersion="5" description="Reads the entries above or below a number, without those of blocked senders. The reply is ChatRead">
+        <field name="callId" id="1" type="int64"/>
+        <field name="attempt" id="2" type="uint8"/>
+        <field name="key" id="3" type="int64" description="The id of the guild, party or instance; in a send to INBOX the recipient; otherwise 0"/>
+        <field name="number" id="4" type="int64"/>
+        <field name="kind" id="5" type="ChatKind"/>
+        <field name="isAscending" id="6" type="BooleanType"/>
+        <field name="messagesMax" id="7" type="uint8" description="Is lowered to 50"/>
+        <data name="name" id="8" type="givenNameString" description="Of a named channel; otherwise empty"/>
+    </sbe:message>
+    <sbe:message name="MarkChatRead" id="615" semanticType="player>session" sinceVersion="5" description="Raises the read mark of the inbox or the notifications. The reply is ChatStored">
+        <field name="callId" id="1" type="int64"/>
+        <field name="attempt" id="2" type="uint8"/>
+        <field name="number" id="3" type="int64"/>
+        <field name="kind" id="4" type="ChatKind"/>
+    </sbe:message>
+    <sbe:message name="ChatStored" id="616" semanticType="world>player" sinceVersion="5" description="The message is stored with this number, or the read mark is stored">
+        <field name="callId" id="1" type="int64"/>
+        <field name="number" id="2" type="int64"/>
+    </sbe:message>
+    <sbe:message name="ChatRead" id="617" semanticType="world>player" sinceVersion="5" description="A page of a channel">
+        <field name="callId" id="1" type="int64"/>
+        <field name="channelId" id="2" type="int64"/>
+        <field name="last" id="3" type="int64" description="The highest number of the channel that is known"/>
+        <field name="seen" id="4" type="int64" description="The read mark"/>
+        <field name="reached" id="5" type="int64" description="The number at which the next page continues"/>
+        <field name="missed" id="6" type="int64" description="The numbers of an ascending page that the channel no longer keeps"/>
+        <field name="hasMore" id="7" type="BooleanType"/>
+        <group name="entries" id="8" dimensionType="groupSizeEncoding">
+            <field name="number" id="9" type="int64"/>
+            <field name="timeMs" id="10" type="int64"/>
+            <field name="accountId" id="11" type="int64"/>
+            <field name="userId" id="12" type="int64"/>
+            <field name="subject" id="13" type="int64" description="The recipient of a private message, the number that a REMOVAL names, or 0"/>
+            <field name="kind" id="14" type="ChatEntryKind"/>
+            <data name="text" id="15" type="chatText"/>
+        </group>
+    </sbe:message>
+    <sbe:message name="ChatPosted" id="618" semanticType="session>player" sinceVersion="5" description="An entry of a followed channel. Entries may be missing, repeated or out of order; ReadChat fills a gap">
+        <field name="channelId" id="1" type="int64"/>
+        <field name="number" id="2" type="int64"/>
+        <field name="timeMs" id="3" type="int64"/>
+        <field name="accountId" id="4" type="int64"/>
+        <field name="userId" id="5" type="int64"/>
+        <field name="subject" id="6" type="int64" description="The recipient of a private message, the number that a REMOVAL names, or 0"/>
+        <field name="kind" id="7" type="ChatEntryKind"/>
+        <data name="text" id="8" type="chatText"/>
+    </sbe:message>
+    <sbe:message name="ChatAdvanced" id="619" semanticType="session>player" sinceVersion="5" description="A followed channel has an entry with this number">
+        <field name="channelId" id="1" type="int64"/>
+        <field name="number" id="2" type="int64"/>
+        <field name="isHidden" id="3" type="BooleanType" description="TRUE if the reader has blocked the sender of this number, and need not read it"/>
+    </sbe:message>
+    <sbe:message name="ChatEnded" id="620" semanticType="session>player" sinceVersion="5" description="The connection no longer follows a channel">
+        <field name="channelId" id="1" type="int64"/>
+        <field name="code" id="2" type="RefusalCode"/>
+    </sbe:message>
+    <sbe:message name="PostChat" id="621" semanticType="session>world" sinceVersion="5" description="A SendChat that the session node has admitted">
+        <field name="connectionId" id="1" type="int64"/>
+        <field name="callId" id="2" type="int64"/>
+        <field name="channelId" id="3" type="int64"/>
+        <field name="messageId" id="4" type="int64" description="Random for the first message of a client. A repeat has the same id"/>
+        <field name="accountId" id="5" type="int64"/>
+        <field name="userId" id="6" type="int64"/>
+        <field name="nodeId" id="7" type="int32"/>
+        <field name="attempt" id="8" type="uint8"/>
+        <data name="text" id="9" type="sentChatText"/>
+    </sbe:message>
+    <sbe:message name="FetchChat" id="622" semanticType="session>world" sinceVersion="5" description="A ReadChat that the session node has admitted">
+        <field name="connectionId" id="1" type="int64"/>
+        <field name="callId" id="2" type="int64"/>
+        <field name="channelId" id="3" type="int64"/>
+        <field name="accountId" id="4" type="int64"/>
+        <field name="number" id="5" type="int64"/>
+        <field name="nodeId" id="6" type="int32"/>
+        <field name="isAscending" id="7" type="BooleanType"/>
+        <field name="messagesMax" id="8" type="uint8" description="Is lowered to 50"/>
+    </sbe:message>
+    <sbe:message name="StoreChatMark" id="623" semanticType="session>world" sinceVersion="5" description="A MarkChatRead that the session node has admitted">
+        <field name="connectionId" id="1" type="int64"/>
+        <field name="callId" id="2" type="int64"/>
+        <field name="channelId" id="3" type="int64"/>
+        <field name="number" id="4" type="int64"/>
+        <field name="nodeId" id="5" type="int32"/>
+    </sbe:message>
+    <sbe:message name="WatchChats" id="624" semanticType="session>world" sinceVersion="5" description="Channels with readers on a session node, which repeats each once a second to all world nodes">
+        <field name="nodeId" id="1" type="int32"/>
+        <group name="channels" id="2" dimensionType="groupSizeEncoding">
+            <field name="channelId" id="3" type="int64"/>
+            <field name="last" id="4" type="int64" description="The highest number of the channel that is known"/>
+        </group>
+    </sbe:message>
+    <sbe:message name="CheckChat" id="625" semanticType="session>world" sinceVersion="5" description="Reads the last number of a channel from the store. The reply is ChatLast">
+        <field name="channelId" id="1" type="int64"/>
+        <field name="nodeId" id="2" type="int32"/>
+    </sbe:message>
+    <sbe:message name="ChatAppended" id="626" semanticType="world>session" sinceVersion="5" description="A stored entry of a watched channel">
+        <field name="channelId" id="1" type="int64"/>
+        <field name="number" id="2" type="int64"/>
+        <field name="timeMs" id="3" type="int64"/>
+        <field name="accountId" id="4" type="int64"/>
+        <field name="userId" id="5" type="int64"/>
+        <field name="subject" id="6" type="int64" description="The recipient of a private message, the number that a REMOVAL names, or 0"/>
+        <field name="kind" id="7" type="ChatEntryKind"/>
+        <data name="text" id="8" type="chatText"/>
+    </sbe:message>
+    <sbe:message name="ChatLast" id="627" semanticType="world>session" sinceVersion="5" description="The last number of a watched channel">
+        <field name="channelId" id="1" type="int64"/>
+        <field name="last" id="2" type="int64" description="The highest number of the channel that is known"/>
+        <field name="isChecked" id="3" type="BooleanType" description="TRUE in the reply to CheckChat"/>
     </sbe:message>
 
     <!-- Moderation and notifications -->

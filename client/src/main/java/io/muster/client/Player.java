@@ -1,6 +1,7 @@
 package io.muster.client;
 
 import io.muster.client.account.PlayerAccount;
+import io.muster.client.chat.PlayerChat;
 import io.muster.client.friend.PlayerFriends;
 import io.muster.client.guild.PlayerGuild;
 import io.muster.client.leaderboard.PlayerLeaderboards;
@@ -229,6 +230,12 @@ public final class Player
     public PlayerProfiles profiles()
     {
         return facets.profiles;
+    }
+
+    /** Returns the chat channels and the private messages of this player. */
+    public PlayerChat chat()
+    {
+        return facets.chat;
     }
 
     /** Returns the documents, balances and ratings that this player can read and write. */

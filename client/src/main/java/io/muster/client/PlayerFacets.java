@@ -2,6 +2,7 @@ package io.muster.client;
 
 import io.muster.client.account.AccountCalls;
 import io.muster.client.call.PendingCalls;
+import io.muster.client.chat.ChatSession;
 import io.muster.client.facet.Facet;
 import io.muster.client.friend.FriendSession;
 import io.muster.client.guild.GuildSession;
@@ -21,6 +22,7 @@ final class PlayerFacets
     final PendingCalls calls;
     final AccountCalls account;
     final LeaderboardCalls leaderboards;
+    final ChatSession chat;
     final StoreCalls store;
     final FriendSession friends;
     final ProfileCalls profiles;
@@ -36,12 +38,13 @@ final class PlayerFacets
         calls = new PendingCalls(channel);
         account = new AccountCalls(session.account(), session, calls);
         leaderboards = new LeaderboardCalls(calls);
+        chat = new ChatSession(channel, calls, writer);
         store = new StoreCalls(calls, writer);
         friends = new FriendSession(channel, calls, session.account(), writer);
         profiles = new ProfileCalls(calls);
         rooms = new RoomSession(channel);
         guild = new GuildSession(channel, calls, writer);
-        inOrder = new Facet[]{ tickets, calls, rooms, friends, guild, party };
+        inOrder = new Facet[]{ tickets, calls, rooms, friends, guild, party, chat };
     }
 
     void onWelcome(final long latestEventSeq)

@@ -7,6 +7,12 @@ import io.muster.codecs.AccountDescribedDecoder;
 import io.muster.codecs.AttachedDecoder;
 import io.muster.codecs.BalancesReadDecoder;
 import io.muster.codecs.CallRefusedDecoder;
+import io.muster.codecs.ChatAdvancedDecoder;
+import io.muster.codecs.ChatEndedDecoder;
+import io.muster.codecs.ChatFollowedDecoder;
+import io.muster.codecs.ChatPostedDecoder;
+import io.muster.codecs.ChatReadDecoder;
+import io.muster.codecs.ChatStoredDecoder;
 import io.muster.codecs.ClosingDecoder;
 import io.muster.codecs.DocumentReadDecoder;
 import io.muster.codecs.DocumentWrittenDecoder;
@@ -98,6 +104,9 @@ final class SessionAdapter
     private final FriendsListedDecoder friendsListed = new FriendsListedDecoder();
     private final PresenceChangedDecoder presenceChanged = new PresenceChangedDecoder();
     private final StatusSetDecoder statusSet = new StatusSetDecoder();
+    private final ChatPostedDecoder chatPosted = new ChatPostedDecoder();
+    private final ChatAdvancedDecoder chatAdvanced = new ChatAdvancedDecoder();
+    private final ChatEndedDecoder chatEnded = new ChatEndedDecoder();
     private final RoomsFoundDecoder roomsFound = new RoomsFoundDecoder();
     private final RoomsChangedDecoder roomsChanged = new RoomsChangedDecoder();
     private final AccountAcceptedDecoder accountAccepted = new AccountAcceptedDecoder();
@@ -174,6 +183,14 @@ final class SessionAdapter
             case MatchFoundDecoder.TEMPLATE_ID -> on(matchFound.wrapAndApplyHeader(frame, 0, header));
             case TicketEndedDecoder.TEMPLATE_ID ->
                 player.facets().tickets.on(ticketEnded.wrapAndApplyHeader(frame, 0, header));
+            case ChatPostedDecoder.TEMPLATE_ID ->
+                player.facets().chat.on(chatPosted.wrapAndApplyHeader(frame, 0, header));
+            case ChatAdvancedDecoder.TEMPLATE_ID ->
+                player.facets().chat.on(chatAdvanced.wrapAndApplyHeader(frame, 0, header));
+            case ChatEndedDecoder.TEMPLATE_ID ->
+                player.facets().chat.on(chatEnded.wrapAndApplyHeader(frame, 0, header));
+            case ChatFollowedDecoder.TEMPLATE_ID, ChatStoredDecoder.TEMPLATE_ID, ChatReadDecoder.TEMPLATE_ID ->
+                player.facets().calls.onReply(templateId, frame);
             case GuildRequestAppliedDecoder.TEMPLATE_ID ->
                 player.facets().guild.on(guildRequestApplied.wrapAndApplyHeader(frame, 0, header));
             case GuildTransferEndedDecoder.TEMPLATE_ID ->

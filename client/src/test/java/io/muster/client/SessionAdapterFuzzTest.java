@@ -10,6 +10,9 @@ import io.muster.codecs.AttachedEncoder;
 import io.muster.codecs.AttributeKind;
 import io.muster.codecs.BalancesReadEncoder;
 import io.muster.codecs.CallRefusedEncoder;
+import io.muster.codecs.ChatEntryKind;
+import io.muster.codecs.ChatPostedEncoder;
+import io.muster.codecs.ChatReadEncoder;
 import io.muster.codecs.ClosingEncoder;
 import io.muster.codecs.CredentialKind;
 import io.muster.codecs.DocumentReadEncoder;
@@ -226,6 +229,9 @@ class SessionAdapterFuzzTest implements PlayerListener
                 .putToken(BYTES, 0, 3).limit();
             case CallRefusedEncoder.TEMPLATE_ID -> new CallRefusedEncoder().wrapAndApplyHeader(buffer, 0, header)
                 .callId(seq).code(code).detail("no").limit();
+            case ChatPostedEncoder.TEMPLATE_ID -> new ChatPostedEncoder().wrapAndApplyHeader(buffer, 0, header)
+                .number(seq).kind(ChatEntryKind.TEXT).text("hi").limit();
+            case ChatReadEncoder.TEMPLATE_ID -> encodeChatPage(seq);
             case DocumentReadEncoder.TEMPLATE_ID -> new DocumentReadEncoder().wrapAndApplyHeader(buffer, 0, header)
                 .callId(seq).totalBytes(3 * (int)small).putPart(BYTES, 0, 3).limit();
             case AccountDescribedEncoder.TEMPLATE_ID, DocumentsListedEncoder.TEMPLATE_ID,
@@ -325,6 +331,13 @@ class SessionAdapterFuzzTest implements PlayerListener
         state.invitedCount(1).next().userId(8);
         state.queuesCount(1).next().queue(Keyword.of("duel"));
         return state.putShared(BYTES, 0, 3).limit();
+    }
+
+    private int encodeChatPage(final long callId)
+    {
+        final ChatReadEncoder message = new ChatReadEncoder().wrapAndApplyHeader(buffer, 0, header).callId(callId);
+        message.entriesCount(1).next().number(1).kind(ChatEntryKind.TEXT).text("hi");
+        return message.limit();
     }
 
     private int encodeRestoredTicket(final long seq)

@@ -1,6 +1,8 @@
 package io.muster.session;
 
 import io.muster.codecs.AuthenticatedDecoder;
+import io.muster.codecs.ChatAppendedDecoder;
+import io.muster.codecs.ChatLastDecoder;
 import io.muster.codecs.FriendsChangedDecoder;
 import io.muster.codecs.FriendsLoadedDecoder;
 import io.muster.codecs.GuildChangedDecoder;
@@ -87,6 +89,8 @@ final class BackendMessageDispatcher implements BackendListener
     private final PresencesFoundDecoder presencesFound = new PresencesFoundDecoder();
     private final SlotsChangedDecoder slotsChanged = new SlotsChangedDecoder();
     private final AuthenticatedDecoder authenticated = new AuthenticatedDecoder();
+    private final ChatAppendedDecoder chatAppended = new ChatAppendedDecoder();
+    private final ChatLastDecoder chatLast = new ChatLastDecoder();
     private final NameCheckedDecoder nameChecked = new NameCheckedDecoder();
     private final PlayerReplyDecoder playerReply = new PlayerReplyDecoder();
     private final UserMuteChangedDecoder userMuteChanged = new UserMuteChangedDecoder();
@@ -267,6 +271,10 @@ final class BackendMessageDispatcher implements BackendListener
                 features.accountLogins.on(authenticated.wrapAndApplyHeader(buffer, offset, header));
             case FriendsLoadedDecoder.TEMPLATE_ID ->
                 features.friends.on(friendsLoaded.wrapAndApplyHeader(buffer, offset, header));
+            case ChatAppendedDecoder.TEMPLATE_ID ->
+                features.chatReaders.on(chatAppended.wrapAndApplyHeader(buffer, offset, header));
+            case ChatLastDecoder.TEMPLATE_ID ->
+                features.chatReaders.on(chatLast.wrapAndApplyHeader(buffer, offset, header));
             case NameCheckedDecoder.TEMPLATE_ID ->
                 features.logins.on(nameChecked.wrapAndApplyHeader(buffer, offset, header));
             case PlayerReplyDecoder.TEMPLATE_ID ->

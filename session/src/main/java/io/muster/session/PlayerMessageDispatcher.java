@@ -6,17 +6,22 @@ import io.muster.codecs.CheckInDecoder;
 import io.muster.codecs.DescribeUserDecoder;
 import io.muster.codecs.EventAckDecoder;
 import io.muster.codecs.FindDecoder;
+import io.muster.codecs.FollowChatDecoder;
 import io.muster.codecs.InputDecoder;
 import io.muster.codecs.ListFriendsDecoder;
 import io.muster.codecs.LoginAccountDecoder;
 import io.muster.codecs.LoginDecoder;
 import io.muster.codecs.LogoutDecoder;
+import io.muster.codecs.MarkChatReadDecoder;
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.NameGuildDecoder;
 import io.muster.codecs.OutputAckDecoder;
+import io.muster.codecs.ReadChatDecoder;
 import io.muster.codecs.RefusalCode;
 import io.muster.codecs.ResumeDecoder;
+import io.muster.codecs.SendChatDecoder;
 import io.muster.codecs.SubmitTicketDecoder;
+import io.muster.codecs.UnfollowChatDecoder;
 import io.muster.codecs.UnwatchRoomsDecoder;
 import io.muster.codecs.WatchRoomsDecoder;
 import io.muster.session.frame.FrameKind;
@@ -47,6 +52,11 @@ final class PlayerMessageDispatcher implements InboundListener
     private final AnswerMatchDecoder answerMatch = new AnswerMatchDecoder();
     private final ListFriendsDecoder listFriends = new ListFriendsDecoder();
 
+    private final FollowChatDecoder followChat = new FollowChatDecoder();
+    private final UnfollowChatDecoder unfollowChat = new UnfollowChatDecoder();
+    private final SendChatDecoder sendChat = new SendChatDecoder();
+    private final ReadChatDecoder readChat = new ReadChatDecoder();
+    private final MarkChatReadDecoder markChatRead = new MarkChatReadDecoder();
     private final WatchRoomsDecoder watchRooms = new WatchRoomsDecoder();
     private final UnwatchRoomsDecoder unwatchRooms = new UnwatchRoomsDecoder();
     private final SessionFeatures features;
@@ -119,6 +129,16 @@ final class PlayerMessageDispatcher implements InboundListener
             case ListFriendsDecoder.TEMPLATE_ID ->
                 features.friends.on(player, listFriends.wrapAndApplyHeader(buffer, offset, header));
             case NameGuildDecoder.TEMPLATE_ID -> on(player, nameGuild.wrapAndApplyHeader(buffer, offset, header));
+            case FollowChatDecoder.TEMPLATE_ID ->
+                features.chat.on(player, followChat.wrapAndApplyHeader(buffer, offset, header));
+            case UnfollowChatDecoder.TEMPLATE_ID ->
+                features.chat.on(player, unfollowChat.wrapAndApplyHeader(buffer, offset, header));
+            case SendChatDecoder.TEMPLATE_ID ->
+                features.chat.on(player, sendChat.wrapAndApplyHeader(buffer, offset, header));
+            case ReadChatDecoder.TEMPLATE_ID ->
+                features.chat.on(player, readChat.wrapAndApplyHeader(buffer, offset, header));
+            case MarkChatReadDecoder.TEMPLATE_ID ->
+                features.chat.on(player, markChatRead.wrapAndApplyHeader(buffer, offset, header));
             case WatchRoomsDecoder.TEMPLATE_ID ->
                 features.watches.on(player, watchRooms.wrapAndApplyHeader(buffer, offset, header));
             case UnwatchRoomsDecoder.TEMPLATE_ID ->

@@ -8,6 +8,10 @@ import io.muster.session.backend.CommandPublisher;
 import io.muster.session.backend.GameNodePublisher;
 import io.muster.session.backend.PendingPlayerQueries;
 import io.muster.session.backend.QueryPublisher;
+import io.muster.session.chat.ChannelAccess;
+import io.muster.session.chat.ChannelReaders;
+import io.muster.session.chat.ChatCalls;
+import io.muster.session.chat.SenderRates;
 import io.muster.session.drain.NodeDrain;
 import io.muster.session.drain.PlayerMover;
 import io.muster.session.feature.Feature;
@@ -60,6 +64,8 @@ final class SessionFeatures
     final GuildNames guildNames;
     final PartyMembers parties;
     final MutedPlayers mutes;
+    final ChannelReaders chatReaders;
+    final ChatCalls chat;
     private final Feature[] inOrder;
 
     SessionFeatures(
@@ -105,11 +111,15 @@ final class SessionFeatures
         guilds = new ConnectedMembers(players, publisher);
         guildNames = new GuildNames(logins.names(), publisher);
         mutes = new MutedPlayers(clock, players, publisher);
+        final ChannelAccess chatAccess = new ChannelAccess(clock, players, logins.names());
+        final SenderRates chatRates = new SenderRates(clock, publisher, settings.chatRate);
+        chatReaders = new ChannelReaders(clock, publisher, world, chatAccess);
+        chat = new ChatCalls(publisher, world, chatAccess, chatReaders, chatRates, mutes);
 
         // A new feature goes last, so that it sees the user, its seat and its requests up to date.
         inOrder = new Feature[]{
             nodes, users, seats, logins, requests, acks, drain, friends, presences, tickets, world, barrier,
-            watches, mutes, guilds, parties };
+            watches, mutes, guilds, parties, chatAccess, chatRates, chatReaders };
     }
 
     void onRegistered()

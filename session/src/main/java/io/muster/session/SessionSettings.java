@@ -22,6 +22,7 @@ public final class SessionSettings
     final long attachRetryNs;
     final long drainSettleNs;
     final int playerQueriesMax;
+    final int chatRate;
     final List<String> reservedNames;
 
     public SessionSettings(final Settings settings)
@@ -45,6 +46,8 @@ public final class SessionSettings
             "time between the start of a drain and the first moved player, in which load balancers notice it");
         playerQueriesMax = settings.count(
             "session.playerQueriesMax", 8, 1, 100, "limit of pending queries for each player");
+        chatRate = settings.count("session.chatRate", 1, 1, 1_000,
+            "chat messages a second for a connection; bursts may have five times as many");
         lists = new ListSettings(settings);
         reservedNames = Stream.of(settings.commaSeparated("session.reservedNames",
             "admin,administrator,moderator,muster,server,staff,support,system",

@@ -5,12 +5,14 @@ import io.muster.codecs.AppendEventsDecoder;
 import io.muster.codecs.AuthenticateDecoder;
 import io.muster.codecs.ChangeFriendDecoder;
 import io.muster.codecs.ChangePasswordDecoder;
+import io.muster.codecs.CheckChatDecoder;
 import io.muster.codecs.CheckNameDecoder;
 import io.muster.codecs.CollectionDeclaredDecoder;
 import io.muster.codecs.DeleteAccountDecoder;
 import io.muster.codecs.DeleteDocumentDecoder;
 import io.muster.codecs.DescribeAccountDecoder;
 import io.muster.codecs.FeedAppendedDecoder;
+import io.muster.codecs.FetchChatDecoder;
 import io.muster.codecs.FindProfileDecoder;
 import io.muster.codecs.GuildChangedDecoder;
 import io.muster.codecs.LeaderboardChangedDecoder;
@@ -25,6 +27,7 @@ import io.muster.codecs.LossNotedDecoder;
 import io.muster.codecs.MessageHeaderDecoder;
 import io.muster.codecs.NodeEndNotedDecoder;
 import io.muster.codecs.PlayerCallDecoder;
+import io.muster.codecs.PostChatDecoder;
 import io.muster.codecs.ReadBalancesDecoder;
 import io.muster.codecs.ReadDocumentDecoder;
 import io.muster.codecs.ReadGuildAuditDecoder;
@@ -37,13 +40,17 @@ import io.muster.codecs.RefusalCode;
 import io.muster.codecs.ResultNotedDecoder;
 import io.muster.codecs.SeasonClosedDecoder;
 import io.muster.codecs.SeasonUnscheduledDecoder;
+import io.muster.codecs.StoreChatMarkDecoder;
 import io.muster.codecs.UnlinkCredentialDecoder;
+import io.muster.codecs.WatchChatsDecoder;
 import io.muster.codecs.WriteDocumentDecoder;
 import io.muster.codecs.WriteGuildDocumentDecoder;
 import io.muster.codecs.WriteOwnerDecoder;
 import io.muster.codecs.frame.Flow;
 import io.muster.codecs.frame.FrameSchema;
 import io.muster.world.account.AccountMessages;
+import io.muster.world.chat.Chat;
+import io.muster.world.chat.ChatPackets;
 import io.muster.world.document.DeclaredCollections;
 import io.muster.world.document.NodeRequests;
 import io.muster.world.document.PlayerReads;
@@ -53,6 +60,7 @@ import io.muster.world.feed.FeedReader;
 import io.muster.world.friend.FriendCalls;
 import io.muster.world.guild.GuildCalls;
 import io.muster.world.guild.GuildFeed;
+import io.muster.world.friend.FriendLists;
 import io.muster.world.leaderboard.Leaderboards;
 import io.muster.world.link.Caller;
 import io.muster.world.link.Outbox;
@@ -86,6 +94,8 @@ public final class WorldFeatures
     private final GameEvents gameEvents;
     private final FeedReader feed;
     private final Leaderboards leaderboards;
+    private final Chat chat;
+    private final ChatPackets chatPackets;
     private final NodeRequests nodeRequests;
     private final PlayerReads playerReads;
     private final PlayerWrites playerWrites;
@@ -115,6 +125,8 @@ public final class WorldFeatures
         gameEvents = new GameEvents(events, outbox);
         feed = new FeedReader(this::onFeed, events::stored, outbox);
         leaderboards = Leaderboards.of(store, outbox, accounts.profiles());
+        chat = new Chat(store, outbox);
+        chatPackets = new ChatPackets(chat, outbox, new FriendLists(store), accounts.profiles());
         nodeRequests = new NodeRequests(store, outbox);
         playerReads = new PlayerReads(store, outbox, collections);
         guildCalls = new GuildCalls(store, outbox, playerReads);
@@ -130,9 +142,16 @@ public final class WorldFeatures
         return events.isOn();
     }
 
+    /** Returns the channels, for the pages of operators. */
+    public Chat chat()
+    {
+        return chat;
+    }
+
     /** Continues what waits for a time or for another thread. @return work done. */
     int poll(final long nowNs)
     {
+        chatPackets.onTime(nowNs);
         return feed.poll(nowNs) + events.poll(nowNs);
     }
 
@@ -201,6 +220,16 @@ public final class WorldFeatures
                 nodeRequests.on(new ReadOwnerDecoder().wrapAndApplyHeader(buffer, offset, header));
             case AppendEventsDecoder.TEMPLATE_ID ->
                 gameEvents.on(new AppendEventsDecoder().wrapAndApplyHeader(buffer, offset, header));
+            case PostChatDecoder.TEMPLATE_ID ->
+                chatPackets.on(new PostChatDecoder().wrapAndApplyHeader(buffer, offset, header));
+            case FetchChatDecoder.TEMPLATE_ID ->
+                chatPackets.on(new FetchChatDecoder().wrapAndApplyHeader(buffer, offset, header));
+            case StoreChatMarkDecoder.TEMPLATE_ID ->
+                chatPackets.on(new StoreChatMarkDecoder().wrapAndApplyHeader(buffer, offset, header));
+            case WatchChatsDecoder.TEMPLATE_ID ->
+                chatPackets.on(new WatchChatsDecoder().wrapAndApplyHeader(buffer, offset, header));
+            case CheckChatDecoder.TEMPLATE_ID ->
+                chatPackets.on(new CheckChatDecoder().wrapAndApplyHeader(buffer, offset, header));
             case AuthenticateDecoder.TEMPLATE_ID ->
                 accounts.on(new AuthenticateDecoder().wrapAndApplyHeader(buffer, offset, header));
             case CheckNameDecoder.TEMPLATE_ID ->

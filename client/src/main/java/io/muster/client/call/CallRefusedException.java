@@ -65,6 +65,12 @@ public final class CallRefusedException extends RuntimeException
         return isOutcomeUnknown;
     }
 
+    /** Returns this refusal for a call that may have had its effect. */
+    public CallRefusedException withUnknownOutcome()
+    {
+        return new CallRefusedException(code, detail, untilMs, true);
+    }
+
     /** True if a node has only asked to repeat the call later, which the SDK does. */
     public boolean isTemporary()
     {

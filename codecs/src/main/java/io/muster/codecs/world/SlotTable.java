@@ -56,6 +56,12 @@ public final class SlotTable
         return count == 0;
     }
 
+    /** Returns the number of nodes that have slots. */
+    public int size()
+    {
+        return count;
+    }
+
     /** True if a node has slots. */
     public boolean contains(final int nodeId)
     {

@@ -6,15 +6,20 @@ import io.muster.codecs.CheckInDecoder;
 import io.muster.codecs.DescribeUserDecoder;
 import io.muster.codecs.EventAckDecoder;
 import io.muster.codecs.FindDecoder;
+import io.muster.codecs.FollowChatDecoder;
 import io.muster.codecs.InputDecoder;
 import io.muster.codecs.ListFriendsDecoder;
 import io.muster.codecs.LoginAccountDecoder;
 import io.muster.codecs.LoginDecoder;
 import io.muster.codecs.LogoutDecoder;
+import io.muster.codecs.MarkChatReadDecoder;
 import io.muster.codecs.OutputAckDecoder;
 import io.muster.codecs.PlayerHeartbeatDecoder;
+import io.muster.codecs.ReadChatDecoder;
 import io.muster.codecs.ResumeDecoder;
+import io.muster.codecs.SendChatDecoder;
 import io.muster.codecs.SubmitTicketDecoder;
+import io.muster.codecs.UnfollowChatDecoder;
 import io.muster.codecs.UnwatchRoomsDecoder;
 import io.muster.codecs.WatchRoomsDecoder;
 import io.muster.codecs.frame.Flow;
@@ -62,6 +67,8 @@ public enum FrameKind
                 UnwatchRoomsDecoder.TEMPLATE_ID -> QUERY;
             case SubmitTicketDecoder.TEMPLATE_ID, CancelTicketDecoder.TEMPLATE_ID,
                 AnswerMatchDecoder.TEMPLATE_ID -> TICKET;
+            case FollowChatDecoder.TEMPLATE_ID, UnfollowChatDecoder.TEMPLATE_ID, SendChatDecoder.TEMPLATE_ID,
+                ReadChatDecoder.TEMPLATE_ID, MarkChatReadDecoder.TEMPLATE_ID -> CALL;
             case InputDecoder.TEMPLATE_ID, OutputAckDecoder.TEMPLATE_ID, EventAckDecoder.TEMPLATE_ID -> PLAY;
             default -> ofForwarded(FRAMES.flowOf(templateId));
         };

@@ -102,6 +102,39 @@ public final class WorldNodes implements Feature
         return slots.isEmpty();
     }
 
+    /** Returns the epoch of the slot table, which changes whenever a world node comes or goes. */
+    public long slotEpoch()
+    {
+        return slots.epoch();
+    }
+
+    /** Returns the id of this session node, to which world nodes reply. */
+    public int ownNodeId()
+    {
+        return nodeId;
+    }
+
+    /** Returns the id by which world nodes know a connection. */
+    public long connectionIdOf(final Player player)
+    {
+        return player.connectionId() ^ processMask;
+    }
+
+    /** Sends a feature's packet to the world node of an owner. There must be a world node. */
+    public void send(final long owner, final int attempt, final DirectBuffer packet, final int length)
+    {
+        backend.sendPacket(slots.nodeOf(owner, attempt), packet, 0, length);
+    }
+
+    /** Sends a feature's packet to each world node that has slots. */
+    public void sendToAll(final DirectBuffer packet, final int length)
+    {
+        for (int attempt = 0; attempt < slots.size(); attempt++)
+        {
+            send(0, attempt, packet, length);
+        }
+    }
+
     /** Returns the player of a reply, or null if its connection has ended. */
     public Player playerOf(final long repliedConnectionId)
     {
