@@ -24,8 +24,9 @@ final class LedgerSumsToZero
         final long expected = coinsByOwner.merge(effect.owner, effect.coins, Long::sum);
         final long balance = rows.peek(effect.owner).balances().getOrDefault(VaultGame.COINS, 0L);
         final long counterPostings = -rows.peekLedger(effect.owner).stream().mapToLong(LedgerEntry::delta).sum();
-        check(balance + counterPostings == 0, NAME,
-            "after " + effect + " the balance is " + balance + ", and the counter accounts have " + counterPostings);
+        final long allAssets = rows.peek(effect.owner).balances().values().stream().mapToLong(Long::longValue).sum();
+        check(allAssets + counterPostings == 0, NAME,
+            "after " + effect + " the balances are " + allAssets + ", and the postings are " + counterPostings);
         check(balance == expected && balance >= 0, NAME,
             "after " + effect + " the balance is " + balance + ", and the games' writes add up to " + expected);
     }
