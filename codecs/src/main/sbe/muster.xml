@@ -240,6 +240,7 @@
             <validValue name="EXPORT_ACCOUNT" description="All data of an account is given to an operator">20</validValue>
             <validValue name="CHANGE_SPOOL" description="The write of a parked owner is retried or skipped">21</validValue>
             <validValue name="CHANGE_QUEUE" description="A queue is created, changed, paused, resumed, split or deleted">22</validValue>
+            <validValue name="CHANGE_LEADERBOARD" description="A leaderboard is defined or deleted, or its season is closed">23</validValue>
         </enum>
         <enum name="DeadlineAction" encodingType="uint8" description="What happens at the deadline of a drain if players are left">
             <validValue name="KEEP" description="They stay; the node still takes no others">0</validValue>

@@ -6,6 +6,7 @@ import io.muster.console.cluster.Cluster;
 import io.muster.console.cluster.world.WorldCall;
 import io.muster.console.command.MusterCommand;
 import io.muster.console.command.OptionRange;
+import io.muster.node.error.ErrorCode;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -203,11 +204,23 @@ public final class LeaderboardCommand implements MusterCommand
             description = "decides between equal values")
         private int subValue;
 
+        @Option(names = "--key", paramLabel = "KEY",
+            description = "8 to 100 characters; a repetition with the same key changes nothing")
+        private String key;
+
         @Override
         public Integer call()
         {
-            return change(options, true, WorldCall.LEADERBOARD_SCORE, reason.addTo(AccountArgument
-                .resolve(options, account).put("board", board).put("value", value).put("subValue", subValue)));
+            if (key != null && !key.matches("[!-~]{8,100}"))
+            {
+                throw ErrorCode.OPTION_INVALID.exception("--key has 8 to 100 characters of ASCII, without spaces");
+            }
+            final ObjectNode score = reason.addTo(AccountArgument.resolve(options, account))
+                .put("board", board).put("value", value).put("subValue", subValue);
+            final JsonNode result =
+                options.call(WorldCall.LEADERBOARD_SCORE, score, key == null ? WorldOptions.newKey() : key);
+            options.printChange(result, board + ": " + result.path("outcome").asText());
+            return 0;
         }
     }
 

@@ -93,7 +93,7 @@ final class AuditedChanges
         final OperationKind kind = switch (call)
         {
             case EXPORT -> OperationKind.EXPORT_ACCOUNT;
-            case LEADERBOARD_PUT, LEADERBOARD_CLOSE, LEADERBOARD_DELETE -> OperationKind.CHANGE_SETTING;
+            case LEADERBOARD_PUT, LEADERBOARD_CLOSE, LEADERBOARD_DELETE -> OperationKind.CHANGE_LEADERBOARD;
             case RETRY, SKIP -> OperationKind.CHANGE_SPOOL;
             default -> OperationKind.CHANGE_ACCOUNT;
         };
@@ -103,7 +103,7 @@ final class AuditedChanges
         arguments.optional("untilMs")
             .ifPresent((end) -> summary.append(" until=").append(Instant.ofEpochMilli(end.asLong())));
         return OperationRequest
-            .of(kind, new OperationTarget(kind == OperationKind.CHANGE_SETTING ? TargetKind.CLUSTER :
+            .of(kind, new OperationTarget(kind == OperationKind.CHANGE_LEADERBOARD ? TargetKind.CLUSTER :
                 TargetKind.ACCOUNT, arguments.path("id").asLong()), reasonOf(arguments))
             .withBy(requester.name()).withTimeout(TIMEOUT)
             .withParameters(OperationText.shorten(OperationText.printable(summary.toString()), SUMMARY_BYTES_MAX) +
